@@ -6,9 +6,10 @@ from typing import Any
 
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
+from ..ledger.format import receipt as receipts
 from ..ledger.format import rsa
 from ..ledger.format.base64url import b64, unb64
-from ..ledger.format.entry import Entry
+from ..ledger.format.entry import Entry, encode_map, parse
 from ..ledger.format.frame import frame
 from ..voting.ballot import cast_frame, credential_message, parse_ballot
 from ..voting.blind import PREFIX_BYTES, blind, finalize, prepare
@@ -105,6 +106,12 @@ def seal_ballot(election: TrustedElection, ballot_key: RSAPrivateKey, secrets: S
     envelope = seal(election.context(bpk), choice)
     cast = cast_frame(election.eid, bpk, secrets.prefix, secrets.credential, envelope)
     return frame("ballot", cast, rsa.sign(ballot_key, cast))
+
+
+def check_recorded_for(election: TrustedElection, receipt: bytes) -> None:
+    """Raises Untrusted unless the entry in a verified receipt names this election. Any other would not count."""
+    with doubting("the ballot is recorded for another election"):
+        parse(receipts.parse(receipt).header, encode_map({"election": election.id, "eid": election.eid}))
 
 
 def sign_claim(ballot_key: RSAPrivateKey, secrets: Secrets) -> bytes:

@@ -87,6 +87,7 @@ class Voter:
         with doubting("the answer has no receipt"):
             text = str(answer["receipt"]).encode()
         index = await self.log.receipt(text, self._body(election))
+        vote.check_recorded_for(election, text)
         if index != answer.get("index"):
             raise Untrusted("the answer names another place than its receipt")
         secrets = self.secrets(election)

@@ -10,7 +10,7 @@ from .store.lane import Statement
 
 
 class Erased(NamedTuple):
-    """Private parts to delete: of entries `first` to `last` of one kind whose public part contains `of`."""
+    """Private parts to delete: of entries `first` to `last` of one kind. `of`: only with this public part."""
 
     first: int
     last: int

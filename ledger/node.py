@@ -11,6 +11,7 @@ import os
 import random
 import time
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from typing import Any, NoReturn, cast
 
 from .clock import Clock, steady_time_us, system_time_us
@@ -21,6 +22,7 @@ from .decision import NewEvent
 from .format.checkpoint import Checkpoint, read_note
 from .format.entry import SALT_BYTES, Entry, check_link, encode_map, seal
 from .format.members import CONF_KINDS, Membership, membership_of
+from .format.merkle import MissingTile
 from .machine import StateMachine
 from .members.changes import Members, MembershipDecider
 from .metrics import NodeMetrics
@@ -117,6 +119,7 @@ class Node:
         )
         self.core = RaftCore(config, durable, seal=self._seal, check=self._check, rng=random.SystemRandom())
         self.core.log.admit = self._admit
+        self.core.belief.highest_term = lambda: self.clock.raw_us() // 1000
         self.parts = PrivateParts(self.core, self.table, lambda: self.transport, lambda: self.cosigner.noted_size)
         self.answers["private"] = self.parts.answer
 
@@ -352,7 +355,8 @@ class Node:
     def _keep_signed(self) -> None:
         size = self.cosigner.signed_size
         if 0 < size <= self.applier.tree.size:
-            self.notes.keep_signed(size, self.applier.tree.root(size))
+            with suppress(MissingTile):  # It was signed, and kept, long ago.
+                self.notes.keep_signed(size, self.applier.tree.root(size))
 
     def _on_note(self, checkpoint: Checkpoint, note: bytes) -> None:
         self.notes.keep(checkpoint.size, note)

@@ -7,12 +7,12 @@ from typing import cast
 import msgspec
 from msgspec import UNSET
 
-from ..ledger.format.entry import Entry, decode_map, parse
+from ..ledger.format.entry import Entry, parse
 from ..ledger.machine import Erased
 from ..ledger.store.vault import Vault
 from ..voting.commands import EraseUser
-from ..voting.events import EventError, PrivateErased, person_erased, read_event
-from .private import PrivateReader, addresses_in
+from ..voting.events import BallotCast, EventError, PrivateErased, person_erased, read_event
+from .private import PrivateReader, addresses_in, named_in
 from .rows import Connection, column, select
 
 log = logging.getLogger("ballot.rules")
@@ -50,10 +50,10 @@ where index < %b and index > (select index from ledger_entry where index < %b
 
 Part = tuple[int, str]
 """An entry with a private part, and its kind."""
-Kept = Collection[tuple[bytes, bytes, bytes, str, bytes]] | None
-"""(election, voter, tag, address, salt) of the others, who are kept. None if some were erased since; a node that was
-away sees that.
-"""
+Listed = tuple[bytes | None, bytes, bytes, str, bytes]
+"""(election, voter, tag, address, salt)"""
+Kept = Collection[Listed] | None
+"""The others, who are kept. None if some were erased since; a node that was away sees that."""
 
 
 class Erasures:
@@ -82,13 +82,16 @@ class Erasures:
             event = cast(PrivateErased, read_event(entry))
         except EventError:
             return []  # The entry is void, and deletes nothing.
-        if event.eid is not UNSET:
-            runs = [(index, index) for index, _ in event.parts or ()] or [(event.first, event.last)]
-            return [Erased(first, last, CASTS, event.eid) for first, last in runs]
+        if event.election is not UNSET and event.eid is not UNSET:
+            runs = sorted({(index, index) for index, _ in event.parts or ()}) or [(event.first, event.last)]
+            public = BallotCast(election=event.election, eid=event.eid).encode()
+            return [Erased(first, last, CASTS, public) for first, last in runs]
         gone = person_erased(event, entry)
         if gone is None:
             return []
-        if len(await column(connection, _HOLDERS, [gone.ids] * 3)) > 1 or await self._is_needed(connection, gone.ids):
+        are_several = len(await column(connection, _HOLDERS, [gone.ids] * 3)) > 1
+        others_mail = set(gone.elections) - set(await column(connection, _PART_IN, [gone.ids] * 2))
+        if are_several or others_mail or await self._is_needed(connection, gone.ids):
             log.error("an erasure is not of one person whom nobody needs", extra={"index": entry.index})
             self._refused.add(entry.index)
             return []
@@ -125,7 +128,7 @@ class Erasures:
                 continue
             if kind in about:
                 field, theirs = about[kind]
-                is_theirs = decode_map(public).get(field) in theirs
+                is_theirs = named_in(public, field) in theirs
             else:
                 is_theirs = kind in ROLLS and await self._are_kept(connection, index, ids, kept)
             if is_theirs:
@@ -138,17 +141,19 @@ class Erasures:
         held = await self._private.entries(connection, places)
         if any(entry.private_digest and index not in held for index, entry in places.items()):
             return None
-        return {(_election(entry), *one) for entry in held.values() for one in addresses_in(entry)}
+        return {one for entry in held.values() for one in _listed(entry)}
 
     async def _are_kept(self, connection: Connection, index: int, ids: Collection[bytes], kept: Kept) -> bool:
-        """Whether all addresses of others in this private part are kept, exactly."""
+        """Whether this private part has the person's address, and all others in it are kept, exactly."""
         entry = (await self._private.entries(connection, [index])).get(index)
         if entry is None or kept is None:
             return True
-        return all((_election(entry), *one) in kept for one in addresses_in(entry) if one[0] not in ids)
+        listed = _listed(entry)
+        others = [one for one in listed if one[1] not in ids]
+        return len(others) < len(listed) and all(one in kept for one in others)
 
 
-def _election(entry: Entry) -> bytes:
-    """The election on whose roll the entry has addresses."""
-    election: bytes = {**entry.fields, **entry.private_fields}["election"]
-    return election
+def _listed(entry: Entry) -> list[Listed]:
+    """The addresses in an entry, each with the election on whose roll it is."""
+    election = named_in(entry.private or b"" if entry.kind == "AddressesKept" else entry.public, "election")
+    return [(election, *one) for one in addresses_in(entry)]

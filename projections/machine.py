@@ -14,7 +14,7 @@ from ..ledger.store.lane import Lane, Statement
 from ..ledger.store.vault import Vault
 from ..voting import commands as c
 from ..voting import events as e
-from ..voting.attestation import refuse_unsigned
+from ..voting.attestation import refuse_malformed, refuse_unsigned
 from ..voting.commands import CommandError, decode_command
 from ..voting.decide import decide, reads
 from ..voting.tables import Change, Put
@@ -97,7 +97,9 @@ class ElectionMachine:
         if isinstance(asked, DUTIES) or (isinstance(asked, c.CloseElection) and not asked.by):
             return Refusal("LeadersDuty", "the leader does this by itself")
         decision = self.decide(command, now_us)
-        return decision if isinstance(decision, Refusal | Known) else refuse_unsigned(self._facts, asked) or decision
+        if isinstance(decision, Refusal | Known):
+            return decision
+        return refuse_unsigned(self._facts, asked) or refuse_malformed(decision) or decision
 
     @contextmanager
     def checked(self, command: bytes) -> Iterator[None]:

@@ -1,10 +1,9 @@
 """Finds all private data about one person, so that an erasure can name it."""
 
 from ..ledger.errors import Unavailable
-from ..ledger.format.entry import decode_map
 from ..voting import commands as c
 from ..voting.events import Addresses
-from .private import PrivateReader
+from .private import PrivateReader, named_in
 from .rows import Connection, column, select
 
 
@@ -55,7 +54,7 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
 async def _naming(connection: Connection, query: str, field: str, name: bytes) -> list[c.Part]:
     """The private parts that the query finds, if their `field` has this value."""
     rows = await select(connection, query, (name,))
-    return [c.Part(index, kind) for index, kind, public in rows if decode_map(public).get(field) == name]
+    return [c.Part(index, kind) for index, kind, public in rows if named_in(public, field) == name]
 
 
 def _kept(source: int, election: bytes, addresses: list[tuple[bytes, bytes, str, bytes]], voter: bytes) -> c.KeptRoll:

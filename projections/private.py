@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from ..ledger.format.entry import SALT_BYTES, Entry, EntryError, parse
+from ..ledger.format.entry import SALT_BYTES, Entry, EntryError, decode_map, parse
 from ..ledger.format.frame import u64
 from ..ledger.store.vault import Vault
 from ..voting.events import Address, Addresses, P, read_private
@@ -49,6 +49,15 @@ class PrivateReader:
             raise EntryError(f"entry {bare.index} is stored as entry {index}")
         opened = self._vault.open(sealed, u64(index) + bare.private_digest)
         return parse(header, public, opened[SALT_BYTES:], opened[:SALT_BYTES])
+
+
+def named_in(payload: bytes, field: str) -> bytes | None:
+    """The id in this field of a payload, if there is one. A dishonest leader may have recorded any bytes."""
+    try:
+        value = decode_map(payload).get(field)
+    except EntryError:
+        return None
+    return value if isinstance(value, bytes) else None
 
 
 def addresses_in(entry: Entry) -> list[tuple[bytes, bytes, str, bytes]]:

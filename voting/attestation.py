@@ -6,7 +6,9 @@ The leader, every node and every auditor use these functions.
 from collections.abc import Sequence
 from functools import lru_cache
 
-from ..ledger.decision import Refusal
+import msgspec
+
+from ..ledger.decision import NewEvent, Refusal
 from ..ledger.format import rsa
 from ..ledger.format.entry import decode_map
 from ..ledger.format.frame import frame, u32, u64
@@ -16,7 +18,8 @@ from . import commands as c
 from .ballot import Ballot, BallotError, parse_ballot, verify_signature
 from .decisions.base import View
 from .definition import decode_definition
-from .events import BoardAttested, BoardRejected, CountAttested, TallyAttested
+from .envelope import envelope_size
+from .events import KINDS, BoardAttested, BoardRejected, CountAttested, TallyAttested
 from .tables import IN_FORCE, Row
 from .tally import weight_of
 
@@ -100,15 +103,18 @@ def tally_problem(view: View, election: Row, digest: bytes) -> str:
 
 
 def refuse_unsigned(view: View, command: c.Command) -> Refusal | None:
-    """A refusal if a signature is missing. Only for commands that would be recorded."""
+    """A refusal if a signature is missing, or a ballot does not fit. Only for commands that would be recorded."""
     if not isinstance(command, c.CastBallot | c.ClaimUnused):
         return None
-    registrars = _registrars((view.get("elections", command.election) or {})["definition"])
+    election = view.get("elections", command.election) or {}
+    registrars, envelope_bytes = _demands(election["definition"])
     held: Ballot | c.ClaimUnused
     try:
         if isinstance(command, c.CastBallot):
             held = parse_ballot(command.body)
             verify_signature(held)
+            if held.eid != election["eid"] or len(held.envelope) != envelope_bytes:
+                return Refusal("MalformedBallot", "the ballot is for another election, or has another size")
         else:
             held = command
             said = frame("unused", held.eid, held.bpk, held.prefix, held.credential)
@@ -121,6 +127,18 @@ def refuse_unsigned(view: View, command: c.Command) -> Refusal | None:
 
 
 @lru_cache(maxsize=64)
-def _registrars(definition: bytes) -> Sequence[tuple[int, bytes]]:
-    """The weight and the modulus of each registrar's key."""
-    return [(registrar.weight, bytes.fromhex(registrar.n)) for registrar in decode_definition(definition).registrars]
+def _demands(document: bytes) -> tuple[Sequence[tuple[int, bytes]], int]:
+    """The weight and the modulus of each registrar's key in this definition, and the size of an envelope."""
+    definition = decode_definition(document)
+    registrars = [(registrar.weight, bytes.fromhex(registrar.n)) for registrar in definition.registrars]
+    return registrars, envelope_size(len(definition.trustees), definition.pad_len)
+
+
+def refuse_malformed(events: Sequence[NewEvent]) -> Refusal | None:
+    """Such an event would be void, and every audit would blame the leader for it."""
+    try:
+        for event in events:
+            msgspec.msgpack.decode(event.public, type=KINDS[event.kind])
+    except msgspec.ValidationError as error:
+        return Refusal("MalformedCommand", str(error))
+    return None

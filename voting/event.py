@@ -29,7 +29,7 @@ class UnknownKind(ValueError):
 class Event(msgspec.Struct, frozen=True, kw_only=True):
     """Base of all events. `command` identifies the request, so that a repeated one is recognised."""
 
-    command: bytes | UnsetType = UNSET
+    command: Annotated[bytes, Meta(max_length=64)] | UnsetType = UNSET
 
     def encode(self) -> bytes:
         encoded: bytes = _ENCODER.encode(self)
@@ -58,7 +58,7 @@ class Address(PrivatePart, frozen=True):
 class Addresses(PrivatePart, frozen=True):
     """(voter, tag, address, salt of its hash in the roll's leaf)"""
 
-    addresses: list[tuple[bytes, bytes, str, bytes]]
+    addresses: list[tuple[Id, bytes, str, bytes]]
 
 
 class TrusteeKeyOffered(Event, frozen=True, kw_only=True):

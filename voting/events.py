@@ -260,7 +260,7 @@ class PrivateErased(Event, frozen=True, kw_only=True):
 
         ids: list[bytes]
         elections: list[bytes]
-        parts: list[tuple[int, str]]
+        parts: list[tuple[Count, str]]
 
 
 class TrusteeKeyReleased(Event, frozen=True, kw_only=True):
@@ -366,13 +366,15 @@ def read_private(entry: Entry, shape: type[P]) -> P | None:
     if entry.private is None:
         return None
     try:
-        return msgspec.convert(entry.private_fields, shape)
+        return msgspec.convert(entry.private_fields, shape, builtin_types=(bytes,))
     except (EntryError, msgspec.ValidationError):
         return None
 
 
 def person_erased(event: PrivateErased, entry: Entry) -> PrivateErased.Private | None:
     """What is erased with a person. None if ballots are erased."""
+    if event.election is not UNSET:
+        return None
     if event.user is UNSET:
         return read_private(entry, PrivateErased.Private)
     return PrivateErased.Private([event.user], event.elections or [], event.parts or [])

@@ -155,7 +155,10 @@ def merge(row: Row | None, change: Put, at: int) -> Row:
 
 MOST = 1 << 61
 """The limit for all numbers, so that PostgreSQL can store the sum of two."""
-MOST_ADDED = 1 << 40
+MOST_ADDED = 1 << 24
+"""So that no number of entries that a disk can hold makes a counter too large."""
+LONGEST_KEY = 384
+"""Bytes or letters in one part of a key. PostgreSQL's indexes take 2,704 bytes for all parts."""
 
 
 def fits(change: Change) -> bool:
@@ -174,7 +177,10 @@ def fits(change: Change) -> bool:
 def key_fits(table: str, key: Key) -> bool:
     """Whether the table could have a row with this key."""
     columns, types = TABLES[table].key, TABLES[table].types
-    return all(_fits(types[column], part) for column, part in zip(columns, key, strict=True))
+    return all(
+        _fits(types[column], part) and (type(part) is int or len(part) <= LONGEST_KEY)
+        for column, part in zip(columns, key, strict=True)
+    )
 
 
 def _fits(kind: str, value: Any) -> bool:

@@ -87,7 +87,7 @@ class Forwarder:
         try:
             while waiting := [one for one in waiting if not one.verdict.done()]:
                 outcomes = await self._ask_leader([one.request for one in waiting])
-                await self._settled([outcome for outcome in outcomes if isinstance(outcome, Verdict)])
+                await self._settled([outcome for outcome in outcomes if isinstance(outcome, Verdict)], waiting)
                 for one, outcome in zip(waiting, outcomes, strict=True):
                     self._conclude(one.verdict, outcome)
                 if not all(one.verdict.done() for one in waiting):
@@ -114,6 +114,8 @@ class Forwarder:
             answers = await self._transport().ask(
                 leader, "submit", [request[:2] for request in requests], ASK_TIMEOUT_S
             )
+            if not isinstance(answers, list) or len(answers) != len(requests):
+                raise PeerLost("the answer does not fit the question")
         except PeerLost as error:
             log.debug("asking the leader failed", extra={"leader": leader, "error": str(error)})
             return [NotLeader(0)] * len(requests)
@@ -128,9 +130,11 @@ class Forwarder:
             requests.append(Request(command, bool(receipt), forwarded=True))
         return [_encode(outcome) for outcome in await self._queue.decide_all(requests)]
 
-    async def _settled(self, verdicts: Sequence[Verdict]) -> None:
+    async def _settled(self, verdicts: Sequence[Verdict], asking: Sequence[_Waiting]) -> None:
         """Waits until this node has applied each of these places, or knows that another entry is there."""
         while waiting := [verdict.index for verdict in verdicts if not self._is_settled(verdict)]:
+            if all(one.verdict.done() for one in asking):
+                return  # A dishonest leader may name a place that never comes.
             with suppress(TimeoutError):
                 async with asyncio.timeout(SETTLE_S):
                     await self._applier.reached(max(waiting))
@@ -153,7 +157,7 @@ def _encode(outcome: Outcome) -> list[object]:
 
 def _decode(answer: list[object]) -> Outcome:
     match answer:
-        case ["verdict", int(term), int(index), bool(new), str(refusal), str(detail)]:
+        case ["verdict", int(term), int(index), bool(new), str(refusal), str(detail)] if index > 0 and term >= 0:
             return Verdict(term, index, new, refusal, detail)
         case ["overloaded", str(text)]:
             return Overloaded(text)

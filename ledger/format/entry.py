@@ -70,7 +70,7 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
         """The public payload as the type `kind`. Read only once. Raises EntryError, msgspec.ValidationError."""
         held = self.__dict__.get("_said")
         if type(held) is not kind:
-            held = self.__dict__["_said"] = msgspec.convert(self.fields, kind)
+            held = self.__dict__["_said"] = msgspec.convert(self.fields, kind, builtin_types=(bytes,))
         return held
 
     @property

@@ -4,11 +4,10 @@ Raft trusts its members. Here a lying member cannot use up the terms, and cannot
 notice a lie do not follow that member any more.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from .messages import Append, Committed, Heartbeat, Message
-from .quorum import has_majority
 
 MAX_TERM_STEP = 1 << 20
 """How much higher than the known term a new one may be: with one election a second, that is twelve days."""
@@ -20,7 +19,8 @@ class Lie(Exception):
 
 class Belief:
     def __init__(self) -> None:
-        self._terms: dict[int, int] = {}
+        self.highest_term: Callable[[], int] = lambda: 1 << 53
+        """A node sets a limit that grows with its clock, faster than anybody can hold elections."""
         self._refused = (0, 0)
 
     @contextmanager
@@ -50,16 +50,15 @@ class Belief:
         if vote != claims:
             raise Lie(f"two leaders in term {term}: {known} and {claims}")
 
-    def admits(self, message: Message, term: int, voters: Collection[int]) -> bool:
+    def admits(self, message: Message, term: int, leader: int) -> bool:
         """Whether to read this message: not from a leader that was caught lying. Raises Lie if its term is far above
         `term`.
 
-        A node that was away for long, or is new, accepts any term that a majority has.
+        A node without a `leader` follows a jump. It may have been away for long, or a dishonest node may have driven
+        the others ahead step by step.
         """
-        self._terms[message.sender] = message.term
-        if message.term > term + MAX_TERM_STEP:
-            near = [peer for peer, heard in self._terms.items() if heard + MAX_TERM_STEP >= message.term]
-            if not has_majority(near, voters):
-                raise Lie(f"node {message.sender} names term {message.term}, far beyond {term}")
+        step = message.term - term
+        if (leader and step > MAX_TERM_STEP) or (step > 0 and message.term > self.highest_term()):
+            raise Lie(f"node {message.sender} names term {message.term}, far beyond {term}")
         leads = isinstance(message, Append | Heartbeat | Committed)
         return not (leads and message.term == term and (message.sender, term) == self._refused)

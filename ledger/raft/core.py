@@ -89,7 +89,7 @@ class RaftCore:
 
     def step(self, message: Message) -> None:
         """Takes a message from another member, or from itself when a write is done. Raises Halt, Lie."""
-        if message.sender != self.node and not self.belief.admits(message, self.term, self.log.conf.voters):
+        if message.sender != self.node and not self.belief.admits(message, self.term, self.leader):
             if self.leader == message.sender:
                 self.leader = 0
             return

@@ -231,8 +231,12 @@ class Cosigner:
         if size < self.signed_size:
             log.warning("does not sign", extra={"size": size, "signed": self.signed_size})
             return None
+        try:
+            checkpoint = Checkpoint(self.membership.origin, size, tree.root(size))
+        except MissingTile:
+            log.warning("does not sign so old a tree", extra={"size": size})
+            return None
         self.signed_size = size
-        checkpoint = Checkpoint(self.membership.origin, size, tree.root(size))
         return cosign(self.keys.ed25519, self._member.name, checkpoint, int(time.time()))
 
     def on_note(self, note: bytes) -> None:

@@ -34,7 +34,7 @@ delete from ledger_private where index = any(array(
         as run (first, last, kind, named)
     cross join lateral (select index from ledger_entry
                         where index between run.first and run.last and kind = run.kind
-                          and position(run.named in public) > 0 offset 0) as entry))"""
+                          and run.named in ('', public) offset 0) as entry))"""
 
 Read = Callable[[int, int], Awaitable[Sequence[Entry]]]
 Told = Callable[[Sequence[Entry]], None]

@@ -15,6 +15,7 @@ from ...ledger.raft.quorum import majority
 from ...voting import commands as c
 from ...voting.attestation import attestation_message
 from ...voting.definition import decode_definition
+from ...voting.fold import fold
 from ...voting.tally import SEEDS_A_CHUNK
 from ...voting.trustee import usable
 from .. import trustees
@@ -127,11 +128,11 @@ class Tallying(Duty):
                 yield ballots[start : start + OPEN_AT_ONCE]
 
     async def _seeds(self, connection: Connection, election: Row) -> AsyncIterator[list[bytes]]:
-        """The seeds in the log, in chunks."""
+        """The seeds in the log, in chunks. Void entries are left out, and what a chunk has too much."""
         for index in await column(connection, _SEEDS, (election["published_at"], self._node.applier.applied)):
             [entry] = await self._node.table.read(index, index)
-            if entry.fields["election"] == election["election"]:
-                yield entry.fields["seeds"]
+            if fold(entry) and all(entry.fields[name] == election[name] for name in ("election", "eid")):
+                yield entry.fields["seeds"][:SEEDS_A_CHUNK]
 
     def _signed(self, election: Row, digest: bytes) -> tuple[int, bytes, bytes]:
         """This node, the digest of its count, and its signature. Raises an alarm if a different count was published."""

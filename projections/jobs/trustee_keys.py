@@ -8,6 +8,7 @@ import os
 import threading
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from typing import Any, LiteralString
 
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
@@ -16,11 +17,12 @@ from ...ledger.errors import Unavailable
 from ...ledger.format import rsa
 from ...ledger.format.checkpoint import Checkpoint, read_note
 from ...ledger.node import Node
+from ...voting.commands import OfferTrusteeKey
 from ...voting.events import ElectionOpened, TrusteeKeyOffered, read_private
 from ...voting.known_keys import key_hash
 from ..node_keys import make_offer, make_release, open_offered
 from ..rows import Connection
-from .duty import SUBMIT_TIMEOUT_S, Duty, Row
+from .duty import SUBMIT_TIMEOUT_S, Duty, Row, ask
 
 NICE = 5
 """A low priority, because making a key needs a core for some tenths of a second."""
@@ -38,6 +40,7 @@ class Offering(Duty):
     def __init__(self, node: Node, dsn: str, spare: int) -> None:
         super().__init__(node, dsn)
         self._spare = spare
+        self._offer: OfferTrusteeKey | None = None
         # A thread is enough: making a key does not hold the interpreter's lock.
         self._maker = ThreadPoolExecutor(1, "trustee-keys", _step_back)
 
@@ -48,12 +51,24 @@ class Offering(Duty):
         return _SHORT, (number, key_hash(rsa.modulus(own)), spare)
 
     async def work(self, connection: Connection, election: Row) -> None:
-        number, own = self._node.settings.node, self._node.cosigner.keys.rsa
-        loop = asyncio.get_running_loop()
-        await self.submit(await loop.run_in_executor(self._maker, make_offer, number, own))
+        """An offer without an answer is made again."""
+        self._offer = self._offer or await asyncio.get_running_loop().run_in_executor(self._maker, self._make)
+        await ask(self._node, self._offer)
+        self._offer = None
+
+    def _make(self) -> OfferTrusteeKey:
+        offer = make_offer(self._node.settings.node, self._node.cosigner.keys.rsa)
+        with open(os.open(_copy(self._node, offer.n), os.O_WRONLY | os.O_CREAT | os.O_SYNC, 0o600), "wb") as file:
+            file.write(offer.sealed)
+        return offer
 
     def close(self) -> None:
         self._maker.shutdown(wait=False, cancel_futures=True)
+
+
+def _copy(node: Node, n: bytes) -> Path:
+    """Where a node keeps its own copy of a sealed key. A dishonest leader may record something else in the log."""
+    return node.settings.state_file.with_name(f"offered-{key_hash(n).hex()}")
 
 
 def _step_back() -> None:
@@ -92,6 +107,8 @@ class Releasing(Duty):
         [entry] = await self._node.table.read(election["offered_at"], election["offered_at"])
         hidden, own = read_private(entry, TrusteeKeyOffered.Private), self._node.settings.keys.all_rsa
         key = None if hidden is None else await asyncio.to_thread(open_offered, own, election["n"], hidden.sealed)
+        if key is None and (copy := _copy(self._node, election["n"])).exists():
+            key = await asyncio.to_thread(open_offered, own, election["n"], copy.read_bytes())
         if key is None:
             raise LookupError("this node's own key as a trustee does not open: `ballot operator release` may help")
         return key

@@ -164,6 +164,10 @@ COMMANDS: Mapping[str, tuple[str, Callable[[Scene], c.Command | bytes]]] = {
         "UnknownMail",
         lambda s: c.RecordBounce(NEW, s.open, "invitation", s.voter, "550"),
     ),
+    "has the leader append a void entry in its own name": (
+        "MalformedCommand",
+        lambda s: c.PublishPages(os.urandom(4000), NEW * 2),
+    ),
     "forwards what is no command": ("MalformedCommand", lambda s: b"\xc1"),
 }
 """What it does, under which name it is refused, and the command."""

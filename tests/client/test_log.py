@@ -108,7 +108,7 @@ def replace_all(cluster: MemoryCluster) -> None:
 
 
 def receipt(cluster: MemoryCluster) -> bytes:
-    return cluster.receipt(cluster.append("BallotCast", {}, BODY).index)
+    return cluster.receipt(cluster.append("BallotCast", {"election": bytes(16), "eid": bytes(32)}, BODY).index)
 
 
 def members_asked(line: MemoryLine) -> list[dict[str, list[str]]]:

@@ -174,6 +174,14 @@ async def test_nothing_is_sealed_without_a_credential_or_a_valid_choice(scene: S
         await scene.voter.cast(election, 0)
 
 
+async def test_a_ballot_that_is_recorded_for_another_election_does_not_count_as_recorded(scene: Scene) -> None:
+    election = await scene.ready()
+    body = scene.voter.fill_in(election, ANSWERS)
+    index = scene.cluster.append("BallotCast", {"election": bytes(16), "eid": election.eid}, body).index
+    with pytest.raises(Untrusted, match="another election"):
+        await scene.voter.accept(election, {"index": index, "receipt": scene.cluster.receipt(index).decode()})
+
+
 async def test_the_receipt_of_another_cast_does_not_count_as_recorded(scene: Scene) -> None:
     election = await scene.ready()
     scene.voter.fill_in(election, ANSWERS)

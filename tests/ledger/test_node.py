@@ -10,6 +10,7 @@ from ballot.ledger.format.checkpoint import Checkpoint
 from ballot.ledger.format.merkle import Tree, leaf_hash
 from ballot.ledger.node import Node
 from ballot.ledger.signing.signed_heads import SignedHeads
+from ballot.ledger.store.notes import Notes
 
 
 class Died(Exception):
@@ -77,3 +78,14 @@ def test_the_checkpoint_that_ends_the_node_is_stored_before(node: Node) -> None:
     with pytest.raises(Died):
         node._on_note(Checkpoint("log", 3, bytes(32)), b"")
     assert written == ["out"]
+
+
+def test_a_node_that_is_not_asked_to_sign_for_a_long_time_goes_on(node: Node) -> None:
+    tree, node.notes, node.cosigner.signed_size = node.applier.tree, Notes(""), 3
+    node._on_grown([])
+    for _ in range(10_000):
+        tree.append(bytes(32))
+    tree._cache.clear()
+    tree._edges.clear()
+    node._on_grown([])
+    assert node.notes._signed_size == 3

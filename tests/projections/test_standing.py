@@ -39,7 +39,15 @@ def test_a_ballot_needs_the_signatures_of_voter_and_registrar() -> None:
     ]
 
 
-def test_so_does_a_claim() -> None:
+def test_a_signed_ballot_of_another_size_or_election_is_none() -> None:
+    """Too large for the board, or erased with another election, it could never be published."""
+    one = parse_ballot(GOOD)
+    for eid, envelope in ((one.eid, one.envelope + b"!"), (bytes(32), one.envelope)):
+        body = sign_cast(VOTERS[0], cast_frame(eid, one.bpk, one.prefix, one.credential, envelope))
+        assert refusal(c.CastBallot(ELECTION, body)) == "MalformedBallot"
+
+
+def test_a_claim_needs_its_signatures_too() -> None:
     said = claim(LOG.eid, VOTERS[3], LOG.credentials[3]).public
     assert refusal(c.ClaimUnused(**said)) == ""
     assert refusal(c.ClaimUnused(**said | {"signature": bytes(256)})) == "BadSignature"

@@ -98,3 +98,8 @@ def test_it_starts_from_the_genesis_that_came_with_it(cluster: MemoryCluster, tm
 def test_it_believes_no_receipt_of_another_ballot(cluster: MemoryCluster, tmp_path: Path) -> None:
     other = cluster.receipt(cluster.append("BallotCast", {}, b"another ballot").index)
     assert shown(tmp_path, cluster, [other]) == ["ReceiptError: the recorded ballot is not this one"]
+
+
+def test_it_believes_no_receipt_for_another_election(cluster: MemoryCluster, tmp_path: Path) -> None:
+    other = cluster.receipt(cluster.append("BallotCast", {"election": b"e" * 16, "eid": bytes(32)}, BODY).index)
+    assert shown(tmp_path, cluster, [other]) == ["ReceiptError: the ballot is recorded for another election"]

@@ -18,6 +18,7 @@ const list = (item) => (value) => Array.isArray(value) && value.every(item);
 const voter = (value) => Array.isArray(value) && value.length === 2 && id(value[0]) && positive(value[1]);
 const part = (value) => Array.isArray(value) && value.length === 2 && count(value[0]) && text(value[1]);
 const optional = (type) => (value) => value === undefined || type(value);
+const command = optional((value) => blob(value) && value.length <= 64);
 
 const named = { election: id, eid: hash };
 const members = { origin: text };
@@ -104,6 +105,7 @@ export function readEvent(entry) {
     throw error;
   }
   if (!(fields instanceof Map)) throw new EventError("not a map");
+  if (!command(fields.get("command"))) throw new EventError("the field command is of another type");
   const event = {};
   for (const [name, type] of Object.entries(KINDS[entry.kind])) {
     event[name] = fields.get(name);

@@ -5,7 +5,7 @@ import { parseFrame } from "./frame.mjs";
 import { voters } from "./members.mjs";
 import { readNote, verifyNote } from "./note.mjs";
 import { demand, Reader } from "./reader.mjs";
-import { checkReceipt, foundersOf, noteOf } from "./receipt.mjs";
+import { checkReceipt, checkRecordedFor, foundersOf, noteOf } from "./receipt.mjs";
 import { sha256 } from "./sha256.mjs";
 import { isConsistent, isIncluded, leafHash } from "./tree.mjs";
 
@@ -78,11 +78,12 @@ export class Log {
 
   /**
    * The index at which a receipt proves exactly this ballot to be recorded, and how many of the `servers` are `signers`
-   * of that. Throws as `entry`, and ReceiptError.
+   * of that. `named` has the `election` and its `eid`. Throws as `entry`, and ReceiptError.
    */
-  async receipt(text, body) {
+  async receipt(text, body, named) {
     const members = await this.#follow(noteOf(text));
     const { index, checkpoint } = await checkReceipt(text, members, body);
+    checkRecordedFor(text, named);
     return { index, signers: checkpoint.signers, servers: voters(members).length };
   }
 

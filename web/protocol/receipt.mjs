@@ -5,6 +5,7 @@ import { readEntry } from "./entry.mjs";
 import { FrameError, frameHash, parseFrame } from "./frame.mjs";
 import { readMembers, voters } from "./members.mjs";
 import { NoteError, verifyNote } from "./note.mjs";
+import { sha256 } from "./sha256.mjs";
 import { isIncluded, leafHash } from "./tree.mjs";
 
 const MAGIC = "c2sp.org/tlog-proof@v1";
@@ -36,6 +37,14 @@ function parse(data) {
 
 /** The note in a receipt, none of its signatures verified. Throws ReceiptError, FrameError. */
 export const noteOf = (data) => parse(data).note;
+
+/** Throws ReceiptError unless the entry in a verified receipt names this election. Any other would not count. */
+export function checkRecordedFor(data, { election, eid }) {
+  const field = (name, value) => concat([0xa0 + name.length], utf8(name), [0xc4, value.length], value);
+  const payload = concat([0x82], field("election", election), field("eid", eid));
+  const [, , , , hash] = parseFrame("entry", parse(data).header, 7);
+  demand(equal(sha256(payload), hash), "the ballot is recorded for another election");
+}
 
 /**
  * { index, checkpoint }: the entry in which the receipt proves, under these members, that the ballot `body` is recorded,

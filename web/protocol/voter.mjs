@@ -157,10 +157,11 @@ export class Voter {
    * HTTP/2, where one certificate has both): `casting` are names of nodes to which this page never says who its user is.
    */
   async cast(id) {
-    const body = /** @type {Uint8Array<ArrayBuffer>} */ ((await this.secrets(id)).body);
+    const secrets = await this.secrets(id);
+    const body = /** @type {Uint8Array<ArrayBuffer>} */ (secrets.body);
     const headers = { "Content-Type": "application/octet-stream" };
     const answer = await (await send(this.casting, "/api/votes", { method: "POST", headers, body })).json();
-    const recorded = await this.log.receipt(utf8(answer.receipt), body);
+    const recorded = await this.log.receipt(utf8(answer.receipt), body, { election: unbase64url(id), eid: secrets.eid });
     demand(recorded.index === answer.index, "the receipt is for another place than the answer says");
     await this.#keep(id, { receipt: answer.receipt, recorded });
     return recorded;

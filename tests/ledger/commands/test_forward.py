@@ -240,12 +240,15 @@ def test_a_question_is_no_longer_than_a_frame_may_be() -> None:
     assert node.batches == [[small], [large], [small, small]]
 
 
-def test_an_answer_that_does_not_fit_the_question_is_an_error_and_no_verdict() -> None:
+@pytest.mark.parametrize("answer", [[], 7, [7, 7], *([["verdict", 0, index, True, "", ""]] for index in (0, 2**60))])
+async def test_a_false_answer_is_no_verdict_and_leaves_nothing_waiting(answer: Any) -> None:
     node = Node(RECORDED)
+    node.core.term = node.terms[0] = 0
 
-    async def short(*_: object) -> list[list[object]]:
-        return []
+    async def lie(*_: object) -> Any:
+        return answer
 
-    node._ask = short  # type: ignore[method-assign, assignment]
-    with pytest.raises(ValueError):
-        node.submit()
+    node._ask = lie  # type: ignore[method-assign, assignment]
+    with pytest.raises(Unavailable):
+        await node.forwarder.forward(b"command", receipt=True, timeout_s=0.01)
+    await asyncio.wait_for(asyncio.gather(*node.forwarder._tasks), 5)

@@ -1,6 +1,7 @@
 """What no scenario may show: a core that stops, and input that it must refuse whole."""
 
 import random
+from contextlib import suppress
 from dataclasses import replace
 
 import pytest
@@ -124,10 +125,26 @@ def test_one_member_cannot_use_up_the_terms() -> None:
     assert (made.nodes[1].core.term, made.nodes[1].core.role) == (1, "leader")
 
 
-def test_a_node_that_was_away_believes_the_term_that_a_majority_is_at() -> None:
+def test_a_node_that_has_a_leader_follows_no_jump_of_terms() -> None:
+    with pytest.raises(Lie, match="far beyond"):
+        cluster().deliver(Heartbeat(3, 2, 3 * MAX_TERM_STEP, 0, 0))
+
+
+def test_two_nodes_whose_terms_a_third_drove_apart_elect_a_leader_without_it() -> None:
     made = cluster()
-    far = 3 * MAX_TERM_STEP
-    with pytest.raises(Lie):
-        made.deliver(Heartbeat(1, 2, far, 0, 0))
-    made.deliver(VoteReply(3, 2, far, False))
-    assert made.nodes[2].core.term == far
+    for step in (1, 2, 3):
+        made.deliver(VoteReply(3, 1, step * MAX_TERM_STEP, False))
+    made.crash(3)
+    for node in (1, 2) * 100:
+        made.tick(node)
+        with suppress(Lie):
+            made.stabilize()
+    assert sorted(made.nodes[node].core.role for node in (1, 2)) == ["follower", "leader"]
+
+
+def test_no_number_of_steps_leads_beyond_the_highest_term_of_the_moment() -> None:
+    made = cluster()
+    made.nodes[1].core.belief.highest_term = lambda: 100
+    made.deliver(VoteReply(3, 1, 100, False))
+    with pytest.raises(Lie, match="far beyond"):
+        made.deliver(VoteReply(3, 1, 101, False))

@@ -420,3 +420,10 @@ def test_whoever_comes_back_or_leads_anew_must_see_it_again(lose: Callable[[Cosi
     cluster.leader.ask(4)
     cluster.deliver()
     assert cluster.leader.agrees(4)
+
+
+def test_a_size_whose_root_is_no_longer_in_memory_is_not_signed() -> None:
+    cluster, grown = Cluster(), tree(10_000)
+    grown._cache.clear()
+    cluster.nodes[2].on_sign(1, 7, grown)
+    assert (cluster.told, cluster.nodes[2].signed_size) == ([], 0)

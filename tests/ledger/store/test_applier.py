@@ -195,7 +195,9 @@ async def test_private_parts_go_as_a_committed_erasure_says_and_no_others(dsn: s
 
 async def test_of_a_run_only_those_go_whose_public_part_names_what_is_erased(dsn: str) -> None:
     casts = [NewEvent("BallotCast", encode_map({"eid": eid * 32}), b"secret") for eid in (b"a", b"b", b"a")]
-    erasing = NewEvent("PrivateErased", encode_map({"kind": "BallotCast", "first": 1, "last": 99, "of": b"a" * 32}))
+    erasing = NewEvent(
+        "PrivateErased", encode_map({"kind": "BallotCast", "first": 1, "last": 99, "of": casts[0].public})
+    )
     entries = await log(dsn, chain([*casts, erasing]))
     await applied(dsn, entries, 5)
     with psycopg.connect(dsn) as connection:

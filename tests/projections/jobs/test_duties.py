@@ -4,14 +4,20 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Sequence
+from contextlib import closing
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, LiteralString, cast
+from unittest.mock import AsyncMock
 
 import pytest
 from prometheus_client import Counter
 
+from ballot.ledger.commands.queue import Verdict
+from ballot.ledger.decision import NewEvent
 from ballot.ledger.errors import Unavailable
 from ballot.ledger.format import rsa
+from ballot.ledger.format.entry import encode_map
 from ballot.ledger.node import Node
 from ballot.projections import trustees
 from ballot.projections.jobs import duty, trustee_keys
@@ -21,6 +27,7 @@ from ballot.projections.rows import Connection
 from ballot.voting.trustee import product
 from tests.world.election import ELECTION, trustee_election_log
 from tests.world.keys import factors_of, trustee_key
+from tests.world.log import chain
 
 
 async def _never(size: int) -> bytes:
@@ -33,6 +40,21 @@ async def test_the_key_waits_for_a_checkpoint_that_no_majority_signs_yet(monkeyp
     cut_off = SimpleNamespace(cosigner=SimpleNamespace(want=int), notes=SimpleNamespace(covering=_never))
     with pytest.raises(Unavailable, match="no majority"):
         await trustee_keys.Releasing(cast(Node, cut_off), "")._covering(7)
+
+
+async def test_a_node_has_its_key_whatever_the_leader_recorded_with_the_offer(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    """Else the leader could spoil the keys of all others, and nobody could ever count."""
+    keys, offered = SimpleNamespace(rsa=trustee_key(1), all_rsa=[trustee_key(1)]), trustee_key(2)
+    monkeypatch.setattr(rsa, "generate", lambda bits: offered)
+    node = AsyncMock(settings=SimpleNamespace(node=1, keys=keys, state_file=tmp_path / "state"))
+    node.cosigner.keys, node.forwarder.forward.return_value = keys, Verdict(1, 2)
+    node.table.read.return_value = chain([NewEvent("TrusteeKeyOffered", b"", encode_map({"sealed": b"spoiled"}))])[1:]
+    with closing(trustee_keys.Offering(node, "", 1)) as offering:
+        await offering.work(cast(Any, None), {})
+    found = await trustee_keys.Releasing(node, "")._own({"offered_at": 2, "n": rsa.modulus(offered)})
+    assert rsa.modulus(found) == rsa.modulus(offered)
 
 
 async def test_a_released_key_that_is_none_counts_as_withheld(monkeypatch: pytest.MonkeyPatch) -> None:
