@@ -5,6 +5,7 @@ Rows are loaded from this node's tables, with one query for a whole batch, and s
 changes them too, so they are never old. Each row knows the newest entry in it, so applying one twice does no harm.
 """
 
+from collections import deque
 from collections.abc import Iterable, Sequence
 from typing import Any
 
@@ -20,16 +21,25 @@ KEEP_ROWS = 50_000
 class Facts(KeptRows):
     def __init__(self) -> None:
         super().__init__(KEEP_ROWS)
-        self._in_flight: dict[Place, list[tuple[int, Put]]] = {}
+        self._in_flight: dict[Place, deque[tuple[int, Put]]] = {}
+        # Rows with all their changes in flight. Every ballot changes its election's row, and must not add up the others.
+        self._ahead: dict[Place, Row | None] = {}
         self._clears: list[tuple[int, Clear]] = []
         self._missed: list[tuple[int, list[Change]]] | None = None
 
     def get(self, table: str, *key: Any) -> Row | None:
         """The row, as if everything on its way were committed. Raises KeyError if it was not loaded, which is a bug."""
         place = (table, key)
+        if place not in self._in_flight:
+            return self._changed(place) if self._clears else self._kept[place]
+        if place not in self._ahead:
+            self._ahead[place] = self._changed(place)
+        return self._ahead[place]
+
+    def _changed(self, place: Place) -> Row | None:
         row = self._kept[place]
         changes: list[tuple[int, Change]] = [*self._in_flight.get(place, ())]
-        if clears := [clear for clear in self._clears if clear[1].table == table]:
+        if clears := [clear for clear in self._clears if clear[1].table == place[0]]:
             changes = sorted([*changes, *clears], key=lambda change: change[0])
         for index, change in changes:
             if isinstance(change, Put):
@@ -56,13 +66,17 @@ class Facts(KeptRows):
             for change in fold(entry):
                 if isinstance(change, Put):
                     place = (change.table, change.key)
-                    self._in_flight.setdefault(place, []).append((entry.index, change))
+                    self._in_flight.setdefault(place, deque()).append((entry.index, change))
+                    if place in self._ahead:
+                        self._ahead[place] = merge(self._ahead[place], change, entry.index)
                 else:
+                    self._ahead.clear()
                     self._clears.append((entry.index, change))
 
     def rewind(self) -> None:
         self._in_flight.clear()
         self._clears.clear()
+        self._ahead.clear()
 
     def applied(self, index: int, changes: list[Change]) -> None:
         """Entry `index` is applied in the tables."""
@@ -71,6 +85,7 @@ class Facts(KeptRows):
         self._merge(index, changes)
 
     def _merge(self, index: int, changes: list[Change]) -> None:
+        self._ahead.clear()
         for change in changes:
             self.change(index, change)
             if isinstance(change, Clear):
@@ -79,7 +94,8 @@ class Facts(KeptRows):
             place = (change.table, change.key)
             flying = self._in_flight.get(place)
             if flying is not None:
-                flying[:] = [other for other in flying if other[0] > index]
+                while flying and flying[0][0] <= index:
+                    flying.popleft()
                 if not flying:
                     del self._in_flight[place]
 

@@ -6,9 +6,11 @@ so applying one twice does no harm.
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Any
+
+import msgspec
 
 IN_FORCE = "in force"
 """The key of the only row in `cluster_members` and in `pages`."""
@@ -31,8 +33,7 @@ class Table:
         return tuple(self.types)
 
 
-@dataclass(frozen=True, slots=True)
-class Put:
+class Put(msgspec.Struct, frozen=True):
     """Sets `values` in one row, and adds `add` to its counters. Makes the row if there is none. Other columns do not
     change.
 
@@ -42,13 +43,12 @@ class Put:
 
     table: str
     key: Key
-    values: Mapping[str, Any] = field(default_factory=dict)
-    add: Mapping[str, int] = field(default_factory=dict)
+    values: Mapping[str, Any] = msgspec.field(default_factory=dict)
+    add: Mapping[str, int] = msgspec.field(default_factory=dict)
     once: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Clear:
+class Clear(msgspec.Struct, frozen=True):
     """Deletes the rows of `table` in which `column` is `value`."""
 
     table: str
@@ -138,14 +138,14 @@ _ALL = (
     _table("casts", "eid bid", "eid bytea, bid bytea, name bytea, cast_at bigint", public=False),
 )
 TABLES: Mapping[str, Table] = MappingProxyType({table.name: table for table in _ALL})
+_KEY_TYPES = {table.name: [table.types[column] for column in table.key] for table in _ALL}
 
 
 def merge(row: Row | None, change: Put, at: int) -> Row:
     """The row after the `change` of entry `at`, unless the row has it already. Counters begin at 0."""
     if row is not None and (change.once or row["at"] >= at):
         return row
-    table = TABLES[change.table]
-    merged = dict(zip(table.key, change.key, strict=True)) if row is None else dict(row)
+    merged = dict(zip(TABLES[change.table].key, change.key, strict=True)) if row is None else dict(row)
     merged.update(change.values)
     for column, amount in change.add.items():
         merged[column] = (merged.get(column) or 0) + amount
@@ -176,11 +176,12 @@ def fits(change: Change) -> bool:
 
 def key_fits(table: str, key: Key) -> bool:
     """Whether the table could have a row with this key."""
-    columns, types = TABLES[table].key, TABLES[table].types
-    return all(
-        _fits(types[column], part) and (type(part) is int or len(part) <= LONGEST_KEY)
-        for column, part in zip(columns, key, strict=True)
-    )
+    kinds = _KEY_TYPES[table]
+    return len(key) == len(kinds) and all(map(_fits_key, kinds, key))
+
+
+def _fits_key(kind: str, part: Any) -> bool:
+    return _fits(kind, part) and (type(part) is int or len(part) <= LONGEST_KEY)
 
 
 def _fits(kind: str, value: Any) -> bool:
