@@ -32,3 +32,9 @@ def test_a_command_says_what_it_does_and_what_its_options_and_arguments_are(path
     for one in ALL[path].params:
         names = one.human_readable_name.replace("...", "").split("|")
         assert one.help if isinstance(one, click.Option) else any(name in told for name in names), one.name
+
+
+def test_every_command_takes_an_election_whose_id_begins_with_a_hyphen() -> None:
+    for path, command in ALL.items():
+        if any(isinstance(one, click.Argument) and one.name == "election" for one in command.params):
+            assert command.make_context("", ["-" + "A" * 21], resilient_parsing=True).params["election"], path

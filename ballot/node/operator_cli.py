@@ -6,6 +6,7 @@ from typing import BinaryIO
 import click
 
 from ..errors import in_one_line
+from ..people.prompts import ElectionCommand, election_argument
 from .config import settings_or_exit
 
 MOST_MESSAGE = 1 << 20
@@ -46,10 +47,10 @@ def _change_role(email: str, role: str, *, grant: bool) -> None:
         asyncio.run(change_role(settings_or_exit(), email, role, grant=grant))
 
 
-@operator.command("release")
-@click.argument("election")
+@operator.command("release", cls=ElectionCommand)
+@election_argument
 @click.argument("file", type=click.File("rb"))
-def operator_release(election: str, file: BinaryIO) -> None:
+def operator_release(election: bytes, file: BinaryIO) -> None:
     """Release a lost node's trustee key for ELECTION.
 
     This is needed only if too few nodes are left to open the ballots, in an election without invited trustees. All
@@ -57,12 +58,11 @@ def operator_release(election: str, file: BinaryIO) -> None:
     """
     from ..keys.pem import private_pems
     from ..ledger.format import rsa
-    from ..ledger.format.base64url import unb64
     from .operator import release_key
 
     with in_one_line(ValueError):
         owners = [rsa.load_private(pem, checked=True) for pem in private_pems(file.read())]
-        index = asyncio.run(release_key(settings_or_exit(), unb64(election), owners))
+        index = asyncio.run(release_key(settings_or_exit(), election, owners))
     click.echo(f"released, entry {index}")
 
 
