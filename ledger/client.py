@@ -5,21 +5,22 @@ Whoever can open the socket can do everything that an operator can. The permissi
 """
 
 import asyncio
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, cast
 
 import msgspec
 
-from .commands.forward import give_up
 from .errors import Unavailable
 from .peers.wire import FrameProtocol
 
 CONNECT_TIMEOUT_S = 1.0
 # Longer than any limit of the ledger process: only one that hangs takes so long.
 ANSWER_TIMEOUT_S = 30.0
+MAX_BATCH, MAX_BATCH_BYTES = 100, 1 << 20
 
 
-class Answer(msgspec.Struct, frozen=True):
+class Answer(msgspec.Struct, frozen=True, array_like=True):
     """The result of a command. `refusal` is empty if the command is recorded; then the other fields describe its entry.
 
     `proof` and `note` are there only if a receipt was asked for: `proof` shows that leaf `index - 1` is in the
@@ -39,6 +40,28 @@ class Answer(msgspec.Struct, frozen=True):
     note: bytes = b""
 
 
+@dataclass(slots=True)
+class _Submission:
+    """Commands that came in one turn of the event loop and share a request. `how` is (receipt, timeout_s)."""
+
+    how: tuple[bool, float]
+    size: int = 0
+    commands: list[bytes] = field(default_factory=list)
+    answers: list[asyncio.Future[Any]] = field(default_factory=list)
+
+
+def _give_up(waited: asyncio.Future[Any], reason: str) -> None:
+    if not waited.done():
+        waited.set_exception(Unavailable(reason))
+
+
+def _answer_of(said: Any) -> Answer:
+    """Raises Unavailable if the ledger process gave a reason instead."""
+    if isinstance(said, str):
+        raise Unavailable(said)
+    return msgspec.convert(said, Answer)
+
+
 class LedgerClient:
     def __init__(self, socket: Path) -> None:
         self._socket = socket
@@ -46,6 +69,8 @@ class LedgerClient:
         self._connecting = asyncio.Lock()
         self._asked: dict[int, asyncio.Future[Any]] = {}
         self._numbers = 0
+        self._collecting: dict[tuple[bool, float], _Submission] = {}
+        self._sending: set[asyncio.Task[None]] = set()
 
     async def _connected(self) -> FrameProtocol:
         if self._link is not None and self._link.is_open:
@@ -74,8 +99,7 @@ class LedgerClient:
     def _on_lost(self, link: FrameProtocol) -> None:
         asked, self._asked = self._asked, {}
         for future in asked.values():
-            if not future.done():
-                future.set_exception(Unavailable("this node's ledger process went away: outcome unknown"))
+            _give_up(future, "this node's ledger process went away: outcome unknown")
 
     async def call(self, method: str, argument: Any = None) -> Any:
         """Asks the ledger process. Raises Unavailable: the outcome is unknown, and the same call may be made again."""
@@ -84,8 +108,8 @@ class LedgerClient:
         self._numbers += 1
         number = self._numbers
         future = self._asked[number] = loop.create_future()
-        hangs = Unavailable("this node's ledger process does not answer: outcome unknown")
-        timer = loop.call_later(ANSWER_TIMEOUT_S, give_up, future, hangs)
+        hangs = "this node's ledger process does not answer: outcome unknown"
+        timer = loop.call_later(ANSWER_TIMEOUT_S, _give_up, future, hangs)
         try:
             if not link.send([number, method, argument]):
                 raise Unavailable("this node's ledger process went away")
@@ -96,13 +120,31 @@ class LedgerClient:
 
     async def submit(self, command: bytes, *, receipt: bool = False, timeout_s: float = 8.0) -> Answer:
         """Records a command, or returns the name of the refusal. Raises Unavailable."""
-        fields = await self.call("submit", [command, receipt, timeout_s])
-        fields["proof"] = tuple(fields.get("proof", ()))
-        return Answer(**fields)
+        loop, how = asyncio.get_running_loop(), (receipt, timeout_s)
+        batch = self._collecting.get(how)
+        if batch is None or len(batch.commands) == MAX_BATCH or batch.size + len(command) > MAX_BATCH_BYTES:
+            batch = self._collecting[how] = _Submission(how)
+            task = loop.create_task(self._send(batch))
+            self._sending.add(task)
+            task.add_done_callback(self._sending.discard)
+        batch.size += len(command)
+        batch.commands.append(command)
+        batch.answers.append(answer := loop.create_future())
+        return _answer_of(await answer)
+
+    async def _send(self, batch: _Submission) -> None:
+        self._collecting.pop(batch.how, None)
+        try:
+            results = await self.call("submit", [batch.commands, *batch.how])
+        except Unavailable as error:
+            results = [str(error)] * len(batch.answers)
+        for answer, result in zip(batch.answers, results, strict=True):
+            if not answer.done():
+                answer.set_result(result)
 
     async def order(self, order: bytes, timeout_s: float = 8.0) -> Answer:
         """Orders a change of members in the name of this node's operator. Raises Unavailable."""
-        return Answer(**await self.call("order", [order, timeout_s]))
+        return _answer_of(await self.call("order", [order, timeout_s]))
 
     async def status(self) -> dict[str, Any]:
         """Role, term, indexes, peers and clock of this node."""

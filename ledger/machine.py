@@ -40,8 +40,8 @@ class StateMachine(Protocol):
     def decide_forwarded(self, command: bytes, now_us: int) -> Decision:
         """The same for a command that another node sends, which may be dishonest."""
 
-    def checked(self, command: bytes) -> AbstractContextManager[None]:
-        """While this lasts, the signatures in this command need no other check here: this node's own HTTP worker has
+    def checked(self, commands: Sequence[bytes]) -> AbstractContextManager[None]:
+        """While this lasts, the signatures in these commands need no other check here: this node's own HTTP worker has
         checked them.
         """
 

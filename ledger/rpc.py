@@ -12,8 +12,14 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from msgspec.structs import astuple
+
+from .client import Answer
+from .commands.forward import Result
+from .commands.queue import Verdict
 from .errors import Unavailable
 from .format.entry import Entry
+from .format.merkle import MissingTile
 from .format.proof import ProofError
 from .members.orders import signed
 from .node import Node
@@ -24,6 +30,7 @@ from .raft.messages import NotLeader
 log = logging.getLogger("ballot.rpc")
 
 PEER_TIMEOUT_S = 2.0
+CHECKPOINT_TIMEOUT_S = 8.0
 
 Method = Callable[[Any], Awaitable[Any]]
 
@@ -75,55 +82,70 @@ class RpcServer:
         number, method, argument = frame
         try:
             link.send([number, True, await self._methods[method](argument)])
-        except (Unavailable, NotLeader, PeerLost, TimeoutError, ProofError, LookupError) as error:
-            link.send([number, False, str(error) or type(error).__name__])
-        except Exception:
-            log.exception("a call failed", extra={"method": method})
-            link.send([number, False, "internal error"])
+        except Exception as error:
+            link.send([number, False, _reason(method, error)])
 
     # -- methods
 
-    async def _submit(self, argument: Any) -> dict[str, Any]:
-        command, receipt, timeout_s = argument
+    async def _submit(self, argument: Any) -> list[Any]:
+        """For each command the fields of an `Answer`, or the reason why there is none."""
+        commands, receipt, timeout_s = argument
         node = self._node
-        with node.machine.checked(command):
-            verdict = await node.forwarder.forward(command, receipt=receipt, timeout_s=timeout_s)
-        if verdict.refusal:
-            return {"index": verdict.index, "refusal": verdict.refusal, "detail": verdict.detail}
-        entry = (await node.read_committed(verdict.index, verdict.index))[0]
-        answer = {
-            "index": entry.index,
-            "new": verdict.new,
-            "kind": entry.kind,
-            "time_us": entry.time_us,
-            "header": entry.header,
-            "public": entry.public,
-            "salt": entry.salt,
-        }
-        if receipt:
-            if entry.private_digest and entry.private is None:
-                # A receipt needs the salt, which is erased with the private part after the close.
-                raise Unavailable("recorded, but its private part is being erased")
-            answer |= await self._receipt(entry)
-        return answer
+        with node.machine.checked(commands):
+            results = await node.forwarder.forward_all(commands, receipt=receipt, timeout_s=timeout_s)
+        recorded = [one.index for one in results if isinstance(one, Verdict) and not one.refusal]
+        note = await self._checkpoint_over(max(recorded)) if receipt and recorded else None
+        answers: list[Any] = []
+        for result in results:
+            try:
+                answers.append(astuple(await self._answer_to(result, note)))
+            except Exception as error:
+                answers.append(_reason("submit", error))
+        return answers
 
-    async def _order(self, argument: Any) -> dict[str, Any]:
+    async def _answer_to(self, verdict: Result, note: bytes | None) -> Answer:
+        """With a receipt, unless `note` is None. Raises Unavailable."""
+        if isinstance(verdict, Exception):
+            raise verdict
+        if verdict.refusal:
+            return Answer(verdict.index, verdict.refusal, verdict.detail)
+        [entry] = await self._node.read_committed(verdict.index, verdict.index)
+        return Answer(
+            entry.index,
+            new=verdict.new,
+            kind=entry.kind,
+            time_us=entry.time_us,
+            header=entry.header,
+            public=entry.public,
+            salt=entry.salt,
+            proof=() if note is None else await self._proof(entry, note),
+            note=note or b"",
+        )
+
+    async def _order(self, argument: Any) -> Any:
         """A change of members, which this node signs in its operator's name."""
         order, timeout_s = argument
         node = self._node
         place = node.members.current.origin, node.core.log.conf_index, node.settings.node
-        return await self._submit([signed(order, *place, node.cosigner.keys.rsa), False, timeout_s])
+        return (await self._submit([[signed(order, *place, node.cosigner.keys.rsa)], False, timeout_s]))[0]
 
-    async def _receipt(self, entry: Entry) -> dict[str, Any]:
-        try:
-            async with asyncio.timeout(8):
-                note = await self._node.notes.covering(entry.index)
-                size = size_of(note)
-                if size > self._node.applier.tree.size:
-                    await self._node.applier.reached(size)
-        except TimeoutError as error:
-            raise Unavailable("recorded, but a majority has not signed a checkpoint yet: try again") from error
-        return {"note": note, "proof": await self._inclusion([entry.index, size])}
+    async def _checkpoint_over(self, index: int) -> bytes:
+        """A checkpoint with this entry, of a tree that this node has. Empty if none comes in time."""
+        with suppress(TimeoutError):
+            async with asyncio.timeout(CHECKPOINT_TIMEOUT_S):
+                note = await self._node.notes.covering(index)
+                if size_of(note) > self._node.applier.tree.size:
+                    await self._node.applier.reached(size_of(note))
+                return note
+        return b""
+
+    async def _proof(self, entry: Entry, note: bytes) -> tuple[bytes, ...]:
+        if entry.private_digest and entry.private is None:
+            # A receipt needs the salt, which is erased with the private part after the close.
+            raise Unavailable("recorded, but its private part is being erased")
+        if not note:
+            raise Unavailable("recorded, but a majority has not signed a checkpoint yet: try again")
+        return tuple(await self._inclusion([entry.index, size_of(note)]))
 
     async def _status(self, _: Any) -> dict[str, Any]:
         node = self._node
@@ -195,8 +217,11 @@ class RpcServer:
     async def _inclusion(self, argument: Any) -> list[bytes]:
         index, size = argument
         tree = self._node.applier.tree
-        await self._node.applier.fetch_tiles(tree.inclusion_tiles(index - 1, size))
-        return tree.inclusion_proof(index - 1, size)
+        try:
+            return tree.inclusion_proof(index - 1, size)
+        except MissingTile:
+            await self._node.applier.fetch_tiles(tree.inclusion_tiles(index - 1, size))
+            return tree.inclusion_proof(index - 1, size)
 
     async def _consistency(self, argument: Any) -> list[bytes]:
         old, new = argument
@@ -209,6 +234,14 @@ class RpcServer:
 
     async def _witness(self, argument: Any) -> None:
         await self._node.notes.keep_witness(*argument)
+
+
+def _reason(method: str, error: Exception) -> str:
+    """What the caller is told. An error that nobody expected goes into the log instead."""
+    if isinstance(error, Unavailable | NotLeader | PeerLost | TimeoutError | ProofError | LookupError):
+        return str(error) or type(error).__name__
+    log.error("a call failed", extra={"method": method}, exc_info=error)
+    return "internal error"
 
 
 def private_socket(path: Path) -> socket.socket:

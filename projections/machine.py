@@ -102,11 +102,12 @@ class ElectionMachine:
         return refuse_unsigned(self._facts, asked) or refuse_malformed(decision) or decision
 
     @contextmanager
-    def checked(self, command: bytes) -> Iterator[None]:
+    def checked(self, commands: Sequence[bytes]) -> Iterator[None]:
         ballots = set()
-        with suppress(CommandError):
-            if isinstance(asked := decode_command(command), c.CastBallot):
-                ballots.add((asked.election, asked.body))
+        for command in commands:
+            with suppress(CommandError):
+                if isinstance(asked := decode_command(command), c.CastBallot):
+                    ballots.add((asked.election, asked.body))
         self._standing.checked |= ballots
         try:
             yield

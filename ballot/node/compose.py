@@ -17,6 +17,7 @@ from ..loop_watch import LoopWatch
 from .config import ConfigError, Settings, read_settings
 from .logs import configure
 from .mail_sender import make_mailer
+from .run import relax_collector
 
 
 def create_application() -> Any:
@@ -26,6 +27,7 @@ def create_application() -> Any:
     app = create_app(make_deps(settings))
     if settings.held_ms:
         app.add_middleware(_Watched(settings.held_ms / 1000))
+    relax_collector()
     return app
 
 

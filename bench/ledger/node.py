@@ -33,7 +33,7 @@ class NoteMachine:
 
     decide_forwarded = decide
 
-    def checked(self, command: bytes) -> AbstractContextManager[None]:
+    def checked(self, commands: Sequence[bytes]) -> AbstractContextManager[None]:
         return nullcontext()
 
     def proposed(self, entries: Sequence[Entry]) -> None: ...

@@ -11,7 +11,6 @@ import logging
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any
 
 from ..errors import Unavailable
 from ..peers.transport import PeerLost, Transport
@@ -29,16 +28,19 @@ SETTLE_S = 0.05
 MAX_QUESTION_BYTES = 1 << 20
 
 
-def give_up(waited: asyncio.Future[Any], error: Exception) -> None:
-    """Ends the waiting with an error. A timer with this function costs a fifth of `asyncio.timeout`."""
-    if not waited.done():
-        waited.set_exception(error)
+Result = Verdict | Exception
 
 
 @dataclass(slots=True)
 class _Waiting:
     request: Request
-    verdict: asyncio.Future[Verdict]
+    verdict: asyncio.Future[Result]
+
+
+def _fail(waiting: Sequence[_Waiting], error: Exception) -> None:
+    for one in waiting:
+        if not one.verdict.done():
+            one.verdict.set_result(error)
 
 
 class Forwarder:
@@ -51,19 +53,25 @@ class Forwarder:
 
     async def forward(self, command: bytes, *, receipt: bool, timeout_s: float) -> Verdict:
         """Returns the final result, when this node has applied it. Raises Unavailable."""
+        [result] = await self.forward_all([command], receipt=receipt, timeout_s=timeout_s)
+        if isinstance(result, Exception):
+            raise result
+        return result
+
+    async def forward_all(self, commands: Sequence[bytes], *, receipt: bool, timeout_s: float) -> list[Result]:
+        """The same for several commands. Errors are returned, so that one command does not spoil the others."""
         loop = asyncio.get_running_loop()
-        waiting = _Waiting(Request(command, receipt), loop.create_future())
+        waiting = [_Waiting(Request(command, receipt), loop.create_future()) for command in commands]
         if not self._waiting:
             loop.call_soon(self._send)
-        self._waiting.append(waiting)
+        self._waiting += waiting
         unknown = Unavailable(f"no majority of the nodes answered within {timeout_s:g} s")
-        timer = loop.call_later(timeout_s, give_up, waiting.verdict, unknown)
+        timer = loop.call_later(timeout_s, _fail, waiting, unknown)
         try:
-            return await waiting.verdict
-        except Overloaded as error:
-            raise Unavailable(f"the ledger is overloaded: {error}") from error
+            return [await one.verdict for one in waiting]
         finally:
             timer.cancel()
+            _fail(waiting, unknown)
 
     def _send(self) -> None:
         while self._waiting:
@@ -93,14 +101,13 @@ class Forwarder:
                 if not all(one.verdict.done() for one in waiting):
                     await asyncio.sleep(RETRY_S)
         except Exception as error:
-            for one in waiting:
-                give_up(one.verdict, error)
+            _fail(waiting, error)
 
-    def _conclude(self, verdict: asyncio.Future[Verdict], outcome: Outcome) -> None:
+    def _conclude(self, verdict: asyncio.Future[Result], outcome: Outcome) -> None:
         if verdict.done():
             return
         if isinstance(outcome, Overloaded):
-            verdict.set_exception(outcome)
+            verdict.set_result(Unavailable(f"the ledger is overloaded: {outcome}"))
         elif isinstance(outcome, Verdict) and self._core.log.term(outcome.index) == outcome.term:
             verdict.set_result(outcome)
 

@@ -75,6 +75,6 @@ def test_a_node_checks_a_ballot_once_for_each_election() -> None:
 
 def test_what_the_own_worker_checked_counts_until_it_is_answered() -> None:
     machine = ElectionMachine("", Vault(bytes(32)))
-    with machine.checked(c.encode_command(c.CastBallot(ELECTION, GOOD))), machine.checked(b"nonsense"):
+    with machine.checked([b"nonsense", c.encode_command(c.CastBallot(ELECTION, GOOD))]):
         assert machine._standing.checked == {(ELECTION, GOOD)}
     assert machine._standing.checked == set()
