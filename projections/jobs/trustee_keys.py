@@ -52,7 +52,9 @@ class Offering(Duty):
 
     async def work(self, connection: Connection, election: Row) -> None:
         """An offer without an answer is made again."""
-        self._offer = self._offer or await asyncio.get_running_loop().run_in_executor(self._maker, self._make)
+        if self._offer is None:
+            made = await asyncio.get_running_loop().run_in_executor(self._maker, self._make)
+            self._offer = made
         await ask(self._node, self._offer)
         self._offer = None
 
