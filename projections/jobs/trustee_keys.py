@@ -46,9 +46,10 @@ class Offering(Duty):
 
     def due(self) -> tuple[LiteralString, Sequence[Any]]:
         """One row without an election, if there are too few keys."""
-        number, own = self._node.settings.node, self._node.cosigner.keys.rsa
-        spare = self._spare if self._node.membership.holds(number) else 0
-        return _SHORT, (number, key_hash(rsa.modulus(own)), spare)
+        number = self._node.settings.node
+        if not self._node.membership.holds(number):
+            return _SHORT, (number, b"", 0)  # None of its own keys is in force.
+        return _SHORT, (number, key_hash(rsa.modulus(self._node.cosigner.keys.rsa)), self._spare)
 
     async def work(self, connection: Connection, election: Row) -> None:
         """An offer without an answer is made again."""

@@ -27,7 +27,7 @@ from ballot.projections.rows import Connection
 from ballot.voting.trustee import product
 from tests.world.election import ELECTION, trustee_election_log
 from tests.world.keys import factors_of, trustee_key
-from tests.world.log import chain
+from tests.world.log import chain, members
 
 
 async def _never(size: int) -> bytes:
@@ -40,6 +40,12 @@ async def test_the_key_waits_for_a_checkpoint_that_no_majority_signs_yet(monkeyp
     cut_off = SimpleNamespace(cosigner=SimpleNamespace(want=int), notes=SimpleNamespace(covering=_never))
     with pytest.raises(Unavailable, match="no majority"):
         await trustee_keys.Releasing(cast(Node, cut_off), "")._covering(7)
+
+
+def test_a_node_that_is_no_member_yet_offers_no_key_and_asks_for_none_of_its_own() -> None:
+    node = SimpleNamespace(settings=SimpleNamespace(node=4), membership=members(3))
+    with closing(trustee_keys.Offering(cast(Node, node), "", 2)) as offering:
+        assert offering.due()[1][-1] == 0
 
 
 async def test_a_node_has_its_key_whatever_the_leader_recorded_with_the_offer(
