@@ -27,6 +27,12 @@ SIZES: dict[str, dict[str, Any]] = {
     "desktop": {"viewport": {"width": 1280, "height": 900}},
 }
 SMALL: dict[str, Any] = {"viewport": {"width": 320, "height": 640}}
+OF_2022 = """
+for (const name of ["with", "toSpliced", "toSorted", "toReversed"]) delete Array.prototype[name];
+delete URL.canParse, delete URL.parse, delete AbortSignal.timeout, delete AbortSignal.any, delete Object.groupBy;
+delete Promise.withResolvers, delete ReadableStream.prototype[Symbol.asyncIterator];
+"""
+"""Takes away what phones of spring 2022 do not have. Every page of every test runs without it."""
 
 
 @asynccontextmanager
@@ -53,13 +59,12 @@ async def profile(chromium: Browser, size: str, script: str = "", **more: Any) -
     complaints: list[str] = []
     context.on("weberror", lambda found: complaints.append(str(found.error)))
     context.on("console", lambda said: complaints.append(said.text) if "Security Policy" in said.text else None)
-    if script:
-        await context.add_init_script(script)
+    await context.add_init_script(f"if (location.protocol !== 'about:') {{ {OF_2022} {script} }}")
     try:
         yield context
     finally:
         await context.close()
-    assert complaints == []
+    assert not complaints, complaints
 
 
 @asynccontextmanager

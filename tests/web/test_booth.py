@@ -23,8 +23,9 @@ TOMORROW = "const now = Date.now; Date.now = () => now() + 86_400_000"
 NO_ED25519 = """const known = crypto.subtle?.importKey.bind(crypto.subtle);
 if (known) crypto.subtle.importKey = (form, key, kind, ...more) =>
   kind === "Ed25519" ? Promise.reject(new Error("not known")) : known(form, key, kind, ...more)"""
-
-IN_ARABIC = "try { localStorage.setItem('language', 'ar') } catch {}"
+COUNT_TAPS = "globalThis.taps = 1; addEventListener('touchend', () => taps++)"
+"""The first was on the link in the mail."""
+IN_ARABIC = "localStorage.setItem('language', 'ar')"
 
 
 class Polls(Pages):
@@ -86,18 +87,53 @@ def polls(pages: Pages) -> Polls:
 
 
 async def test_seven_taps_and_one_a_choice_and_no_screen_has_a_flaw(polls: Polls) -> None:
-    async with polls.phone() as context:
-        found = {}
-        page = await polls.enter(context)
-        found["choose"] = await flaws(page)
-        assert UNSENT in await page.title()
+    email = next(polls.emails)
+    async with polls.phone(COUNT_TAPS, **SMALL) as context:
+        page = await context.new_page()
+        await page.goto(polls.booth)
+        await page.tap("#email")
+        await page.keyboard.insert_text(email)
+        assert await flaws(page) == []
+        await page.tap("button.main")
+        await page.tap("#code")  # To paste it.
+        await page.keyboard.insert_text(await polls.town.postbox.code(email))
+        assert await flaws(page) == []
+        await page.tap("button.main")
+        await page.wait_for_selector("#question-0")
+        assert await flaws(page) == [] and UNSENT in await page.title()
         await choose(page)
-        found["review"] = await flaws(page)
-        assert UNSENT in await page.title()
+        assert await flaws(page) == [] and UNSENT in await page.title()
         await cast(page)
-        found["recorded"] = await flaws(page)
-        assert found == {"choose": [], "review": [], "recorded": []}
+        assert await flaws(page) == []
         assert "3 servers have signed" in await page.inner_text(".recorded")
+        assert await page.evaluate("taps") == 7 + 2
+
+
+async def tap_without(page: Page, lost: str, button: str = "button.main") -> None:
+    """A tap while these addresses cannot be reached, until the page says so."""
+    await page.route(lost, lambda route: route.abort())
+    await page.tap(button)
+    await page.wait_for_selector("text=We cannot reach the servers")
+    await page.unroute(lost)
+
+
+async def test_a_network_that_is_lost_at_each_step_is_told_and_the_same_button_goes_on(polls: Polls) -> None:
+    email, before = next(polls.emails), await polls.town.cast_count(polls.id)
+    async with polls.at(polls.booth, "phone") as page:
+        await page.fill("#email", email)
+        await tap_without(page, "**/api/**")
+        await page.tap("button.main")
+        await page.fill("#code", await polls.town.postbox.code(email))
+        await tap_without(page, "**/api/**")
+        await tap_without(page, "**/api/elections/*")  # The code is used up by now.
+        await page.tap("button.main")
+        await page.route("**/credential", lambda route: route.abort())
+        await choose(page)
+        await tap_without(page, "**/credential", "text=Finish on another device")
+        await tap_without(page, "**/credential")
+        assert await flaws(page) == []
+        await cast(page)
+    assert await polls.town.cast_count(polls.id) == before + 1
 
 
 async def test_a_vote_begun_goes_on_after_a_closed_tab_without_another_code(polls: Polls) -> None:
@@ -132,6 +168,7 @@ async def test_without_a_network_nothing_is_called_recorded_and_the_same_ballot_
         await page.dblclick("text=Cast my vote")
         await page.wait_for_selector("text=safe on this device")
         assert UNSENT in await page.title() and not await page.locator(".recorded").count()
+        assert await flaws(page) == []
         await page.close()
         await context.unroute(CASTS)
         page = await context.new_page()
@@ -153,6 +190,7 @@ async def test_two_tabs_cast_one_vote_and_another_browser_is_told_where_it_was_b
     async with polls.phone() as context:
         page = await polls.sign_in(context, email)
         await page.wait_for_selector("text=You began to vote in another browser")
+        assert await flaws(page) == []
 
 
 async def test_an_odd_browser_votes_all_the_same(polls: Polls) -> None:
@@ -273,6 +311,19 @@ async def test_a_vote_that_is_not_open_says_why_and_when(polls: Polls) -> None:
             assert await flaws(page) == []
 
 
+async def test_who_has_voted_is_told_when_the_vote_was_cancelled(polls: Polls) -> None:
+    email = next(polls.emails)
+    election = await polls.town.open_for([email], [FRUIT, HARBOUR], audience="everyone")
+    async with polls.phone() as context:
+        page = await polls.enter(context, email, f"{polls.url}/vote/#{b64(election)}")
+        await choose(page)
+        await cast(page)
+        await polls.town.organiser.cancel(election)
+        await polls.town.caught_up()
+        await page.reload()
+        await page.wait_for_selector("text=Nothing will be counted")
+
+
 async def test_after_the_count_a_voter_sees_the_ballot_as_it_was_counted(polls: Polls) -> None:
     """The last one: it ends the election."""
     async with polls.phone() as context:
@@ -282,7 +333,11 @@ async def test_after_the_count_a_voter_sees_the_ballot_as_it_was_counted(polls: 
         await polls.town.counted(polls.id)
         await polls.town.caught_up()
         await page.reload()
+        await tap_without(page, "**/api/ledger/**", "text=Show my ballot as counted")
         await page.tap("text=Show my ballot as counted")
         await page.wait_for_selector("#counted")
         counted = await page.locator(".chosen li").all_inner_texts()
         assert [text.split()[-1] for text in counted] == ["Cherry", "No"]
+        assert await flaws(page) == []
+        await page.tap("text=See the vote")
+        await page.wait_for_selector(".winner")

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.async_api import Page
+from playwright.async_api import Page, Route
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.question import Question
@@ -103,17 +103,39 @@ async def test_a_new_election_is_written_down_and_a_closed_tab_loses_nothing(clu
 async def test_voters_are_read_before_they_are_sent_and_can_be_mended(club: Club) -> None:
     name = await club.draft()
     async with club.hands(f"/manage/#{name}/voters") as sue:
-        await sue.write("#roll", "Ada <ada@example.org>\nnobody\ngrace@example.org")
-        assert "2 voters found" in await sue.page.inner_text("main")
+        await sue.write("#roll", "Ada <ada@example.org>\nnobody\ngrace@example.org\n-dot@example.org")
+        assert "3 voters found" in await sue.page.inner_text("main")
         assert "No e-mail address" in await sue.page.inner_text(".refusals")
         assert (await club.town.organiser.election(unb64(name)))["roll_size"] == 0
         await sue.press("main .card button.main")
         await sue.page.wait_for_selector(".roll .people")
+        assert "2 voters are on the roll" in await sue.page.inner_text(".notice.good")
+        assert "-dot@example.org" in await sue.page.inner_text(".refusals"), "only the servers refuse this one"
         assert (await club.town.organiser.election(unb64(name)))["roll_size"] == 2
         await sue.press("[aria-label='Take ada@example.org off the roll']")
         await sue.press("dialog[open] button.danger")
         await sue.page.wait_for_selector("text=ada@example.org is off the roll")
         assert (await club.town.organiser.election(unb64(name)))["roll_size"] == 1
+
+
+async def test_a_roll_above_8_mib_goes_in_pieces_and_goes_on_after_a_lost_network(club: Club, tmp_path: Path) -> None:
+    name, roll, pieces = await club.draft(), tmp_path / "roll.csv", itertools.count()
+    roll.write_text("".join(f"member{number}@example.org;{'x' * 14_000}\n" for number in range(600)))
+
+    async def only_the_first(route: Route) -> None:
+        await (route.abort() if next(pieces) else route.continue_())
+
+    async with club.hands(f"/manage/#{name}/voters") as sue:
+        await sue.page.route("**/roll", only_the_first)
+        await sue.page.set_input_files("input[type=file]", roll)
+        await sue.page.wait_for_selector("text=600 voters found")
+        assert not await sue.page.input_value("#roll"), "a browser needs minutes to lay out a long list"
+        await sue.press("main .card button.main")
+        await sue.page.wait_for_selector("text=The roll: 500 voters")
+        await sue.page.wait_for_selector("text=We cannot reach the servers")
+        await sue.page.unroute("**/roll")
+        await sue.page.click("text=Put 100 voters on the roll")
+        await sue.page.wait_for_selector("text=The roll: 600 voters")
 
 
 async def test_the_vote_opens_when_its_name_is_typed_and_voters_are_reminded_days_later(club: Club) -> None:
@@ -128,7 +150,7 @@ async def test_the_vote_opens_when_its_name_is_typed_and_voters_are_reminded_day
         await sue.press("main .actions button.main")
         await sue.page.wait_for_selector("h1:has-text('The vote is open')")
         assert await flaws(sue.page) == []
-        await sue.page.wait_for_selector("text=you can remind")
+        await sue.page.wait_for_selector("text=You can send a reminder")
         await sue.page.clock.set_fixed_time(datetime.now(UTC) + timedelta(days=2))
         await sue.page.reload()
         await sue.press("main .actions button.main")
@@ -136,20 +158,17 @@ async def test_the_vote_opens_when_its_name_is_typed_and_voters_are_reminded_day
         assert "late@example.org" in await sue.page.inner_text(".roll")
 
 
-async def hold_a_key(club: Club, name: str, email: str, folder: Path) -> None:
+async def hold_a_key(tess: Hands, folder: Path) -> None:
     """A trustee makes a key on the page, and tests the file."""
-    async with club.hands(f"/trustee/#{name}", accept_downloads=True) as tess:
-        await tess.page.evaluate("sessionStorage.removeItem('login')")
-        await sign_in(club, tess, email)
-        await tess.write("#passphrase", PASSPHRASE)
-        await tess.write("#again", PASSPHRASE)
-        async with tess.page.expect_download() as download:
-            await tess.press("main .actions button.main")
-        await (await download.value).save_as(folder / "key.pem")
-        await tess.page.wait_for_selector("#file")
-        assert await flaws(tess.page) == []
-        await open_key(tess, folder)
-        await tess.page.wait_for_selector("text=Your key works.")
+    await tess.write("#passphrase", PASSPHRASE)
+    await tess.write("#again", PASSPHRASE)
+    async with tess.page.expect_download() as download:
+        await tess.press("main .actions button.main")
+    await (await download.value).save_as(folder / "key.pem")
+    await tess.page.wait_for_selector("#file")
+    assert await flaws(tess.page) == []
+    await open_key(tess, folder)
+    await tess.page.wait_for_selector("text=Your key works.")
 
 
 async def sign_in(club: Club, somebody: Hands, email: str) -> None:
@@ -170,22 +189,23 @@ async def open_key(tess: Hands, folder: Path) -> None:
 
 
 async def test_a_trustee_holds_the_key_and_the_result_is_told_and_taken_along(club: Club, tmp_path: Path) -> None:
+    """Both leave their pages open, and each sees what the other has done."""
     voter, email = await club.town.voter(), f"tess{next(numbers)}@example.org"
     name = await club.draft(voter.account.email)
-    async with club.hands(f"/manage/#{name}/trustees") as sue:
+    organiser, election = club.town.organiser, unb64(name)
+    async with club.hands(f"/manage/#{name}/trustees") as sue, club.hands(f"/trustee/#{name}") as tess:
         await sue.write("#name", "Tess Teller")
         await sue.write("#email", email)
         await sue.page.keyboard.press("Enter")
         await sue.page.wait_for_selector(".people")
-    await hold_a_key(club, name, email, tmp_path)
-    organiser, election = club.town.organiser, unb64(name)
-    await organiser.open(election)
-    await club.town.caught_up()
-    await club.town.vote(voter, await voter.fetch_election(election))
-    await organiser.close(election)
-    await organiser.wait_for(election, ["published"], PATIENCE_S)
-    async with club.hands(f"/trustee/#{name}") as tess:
         await sign_in(club, tess, email)
+        await hold_a_key(tess, tmp_path)
+        await organiser.open(election)
+        await club.town.caught_up()
+        await club.town.vote(voter, await voter.fetch_election(election))
+        await organiser.close(election)
+        await sue.page.wait_for_selector("text=Has a key")
+        await tess.page.wait_for_selector("text=The vote is closed.")
         await open_key(tess, tmp_path)
         await tess.press("dialog[open] button.main")
         await tess.page.wait_for_selector("text=You are done")

@@ -14,7 +14,8 @@ from tests.support.attacks import ATTACKS
 from tests.support.attacks.attested import BOARD, attested_log, only
 from tests.support.exporting import as_bytes
 from tests.support.town import Town
-from tests.web.shots import SMALL, Pages, flaws
+from tests.web.serve import file_at
+from tests.web.shots import OF_2022, SMALL, Pages, flaws
 from tests.world.election import election_log
 
 pytestmark = pytest.mark.cluster
@@ -23,6 +24,11 @@ PEOPLE = ["Ada Lovelace", "Grace Hopper", "Katherine Johnson", "Dorothy Vaughan"
 BALLOTS = [([0, 2], 31), ([1, 2], 29), ([2, 1], 21), ([3, 2], 12), ([3], 5), ([], 2)]
 """Answers and how much each weighs: few ballots, and yet rounds with something in them."""
 WINNER = "Katherine Johnson wins in round 3 with 62 votes, 31 more than Ada Lovelace."
+DROP = """(place, text) => {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([text], "receipt.json"));
+  place.dispatchEvent(new DragEvent("drop", { dataTransfer }));
+}"""
 ABOUT = {
     "audience": "everyone",
     "organised_by": "Riverside Sailing Club",
@@ -74,11 +80,12 @@ async def test_every_page_fits_a_small_phone_and_axe_finds_nothing(pages: Pages,
 
 
 async def test_the_loser_s_supporters_see_the_result_count_again_by_keyboard_and_find_their_own_ballot(
-    pages: Pages, held: tuple[str, bytes], tmp_path: Path
+    pages: Pages, held: tuple[str, bytes]
 ) -> None:
     election, receipt = held
-    (tmp_path / "receipt.json").write_bytes(receipt)
+    worker = OF_2022 + file_at("check/worker.mjs").read_text()
     async with pages.at(f"/e/#{election}", "phone") as page:
+        await page.context.route("**/worker.mjs", lambda to: to.fulfill(body=worker, content_type="text/javascript"))
         await expect(page.locator(".winner")).to_have_text(WINNER)
         await expect(page.get_by_text("Final. 3 servers counted all votes")).to_be_visible()
         await expect(page.get_by_text("6 of 7 voters have voted")).to_be_visible()
@@ -88,8 +95,9 @@ async def test_the_loser_s_supporters_see_the_result_count_again_by_keyboard_and
         await expect(page.get_by_text("Everything is right")).to_be_visible()
         await expect(page.locator(".levels .passed")).to_have_count(5)
         await expect(page.locator(".winner")).to_have_text(WINNER)
-        await page.set_input_files("input[type=file]", tmp_path / "receipt.json")
+        await page.locator(".drop").evaluate(DROP, receipt.decode())
         await expect(page.get_by_text("Your ballot is on the board and was counted")).to_be_visible()
+        assert await flaws(page) == []
 
 
 async def test_a_check_refuses_a_changed_record_and_names_who_added_what_and_who_was_silent(
@@ -101,13 +109,14 @@ async def test_a_check_refuses_a_changed_record_and_names_who_added_what_and_who
     found = {
         "What to do": bytes(changed),
         ", added by server 1": as_bytes(void),
-        "Server 3 has not confirmed this result.": as_bytes(silent),
+        "Server 3 did not confirm every step.": as_bytes(silent),
     }
     async with pages.at("/check/") as page:
         for said, record in found.items():
             (tmp_path / "record").write_bytes(record)
             await page.set_input_files("input[type=file]", tmp_path / "record")
             await expect(page.get_by_text(said).first).to_be_attached()
+            assert await flaws(page) == []
 
 
 async def test_a_newcomer_finds_codes_in_the_mailbox_and_signs_out_again(pages: Pages) -> None:

@@ -52,6 +52,17 @@ def test_a_column_may_say_how_many_votes_somebody_has() -> None:
     assert read("a@example.org;2\nb@example.org;1")[0] == [(1, "a@example.org", 2), (2, "b@example.org", 1)]
 
 
+@pytest.mark.parametrize("text", ["o'neil@example.org", "'O'Neil@example.org'", "Pat O'Neil <o'neil@example.org>"])
+def test_an_apostrophe_does_not_give_the_vote_to_somebody_else(text: str) -> None:
+    assert read(text) == ([(1, "o'neil@example.org", 1)], [])
+
+
+def test_a_fraction_or_a_telephone_number_is_not_read_as_many_votes() -> None:
+    numbers = ["1.5", "1.0", "1.000", "2,5", "030 123456", "0171234567", "1.2.2020"]
+    text = "\n".join(f"a{place}@example.org;{number}" for place, number in enumerate(numbers))
+    assert read(text) == ([], [(line, "weight") for line in range(1, 8)])
+
+
 def test_every_line_that_is_left_out_has_its_number_and_its_reason() -> None:
     voters, refused = read("a@example.org\n\nnobody\nb@\nA@example.org\nb@example..org\nc@example.org")
     assert [line for line, _, _ in voters] == [1, 7]

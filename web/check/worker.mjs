@@ -31,12 +31,13 @@ const TASKS = {
 };
 
 async function download(nodes) {
-  const response = await send(nodes, "/api/ledger/export", { signal: AbortSignal.timeout(PATIENCE_MS) });
+  const response = await send(nodes, "/api/ledger/export", { signal: AbortSignal.timeout?.(PATIENCE_MS) });
   const chunks = [];
   let size = 0;
-  for await (const chunk of response.body) {
-    chunks.push(chunk);
-    size += chunk.length;
+  const reader = response.body.getReader();
+  for (let read = await reader.read(); !read.done; read = await reader.read()) {
+    chunks.push(read.value);
+    size += read.value.length;
     tell("download", size, Infinity);
   }
   return concat(...chunks);

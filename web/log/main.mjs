@@ -37,11 +37,11 @@ function view() {
 }
 
 function outcome({ nodes, members, signers, witnesses, size }) {
-  const columns = [{ label: t("log.server") }, { label: t("log.shows") }, { label: t("log.entries"), number: true }];
+  const columns = [{ label: t("log.server") }, { label: t("log.shows") }];
   const row = ({ number, url, state: how, size: own }) => [
     html`${t("log.number", { number })}<br /><span class="soft small">${new URL(url).host}</span>`,
-    html`<span class="tag ${TAGS[how]}">${t(`log.is.${how}`)}</span>`,
-    own ? own.toLocaleString(locale()) : "–",
+    html`<span class="tag ${TAGS[how]}">${t(`log.is.${how}`)}</span><br />
+      <span class="soft small">${t("log.entries")}: ${own ? own.toLocaleString(locale()) : "–"}</span>`,
   ];
   return html`
     ${verdict(nodes)}

@@ -103,7 +103,7 @@ export class Screen {
 
   #link() {
     const url = `${location.origin}/vote/#${this.desk.election.id}`;
-    return parts("live.link", { link: html`<a href=${url}>${url}</a>` });
+    return parts("live.link", { link: html`<a href=${url}>${url}</a><br />` });
   }
 
   get #hasEverybodyVoted() {
@@ -166,7 +166,7 @@ export class Screen {
     const question = (what) =>
       dialog({
         ...{ id: what, title: t(`live.${what}.title`), text: t(`live.${what}.text`), kind: "danger" },
-        ...{ yes: t(`live.${what}`), no: t("cancel"), onYes: act(what) },
+        ...{ yes: t(`live.${what}`), no: t("live.keep"), onYes: act(what) },
       });
     return html`
       <details class="ending"><summary>${t("live.end")}</summary><div class="actions">${ways.map(way)}</div></details>

@@ -60,7 +60,9 @@ async function turn() {
   } else {
     shown = null;
     page.update();
-    shown = await load(route);
+    const next = await load(route);
+    shown?.end?.(); // Of another turn that began meanwhile.
+    shown = next;
   }
   page.turn();
 }

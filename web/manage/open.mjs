@@ -15,6 +15,10 @@ export class Screen {
 
   constructor(desk) {
     this.desk = desk;
+    this.end = desk.watch(
+      () => api.get(desk.path),
+      (election) => desk.take(election),
+    );
   }
 
   view() {

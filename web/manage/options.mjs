@@ -34,7 +34,7 @@ const tells = ({ tells: isWanted, about }) => isWanted || about.some(({ text, li
 
 function line(question, number, at, change) {
   const id = `option-${number}-${at}`;
-  const typed = ({ target }) => change({ options: question.options.with(at, target.value) });
+  const typed = ({ target }) => change({ options: spliced(question.options, at, 1, target.value) });
   return html`
     <li>
       <div class="option">
@@ -52,7 +52,7 @@ function telling(question, number, at, change) {
   const own = question.about[at] ?? NOTHING;
   const set = (changes) => {
     const about = question.options.map((_, place) => question.about[place] ?? NOTHING);
-    change({ tells: true, about: about.with(at, { ...own, ...changes }) });
+    change({ tells: true, about: spliced(about, at, 1, { ...own, ...changes }) });
   };
   const text = field({
     ...{ name: `about-${number}-${at}`, label: t("options.text"), value: own.text, lines: true, maxlength: 2000 },
@@ -75,12 +75,15 @@ function paste(event, question, at, change) {
   if (lines.length < 2) return;
   event.preventDefault();
   const place = question.options[at].trim() ? at + 1 : at;
-  change({ options: question.options.toSpliced(place, place - at ? 0 : 1, ...lines).slice(0, MOST_OPTIONS) });
+  change({ options: spliced(question.options, place, place - at ? 0 : 1, ...lines).slice(0, MOST_OPTIONS) });
 }
 
+/** As `toSpliced`, which browsers of 2022 lack. */
+const spliced = (list, at, gone, ...added) => [...list.slice(0, at), ...added, ...list.slice(at + gone)];
+
 const without = (question, at) => ({
-  options: question.options.toSpliced(at, 1),
-  about: question.about.length ? question.about.toSpliced(at, 1) : [],
+  options: spliced(question.options, at, 1),
+  about: spliced(question.about, at, 1),
 });
 
 /** What is wrong with the options, or null. */
@@ -91,6 +94,6 @@ export function optionsFault(question, number) {
   const names = question.options.map((option) => option.trim().normalize("NFC"));
   const twice = names.findIndex((name, at) => name && names.indexOf(name) < at);
   if (twice >= 0) return say(t("options.twice", { name: names[twice] }));
-  const broken = about.find(({ link }) => link && (!URL.canParse(link) || /\s/.test(link)));
+  const broken = about.find(({ link }) => link && (URL.canParse?.(link) === false || /\s/.test(link)));
   return broken ? say(t("options.badlink", { link: broken.link })) : null;
 }

@@ -5,7 +5,8 @@
  * @typedef {{line: number, value: string, reason: string, of?: number}} Refused `reason` is a key of the messages.
  */
 
-const EMAIL = /[^\s<>"'(),;:]+@[^\s<>"'(),;:]+/;
+/** An apostrophe may be a part of the name, or stand around the address. */
+const EMAIL = /[^\s<>"'(),;:][^\s<>"(),;:]*@[^\s<>"'(),;:]+/;
 const ADDRESS =
   /^[a-z0-9.!#$&'*+/=?^_`{}~-]{1,64}@(?:[\p{L}\p{N}](?:[\p{L}\p{N}-]{0,61}[\p{L}\p{N}])?\.)+[\p{L}][\p{L}\p{N}-]*$/iu;
 const IS_EMAIL = /^(e-?mail|mail|e-?mail.?ad+ress?e?|courriel|adresse.?(e-?)?mail|correo)$/i;
@@ -77,7 +78,7 @@ export function split(line, cut) {
 
 /** Where addresses and weights stand, if this is a header; null for a line that has an address itself. */
 function columnsOf(cells) {
-  if (cells.some((cell) => EMAIL.test(cell))) return null;
+  if (cells.some((cell) => cell.includes("@"))) return null;
   const email = cells.findIndex((cell) => IS_EMAIL.test(cell));
   const weight = cells.findIndex((cell) => IS_WEIGHT.test(cell));
   return email < 0 && weight < 0 && cells.length === 1 ? null : { email, weight };
@@ -97,12 +98,12 @@ function readLine({ line, content }, cut, columns) {
   return weight === null ? refuse("weight") : { line, email, weight };
 }
 
-/** Without a header, a list of two columns is addresses and weights. */
+/** Without a header, a list of two columns is addresses and weights. Only digits: 1.000 is one or a thousand. */
 function weightOf(cells, columns) {
   const at = columns ? columns.weight : cells.length === 2 && cells[0].includes("@") ? 1 : -1;
   if (at < 0) return 1;
-  const text = (cells[at] ?? "").replace(/[\s'’.]/g, "");
+  const text = cells[at] ?? "";
   if (!columns && !/^\d/.test(text)) return 1;
-  const weight = /^\d{1,10}$/.test(text) ? Number(text) : 0;
+  const weight = /^[1-9]\d{0,9}$/.test(text) ? Number(text) : 0;
   return weight >= 1 && weight <= MOST_WEIGHT ? weight : null;
 }

@@ -89,7 +89,7 @@ export class RollList {
       <li>
         <div>${voter.email ?? ""} ${voter.weight === 1 ? nothing : html`<span class="soft">${t("roll.votes", { count: voter.weight })}</span>`}</div>
         ${status === "draft" ? nothing : html`<span class="soft">${t(`roll.${voter.status}`)}</span>`}
-        <span class="tools">
+        <span class="tools" ?hidden=${!mayMend && !(status === "open" && isWaiting)}>
           ${status === "open" && isWaiting ? tool(voter.status === "added" ? "roll.invite" : "roll.mail", () => this.#mail(voter)) : nothing}
           ${mayMend ? tool("roll.correct", () => this.#ask(FORM, voter)) : nothing}
           ${mayMend ? tool("roll.remove", () => this.#ask("off", voter)) : nothing}

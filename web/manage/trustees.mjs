@@ -20,7 +20,9 @@ export class Screen {
   }
 
   async load() {
-    this.#take(await api.get(`${this.desk.path}/trustees`));
+    const look = () => api.get(`${this.desk.path}/trustees`);
+    this.#take(await look());
+    this.end = this.desk.watch(look, (found) => this.#take(found));
   }
 
   #take({ invited, keys_needed: needed }) {

@@ -10,13 +10,15 @@ import { RollList } from "./roll-list.mjs";
 const PIECE = 500;
 const SHOWN = 5;
 const MOST_REFUSED = 50;
+/** A longer list stays out of the field: a browser would take too long to lay it out. */
+const LONGEST_SHOWN = 200_000;
 const KEPT = "roll:";
 
 export class Screen {
   #text = "";
   #read = readRoll("");
   #fault = "";
-  /** @type {{done: number, already: number} | null} */
+  /** @type {{done: number, accepted: number, already: number, refused: import("./roll-file.mjs").Refused[]} | null} */
   #sent = null;
   #isSending = false;
 
@@ -60,7 +62,7 @@ export class Screen {
         max: this.#read.voters.length,
       });
     }
-    const { voters } = this.#read;
+    const { voters, refused } = this.#read;
     const send = button(t("voters.send", { count: voters.length }), {
       kind: "main",
       busy: this.desk.busy,
@@ -76,7 +78,7 @@ export class Screen {
           <label class="button file">${t("voters.file")}<input type="file" accept=".csv,.txt,.tsv,text/*" @change=${({ target }) => this.#open(target.files[0])} /></label>
         </p>
         ${this.#fault ? notice({ kind: "bad", text: t(this.#fault) }) : nothing}
-        ${this.#text.trim() ? html`<div role="status">${this.#preview()}</div>` : nothing}
+        ${voters.length || refused.length || this.#text.trim() ? html`<div role="status">${this.#preview()}</div>` : nothing}
         ${voters.length ? html`<div class="actions">${send}</div>` : nothing}
       </section>
     `;
@@ -95,9 +97,10 @@ export class Screen {
   }
 
   #result() {
-    const { done, already } = this.#sent;
+    const { accepted, already, refused } = this.#sent;
     const text = already ? t("voters.already", { count: already }) : "";
-    return notice({ kind: "good", title: t("voters.sent", { count: done - already }), text });
+    return html`${notice({ kind: "good", title: t("voters.sent", { count: accepted }), text })}
+      ${refused.length ? refusals(refused) : nothing}`;
   }
 
   #late() {
@@ -114,12 +117,12 @@ export class Screen {
   }
 
   #typed(text) {
-    this.#take(text);
+    this.#take(text, true);
     this.desk.page.update();
   }
 
-  #take(text) {
-    [this.#text, this.#fault, this.#read] = [text, "", readRoll(text)];
+  #take(text, isShown = text.length <= LONGEST_SHOWN) {
+    [this.#text, this.#fault, this.#read] = [isShown ? text : "", "", readRoll(text)];
     try {
       // Addresses of people outlive neither the tab nor the sending.
       if (text) sessionStorage.setItem(KEPT + this.desk.election.id, text);
@@ -147,7 +150,7 @@ export class Screen {
   /** Piece by piece; after a failure the rest stays in the field. */
   async #send() {
     const { voters } = this.#read;
-    this.#sent = { done: 0, already: 0 };
+    this.#sent = { done: 0, accepted: 0, already: 0, refused: [] };
     this.#isSending = true;
     const done = await this.desk.try(async () => {
       for (let start = 0; start < voters.length; start += PIECE) {
@@ -164,16 +167,25 @@ export class Screen {
             .map(({ email, weight }) => `${email},${weight}`)
             .join("\n"),
     );
+    const { problem } = this.desk;
     await this.desk.try(async () => {
       await this.desk.reload();
       await this.roll.load();
     });
+    if (problem) this.desk.refuse(problem.field, problem.text);
   }
 
   async #sendPiece(piece) {
     const body = { voters: piece.map(({ email, weight }) => ({ email, weight })) };
-    const { already } = await api.post(`${this.desk.path}/roll`, body);
-    this.#sent = { done: this.#sent.done + piece.length, already: this.#sent.already + already };
+    const { accepted, already, refused } = await api.post(`${this.desk.path}/roll`, body);
+    this.#sent.done += piece.length;
+    this.#sent.accepted += accepted;
+    this.#sent.already += already;
+    // The nodes are stricter than this page.
+    for (const { line, value, reason } of refused) {
+      if (!reason.endsWith("already"))
+        this.#sent.refused.push({ line: piece[line - 1].line, value, reason: "address" });
+    }
     this.desk.page.update();
   }
 }

@@ -37,7 +37,7 @@ export class Drills {
   async #run(name) {
     this.#change({ running: name, problem: "" });
     try {
-      const patience = { signal: AbortSignal.timeout(PATIENCE_MS) };
+      const patience = { signal: AbortSignal.timeout?.(PATIENCE_MS) };
       const answer = await api.ask("POST", `/api/_diag/drills/${name}`, {}, {}, patience);
       const { passed, seconds, steps } = await answer.json();
       const failed = steps.find(({ ok }) => !ok);

@@ -27,6 +27,8 @@ export class Office extends Work {
   said = "";
   /** What a release would stand for: { board, key }. */
   found = null;
+  /** @type {(() => void) | null} */
+  end = null;
 
   constructor(page, id) {
     super(page);
@@ -35,23 +37,16 @@ export class Office extends Work {
 
   /** Throws Error("stranger") for who is no trustee of it, Refused, NoAnswer. */
   async load() {
-    this.election = await api.get(`/api/elections/${this.id}`);
-    this.own = this.election.trustees.find(({ user }) => user !== null);
+    const look = () => api.get(`/api/elections/${this.id}`);
+    this.#take(await look());
     if (!this.own) throw new Error("stranger");
-    if (this.own.status === "enrolled") this.#listen();
+    this.end ??= this.watch(look, (election) => this.#take(election)); // The page says when the key is wanted.
   }
 
-  /** The page says by itself when the key is wanted. */
-  #listen() {
-    if (this.events || ["draft", "tallied", "cancelled"].includes(this.election.status)) return;
-    this.events = new EventSource(`/api/elections/${this.id}/events`);
-    this.events.addEventListener("status", ({ data }) => {
-      if (JSON.parse(data).status !== this.election.status)
-        this.load().then(
-          () => this.page.update(),
-          () => {},
-        );
-    });
+  #take(election) {
+    this.election = election;
+    this.own = election.trustees.find(({ user }) => user !== null) ?? this.own;
+    if (["tallied", "cancelled"].includes(election.status)) this.end?.();
   }
 
   /** Which step is to be done now, from 0; 3 when all are. */

@@ -90,7 +90,7 @@ export function moment(time) {
   const year = date.getFullYear() === new Date().getFullYear() ? undefined : "numeric";
   return date.toLocaleString(locale(), {
     ...{ weekday: "long", day: "numeric", month: "long", year },
-    ...{ hour: "2-digit", minute: "2-digit" },
+    ...{ hour: "numeric", minute: "2-digit" },
   });
 }
 

@@ -75,7 +75,7 @@ class Page {
       <a class="skip" href="#main" @click=${skip}>${t("skip")}</a>
       <header class="top">
         <div class="top-row">
-          <a class="brand" href="/">${MARK}${t("site")}</a>
+          <a class="brand" href="/">${MARK}<span>${t("site")}</span></a>
           <nav aria-label=${t("menu")}>${links?.() ?? nothing}${this.#signOut()}${this.#languages()}</nav>
         </div>
       </header>

@@ -1,6 +1,6 @@
 // Signing in with a mailed code: an address, the code, and for whoever has a role their password.
 
-import { api } from "./api.mjs";
+import { api, NoAnswer } from "./api.mjs";
 import { button, field } from "./components.mjs";
 import { parts, t } from "./i18n.mjs";
 import { html, nothing } from "./page.mjs";
@@ -19,6 +19,8 @@ export class SignIn extends Work {
   #asksPassword = false;
   #maySendAgain = false;
   #said = "";
+  /** Who gave the right code. A code works once, also when the network is lost just after it. */
+  #user = null;
 
   /**
    * @param {{update: () => void, turn: () => void}} page
@@ -94,14 +96,15 @@ export class SignIn extends Work {
   }
 
   async #enter() {
-    const user = await api.enter(this.#challenge, this.#code.replace(/\s/g, ""), this.#password);
-    await this.onDone(user);
+    this.#user ??= await api.enter(this.#challenge, this.#code.replace(/\s/g, ""), this.#password);
+    await this.onDone(this.#user);
+    this.#user = null;
   }
 
   #startOver() {
     this.#challenge = this.#code = this.#password = this.#said = "";
     this.#asksPassword = false;
-    this.problem = null;
+    this.problem = this.#user = null;
     this.page.turn();
   }
 
@@ -124,6 +127,7 @@ export class SignIn extends Work {
   }
 
   explain(error) {
+    if (!(error instanceof NoAnswer)) this.#user = null;
     this.#asksPassword ||= error.refusal === "PasswordNeeded";
     return super.explain(error);
   }

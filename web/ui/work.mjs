@@ -4,7 +4,10 @@ import { explain } from "./api.mjs";
 import { notice } from "./components.mjs";
 import { nothing } from "./page.mjs";
 
+const AGAIN_MS = 3000;
+
 export class Work {
+  #begun = 0;
   busy = false;
   /** @type {{field: string, text: string} | null} */
   problem = null;
@@ -18,6 +21,7 @@ export class Work {
   async try(work) {
     if (this.busy) return false;
     [this.busy, this.problem] = [true, null];
+    this.#begun++;
     this.page.update();
     try {
       await work();
@@ -28,6 +32,25 @@ export class Work {
     this.page.update();
     this.#showProblem();
     return !this.problem;
+  }
+
+  /** Shows what other people do meanwhile: `take` gets what `ask` finds, again and again. Returns what ends that. */
+  watch(ask, take) {
+    let timer;
+    const look = async () => {
+      const begun = this.#begun;
+      const found = this.busy || document.hidden ? null : await ask().catch(() => null);
+      if (timer === null) return;
+      timer = setTimeout(look, AGAIN_MS);
+      if (!found || begun !== this.#begun) return; // Work that began since then knows better.
+      take(found);
+      this.page.update();
+    };
+    timer = setTimeout(look, AGAIN_MS);
+    return () => {
+      clearTimeout(timer);
+      timer = null;
+    };
   }
 
   explain(error) {

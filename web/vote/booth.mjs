@@ -129,7 +129,6 @@ export class Booth {
     const { code } = await this.store.load(this.id);
     await navigator.clipboard.writeText(new URL(`/vote/#${this.id}/${code}`, document.baseURI).href);
     this.isCopied = true;
-    this.page.update();
   }
 
   async #choose(definition) {
@@ -225,23 +224,25 @@ export class Booth {
     }
   }
 
-  /** Looks its own ballot up in what was published with the count. */
-  async showCounted() {
-    this.isBusy = true;
+  /** What a button does: one thing at a time, and what goes wrong is said. */
+  async try(work) {
+    if (this.isBusy) return;
+    [this.isBusy, this.problem] = [true, ""];
     this.page.update();
-    try {
-      this.kit = await loadProtocol();
-      const secrets = await this.store.load(this.id);
-      const from = this.shown?.published_at ?? secrets.recorded.index;
-      const { log } = await this.#voter();
-      this.definition = this.kit.readDefinition(secrets.definition);
-      this.counted = { answers: await this.kit.countedAnswers(log, this.id, secrets, from) };
-      this.show("counted");
-    } catch (error) {
-      this.problem = explain(error).text;
-    }
+    await work().catch((error) => (this.problem = explain(error).text));
     this.isBusy = false;
     this.page.update();
+  }
+
+  /** Looks its own ballot up in what was published with the count. */
+  async showCounted() {
+    this.kit = await loadProtocol();
+    const secrets = await this.store.load(this.id);
+    const from = this.shown?.published_at ?? secrets.recorded.index;
+    const { log } = await this.#voter();
+    this.definition = this.kit.readDefinition(secrets.definition);
+    this.counted = { answers: await this.kit.countedAnswers(log, this.id, secrets, from) };
+    this.show("counted");
   }
 
   async saveReceipt() {
@@ -279,7 +280,7 @@ export class Booth {
   }
 
   #isRecorded(recorded) {
-    this.recorded = recorded;
+    [this.recorded, this.problem] = [recorded, ""];
     this.marks = [];
     this.show("recorded");
   }

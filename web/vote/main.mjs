@@ -54,7 +54,7 @@ function dialogs() {
   return html`
   ${dialog({
     ...{ id: "receipt", title: t("vote.receipt.title"), text: t("vote.receipt.text") },
-    ...{ yes: t("vote.receipt.yes"), no: t("vote.cancel"), onYes: () => booth.saveReceipt() },
+    ...{ yes: t("vote.receipt.yes"), no: t("vote.cancel"), onYes: () => booth.try(() => booth.saveReceipt()) },
   })}
   ${dialog({
     ...{ id: "forget", title: t("vote.forget.title"), text: t("vote.forget.text"), kind: "danger" },

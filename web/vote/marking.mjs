@@ -46,7 +46,7 @@ function review(booth) {
     <p><strong>${t("vote.final")}</strong></p>
     <div class="actions">
       ${button(t("vote.cast"), { kind: "main", busy: booth.isBusy, onClick: () => booth.cast() })}
-      ${button(t("vote.private"), { kind: "quiet", onClick: () => booth.copyLink() })}
+      ${button(t("vote.private"), { kind: "quiet", onClick: () => booth.try(() => booth.copyLink()) })}
     </div>
     <p role="status">${booth.isCopied ? t("vote.private.copied") : ""}</p>
   `;
@@ -55,7 +55,7 @@ function review(booth) {
 /** For browsers that keep nothing: the file is what is left should the page be closed too early. @param {Booth} booth */
 const volatile = (booth) => html`
   ${notice({ kind: "warn", text: t("vote.volatile") })}
-  <p>${button(t("vote.file.save"), { onClick: () => booth.saveVotingFile() })}</p>
+  <p>${button(t("vote.file.save"), { onClick: () => booth.try(() => booth.saveVotingFile()) })}</p>
 `;
 
 /** What was marked, in words; ranks as a numbered list. */
@@ -77,7 +77,7 @@ function answer(question, marks) {
 }
 
 /** The ballot as the published seed opens it. @param {Booth} booth */
-function counted(booth) {
+function counted(booth, { done }) {
   const { answers: found } = booth.counted;
   const body = found
     ? booth.definition.questions.map(
@@ -85,7 +85,8 @@ function counted(booth) {
           html`<section class="answer"><h2><bdi>${question.text}</bdi></h2>${answer(question, answers.marksOf(question, found[number]))}</section>`,
       )
     : notice({ kind: "bad", text: t("vote.counted.missing") });
-  return html`<h1 id="counted">${t("vote.counted.title")}</h1><p>${t("vote.counted.text")}</p><div class="card">${body}</div>`;
+  return html`<h1 id="counted">${t("vote.counted.title")}</h1><p>${t("vote.counted.text")}</p><div class="card">${body}</div>
+    <div class="actions">${button(t("vote.see"), { kind: "main", onClick: done })}</div>`;
 }
 
 /** By the name that the booth knows a screen by. */

@@ -14,11 +14,11 @@ const loading = () => html`<h1>${t("vote.title")}</h1>`;
 
 /** What is voted on, and who asks for it. @param {Booth} booth */
 function welcome(booth, { signIn }) {
-  const { title = t("vote.title"), organised_by: name, description, closes_at: closes } = booth.shown ?? {};
+  const { title = t("vote.title"), organised_by: name, description, closes_at: closes, status } = booth.shown ?? {};
   const facts = html`
     ${name ? html`<p class="soft">${t("vote.by", { name })}</p>` : nothing}
     ${description ? html`<p class="text"><bdi>${description}</bdi></p>` : nothing}
-    ${closes ? html`<p>${t("vote.until", { time: moment(closes) })}</p>` : nothing}
+    ${closes && status === "open" ? html`<p>${t("vote.until", { time: moment(closes) })}</p>` : nothing}
     <p>${t("vote.begin")}</p>
   `;
   return html`<h1><bdi>${title}</bdi></h1>${signIn.isWaiting ? nothing : facts}${wrong(booth.problem)}
@@ -41,21 +41,23 @@ function sending(booth) {
 /** The only place that says so. @param {Booth} booth */
 function recorded(booth, { ask, done, next: again }) {
   const { signers, servers } = booth.recorded;
-  const closes = booth.shown?.closes_at;
-  const isCounted = booth.shown?.status === "tallied";
-  const next = closes ? t("vote.results", { time: moment(closes) }) : t("vote.results.later");
+  const isCounted = booth.shown?.status === "tallied" && !booth.isForgotten;
   return html`
     <div class="recorded">
       <h1>${t("vote.recorded")}</h1>
       <p>${t("vote.signed", { signers, count: servers })}</p>
     </div>
     ${booth.wasSealed ? notice({ kind: "warn", text: t("vote.earlier") }) : nothing}
-    ${isCounted ? nothing : html`<p>${next}</p>`}
+    ${whatComes(booth.shown ?? {})} ${wrong(booth.problem)}
     ${booth.wasThere && booth.shown?.status === "open" && !booth.isForgotten ? html`<p>${t("vote.shared")}</p>` : nothing}
     <div class="actions">
       ${
         isCounted
-          ? button(t("vote.counted"), { kind: "main", onClick: () => booth.showCounted() })
+          ? button(t("vote.counted"), {
+              kind: "main",
+              busy: booth.isBusy,
+              onClick: () => booth.try(() => booth.showCounted()),
+            })
           : button(t("vote.done"), { kind: "main", onClick: done })
       }
       ${booth.isForgotten ? nothing : button(t("vote.receipt"), { onClick: () => ask("receipt") })}
@@ -67,6 +69,13 @@ function recorded(booth, { ask, done, next: again }) {
     </div>
     <p role="status">${booth.isForgotten ? t("vote.forgotten") : ""}</p>
   `;
+}
+
+function whatComes({ status = "open", closes_at: closes }) {
+  if (status === "open")
+    return html`<p>${closes ? t("vote.results", { time: moment(closes) }) : t("vote.results.later")}</p>`;
+  const ended = status === "cancelled" ? "vote.stopped.cancelled" : "vote.stopped.closed";
+  return notice({ title: t(ended), text: t(`${ended}.text`) });
 }
 
 /** The vote was begun where this browser cannot see it. */
