@@ -146,7 +146,7 @@ def roll(election: bytes, file: Path, **options: Any) -> None:
 
     FILE has one address on each line. If somebody has more than one vote, write a comma and the number after the
     address. `-` reads standard input. Refused lines are printed with the reason; correct them and run the command
-    again.
+    again. Divide a file of more than 8 MiB, and run the command for each part.
     """
 
     async def work(at: Organiser) -> dict[str, Any]:

@@ -96,6 +96,8 @@ async def flaws(page: Page) -> list[str]:
     """Whether it is wider than its screen; what axe finds, one line a rule, with the first element that breaks it."""
     wide = await page.evaluate("document.documentElement.scrollWidth > innerWidth")
     await page.evaluate((MODULES / "axe-core" / "axe.min.js").read_text())
-    found = await page.evaluate("axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa', 'best-practice']})")
+    # With `preload`, axe copies imported styles into the page, which the policy forbids.
+    rules = ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa", "best-practice"]
+    found = await page.evaluate("(runOnly) => axe.run({runOnly, preload: false})", rules)
     broken = [f"{one['id']}: {one['nodes'][0]['html'][:200]}" for one in found["violations"]]
     return [*(["wider than the screen"] if wide else []), *broken]
