@@ -96,7 +96,7 @@ def _print_address(console: Console, cluster: Cluster, token: str) -> None:
     first = f"manage/#first={token}" if token else ""
     console.print("\n[bold]Open this address in your browser:[/bold]\n")
     console.print(f"    {urls[0]}/{first}\n", style="bold", highlight=False)
-    console.print("It makes you the first organiser." if token else 'Sign in as organiser: press "Organise" there.')
+    console.print("It makes you the first organiser." if token else 'To sign in, press "Make your own election".')
     console.print(f"Mail for everybody here, codes to sign in too: {urls[0]}/mail/")
     console.print(f"For programs: {'  '.join(f'{url}/api' for url in urls)}  (more with --verbose)")
     for what, port in cluster.ports.moved.items():
