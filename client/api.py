@@ -68,7 +68,7 @@ def read_json(data: bytes) -> Any:
         raise ValueError("nested too deep") from error
 
 
-class Line:
+class Connections:
     """Connections to the nodes of one cluster, shared by everybody in this process. Use it with `async with`.
 
     `urls` are the nodes' addresses, with or without /api, or that of a gateway. Methods name a node by its position in
@@ -159,8 +159,8 @@ class Api:
     data.
     """
 
-    def __init__(self, line: Line, first: int = 0) -> None:
-        self._line, self._first = line, first
+    def __init__(self, connections: Connections, first: int = 0) -> None:
+        self._connections, self._first = connections, first
         self.bearer = ""
         self.index = 0
 
@@ -176,8 +176,8 @@ class Api:
             headers["Authorization"] = f"Bearer {self.bearer}"
         if self.index:
             headers["Ledger-Index"] = str(self.index)
-        reply = await self._line.persist(
-            lambda node: self._line.send(node, method, path, headers=headers, body=content), self._first
+        reply = await self._connections.persist(
+            lambda node: self._connections.send(node, method, path, headers=headers, body=content), self._first
         )
         self.index = max(self.index, reply.index)
         return reply
@@ -186,8 +186,8 @@ class Api:
 class Public:
     """Requests that do not say who sends them: ballots, and reading the public log. Each uses a new connection."""
 
-    def __init__(self, line: Line, first: int = 0) -> None:
-        self._line, self._first = line, first
+    def __init__(self, connections: Connections, first: int = 0) -> None:
+        self._connections, self._first = connections, first
 
     async def get(
         self, path: str, query: Mapping[str, int] | None = None, check: Callable[[Reply], None] | None = None
@@ -205,32 +205,34 @@ class Public:
                 check(reply)
             return reply
 
-        return await self._line.persist(attempt, self._first)
+        return await self._connections.persist(attempt, self._first)
 
     async def get_at(self, node: int, path: str, query: Mapping[str, int] | None = None) -> Reply:
         """Asks one node once. Raises Refused, NoAnswer."""
         where = f"{path}?{urlencode(query)}" if query else path
-        return await self._line.send(node, "GET", where, fresh=True)
+        return await self._connections.send(node, "GET", where, fresh=True)
 
     @property
     def nodes(self) -> list[int]:
         """All nodes, in the order in which they are asked."""
-        count = len(self._line.urls)
+        count = len(self._connections.urls)
         return [(self._first + turn) % count for turn in range(count)]
 
     async def cast(self, body: bytes, node: int) -> Reply:
         """Sends the ballot to one node, once. After NoAnswer, send the same bytes to another one."""
         headers = {"Content-Type": "application/octet-stream"}
-        return await self._line.send(node, "POST", "/api/votes", headers=headers, body=body, fresh=True)
+        return await self._connections.send(node, "POST", "/api/votes", headers=headers, body=body, fresh=True)
 
     async def claim(self, fields: Mapping[str, str]) -> Reply:
         """Claims an unused credential. It is recorded once. Raises Refused, NoAnswer."""
         headers, body = {"Content-Type": "application/json"}, json.dumps(fields).encode()
 
         async def attempt(node: int) -> Reply:
-            return await self._line.send(node, "POST", "/api/votes/unused", headers=headers, body=body, fresh=True)
+            return await self._connections.send(
+                node, "POST", "/api/votes/unused", headers=headers, body=body, fresh=True
+            )
 
-        return await self._line.persist(attempt, self._first)
+        return await self._connections.persist(attempt, self._first)
 
 
 def _failure(status: int, retry_after: str, content: bytes) -> Refused | NoAnswer:

@@ -36,7 +36,7 @@ class Invitation:
 
 
 @dataclass(frozen=True)
-class Board:
+class ProvenBoard:
     """An election whose ballots are all published, proven. The release of the key is for exactly this board.
 
     `number` is the trustee's position in the definition, from 1. `casts` is the number of ballots at the close. The
@@ -90,7 +90,7 @@ class Trustee:
         expected = {"election": election, "name": name, "n": self.n}
         return await self.log.told(number_in(reply.json(), "index"), "TrusteeEnrolled", expected)
 
-    async def board(self, election: bytes) -> Board:
+    async def board(self, election: bytes) -> ProvenBoard:
         """Checks that the election is over and all its ballots are published.
 
         Each step must be in a log that a majority of the nodes signed, and that continues what was seen before. Raises
@@ -111,7 +111,7 @@ class Trustee:
         checkpoint = await self.log.checkpoint(published)
         if believed.definition.attested is True:
             await self._until_attested(believed, published)
-        return Board(believed, self._number(believed), opened, closed, casts, published, checkpoint)
+        return ProvenBoard(believed, self._number(believed), opened, closed, casts, published, checkpoint)
 
     async def _until_attested(self, election: vote.TrustedElection, board: int) -> None:
         """Waits while the nodes compare a new board with what they recorded. Raises NotReady if it takes too long."""
@@ -136,7 +136,7 @@ class Trustee:
             agreeing.add(said["node"])
         return has_majority(agreeing, members.conf.voters)
 
-    async def release(self, board: Board) -> Released:
+    async def release(self, board: ProvenBoard) -> Released:
         """Releases the key, and checks that the log has it. Raises Refused, NoAnswer, Untrusted."""
         election, checkpoint = board.election, board.checkpoint
         p, q = factors(self._key)

@@ -5,7 +5,7 @@ import time
 from collections.abc import Awaitable, Callable
 from typing import TypeVar
 
-from .api import Line, NoAnswer, Public
+from .api import Connections, NoAnswer, Public
 
 T = TypeVar("T")
 POLL_S = 0.05
@@ -21,13 +21,15 @@ async def until(ask: Callable[[], Awaitable[T | None]], timeout_s: float, otherw
     return found
 
 
-async def same_entry(line: Line, at_least: int = 0, timeout_s: float = 60.0) -> tuple[int, list[str]]:
+async def same_entry(connections: Connections, at_least: int = 0, timeout_s: float = 60.0) -> tuple[int, list[str]]:
     """Waits until all nodes are at one entry, at least `at_least`. Returns it and their digests. Raises NoAnswer."""
-    public = Public(line)
+    public = Public(connections)
 
     async def look() -> tuple[int, list[str]] | None:
         try:
-            answers = [(await public.get_at(node, "/api/ledger/digest")).json() for node in range(len(line.urls))]
+            answers = [
+                (await public.get_at(node, "/api/ledger/digest")).json() for node in range(len(connections.urls))
+            ]
         except NoAnswer:
             return None
         [index, *others] = {int(answer["index"]) for answer in answers}

@@ -73,7 +73,7 @@ async def vote(cluster: DrillCluster, record: Recorder) -> None:
     answers = []
     with record.step("each casts at another node and verifies the receipt") as step:
         for place, voter in enumerate(voters):
-            reply = await cluster.line.persist(lambda node, voter=voter: voter.cast(believed, node), place)  # type: ignore[misc]
+            reply = await cluster.connections.persist(lambda node, voter=voter: voter.cast(believed, node), place)  # type: ignore[misc]
             answers.append(reply.json())
             await voter.accept(believed, reply.json())
         step.saw = f"entries {', '.join(str(answer['index']) for answer in answers)}"

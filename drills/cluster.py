@@ -10,7 +10,7 @@ from redis.asyncio import Redis
 
 from ..client import board, vote
 from ..client.account import Account
-from ..client.api import Api, Line, NoAnswer, Public, Refused, Reply
+from ..client.api import Api, Connections, NoAnswer, Public, Refused, Reply
 from ..client.log import Log
 from ..client.organiser import Organiser
 from ..client.trust import Trust
@@ -24,7 +24,7 @@ from ..ledger.format.base64url import b64
 from ..ledger.format.entry import Entry
 from ..voting import commands as c
 from ..voting.question import Question
-from .post import DOMAIN, DrillPost
+from .post import DOMAIN, DrillMailbox
 from .record import Recorder, expect
 
 TITLE = "Drill: "
@@ -45,11 +45,11 @@ class Parts:
 
 
 class DrillCluster:
-    def __init__(self, parts: Parts, line: Line) -> None:
-        self.parts, self.line, self.ledger, self.redis = parts, line, parts.ledger, parts.redis
+    def __init__(self, parts: Parts, connections: Connections) -> None:
+        self.parts, self.connections, self.ledger, self.redis = parts, connections, parts.ledger, parts.redis
         self.numbers = list(parts.urls)
-        self.public = Public(line)
-        self._post = DrillPost(parts.redis)
+        self.public = Public(connections)
+        self._post = DrillMailbox(parts.redis)
         self._organiser: Account | None = None
         self._stores: dict[bytes, MemoryStore] = {}
 
@@ -58,7 +58,7 @@ class DrillCluster:
     async def account(self, role: str) -> Account:
         """A new person, registered and confirmed."""
         address = f"{role}-{secrets.token_hex(6)}{DOMAIN}"
-        account = Account(Api(self.line), address, secrets.token_urlsafe(24), self._post.code)
+        account = Account(Api(self.connections), address, secrets.token_urlsafe(24), self._post.code)
         await account.register()
         return account
 
@@ -141,7 +141,7 @@ class DrillCluster:
 
     async def ask(self, method: str, path: str, fields: dict[str, str] | None = None, bearer: str = "") -> Reply:
         """Sends a request, perhaps with this access token. Raises Refused, NoAnswer."""
-        api = Api(self.line)
+        api = Api(self.connections)
         api.bearer = bearer
         return await api.ask(method, path, fields)
 

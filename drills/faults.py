@@ -102,7 +102,7 @@ async def failover(cluster: DrillCluster, record: Recorder) -> None:
         expect(count == len(voters), step.saw)
     with record.step(f"node {victim} comes back and catches up") as step:
         record.measured["back_after_s"] = await _is_back(cluster, victim, broken_at)
-        digests = set((await same_entry(cluster.line, timeout_s=PATIENCE_S))[1])
+        digests = set((await same_entry(cluster.connections, timeout_s=PATIENCE_S))[1])
         step.saw = f"public state {', '.join(digests)}"[:40]
         expect(len(digests) == 1, f"the nodes' public states differ: {digests}")
     await cluster.finish(record, believed, valid=len(voters))
@@ -186,7 +186,7 @@ class Load:
         return round(max((late - early for early, late in pairwise(self.answers) if late > since), default=0.0), 3)
 
     async def check(self, voter: Voter) -> None:
-        reply = await self._cluster.line.persist(lambda node: voter.cast(self._election, node))
+        reply = await self._cluster.connections.persist(lambda node: voter.cast(self._election, node))
         await voter.accept(self._election, reply.json())
         self._compare(voter, reply)
 

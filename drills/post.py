@@ -13,8 +13,8 @@ from redis import Redis
 from redis.asyncio import Redis as AsyncRedis
 from redis.exceptions import RedisError
 
-from ..mail.message import Message
-from ..mail.transport import Mailer, Outcome, Session
+from ..mail.message import MailMessage
+from ..mail.transport import Delivery, Mailer, MailSession
 
 DOMAIN = "@drill.invalid"
 KEPT_S = 600
@@ -31,16 +31,16 @@ class DrillMailer:
         self._mailer, self._redis = mailer, redis
 
     @contextmanager
-    def session(self) -> Iterator[Session]:
+    def session(self) -> Iterator[MailSession]:
         with self._mailer.session() as session:
             yield DrillSession(session, self._redis)
 
 
 class DrillSession:
-    def __init__(self, session: Session, redis: Redis) -> None:
+    def __init__(self, session: MailSession, redis: Redis) -> None:
         self._session, self._redis = session, redis
 
-    def send(self, message: Message) -> Outcome:
+    def send(self, message: MailMessage) -> Delivery:
         address = message.address
         if not address.endswith(DOMAIN):
             return self._session.send(message)
@@ -48,11 +48,11 @@ class DrillSession:
             self._redis.rpush(_key(address), message.octets)
             self._redis.expire(_key(address), KEPT_S)
         except RedisError as error:
-            return Outcome("deferred", type(error).__name__)
-        return Outcome("sent")
+            return Delivery("deferred", type(error).__name__)
+        return Delivery("sent")
 
 
-class DrillPost:
+class DrillMailbox:
     def __init__(self, redis: AsyncRedis) -> None:
         self._redis = redis
 

@@ -5,7 +5,7 @@ import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import replace
 
-from ..client.api import Line
+from ..client.api import Connections
 from .ballots import double_vote, election, login, signature_rejection, vote
 from .cluster import TITLE, DrillCluster, Parts
 from .faults import clock_skew, failover, lock
@@ -72,9 +72,9 @@ class Drills:
             with record.step("nodes that are no members are left out") as step:
                 step.saw = ", ".join(f"node {node}" for node in gone)
             parts = replace(parts, urls={node: url for node, url in parts.urls.items() if node not in gone})
-        async with Line(list(parts.urls.values()), timeout_s=ANSWER_TIMEOUT_S) as line:
+        async with Connections(list(parts.urls.values()), timeout_s=ANSWER_TIMEOUT_S) as connections:
             try:
-                await drill(DrillCluster(parts, line), record)
+                await drill(DrillCluster(parts, connections), record)
             except Failed as error:
                 log.error("a drill failed", extra={"drill": record.drill, "reason": str(error)})
         report = record.report()

@@ -60,10 +60,10 @@ class Accounts:
             forwarded = str((req.scope.get("client") or ("",))[0])
         return network_of(forwarded)
 
-    async def _account(self, address: str) -> queries.Account | None:
+    async def _account(self, address: str) -> queries.AccountRow | None:
         return await self._ask(queries.account_by_tag, self._tag(address))
 
-    async def _stored_password(self, account: queries.Account | None) -> bytes | None:
+    async def _stored_password(self, account: queries.AccountRow | None) -> bytes | None:
         # Asked for unknown accounts too, so that it takes as long.
         index = account.password_at if account is not None else 0
         hidden = await self._ask(self._services.private.read, index, PasswordChanged.Private)
@@ -90,7 +90,7 @@ class Accounts:
         pending = Pending("login", address, tag, known.user_id, password_at=known.password_at)
         return await self._challenge("login", pending, language)
 
-    async def _check(self, guess: list[str], password: str, account: queries.Account | None, client: str) -> bool:
+    async def _check(self, guess: list[str], password: str, account: queries.AccountRow | None, client: str) -> bool:
         """Whether the password is right. Raises Refused(Overloaded); then it does not count as a guess."""
         try:
             return await self._services.passwords.check(password, await self._stored_password(account), client)
@@ -176,7 +176,7 @@ class Accounts:
         user, command = secrets.token_bytes(USER_BYTES), secrets.token_bytes(16)
         return Pending(what, address, self._tag(address), user, prehashed, command)
 
-    async def _require_password(self, account: queries.Account, password: str) -> None:
+    async def _require_password(self, account: queries.AccountRow, password: str) -> None:
         """Checks the password of an account that has a role and a password. For other accounts the mailed code is
         enough.
 
@@ -232,7 +232,7 @@ class Accounts:
         self._services.outbox.post(address, "changed", language)
         log.info("password changed", extra={"user": user.hex()})
 
-    async def prove(self, user: bytes, password: str) -> queries.Account:
+    async def prove(self, user: bytes, password: str) -> queries.AccountRow:
         """Checks the password of somebody who has an access token already. The token may be stolen, so wrong guesses
         count.
 

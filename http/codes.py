@@ -99,7 +99,7 @@ class Pending(msgspec.Struct, frozen=True, array_like=True):
         return f"Pending({self.what})"
 
 
-class Challenge(NamedTuple):
+class IssuedCode(NamedTuple):
     """A challenge (16 bytes), its code, and whether to mail it. Each code is mailed only a few times."""
 
     challenge: bytes
@@ -129,11 +129,11 @@ class Codes:
     def _stands(self) -> int:
         return self._wrong.count or 1 << 30
 
-    async def open(self, use: Use, pending: Pending) -> Challenge:
+    async def open(self, use: Use, pending: Pending) -> IssuedCode:
         """A new challenge, and its code."""
         challenge = secrets.token_bytes(16)
         nonce, digits, mails = await self._keep(use, challenge, pending, secrets.token_bytes(16))
-        return Challenge(challenge, self._code(nonce, digits), mails <= SENDS)
+        return IssuedCode(challenge, self._code(nonce, digits), mails <= SENDS)
 
     async def _keep(self, use: Use, challenge: bytes, pending: Pending, nonce: bytes) -> tuple[bytes, int, int]:
         keys = [_challenge(challenge), self._code_name(use, pending.tag), f"wrong:{use}:{pending.tag.hex()}"]

@@ -78,7 +78,7 @@ class Keepsakes(Routes):
     has the code, in a link. It is in Redis until the claims are over. If it is lost, the first browser has everything.
     """
 
-    async def _seen(self, election: bytes, user: bytes) -> queries.Seen:
+    async def _seen(self, election: bytes, user: bytes) -> queries.UserElection:
         """The election, if this voter may have a keepsake. Raises Refused(UnknownElection, NotOnRoll, ClaimsClosed)."""
         seen = await self._ask(queries.seen, election, user)
         if seen is None or seen.election.eid is None:

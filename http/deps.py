@@ -36,7 +36,7 @@ LIMITS = {
 
 
 @dataclass(frozen=True)
-class Settings:
+class HttpSettings:
     """`limits`: see `LIMITS`, by name: requests of one client; wrong passwords for an account from one client, from
     all strangers, and from a known device; wrong codes before an address gets longer ones.
 
@@ -85,7 +85,7 @@ class DrillRunner(Protocol):
 class Deps:
     """`otp_key`: 32 random bytes, the same on all nodes. The key for one-time codes and names of limits."""
 
-    settings: Settings
+    settings: HttpSettings
     ledger: LedgerClient
     db: Pool
     redis: Redis

@@ -19,7 +19,7 @@ from ..mail.letter import Language
 from ..projections import queries
 from ..projections.boards import bucket_bits
 from ..projections.rows import Connection
-from ..projections.trustees import Trustee
+from ..projections.trustees import TrusteeRow
 from ..projections.trustees import of as trustees_of
 from ..voting import commands as c
 from ..voting.document import DocumentError
@@ -71,7 +71,7 @@ class TrusteeView(msgspec.Struct, frozen=True):
     released_at: int | None
 
 
-def trustee_view(trustee: Trustee, viewer: bytes | None) -> TrusteeView:
+def trustee_view(trustee: TrusteeRow, viewer: bytes | None) -> TrusteeView:
     """The trustee as the user with the id `viewer` sees it."""
     status: TrusteeStatus = "invited" if trustee.n is None else "enrolled"
     return TrusteeView(
@@ -86,7 +86,7 @@ def trustee_view(trustee: Trustee, viewer: bytes | None) -> TrusteeView:
     )
 
 
-def has_released(trustee: Trustee) -> bool:
+def has_released(trustee: TrusteeRow) -> bool:
     """Whether the right key was released. A wrong one counts as missing, as in the count."""
     if trustee.n is None or trustee.p is None or trustee.q is None:
         return False
@@ -101,7 +101,7 @@ class KeysEvent(msgspec.Struct, frozen=True):
     missing: int
 
     @classmethod
-    def of(cls, status: str, draft: ElectionDraft, trustees: Sequence[Trustee]) -> Self:
+    def of(cls, status: str, draft: ElectionDraft, trustees: Sequence[TrusteeRow]) -> Self:
         nodes = any(trustee.node for trustee in trustees)
         needed, released = draft.needed(len(trustees), nodes=nodes), sum(map(has_released, trustees))
         return cls(needed, released, max(0, needed - released) if status == "published" and not nodes else 0)
@@ -158,7 +158,7 @@ class ElectionList(msgspec.Struct, frozen=True):
     next: str | None
 
 
-def view(seen: queries.Seen, trustees: Sequence[Trustee], draft: ElectionDraft) -> ElectionView:
+def view(seen: queries.UserElection, trustees: Sequence[TrusteeRow], draft: ElectionDraft) -> ElectionView:
     row = seen.election
     keys = KeysEvent.of(row.status, draft, trustees)
     return ElectionView(
@@ -200,8 +200,8 @@ def view(seen: queries.Seen, trustees: Sequence[Trustee], draft: ElectionDraft) 
 
 
 def readable(
-    page: Iterable[queries.Seen],
-    trustees: Mapping[bytes, Sequence[Trustee]],
+    page: Iterable[queries.UserElection],
+    trustees: Mapping[bytes, Sequence[TrusteeRow]],
     documents: Mapping[bytes, tuple[bytes, bytes]],
 ) -> Iterator[ElectionView]:
     """The elections that this version can read. Others are logged and left out."""
@@ -226,7 +226,7 @@ LINKS = (
 )
 
 
-async def seen_election(connection: Connection, election: bytes, user: bytes) -> queries.Seen:
+async def seen_election(connection: Connection, election: bytes, user: bytes) -> queries.UserElection:
     """As this user sees it. Drafts exist only for their organiser and trustees. Raises Refused."""
     seen = await queries.seen(connection, election, user)
     hidden = seen is not None and seen.election.eid is None and seen.trustee is None
@@ -235,7 +235,7 @@ async def seen_election(connection: Connection, election: bytes, user: bytes) ->
     return seen
 
 
-async def shown_election(connection: Connection, election: bytes, user: bytes) -> queries.Seen:
+async def shown_election(connection: Connection, election: bytes, user: bytes) -> queries.UserElection:
     """As `seen_election`. Without a login (an empty `user`) only elections for everyone."""
     if not user and not await queries.is_for_everyone(connection, election):
         raise Refused("NotAuthenticated", "sign in to see this election")

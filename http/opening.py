@@ -18,7 +18,7 @@ from ..projections.rows import Connection
 from ..projections.trustees import of as trustees_of
 from ..voting import commands as c
 from ..voting.ballot import roll_leaf
-from ..voting.definition import Registrar, Roll, Trustee, encode_definition
+from ..voting.definition import ListedTrustee, Registrar, Roll, encode_definition
 from ..voting.draft import ElectionDraft, decode_draft, define
 from ..voting.trustee import node_name
 from .problems import Refused
@@ -105,7 +105,7 @@ async def open_election(services: Services, row: queries.ElectionRow) -> None:
         pages = await queries.pages(connection)
         draft, salt = (await services.documents(connection, [row]))[row.election]
     assert first is not None, "a log without a genesis"
-    enrolled = [Trustee(one.name, one.n.hex()) for one in invited if one.n is not None]
+    enrolled = [ListedTrustee(one.name, one.n.hex()) for one in invited if one.n is not None]
     if len(enrolled) < len(invited):
         raise Refused("TrusteeMissing", f"{len(invited) - len(enrolled)} of the trustees have not enrolled a key yet")
     weights = sorted(leaves.weights)
@@ -138,12 +138,12 @@ async def open_election(services: Services, row: queries.ElectionRow) -> None:
     log.info("election opened", extra={"voters": frozen.size, "weights": len(weights), "trustees": len(enrolled)})
 
 
-async def _keys_of_nodes(services: Services) -> list[Trustee]:
+async def _keys_of_nodes(services: Services) -> list[ListedTrustee]:
     keys = await services.ask(node_keys.one_of_each)
     if missing := " and ".join(node_name(node) for node, n in keys.items() if n is None):
         detail = f"{missing}: no key is left to lock the votes with. Open again when it runs, or invite trustees"
         raise Refused("NodeKeysMissing", detail)
-    return [Trustee(node_name(node), n.hex()) for node, n in keys.items() if n is not None]
+    return [ListedTrustee(node_name(node), n.hex()) for node, n in keys.items() if n is not None]
 
 
 def refuse_early(row: queries.ElectionRow) -> None:
@@ -159,7 +159,7 @@ def refuse_early(row: queries.ElectionRow) -> None:
 def define_election(
     draft: ElectionDraft,
     registrars: Sequence[Registrar],
-    trustees: Sequence[Trustee],
+    trustees: Sequence[ListedTrustee],
     roll: Roll,
     genesis: Entry,
     pages: str = "",

@@ -147,7 +147,7 @@ def new_voter(vault: Vault, address: str, weight: int) -> c.NewVoter:
     return c.NewVoter(secrets.token_bytes(VOTER_BYTES), tag, address, salt, weight)
 
 
-def status_of(line: rolls.Line) -> Status:
+def status_of(line: rolls.RollRow) -> Status:
     if line.began:
         return "began"
     if line.invited is None:
@@ -173,7 +173,7 @@ class Voters(Routes):
         more = shown[-1] if len(page) > limit else None
         return VoterList(voters, None if more is None else b64(u64(more.added_at) + more.voter))
 
-    async def _line(self, user: bytes, election: bytes, voter: bytes) -> tuple[queries.ElectionRow, rolls.Line]:
+    async def _line(self, user: bytes, election: bytes, voter: bytes) -> tuple[queries.ElectionRow, rolls.RollRow]:
         """The election and this voter's line of the roll. Raises Refused."""
         row = await self._ask(own_election, election, user)
         line = await self._ask(rolls.line, election, voter)
@@ -329,9 +329,9 @@ class Mailing(Routes):
         )
 
 
-def _counts(found: list[mail_views.Count]) -> list[MailCount]:
+def _counts(found: list[mail_views.MailTotal]) -> list[MailCount]:
     return msgspec.convert(found, list[MailCount], from_attributes=True)
 
 
-def _view(mail: mail_views.Mail, address: str | None) -> MailView:
+def _view(mail: mail_views.MailRow, address: str | None) -> MailView:
     return MailView(address, cast(Kind, mail.kind), cast(State, mail.state), mail.reason, mail.attempt)

@@ -22,7 +22,7 @@ from ..projections import trustees as rows
 from ..voting import commands as c
 from ..voting.definition import check_trustee_name
 from ..voting.draft import ElectionDraft, decode_draft
-from ..voting.events import Address, read_private
+from ..voting.events import PrivateAddress, read_private
 from ..voting.keycheck import WeakKey, check_long_lived_key
 from ..voting.known_keys import key_hash
 from ..voting.looks import check_apart, check_shown
@@ -111,7 +111,7 @@ class Trustees(Routes):
             found = [one for one in (await rows.of(connection, [election]))[election] if one.node is None]
             indexes = (one.invited_at for one in found if one.invited_at)
             known = await self._services.private.entries(connection, indexes)
-        hidden = {index: read_private(entry, Address) for index, entry in known.items()}
+        hidden = {index: read_private(entry, PrivateAddress) for index, entry in known.items()}
         addresses = {index: address.address for index, address in hidden.items() if address is not None}
         invited = [InvitedView(addresses.get(one.invited_at or 0), trustee_view(one, None)) for one in found]
         return InvitedList(draft.needed(len(found)), invited)
@@ -261,7 +261,7 @@ class Keys(Routes):
         resp.status = 201 if recorded.new else 200
         return ReleasedView(number, recorded.index, missing)
 
-    async def _state(self, election: bytes, user: bytes) -> tuple[queries.ElectionRow, list[rows.Trustee], int]:
+    async def _state(self, election: bytes, user: bytes) -> tuple[queries.ElectionRow, list[rows.TrusteeRow], int]:
         """The election, its trustees, and the applied index. Raises Refused(UnknownElection)."""
         async with self._reading() as connection:
             row = (await seen_election(connection, election, user)).election
@@ -286,7 +286,7 @@ class Keys(Routes):
             raise Refused("CheckpointDiffers", "the checkpoint is not one of this log") from error
 
 
-async def _check_key(body: ReleaseBody, eid: bytes, trustees: Sequence[rows.Trustee]) -> int:
+async def _check_key(body: ReleaseBody, eid: bytes, trustees: Sequence[rows.TrusteeRow]) -> int:
     """The number of the trustee who has this key. Raises Refused(BadTrusteeKey, BadSignature)."""
     p, q = bytes(body.p), bytes(body.q)
     if len(p) != PRIME_BYTES or len(q) != PRIME_BYTES:

@@ -7,26 +7,26 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from typing import TypeVar
 
-from .message import Message
-from .transport import MailDown, Mailer, Outcome, Session
+from .message import MailMessage
+from .transport import Delivery, MailDown, Mailer, MailSession
 
 log = logging.getLogger("ballot.mail")
 
-MOST_LINES = 10
+MOST_CONNECTIONS = 10
 """Each message waits for the server three times, and servers accept some ten connections from one sender."""
 
 T = TypeVar("T")
 
 
-class Lines:
+class MailConnections:
     def __init__(self, mailer: Mailer) -> None:
-        self._mailer, self._threads = mailer, ThreadPoolExecutor(MOST_LINES, "mail")
-        self._open, self._sessions = ExitStack(), list[Session]()
+        self._mailer, self._threads = mailer, ThreadPoolExecutor(MOST_CONNECTIONS, "mail")
+        self._open, self._sessions = ExitStack(), list[MailSession]()
         self.stopping = False
 
     async def open(self, messages: int) -> None:
         """Opens connections for so many messages, as far as the server accepts them. Raises MailDown."""
-        await self._in_thread(self._open_some, min(MOST_LINES, messages))
+        await self._in_thread(self._open_some, min(MOST_CONNECTIONS, messages))
 
     def _open_some(self, wanted: int) -> None:
         while len(self._sessions) < wanted:
@@ -37,16 +37,18 @@ class Lines:
                     raise
                 return
 
-    async def send(self, messages: Sequence[Message]) -> list[Outcome]:
+    async def send(self, messages: Sequence[MailMessage]) -> list[Delivery]:
         """Sends messages. Returns the outcome of each, in their order."""
         try:
             await self.open(len(messages))
         except MailDown as error:
             log.warning("mail has to wait", extra={"reason": str(error)})
-            return [Outcome("deferred", "the mail server could not be reached")] * len(messages)
+            return [Delivery("deferred", "the mail server could not be reached")] * len(messages)
         count = len(self._sessions)
-        shares = (self._in_thread(self._send_all, line, messages[at::count]) for at, line in enumerate(self._sessions))
-        outcomes = [Outcome("unknown")] * len(messages)
+        shares = (
+            self._in_thread(self._send_all, session, messages[at::count]) for at, session in enumerate(self._sessions)
+        )
+        outcomes = [Delivery("unknown")] * len(messages)
         for at, part in enumerate(await asyncio.gather(*shares)):
             outcomes[at::count] = part
         if any(outcome.state == "deferred" for outcome in outcomes):
@@ -54,18 +56,18 @@ class Lines:
             await self.close()
         return outcomes
 
-    def _send_all(self, line: Session, messages: Sequence[Message]) -> list[Outcome]:
-        return [self._send(line, message) for message in messages]
+    def _send_all(self, session: MailSession, messages: Sequence[MailMessage]) -> list[Delivery]:
+        return [self._send(session, message) for message in messages]
 
-    def _send(self, line: Session, message: Message) -> Outcome:
+    def _send(self, session: MailSession, message: MailMessage) -> Delivery:
         if self.stopping:
-            return Outcome("deferred", "the node was stopped before")
+            return Delivery("deferred", "the node was stopped before")
         try:
-            return line.send(message)
+            return session.send(message)
         except Exception:
             # Nobody knows how far it came. The other mails must go on.
             log.exception("a mail failed")
-            return Outcome("unknown", "an error in the sending node")
+            return Delivery("unknown", "an error in the sending node")
 
     async def close(self) -> None:
         if self._sessions:

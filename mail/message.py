@@ -16,7 +16,7 @@ from .letter import Letter
 DOMAIN = "ballot.invalid"
 
 
-class Message(NamedTuple):
+class MailMessage(NamedTuple):
     """One message to one person. `octets` is what is sent (RFC 5322), in ASCII."""
 
     sender: str
@@ -24,7 +24,7 @@ class Message(NamedTuple):
     octets: bytes
 
 
-class Form:
+class BulkLetter:
     """A letter to many people: the parts that are the same in every message."""
 
     def __init__(self, sender: str, letter: Letter) -> None:
@@ -33,11 +33,11 @@ class Form:
         text = b2a_qp(b"".join(line + b"\r\n" for line in letter.text.encode().splitlines()), istext=True)
         self._same = f"Date: {formatdate()}\r\n".encode() + headers + text
 
-    def fill_in(self, address: str, name: str = "") -> Message:
+    def fill_in(self, address: str, name: str = "") -> MailMessage:
         """`name`: the Message-ID before the @, by default a random one. Raises BadAddress."""
         address = normal_address(address)  # Nothing in one needs to be encoded, or could begin another header.
         own = f"To: {address}\r\nMessage-ID: <{name or uuid4().hex}@{DOMAIN}>\r\n"
-        return Message(self._sender, address, own.encode() + self._same)
+        return MailMessage(self._sender, address, own.encode() + self._same)
 
 
 # Making headers takes longer than the rest of a message, and codes have only one subject in each language.
@@ -62,6 +62,6 @@ def _subject(text: str) -> bytes:
     return f"Subject: {folded}\r\n".encode()
 
 
-def compose(sender: str, address: str, letter: Letter) -> Message:
+def compose(sender: str, address: str, letter: Letter) -> MailMessage:
     """A message to one person. Raises ValueError if the sender or the subject cannot be in a header."""
-    return Form(sender, letter).fill_in(address)
+    return BulkLetter(sender, letter).fill_in(address)

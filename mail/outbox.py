@@ -6,8 +6,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 from .letter import Kind, Language, letter
-from .message import Message, compose
-from .transport import MailDown, Mailer, Outcome, Session
+from .message import MailMessage, compose
+from .transport import Delivery, MailDown, Mailer, MailSession
 
 log = logging.getLogger("ballot.mail")
 
@@ -25,7 +25,7 @@ class Outbox:
         # These threads are only for mail, so a mail server that does not answer blocks nothing else.
         self._threads = ThreadPoolExecutor(AT_ONCE, "mail")
         self._sending: set[asyncio.Task[None]] = set()
-        self._lines: list[tuple[ExitStack, Session]] = []
+        self._connections: list[tuple[ExitStack, MailSession]] = []
         self._closing: asyncio.TimerHandle | None = None
 
     @property
@@ -55,37 +55,37 @@ class Outbox:
             message = compose(self._sender, address, letter(kind, language, **values))
             outcome = await loop.run_in_executor(self._threads, self._send, message, pretend)
         except (MailDown, ValueError) as error:
-            outcome = Outcome("deferred", type(error).__name__)
+            outcome = Delivery("deferred", type(error).__name__)
         if pretend:
             return
         # Do not log the address, or the server's answer about it.
         level = logging.INFO if outcome.state == "sent" else logging.ERROR
         log.log(level, "mail", extra={"kind": kind, "outcome": outcome.state})
 
-    def _send(self, message: Message, pretend: bool) -> Outcome:
+    def _send(self, message: MailMessage, pretend: bool) -> Delivery:
         if pretend:
             # Opening and closing a connection takes about as long as sending one message.
             with self._mailer.session():
-                return Outcome("deferred")
-        line, session = self._line()
-        with line:
+                return Delivery("deferred")
+        connection, session = self._connection()
+        with connection:
             outcome = session.send(message)
             if outcome.state in ("sent", "bounced"):
-                self._lines.append((line.pop_all(), session))
+                self._connections.append((connection.pop_all(), session))
         return outcome
 
-    def _line(self) -> tuple[ExitStack, Session]:
+    def _connection(self) -> tuple[ExitStack, MailSession]:
         """An open connection that nobody uses, or a new one. Raises MailDown."""
         try:
-            return self._lines.pop()
+            return self._connections.pop()
         except IndexError:
-            line = ExitStack()
-            return line, line.enter_context(self._mailer.session())
+            connection = ExitStack()
+            return connection, connection.enter_context(self._mailer.session())
 
     def _close_lines(self) -> None:
-        while self._lines:
-            line, _ = self._lines.pop()
-            line.close()
+        while self._connections:
+            connection, _ = self._connections.pop()
+            connection.close()
 
     async def drain(self, timeout_s: float) -> None:
         """Waits for the messages that are being sent, and closes the connections."""

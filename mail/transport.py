@@ -12,7 +12,7 @@ from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from typing import Literal, NamedTuple, Protocol
 
-from .message import Message
+from .message import MailMessage
 
 State = Literal["sent", "bounced", "deferred", "unknown"]
 
@@ -24,19 +24,19 @@ class MailDown(Exception):
     """Mail cannot be sent now. Nothing was sent."""
 
 
-class Outcome(NamedTuple):
+class Delivery(NamedTuple):
     """`bounced`: refused for good. `deferred`: certainly not sent, try again. `unknown`: perhaps sent."""
 
     state: State
     reason: str = ""
 
 
-class Session(Protocol):
-    def send(self, message: Message) -> Outcome: ...
+class MailSession(Protocol):
+    def send(self, message: MailMessage) -> Delivery: ...
 
 
 class Mailer(Protocol):
-    def session(self) -> AbstractContextManager[Session]:
+    def session(self) -> AbstractContextManager[MailSession]:
         """A connection for one or many messages. It blocks, so use it in a thread. Raises MailDown."""
 
 
@@ -51,15 +51,15 @@ class MailboxMailer:
         self._folder = folder
 
     @contextmanager
-    def session(self) -> Iterator[Session]:
+    def session(self) -> Iterator[MailSession]:
         yield self
 
-    def send(self, message: Message) -> Outcome:
+    def send(self, message: MailMessage) -> Delivery:
         try:
             mailbox.Maildir(self._folder, create=False).add(message.octets.replace(b"\r\n", b"\n"))
         except OSError as error:
-            return Outcome("deferred", type(error).__name__)
-        return Outcome("sent")
+            return Delivery("deferred", type(error).__name__)
+        return Delivery("sent")
 
 
 class SmtpMailer:
@@ -79,7 +79,7 @@ class SmtpMailer:
         self._tls = (context or ssl.create_default_context()) if starttls else None
 
     @contextmanager
-    def session(self) -> Iterator[Session]:
+    def session(self) -> Iterator[MailSession]:
         session = SmtpSession(self._connect)
         try:
             yield session
@@ -118,7 +118,7 @@ class SmtpSession:
         except (OSError, smtplib.SMTPException):
             self._smtp.close()
 
-    def send(self, message: Message) -> Outcome:
+    def send(self, message: MailMessage) -> Delivery:
         try:
             code, reply = self._begin(message.sender)
             if code != 250:
@@ -128,14 +128,14 @@ class SmtpSession:
             if code not in (250, 251):
                 return self._not_sent("bounced" if code >= 500 else "deferred", code, reply)
         except (OSError, smtplib.SMTPException, MailDown) as error:
-            return Outcome("deferred", f"the line broke before the message: {type(error).__name__}")
+            return Delivery("deferred", f"the line broke before the message: {type(error).__name__}")
         try:
             code, reply = self._smtp.data(message.octets)
         except smtplib.SMTPDataError as error:
             return self._not_sent(_refused(error.smtp_code), error.smtp_code, error.smtp_error)
         except (OSError, smtplib.SMTPException) as error:
-            return Outcome("unknown", f"the line broke after the message: {type(error).__name__}")
-        return Outcome("sent") if code == 250 else Outcome(_refused(code), _shown(code, reply))
+            return Delivery("unknown", f"the line broke after the message: {type(error).__name__}")
+        return Delivery("sent") if code == 250 else Delivery(_refused(code), _shown(code, reply))
 
     def _begin(self, sender: str) -> tuple[int, bytes]:
         """Servers close a connection after some time or some messages. The next message opens a new one."""
@@ -149,12 +149,12 @@ class SmtpSession:
         self._smtp = self._connect()
         return self._smtp.mail(sender)
 
-    def _not_sent(self, state: State, code: int, reply: bytes | str) -> Outcome:
+    def _not_sent(self, state: State, code: int, reply: bytes | str) -> Delivery:
         try:
             self._smtp.rset()
         except (OSError, smtplib.SMTPException):
             self._smtp.close()
-        return Outcome(state, _shown(code, reply))
+        return Delivery(state, _shown(code, reply))
 
 
 def _refused(code: int) -> State:

@@ -41,7 +41,7 @@ def claims(entry: Entry) -> list[Claim]:
             election = hidden.election if isinstance(hidden, e.AddressesKept.Private) else entry.fields["election"]
             new = isinstance(event, e.VotersAdded)
             return [Claim(("roll_tags", (election, tag)), who, text, new) for who, tag, text, _ in hidden.addresses]
-        case e.TrusteeInvited() if invited := e.read_private(entry, e.Address):
+        case e.TrusteeInvited() if invited := e.read_private(entry, e.PrivateAddress):
             return [Claim(("trustee_tags", (event.election, invited.tag)), event.user, invited.address, new=True)]
         case e.UserRegistered() if registered := e.read_private(entry, e.UserRegistered.Private):
             return [Claim(("accounts", (registered.tag,)), event.user, registered.address, new=True)]
@@ -61,8 +61,8 @@ def without_others(view: View, entry: Entry, said: Sequence[Claim], address_tag:
     return replace(entry, private=replace(hidden, addresses=list(compress(hidden.addresses, are_right))).encode())
 
 
-def _listed(entry: Entry) -> e.Addresses | None:
-    return e.read_private(entry, e.AddressesKept.Private if entry.kind == "AddressesKept" else e.Addresses)
+def _listed(entry: Entry) -> e.PrivateAddresses | None:
+    return e.read_private(entry, e.AddressesKept.Private if entry.kind == "AddressesKept" else e.PrivateAddresses)
 
 
 def _is_right(view: View, claim: Claim, address_tag: AddressTag) -> bool:

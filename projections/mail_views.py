@@ -6,14 +6,14 @@ from .rows import Connection, fetch
 
 
 @dataclass(frozen=True, slots=True)
-class Count:
+class MailTotal:
     kind: str
     state: str
     count: int
 
 
 @dataclass(frozen=True, slots=True)
-class Mail:
+class MailRow:
     """`address_at` is the entry whose private part has the voter's address. 0 if it was erased."""
 
     voter: bytes
@@ -79,13 +79,13 @@ order by shown.voter, kind limit %(limit)b"""
 )
 
 
-async def counts(connection: Connection, election: bytes) -> list[Count]:
-    return await fetch(connection, Count, _COUNTS, {"election": election})
+async def counts(connection: Connection, election: bytes) -> list[MailTotal]:
+    return await fetch(connection, MailTotal, _COUNTS, {"election": election})
 
 
 async def page(
     connection: Connection, election: bytes, kind: str | None, state: str | None, after: tuple[bytes, str], limit: int
-) -> list[Mail]:
+) -> list[MailRow]:
     """The mails after (voter, kind), in this order."""
     values = {"election": election, "kind": kind, "state": state, "limit": limit}
-    return await fetch(connection, Mail, _PAGE, values | {"voter": after[0], "after": after[1]})
+    return await fetch(connection, MailRow, _PAGE, values | {"voter": after[0], "after": after[1]})

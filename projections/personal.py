@@ -3,7 +3,7 @@
 from ..ledger.errors import Unavailable
 from ..ledger.format.entry import decode_map
 from ..voting import commands as c
-from ..voting.events import Addresses
+from ..voting.events import PrivateAddresses
 from .private import PrivateReader
 from .rows import Connection, column, select
 
@@ -44,7 +44,7 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
         found.parts.extend(await _naming(connection, _INVITED, "user", user))
     for election, voter, address_at, kind in await select(connection, _ROLLS, (tag,)):
         found.elections.append(election)
-        hidden = await private.read(connection, address_at, Addresses)
+        hidden = await private.read(connection, address_at, PrivateAddresses)
         found.rolls.append(_kept(address_at, election, hidden.addresses if hidden else [], voter))
         found.parts.append(c.Part(address_at, kind))
         found.parts.extend(await _naming(connection, _MAIL, "election", election))

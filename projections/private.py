@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from ..ledger.format.entry import SALT_BYTES, Entry, EntryError, parse
 from ..ledger.format.frame import u64
 from ..ledger.store.vault import Vault
-from ..voting.events import Address, Addresses, P, read_private
+from ..voting.events import P, PrivateAddress, PrivateAddresses, read_private
 from .rows import Connection, select
 
 _AT_ONCE = 500
@@ -54,9 +54,9 @@ class PrivateReader:
 def addresses_in(entry: Entry) -> list[tuple[bytes, bytes, str, bytes]]:
     """(voter, tag, address, salt) of all whom the entry put on a roll, or invited, if its private part still exists."""
     if entry.kind == "TrusteeInvited":
-        invited = read_private(entry, Address)
+        invited = read_private(entry, PrivateAddress)
         return [] if invited is None else [(entry.fields["user"], invited.tag, invited.address, b"")]
-    hidden = read_private(entry, Addresses)
+    hidden = read_private(entry, PrivateAddresses)
     return [] if hidden is None else hidden.addresses
 
 
@@ -64,7 +64,7 @@ def address_in(entry: Entry | None, tag: bytes) -> str | None:
     """The address with this tag in the private part of an entry."""
     if entry is None:
         return None
-    hidden = read_private(entry, Address)
+    hidden = read_private(entry, PrivateAddress)
     if hidden is not None:
         return hidden.address if hidden.tag == tag else None
     return next((address for _, known, address, _ in addresses_in(entry) if known == tag), None)

@@ -16,7 +16,7 @@ from .rows import Connection, column, fetch, first, select
 
 
 @dataclass(frozen=True, slots=True)
-class Account:
+class AccountRow:
     """An account. The private parts of the entries `address_at` and `password_at` have the address and the password."""
 
     tag: bytes
@@ -65,7 +65,7 @@ class ElectionRow:
 
 
 @dataclass(frozen=True, slots=True)
-class Seen:
+class UserElection:
     """`weight`: None if the user is not on the roll. `trustee`: the user's id as a trustee, or None."""
 
     election: ElectionRow
@@ -139,14 +139,14 @@ async def applied(connection: Connection) -> int:
 # -- people
 
 
-async def account_by_tag(connection: Connection, tag: bytes) -> Account | None:
+async def account_by_tag(connection: Connection, tag: bytes) -> AccountRow | None:
     query = "select tag, user_id, address_at, password_at from accounts where tag = %b"
-    return await first(connection, Account, query, (tag,))
+    return await first(connection, AccountRow, query, (tag,))
 
 
-async def account_by_user(connection: Connection, user: bytes) -> Account | None:
+async def account_by_user(connection: Connection, user: bytes) -> AccountRow | None:
     query = "select tag, user_id, address_at, password_at from accounts where user_id = %b"
-    return await first(connection, Account, query, (user,))
+    return await first(connection, AccountRow, query, (user,))
 
 
 async def tag_of(connection: Connection, anyone: bytes) -> bytes | None:
@@ -172,14 +172,14 @@ async def election_by_eid(connection: Connection, eid: bytes) -> ElectionRow | N
     return await first(connection, ElectionRow, f"select {_COLUMNS} from elections where eid = %b", (eid,))
 
 
-async def seen(connection: Connection, election: bytes, user: bytes) -> Seen | None:
+async def seen(connection: Connection, election: bytes, user: bytes) -> UserElection | None:
     found = await _seen(connection, "where elections.election = %(election)b", {"election": election, "user": user})
     return found[0] if found else None
 
 
 async def list_seen(
     connection: Connection, user: bytes, *, status: str | None, before: int, limit: int, role: str | None = None
-) -> list[Seen]:
+) -> list[UserElection]:
     """Elections drafted before entry `before`, newest first. Drafts are shown only to their organiser and trustees.
 
     If `user` is empty, it returns only elections that everybody may see. `role` (organiser, voter or
@@ -203,9 +203,9 @@ async def is_for_everyone(connection: Connection, election: bytes) -> bool:
     return bool(await column(connection, query, (election,)))
 
 
-async def _seen(connection: Connection, where: str, values: dict[str, Any]) -> list[Seen]:
+async def _seen(connection: Connection, where: str, values: dict[str, Any]) -> list[UserElection]:
     rows = await select(connection, _SEEN + where, values)
-    return [Seen(ElectionRow(*row[:-3]), *row[-3:]) for row in rows]
+    return [UserElection(ElectionRow(*row[:-3]), *row[-3:]) for row in rows]
 
 
 async def elector(connection: Connection, election: bytes, user: bytes) -> Elector | None:

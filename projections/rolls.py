@@ -12,7 +12,7 @@ READ_AT_ONCE = 2000
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class RollRow:
     """One voter.
 
     `added_at`: the entry that put the voter on the roll. `address_at`: the entry whose private part has the address
@@ -53,14 +53,14 @@ cross join lateral (select weight, added_at from roll where election = %b and vo
 _ONE = _LINES + "and roll.voter = %b"
 
 
-async def page(connection: Connection, election: bytes, after: tuple[int, bytes], limit: int) -> list[Line]:
+async def page(connection: Connection, election: bytes, after: tuple[int, bytes], limit: int) -> list[RollRow]:
     """The voters after the place `after` (entry, voter), in this order."""
-    return await fetch(connection, Line, _PAGE, (election, *after, limit))
+    return await fetch(connection, RollRow, _PAGE, (election, *after, limit))
 
 
-async def line(connection: Connection, election: bytes, voter: bytes) -> Line | None:
+async def line(connection: Connection, election: bytes, voter: bytes) -> RollRow | None:
     """One voter, also if the voter was taken off the roll."""
-    return await first(connection, Line, _ONE, (election, voter))
+    return await first(connection, RollRow, _ONE, (election, voter))
 
 
 async def places(connection: Connection, election: bytes, tags: Sequence[bytes]) -> dict[bytes, int]:

@@ -7,7 +7,7 @@ from .rows import Connection, column, fetch, select
 
 
 @dataclass(frozen=True, slots=True)
-class Trustee:
+class TrusteeRow:
     """One trustee.
 
     `number`: the position in the definition; in a draft the order of enrolment, None before it (as `n`). `node`: the
@@ -52,10 +52,10 @@ select trustees.number, trustees.n, p, q from trustees join released_keys using 
 where trustees.election = %b order by trustees.number"""
 
 
-async def of(connection: Connection, elections: Sequence[bytes]) -> dict[bytes, list[Trustee]]:
+async def of(connection: Connection, elections: Sequence[bytes]) -> dict[bytes, list[TrusteeRow]]:
     """The trustees of each of these elections, by their numbers. Those who have not enrolled yet come last."""
-    found: dict[bytes, list[Trustee]] = {election: [] for election in elections}
-    for trustee in await fetch(connection, Trustee, _ALL, (list(elections), list(elections))):
+    found: dict[bytes, list[TrusteeRow]] = {election: [] for election in elections}
+    for trustee in await fetch(connection, TrusteeRow, _ALL, (list(elections), list(elections))):
         found[trustee.election].append(trustee)
     return found
 

@@ -35,7 +35,7 @@ ON_BOARD = {
 }
 
 
-class Kept(msgspec.Struct):
+class WalletReceipt(msgspec.Struct):
     """The part of a voter's wallet that is needed to check a receipt."""
 
     receipt: bytes
@@ -235,7 +235,7 @@ def _confirm(
     return check_receipt(receipt, pinned(pin.file), body, older)
 
 
-def _older(kept: Kept, checkpoint: Path | None, consistency: Path | None) -> Older | None:
+def _older(kept: WalletReceipt, checkpoint: Path | None, consistency: Path | None) -> Older | None:
     """The other checkpoint: from the option, or else from the wallet."""
     if checkpoint is None:
         return read_older(kept.older).proven_by(kept.consistency) if kept.older else None
@@ -265,12 +265,12 @@ def _rebuild(
     return index, digest, [compare_at(node, index, digest) for node in nodes]
 
 
-def _kept(file: Path) -> Kept:
+def _kept(file: Path) -> WalletReceipt:
     data = file.read_bytes()
     if not data.lstrip().startswith(b"{"):
-        return Kept(data)
+        return WalletReceipt(data)
     try:
-        return msgspec.json.decode(data, type=Kept)
+        return msgspec.json.decode(data, type=WalletReceipt)
     except msgspec.MsgspecError as error:
         raise click.UsageError(f"{file} is not a wallet record with a receipt: {error}") from error
 
@@ -285,13 +285,13 @@ def _failures() -> Iterator[None]:
     except (ExportError, EntryError) as error:
         raise click.ClickException(str(error)) from error
     except (SourceError, OSError) as error:
-        raise Unknown(str(error)) from error
+        raise NoVerdict(str(error)) from error
     except BrokenExecutor as error:
         lost = "a process that checked signatures was ended from outside, as when memory is short"
-        raise Unknown(f"{lost}: no verdict. Begin again, perhaps with --workers 1") from error
+        raise NoVerdict(f"{lost}: no verdict. Begin again, perhaps with --workers 1") from error
 
 
-class Unknown(click.ClickException):
+class NoVerdict(click.ClickException):
     """Neither yes nor no: a server does not answer, or the disk is full."""
 
     exit_code = 3

@@ -6,6 +6,7 @@ import os
 import re
 import subprocess
 import sys
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from functools import cache
 from importlib.util import resolve_name
@@ -41,6 +42,8 @@ IMPURE_CALLS = {
     *("datetime.now", "datetime.utcnow", "datetime.today", "date.today"),
 }
 
+NAMES_USED_TWICE = {"Accounting", "Refused", "Report", "Sample", "Table", "Vote"}
+"""This list may only get shorter."""
 MOST_LINES_OF_A_FILE = 400
 MOST_LINES_OF_A_FUNCTION = 60
 # Places on somebody's machine, and a merge that is half done. Written so that it does not find itself.
@@ -262,3 +265,15 @@ def test_functions_stay_short() -> None:
 def test_no_file_names_a_place_on_somebodys_machine_or_is_half_merged() -> None:
     found = subprocess.run(["git", "grep", "-InE", NEVER], cwd=ROOT, capture_output=True, text=True)
     assert (found.returncode, found.stdout) == (1, ""), found.stderr
+
+
+def test_a_class_name_means_one_thing() -> None:
+    """Private classes do not count. Nor do groups of routes, which only `http/app.py` uses, with the module's name."""
+    names = Counter(
+        node.name
+        for path in product_code()
+        for node in tree(path).body
+        if isinstance(node, ast.ClassDef) and not node.name.startswith("_")
+        if "Routes" not in map(ast.unparse, node.bases)
+    )
+    assert {name for name, count in names.items() if count > 1} == NAMES_USED_TWICE

@@ -40,7 +40,7 @@ LEAST_EPOCH_US = 600_000_000
 LEAST_EPOCH_BALLOTS = 20
 
 
-class Trustee(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+class ListedTrustee(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """A trustee. `n` is the RSA-3072 modulus in hex."""
 
     name: str
@@ -89,7 +89,7 @@ class ElectionDefinition(msgspec.Struct, frozen=True, forbid_unknown_fields=True
     closes_us: int
     pad_len: int
     k: int
-    trustees: list[Trustee]
+    trustees: list[ListedTrustee]
     registrars: list[Registrar]
     roll: Roll
     origin: str

@@ -14,10 +14,10 @@ from .definition import (
     DefinitionError,
     ElectionDefinition,
     Epochs,
+    ListedTrustee,
     Question,
     Registrar,
     Roll,
-    Trustee,
     check_definition,
     check_questions,
     pad_length,
@@ -33,7 +33,7 @@ Audience = Literal["signed-in", "everyone"]
 Threshold = Annotated[int, msgspec.Meta(ge=0, le=MOST_TRUSTEES)]
 # Keys and roll come only at the opening. With these placeholders a draft passes the same checks as its definition
 # later.
-_NOBODY = Trustee("nobody", "00" * 384)
+_NOBODY = ListedTrustee("nobody", "00" * 384)
 _NO_REGISTRAR = Registrar(1, "11" * 384)
 _NO_ROLL = Roll(0, "00" * 32)
 CLAIMS_S = 7 * 86_400
@@ -170,7 +170,7 @@ def decode_draft(data: bytes) -> ElectionDraft:
 def define(
     draft: ElectionDraft,
     k: int,
-    trustees: Sequence[Trustee],
+    trustees: Sequence[ListedTrustee],
     registrars: Sequence[Registrar],
     roll: Roll,
     origin: str,

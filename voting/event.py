@@ -48,14 +48,14 @@ class PrivatePart(msgspec.Struct, frozen=True):
         return encoded
 
 
-class Address(PrivatePart, frozen=True):
+class PrivateAddress(PrivatePart, frozen=True):
     """`tag` is the keyed hash of the address, by which it is found."""
 
     tag: bytes
     address: str
 
 
-class Addresses(PrivatePart, frozen=True):
+class PrivateAddresses(PrivatePart, frozen=True):
     """(voter, tag, address, salt of its hash in the roll's leaf)"""
 
     addresses: list[tuple[bytes, bytes, str, bytes]]

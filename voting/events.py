@@ -18,8 +18,6 @@ from msgspec import UNSET, Meta, UnsetType
 
 from ..ledger.format.entry import Entry, EntryError
 from ..ledger.format.members import ANNOUNCED, CONF_KINDS
-from .event import Address as Address
-from .event import Addresses as Addresses
 from .event import Count, Epoch, Hash, Id, Node, Prime, Rsa2048, Rsa3072, Weight
 from .event import Event as Event
 from .event import EventError as EventError
@@ -27,6 +25,8 @@ from .event import MailBounced as MailBounced
 from .event import MailClaimed as MailClaimed
 from .event import MailOrdered as MailOrdered
 from .event import MailReported as MailReported
+from .event import PrivateAddress as PrivateAddress
+from .event import PrivateAddresses as PrivateAddresses
 from .event import PrivatePart as PrivatePart
 from .event import TrusteeKeyOffered as TrusteeKeyOffered
 from .event import UnknownKind as UnknownKind
@@ -39,7 +39,7 @@ class TermOpened(Event, frozen=True, kw_only=True):
 class UserRegistered(Event, frozen=True, kw_only=True):
     user: Id
 
-    class Private(Address, frozen=True):
+    class Private(PrivateAddress, frozen=True):
         password_hash: bytes
 
 
@@ -96,7 +96,7 @@ class ElectionCancelled(Event, frozen=True, kw_only=True):
 
 
 class VotersAdded(Event, frozen=True, kw_only=True):
-    """The private part has the `Addresses`. The ids are made for this election, except in earlier versions."""
+    """The private part has the `PrivateAddresses`. The ids are made for this election, except in earlier versions."""
 
     election: Id
     voters: list[tuple[Id, Weight]]
@@ -112,7 +112,7 @@ class VoterChanged(Event, frozen=True, kw_only=True):
 
 
 class VotersKept(Event, frozen=True, kw_only=True):
-    """Only in earlier versions: the `Addresses` of `voters`, copied from entry `source`, as `without` was erased."""
+    """Only in earlier versions: the addresses of `voters`, copied from entry `source`, as `without` was erased."""
 
     election: Id
     source: Count
@@ -123,7 +123,7 @@ class VotersKept(Event, frozen=True, kw_only=True):
 class AddressesKept(Event, frozen=True, kw_only=True):
     """Addresses that were stored with an erased one. Nothing is public: it would show who was erased."""
 
-    class Private(Addresses, frozen=True):
+    class Private(PrivateAddresses, frozen=True):
         election: bytes
 
 
@@ -145,7 +145,7 @@ class RollFrozen(Event, frozen=True, kw_only=True):
 
 
 class TrusteeInvited(Event, frozen=True, kw_only=True):
-    """The private part is the `Address`."""
+    """The private part is the `PrivateAddress`."""
 
     election: Id
     user: Id

@@ -146,7 +146,7 @@ def _voter_changed(event: e.VoterChanged, entry: Entry) -> list[Change]:
 
 
 def _addresses(entry: Entry, election: bytes) -> list[Change]:
-    hidden = e.read_private(entry, e.Addresses)
+    hidden = e.read_private(entry, e.PrivateAddresses)
     return [
         Put("roll_tags", (election, tag), {"voter": voter, "address_at": entry.index})
         for voter, tag, _address, _salt in (hidden.addresses if hidden else ())
@@ -185,7 +185,7 @@ def _trustee_invited(event: e.TrusteeInvited, entry: Entry) -> list[Change]:
         Put("invited_trustees", (event.election, event.user), values),
         Put("elections", (event.election,), add={"trustee_changes": 1, "invited_count": 1}),
     ]
-    if hidden := e.read_private(entry, e.Address):
+    if hidden := e.read_private(entry, e.PrivateAddress):
         changes.append(Put("trustee_tags", (event.election, hidden.tag), {"user_id": event.user}))
     return changes
 

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from itertools import pairwise
 
-from ..client.api import Line, NoAnswer, Public, Reply
+from ..client.api import Connections, NoAnswer, Public, Reply
 from ..client.vote import TrustedElection
 from ..client.voter import Voter
 from ..client.waiting import until
@@ -18,7 +18,7 @@ LEADER_TIMEOUT_S = 30.0
 
 
 async def find_leader(public: Public, nodes: Sequence[int], timeout_s: float = LEADER_TIMEOUT_S) -> int:
-    """The node that says it leads, by its position in the line. Raises NoAnswer."""
+    """The node that says it leads, by its position in the list of nodes. Raises NoAnswer."""
 
     async def look() -> int | None:
         for node in nodes:
@@ -38,10 +38,10 @@ class Casting:
     """
 
     def __init__(
-        self, line: Line, nodes: Sequence[ClusterNode], voters: Sequence[Voter], election: TrustedElection
+        self, connections: Connections, nodes: Sequence[ClusterNode], voters: Sequence[Voter], election: TrustedElection
     ) -> None:
-        self._line, self._nodes, self._voters, self._election = line, nodes, voters, election
-        self._public = Public(line)
+        self._connections, self._nodes, self._voters, self._election = connections, nodes, voters, election
+        self._public = Public(connections)
         self._times: list[float] = []
         self._killing: asyncio.Task[None] | None = None
         self.acknowledged: dict[int, int] = {}
@@ -76,7 +76,7 @@ class Casting:
             return await voter.cast(self._election, node)
         except NoAnswer:
             self.unanswered.add(number)
-        reply = await self._line.persist(lambda other: voter.cast(self._election, other), node + 1)
+        reply = await self._connections.persist(lambda other: voter.cast(self._election, other), node + 1)
         self.found += reply.status == 200
         return reply
 

@@ -79,7 +79,7 @@ def print_facts(console: Console, facts: Sequence[tuple[str, str, bool]]) -> Non
 
 
 @dataclass(frozen=True)
-class Board:
+class BoardCheck:
     """What the voters find among the published ballots. `lost`: those that have a receipt and are missing. `double`:
     those whose credential has another ballot there. `unproven`: receipts that are not valid any more.
     """
@@ -91,12 +91,12 @@ class Board:
 
 
 @dataclass(frozen=True)
-class Findings:
+class DemoFindings:
     """All results. `expected`: the count of the ballots drawn. `digests`: the nodes' public states at `index`."""
 
     ballots: int
     casting: Casting
-    board: Board
+    board: BoardCheck
     results: Mapping[str, Any]
     expected: Sequence[Mapping[str, Any]]
     index: int
@@ -107,14 +107,14 @@ class Findings:
 
 def check_board(
     voters: Sequence[Voter], election: TrustedElection, ballots: Sequence[bytes], acknowledged: set[int]
-) -> Board:
+) -> BoardCheck:
     """Lets each voter look for their own ballot, and check the receipt again."""
     parsed = [parse_ballot(ballot) for ballot in ballots]
     names = {ballot.name for ballot in parsed}
     keys = Counter(ballot.bpk for ballot in parsed)
     lost = sum(not voters[number].is_published(election, names) for number in acknowledged)
     unproven = sum(not _has_proof(voters[number], election) for number in acknowledged)
-    return Board(len(parsed), lost, keys.total() - len(keys), unproven)
+    return BoardCheck(len(parsed), lost, keys.total() - len(keys), unproven)
 
 
 def audit_export(export: bytes, genesis_hash: bytes) -> Report:
@@ -122,7 +122,7 @@ def audit_export(export: bytes, genesis_hash: bytes) -> Report:
     return audit(read_export(io.BytesIO(export)), genesis_hash=genesis_hash)
 
 
-def facts(found: Findings) -> list[tuple[str, str, bool]]:
+def facts(found: DemoFindings) -> list[tuple[str, str, bool]]:
     """All results as (name, value, whether it is right)."""
     casting, board, results, report = found.casting, found.board, found.results, found.report
     acknowledged, counted, nodes = len(casting.acknowledged), results["tally"]["ballots"]["valid"], len(found.digests)
@@ -151,7 +151,7 @@ def facts(found: Findings) -> list[tuple[str, str, bool]]:
     ]
 
 
-def conclude(show: Show, question: Question, found: Findings) -> int:
+def conclude(show: Show, question: Question, found: DemoFindings) -> int:
     """Prints all results, and returns the exit status."""
     for result in found.results["tally"]["questions"]:
         print_count(show.console, question, result)

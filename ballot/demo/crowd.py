@@ -8,7 +8,7 @@ from email import message_from_bytes
 from pathlib import Path
 
 from ..client.account import Account
-from ..client.api import Api, Line, Public
+from ..client.api import Api, Connections, Public
 from ..client.log import Log
 from ..client.trust import Trust
 from ..client.voter import Voter
@@ -62,12 +62,12 @@ class Postbox:
 class Crowd:
     """Makes people with accounts, who sign in with mailed codes."""
 
-    def __init__(self, line: Line, genesis: Entry, postbox: Postbox) -> None:
-        self._line, self._genesis, self._postbox = line, genesis, postbox
+    def __init__(self, connections: Connections, genesis: Entry, postbox: Postbox) -> None:
+        self._connections, self._genesis, self._postbox = connections, genesis, postbox
 
     async def account(self, address: str, node: int = 0) -> Account:
         """Somebody who signed in, first at this node. Raises Refused, NoAnswer, NoMail."""
-        account = Account(Api(self._line, node), address, "", self._postbox.code)
+        account = Account(Api(self._connections, node), address, "", self._postbox.code)
         await account.sign_in()
         return account
 
@@ -75,7 +75,7 @@ class Crowd:
         """A voter who trusts only the genesis, and asks this node first. Raises Refused, NoAnswer, NoMail."""
         account, store = await self.account(address, node), MemoryStore()
         trust = Trust.in_genesis(self._genesis.header, self._genesis.public)
-        return Voter(account, Log(Public(self._line, node), trust, store), store)
+        return Voter(account, Log(Public(self._connections, node), trust, store), store)
 
 
 async def each(numbers: Iterable[int], work: Callable[[int], Awaitable[None]], at_once: int) -> None:

@@ -11,7 +11,7 @@ from typing import Any
 
 from ..client import board
 from ..client.account import Account
-from ..client.api import Line
+from ..client.api import Connections
 from ..client.organiser import Organiser
 from ..client.vote import TrustedElection
 from ..client.voter import Voter
@@ -19,9 +19,9 @@ from ..client.waiting import same_entry, until
 from ..local.cluster import Cluster
 from ..voting.counting import count_election
 from .casting import Casting
-from .checks import Findings, Show, audit_export, check_board, conclude
+from .checks import DemoFindings, Show, audit_export, check_board, conclude
 from .crowd import Crowd, Postbox, each
-from .sample import Sample, draw, load_minneapolis
+from .sample import SampleBallots, draw, load_minneapolis
 
 ORGANISER = "organiser@example.org"
 PEOPLE_AT_ONCE = 8
@@ -41,38 +41,38 @@ def run_demo(cluster: Cluster, ballots: int, seed: int) -> int:
 
 
 class _Demo:
-    def __init__(self, cluster: Cluster, sample: Sample, drawn: Sequence[list[int]], show: Show) -> None:
+    def __init__(self, cluster: Cluster, sample: SampleBallots, drawn: Sequence[list[int]], show: Show) -> None:
         self._cluster, self._sample, self._drawn, self._show = cluster, sample, drawn, show
         self._started = time.monotonic()
         self._voters: list[Voter] = []
 
-    async def run(self) -> Findings:
+    async def run(self) -> DemoFindings:
         with self._show.stage(f"starting the cluster in {self._cluster.folder}"):
             await asyncio.to_thread(self._cluster.start)
-        async with Line([node.url for node in self._cluster.nodes]) as line:
-            account = await self._register(line)
+        async with Connections([node.url for node in self._cluster.nodes]) as connections:
+            account = await self._register(connections)
             organiser = Organiser(account.api)
             election = await self._open(organiser)
             believed = await self._credentials(election, account.api.index)
-            casting = Casting(line, self._cluster.nodes, self._voters, believed)
+            casting = Casting(connections, self._cluster.nodes, self._voters, believed)
             await casting.run(self._show.bar("casting at all nodes, the leader killed half way", len(self._drawn)))
             with self._show.stage(f"restarting node {self._cluster.nodes[casting.victim].number}, which catches up"):
                 self._cluster.nodes[casting.victim].start_ledger()
-                await same_entry(line, max(casting.acknowledged.values()))
+                await same_entry(connections, max(casting.acknowledged.values()))
             results = await self._close(organiser, election)
-            return await self._check(line, account, believed, casting, results)
+            return await self._check(connections, account, believed, casting, results)
 
-    async def _register(self, line: Line) -> Account:
+    async def _register(self, connections: Connections) -> Account:
         """Returns the organiser."""
         count = len(self._drawn)
         voters: dict[int, Voter] = {}
         step = self._show.bar("registering, confirming, logging in", count)
-        crowd = Crowd(line, self._cluster.genesis, Postbox(self._cluster.mailbox))
+        crowd = Crowd(connections, self._cluster.genesis, Postbox(self._cluster.mailbox))
         organiser = await crowd.account(ORGANISER)
         await self._cluster.grant(ORGANISER, "organiser")
 
         async def register(number: int) -> None:
-            voters[number] = await crowd.voter(f"voter{number}@example.org", number % len(line.urls))
+            voters[number] = await crowd.voter(f"voter{number}@example.org", number % len(connections.urls))
             step()
 
         await each(range(count), register, PEOPLE_AT_ONCE)
@@ -115,13 +115,18 @@ class _Demo:
             return await until(look, COUNT_TIMEOUT_S, "not every node has attested the count")
 
     async def _check(
-        self, line: Line, account: Account, election: TrustedElection, casting: Casting, results: dict[str, Any]
-    ) -> Findings:
+        self,
+        connections: Connections,
+        account: Account,
+        election: TrustedElection,
+        casting: Casting,
+        results: dict[str, Any],
+    ) -> DemoFindings:
         with self._show.stage("voters look for their ballots and verify their receipts"):
             ballots = await board.download(account.api, election.id)
             seen = check_board(self._voters, election, ballots, set(casting.acknowledged))
         with self._show.stage("comparing the nodes, auditing the export"):
-            index, digests = await same_entry(line, account.api.index)
+            index, digests = await same_entry(connections, account.api.index)
             # An export ends with what a majority has signed.
             log = self._voters[0].log
             await log.checkpoint(index)
@@ -130,4 +135,4 @@ class _Demo:
         lot = bytes.fromhex(results["tally"]["lot"])
         expected = count_election([self._sample.question], [[answer] for answer in self._drawn], lot)
         seconds = time.monotonic() - self._started
-        return Findings(len(self._drawn), casting, seen, results, expected, index, digests, report, seconds)
+        return DemoFindings(len(self._drawn), casting, seen, results, expected, index, digests, report, seconds)

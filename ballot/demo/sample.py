@@ -11,7 +11,7 @@ from ..voting.question import Question
 
 
 @dataclass(frozen=True, slots=True)
-class Sample:
+class SampleBallots:
     """A question, and every different answer with the number of its ballots."""
 
     title: str
@@ -19,7 +19,7 @@ class Sample:
     ballots: list[tuple[tuple[int, ...], int]]
 
 
-def load_minneapolis() -> Sample:
+def load_minneapolis() -> SampleBallots:
     read = read_ballot_file(Path(__file__).with_name("minneapolis-2017-mayor.csv"), Form.LIST)
     write_ins = read.options.index("UWI")
     read.options[write_ins] = "Undeclared Write-ins"
@@ -28,10 +28,10 @@ def load_minneapolis() -> Sample:
     ballots: Counter[tuple[int, ...]] = Counter()
     for answer, count, _ in read.given:
         ballots[answer] += count
-    return Sample("Minneapolis, mayor, 7 November 2017", question, list(ballots.items()))
+    return SampleBallots("Minneapolis, mayor, 7 November 2017", question, list(ballots.items()))
 
 
-def draw(sample: Sample, n: int, seed: int) -> list[list[int]]:
+def draw(sample: SampleBallots, n: int, seed: int) -> list[list[int]]:
     """Chooses `n` of the ballots at random, the same ones for the same seed. Raises ValueError."""
     answers = [answer for answer, _ in sample.ballots]
     counts = [count for _, count in sample.ballots]

@@ -21,7 +21,7 @@ import psycopg
 from psycopg.conninfo import make_conninfo
 
 from .guard import CHILDREN
-from .programs import Account, EmbeddedError, claim, own_account, package_site, postgres_account, postgres_programs
+from .programs import EmbeddedError, SystemUser, claim, own_account, package_site, postgres_account, postgres_programs
 
 START_SECONDS = 180.0
 POLL_SECONDS = 0.05
@@ -115,7 +115,7 @@ class _Server:
             self._process = None
         shutil.rmtree(self._sockets, ignore_errors=True)
 
-    def _run(self, argv: Sequence[str], account: Account) -> subprocess.Popen[bytes]:
+    def _run(self, argv: Sequence[str], account: SystemUser) -> subprocess.Popen[bytes]:
         """Starts a program as `account`, in the folder `home`."""
         # The folder may belong to another user, so do not follow links in it.
         output = os.open(self._log, os.O_WRONLY | os.O_CREAT | os.O_APPEND | os.O_NOFOLLOW, 0o600)
@@ -136,7 +136,7 @@ class _Server:
         CHILDREN.watch(process.pid, self._ending)
         return process
 
-    def _serve(self, argv: Sequence[str], account: Account, connect: Callable[[], object]) -> None:
+    def _serve(self, argv: Sequence[str], account: SystemUser, connect: Callable[[], object]) -> None:
         """Starts the server and waits until `connect` raises no error any more. Raises EmbeddedError."""
         claim(self._sockets, account)
         self._process = self._run(argv, account)
@@ -178,7 +178,7 @@ class EmbeddedPostgres(_Server):
         argv += [part for name, value in settings.items() for part in ("-c", f"{name}={value}")]
         self._serve(argv, account, self._make_database)
 
-    def _initialise(self, programs: Path, account: Account, data: Path) -> None:
+    def _initialise(self, programs: Path, account: SystemUser, data: Path) -> None:
         """Makes the data folder under another name first, so that an interrupted start leaves no half folder."""
         draft = data.with_suffix(".draft")
         shutil.rmtree(draft, ignore_errors=True)

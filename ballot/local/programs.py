@@ -23,7 +23,7 @@ class EmbeddedError(Exception):
 
 
 @dataclass(frozen=True)
-class Account:
+class SystemUser:
     """The operating-system user a server runs as."""
 
     name: str
@@ -35,12 +35,12 @@ class Account:
         return self.uid == os.geteuid()
 
 
-def own_account() -> Account:
+def own_account() -> SystemUser:
     """The user this process runs as."""
-    return Account(f"with uid {os.geteuid()}", os.geteuid(), os.getegid())
+    return SystemUser(f"with uid {os.geteuid()}", os.geteuid(), os.getegid())
 
 
-def postgres_account() -> Account:
+def postgres_account() -> SystemUser:
     """The user who runs PostgreSQL: this one or, because it refuses to run as root, `postgres` or `nobody`."""
     if os.geteuid() != 0:
         return own_account()
@@ -49,11 +49,11 @@ def postgres_account() -> Account:
             entry = pwd.getpwnam(name)
         except KeyError:
             continue
-        return Account(name, entry.pw_uid, entry.pw_gid)
+        return SystemUser(name, entry.pw_uid, entry.pw_gid)
     raise EmbeddedError("PostgreSQL refuses to run as root, and no user `postgres` or `nobody` exists to run it as")
 
 
-def closed_step(path: Path, account: Account) -> Path | None:
+def closed_step(path: Path, account: SystemUser) -> Path | None:
     """The first part of `path` that `account` may not enter or run."""
     real = path.resolve()
     for step in reversed((real, *real.parents)):
@@ -69,7 +69,7 @@ def closed_step(path: Path, account: Account) -> Path | None:
     return None
 
 
-def claim(folder: Path, account: Account) -> None:
+def claim(folder: Path, account: SystemUser) -> None:
     """Makes a private folder for `account`, or checks that the existing one is private. Raises EmbeddedError."""
     try:
         folder.parent.mkdir(parents=True, exist_ok=True)
@@ -100,7 +100,7 @@ def package_site(package: str) -> Path:
     return Path(spec.origin).parents[1]
 
 
-def postgres_programs(account: Account, home: Path) -> Path:
+def postgres_programs(account: SystemUser, home: Path) -> Path:
     """PostgreSQL's folder `bin`, or a copy in the private folder `home` if `account` cannot read it. Raises
     EmbeddedError.
     """

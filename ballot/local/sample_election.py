@@ -10,7 +10,7 @@ import os
 from contextlib import suppress
 from hashlib import sha256
 
-from ..client.api import Line, Refused
+from ..client.api import Connections, Refused
 from ..client.organiser import Organiser
 from ..demo.crowd import Crowd, Postbox, each
 from ..demo.sample import draw, load_minneapolis
@@ -93,8 +93,8 @@ async def hold(settings: Settings) -> None:
     state = LocalState(settings.local)
     if state.sample.election and not state.sample.doing:
         return
-    async with Line([settings.public_urls[node] for node in sorted(settings.public_urls)]) as line:
-        await SampleElection(settings, state, Crowd(line, settings.genesis(), Postbox(settings.mailbox))).hold()
+    async with Connections([settings.public_urls[node] for node in sorted(settings.public_urls)]) as connections:
+        await SampleElection(settings, state, Crowd(connections, settings.genesis(), Postbox(settings.mailbox))).hold()
 
 
 def main() -> None:

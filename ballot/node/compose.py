@@ -7,8 +7,7 @@ from typing import Any
 from redis.asyncio import Redis
 
 from ..http.app import create_app
-from ..http.deps import Deps, DrillRunner, Pool, make_pool, make_redis
-from ..http.deps import Settings as AppSettings
+from ..http.deps import Deps, DrillRunner, HttpSettings, Pool, make_pool, make_redis
 from ..http.tokens import TokenKey
 from ..keys.pem import load_token_keys
 from ..ledger.client import LedgerClient
@@ -68,9 +67,9 @@ def _token_keys(settings: Settings) -> Sequence[TokenKey]:
         raise ConfigError("the secret jwt_private holds no private key of Ed25519 or RSA") from None
 
 
-def _app_settings(settings: Settings) -> AppSettings:
+def _app_settings(settings: Settings) -> HttpSettings:
     origin = membership_of(settings.genesis().fields).origin
-    app = AppSettings(
+    app = HttpSettings(
         node=settings.node,
         issuer=origin,
         site=settings.site_url,

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from ..client.api import Line, Public
+from ..client.api import Connections, Public
 from ..client.log import Log, first_entry
 from ..client.trust import Trust, Untrusted, doubting
 from ..client.wallet import Store
@@ -13,13 +13,13 @@ from .prompts import confirm, tell
 RECORD = "genesis"
 
 
-async def trusted_log(line: Line, store: Store, genesis: str | None, accepted: Collection[bytes]) -> Log:
+async def trusted_log(connections: Connections, store: Store, genesis: str | None, accepted: Collection[bytes]) -> Log:
     """The log with the remembered genesis. The first time it asks a node for that, and compares it with `genesis`, the
     value of --genesis. Without one, a person must confirm it.
 
     `accepted` has the hashes of recoveries to accept. Raises Untrusted, Refused, NoAnswer.
     """
-    public, named, kept = Public(line), Pin(genesis).hash, store.load(RECORD)
+    public, named, kept = Public(connections), Pin(genesis).hash, store.load(RECORD)
     if kept:
         with doubting("the remembered genesis does not parse"):
             fields = decode_map(kept)

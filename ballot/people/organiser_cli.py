@@ -9,7 +9,7 @@ from typing import Any
 import click
 
 from ..client.account import Account
-from ..client.api import Api, Line, Refused
+from ..client.api import Api, Connections, Refused
 from ..client.organiser import Organiser
 from ..client.voter import NotReady
 from ..ledger.format.base64url import unb64
@@ -43,8 +43,8 @@ async def organising(
         if not nodes or not email:
             raise NotReady("which node, and who are you? Say it once: --node URL --email YOU")
         tls = ssl.create_default_context(cafile=ca) if ca else None
-        async with Line(nodes, tls=tls) as line:
-            account = Account(Api(line), email, "", ask_code)
+        async with Connections(nodes, tls=tls) as connections:
+            account = Account(Api(connections), email, "", ask_code)
             await _sign_in(account, wallet, password_file)
             wallet.keep(nodes=nodes, ca=ca, email=email, login=account.kept)
             yield Organiser(account.api)

@@ -11,9 +11,9 @@ from typing import Any
 import click
 
 from ..client.account import Account
-from ..client.api import Api, Line
+from ..client.api import Api, Connections
 from ..client.trust import Untrusted
-from ..client.trustee import Board, Invitation, Trustee
+from ..client.trustee import Invitation, ProvenBoard, Trustee
 from ..client.wallet import FolderStore
 from ..errors import in_one_line
 from ..ledger.format import rsa
@@ -130,9 +130,9 @@ async def _holding(*, register: bool = False, **options: Any) -> AsyncIterator[T
     key = await asyncio.to_thread(read_key, options["key"], _passphrase(options["passphrase_file"]))
     tls = ssl.create_default_context(cafile=options["ca"]) if options["ca"] else None
     store = FolderStore(options["memory"] or options["key"].with_name(f"{options['key'].name}.log"))
-    async with Line(options["urls"], tls=tls) as line:
-        log = await trusted_log(line, store, options["genesis"], options["accepted"])
-        account = Account(Api(line), options["email"], ask_secret(options["password_file"]), ask_code)
+    async with Connections(options["urls"], tls=tls) as connections:
+        log = await trusted_log(connections, store, options["genesis"], options["accepted"])
+        account = Account(Api(connections), options["email"], ask_secret(options["password_file"]), ask_code)
         await (account.register() if register else account.login())
         yield Trustee(account, log, key)
 
@@ -166,7 +166,7 @@ def _show_invitation(invitation: Invitation, fingerprint: str) -> str:
     return "\n".join([*lines, "You sign that this key is yours, under that name, for this election."])
 
 
-def _show_board(board: Board) -> str:
+def _show_board(board: ProvenBoard) -> str:
     definition, point = board.election.definition, board.checkpoint
     return "\n".join(
         [

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from ..client.account import Account
-from ..client.api import Api, Line, Refused
+from ..client.api import Api, Connections, Refused
 from ..client.log import Log
 from ..client.vote import TrustedElection
 from ..client.voter import NotReady, Voter
@@ -22,12 +22,12 @@ ENDED = "this wallet is not logged in, or no longer: `ballot voter login`"
 class VoterSession:
     """Votes with the wallet's account, after `sign_in`."""
 
-    def __init__(self, wallet: Wallet, line: Line, log: Log) -> None:
-        self.wallet, self.line, self.log = wallet, line, log
+    def __init__(self, wallet: Wallet, connections: Connections, log: Log) -> None:
+        self.wallet, self.connections, self.log = wallet, connections, log
         self.voter = Voter(self._account(wallet.session.email), log, wallet.store)
 
     def _account(self, email: str, password: str = "") -> Account:
-        account = Account(Api(self.line), email, password, ask_code)
+        account = Account(Api(self.connections), email, password, ask_code)
         if login := self.wallet.session.login:
             account.resume(login)
         return account
@@ -93,8 +93,8 @@ class VoterSession:
 
         Raises Refused, NoAnswer, Untrusted: then the vote must not be called recorded.
         """
-        first = secrets.randbelow(len(self.line.urls))
-        reply = await self.line.persist(lambda node: self.voter.cast(election, node), first)
+        first = secrets.randbelow(len(self.connections.urls))
+        reply = await self.connections.persist(lambda node: self.voter.cast(election, node), first)
         return await self.voter.accept(election, reply.json())
 
 
@@ -109,8 +109,8 @@ async def session(
         if not nodes:
             raise NotReady("which node? Give its address once: --node URL")
         tls = ssl.create_default_context(cafile=ca) if ca else None
-        async with Line(nodes, tls=tls) as line:
-            log = await trusted_log(line, kept.store, genesis, accepted)
+        async with Connections(nodes, tls=tls) as connections:
+            log = await trusted_log(connections, kept.store, genesis, accepted)
             if (nodes, ca) != (known.nodes, known.ca):
                 kept.keep(nodes=nodes, ca=ca)
-            yield VoterSession(kept, line, log)
+            yield VoterSession(kept, connections, log)

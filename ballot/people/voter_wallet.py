@@ -17,7 +17,7 @@ RECORD = "session"
 EID_DIGITS = 64
 
 
-class Session(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True):
+class WalletState(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True):
     """What the wallet remembers. `elections`: by eid in hex, (id, title). `ca`: a path, or empty."""
 
     nodes: tuple[str, ...] = ()
@@ -34,11 +34,11 @@ class Wallet:
         self.folder, self.store = folder, FolderStore(folder)
 
     @property
-    def session(self) -> Session:
+    def session(self) -> WalletState:
         """Raises WalletError."""
         data = self.store.load(RECORD)
         try:
-            return Session() if data is None else msgspec.json.decode(data, type=Session)
+            return WalletState() if data is None else msgspec.json.decode(data, type=WalletState)
         except msgspec.DecodeError as error:
             raise WalletError(f"a file in the wallet is damaged: {error}") from error
 

@@ -19,7 +19,7 @@ from ballot.ledger.format.proof import root_of
 from ballot.projections.node_keys import make_release
 from ballot.replay.export.records import MAGIC, CheckpointRecord, EndRecord, EntryRecord, pack
 from ballot.voting.ballot import roll_leaf
-from ballot.voting.definition import Registrar, Roll, Trustee, encode_definition
+from ballot.voting.definition import ListedTrustee, Registrar, Roll, encode_definition
 from ballot.voting.tally import Vote, count_document
 from tests.world.election import attestation, define
 from tests.world.log import ORIGIN, follow, founded, genesis, sign
@@ -70,7 +70,7 @@ def make_booth(trustees: Sequence[RSAPrivateKey], k: int, leaves: Sequence[bytes
     definition = define(
         questions=QUESTIONS,
         k=k,
-        trustees=[Trustee(f"trustee {number}", rsa.modulus(key).hex()) for number, key in enumerate(trustees, 1)],
+        trustees=[ListedTrustee(f"trustee {number}", rsa.modulus(key).hex()) for number, key in enumerate(trustees, 1)],
         registrars=[Registrar(1, registrar.modulus.hex())],
         roll=Roll(len(leaves), root_of(leaves).hex()),
         genesis=genesis().hash.hex(),

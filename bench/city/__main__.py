@@ -11,7 +11,7 @@ from rich.console import Console
 from rich.table import Table
 
 from ballot.demo.checks import Show, print_facts
-from ballot.demo.sample import Sample, draw, load_minneapolis
+from ballot.demo.sample import SampleBallots, draw, load_minneapolis
 from ballot.voting.counting import count_election
 
 from .official import as_reported, load_official
@@ -52,7 +52,7 @@ def only_open(voters: int, console: Console | None = None) -> Day:
 
 
 def _measured(
-    sample: Sample,
+    sample: SampleBallots,
     answers: list[list[int]],
     work: Callable[[Town], Coroutine[Any, Any, Day]],
     precincts: int,

@@ -17,7 +17,7 @@ import uvloop
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ballot.client.account import Account
-from ballot.client.api import Api, Line, NoAnswer, Public, Reply
+from ballot.client.api import Api, Connections, NoAnswer, Public, Reply
 from ballot.client.log import Log
 from ballot.client.trust import Trust, note_of
 from ballot.client.vote import TrustedElection
@@ -86,7 +86,7 @@ def run_precinct(orders: Orders, line: Connection) -> None:
 
 async def _run(orders: Orders, told: Connection) -> Polled:
     codes = Codes(told)
-    async with Line(orders.urls, timeout_s=60.0, patience_s=300.0) as line:
+    async with Connections(orders.urls, timeout_s=60.0, patience_s=300.0) as line:
         precinct = Precinct(orders, line, codes, told)
         await precinct.open()
         waiting = iter(orders.voters[1:])
@@ -125,7 +125,7 @@ class Codes:
 class Precinct:
     """All voters of a precinct share what they know of the log, and each verifies the own receipt."""
 
-    def __init__(self, orders: Orders, line: Line, codes: Codes, told: Connection) -> None:
+    def __init__(self, orders: Orders, line: Connections, codes: Codes, told: Connection) -> None:
         self._orders, self._line, self._codes, self._told = orders, line, codes, told
         self._log = Log(Public(line), Trust.in_genesis(*orders.genesis), MemoryStore())
         self._election: TrustedElection | None = None

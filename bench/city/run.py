@@ -15,13 +15,13 @@ from typing import Any
 
 from ballot.client import board
 from ballot.client.account import Account
-from ballot.client.api import Api, Line, Public
+from ballot.client.api import Api, Connections, Public
 from ballot.client.organiser import Organiser
 from ballot.client.voter import BALLOT_KEY_BITS
 from ballot.client.waiting import same_entry
 from ballot.demo.casting import find_leader
 from ballot.demo.checks import Show
-from ballot.demo.sample import Sample
+from ballot.demo.sample import SampleBallots
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.local.ports import free_port
 from ballot.replay.audit.report import Report
@@ -87,7 +87,7 @@ class Day:
 class Town:
     """The cluster, its mail, and the one who organises the election."""
 
-    def __init__(self, sample: Sample, answers: Sequence[list[int]], precincts: int, show: Show) -> None:
+    def __init__(self, sample: SampleBallots, answers: Sequence[list[int]], precincts: int, show: Show) -> None:
         self._sample, self._answers, self._show = sample, answers, show
         self._precincts = precincts
         self._mail_port = free_port()
@@ -135,10 +135,13 @@ class Town:
             await self._open(Organiser(api))
 
     @asynccontextmanager
-    async def _organising(self) -> AsyncIterator[tuple[Line, Api]]:
+    async def _organising(self) -> AsyncIterator[tuple[Connections, Api]]:
         """The mail server runs, and the organiser is signed in."""
         urls = [node.url for node in self.cluster.nodes]
-        async with await smtp.serve(self._post, self._mail_port), Line(urls, timeout_s=600.0, patience_s=900.0) as line:
+        async with (
+            await smtp.serve(self._post, self._mail_port),
+            Connections(urls, timeout_s=600.0, patience_s=900.0) as line,
+        ):
             account = Account(Api(line), ORGANISER, PASSWORD, lambda _: self._codes.get())
             await account.register()
             await self.cluster.grant(ORGANISER, "organiser")
@@ -179,7 +182,7 @@ class Town:
             await organiser.mail(election, "invitation")
             await self._follow("mailed", partial(_mailed, organiser, election))
 
-    async def _vote(self, line: Line, citizens: Sequence[Citizen], election: bytes, opened: int) -> None:
+    async def _vote(self, line: Connections, citizens: Sequence[Citizen], election: bytes, opened: int) -> None:
         genesis, count = self.cluster.genesis, len(citizens)
         step, half = self._show.bar("voting", count), count // 2
         voted = 0
@@ -215,7 +218,7 @@ class Town:
         await asyncio.to_thread(process.join)
         return polled
 
-    async def _kill(self, line: Line) -> None:
+    async def _kill(self, line: Connections) -> None:
         """kill -9 for the leader; it is started again once another one leads."""
         public, nodes = Public(line), self.cluster.nodes
         victim = await find_leader(public, range(len(nodes)))
@@ -235,7 +238,7 @@ class Town:
             await _until(lambda: _is_attested(organiser, election, len(self.cluster.nodes)))
             self.day.results = await organiser.results(election)
 
-    async def _check(self, line: Line, api: Api, election: bytes) -> None:
+    async def _check(self, line: Connections, api: Api, election: bytes) -> None:
         with self._part("every voter looked for the ballot on the board"):
             self.day.names = await board.names(api, election)
         _, digests = await same_entry(line, api.index, PATIENCE_S)

@@ -9,7 +9,7 @@ RELEASE = "release"
 """The mail that asks trustees for their keys."""
 
 
-class Round(NamedTuple):
+class MailRound(NamedTuple):
     """One sending of one kind of mail. If `draft` is None, it is in the private part of entry `draft_at`."""
 
     election: bytes
@@ -117,33 +117,33 @@ where not settled and claimed_us < %b
   and exists (select from mail where mail.claim = claims.claim and mail.state = 'claimed')"""
 
 
-async def ordered(connection: Connection) -> list[Round]:
+async def ordered(connection: Connection) -> list[MailRound]:
     """Rounds that an organiser ordered, and that have voters left."""
-    return await fetch(connection, Round, _ORDERED)
+    return await fetch(connection, MailRound, _ORDERED)
 
 
-async def issued(connection: Connection) -> list[Round]:
+async def issued(connection: Connection) -> list[MailRound]:
     """Elections in which voters got a credential and were not told yet."""
-    return await fetch(connection, Round, _ISSUED)
+    return await fetch(connection, MailRound, _ISSUED)
 
 
-async def deferred(connection: Connection, now_us: int) -> list[Round]:
+async def deferred(connection: Connection, now_us: int) -> list[MailRound]:
     """Rounds with mails that were certainly not sent, and may be tried again now."""
-    return await fetch(connection, Round, _DEFERRED, (now_us,))
+    return await fetch(connection, MailRound, _DEFERRED, (now_us,))
 
 
-async def keys(connection: Connection, now_us: int) -> list[Round]:
+async def keys(connection: Connection, now_us: int) -> list[MailRound]:
     """Elections whose count waits for trustees' keys, if some trustees must be asked or reminded."""
-    return await fetch(connection, Round, _ASKED, {"now": now_us, "after": REMIND_TRUSTEES_US})
+    return await fetch(connection, MailRound, _ASKED, {"now": now_us, "after": REMIND_TRUSTEES_US})
 
 
-async def trustees(connection: Connection, due: Round, now_us: int) -> list[bytes]:
+async def trustees(connection: Connection, due: MailRound, now_us: int) -> list[bytes]:
     """The trustees who must be mailed in a round of `keys`."""
     values = {"now": now_us, "after": REMIND_TRUSTEES_US, "election": due.election, "round": due.round}
     return await column(connection, _TRUSTEES, values)
 
 
-async def voters(connection: Connection, due: Round, after: Place, limit: int) -> tuple[list[bytes], Place]:
+async def voters(connection: Connection, due: MailRound, after: Place, limit: int) -> tuple[list[bytes], Place]:
     """The next voters for this round, after the place `after` on the roll, and the place of the last one."""
     found: list[bytes] = []
     while len(found) < limit:
@@ -157,12 +157,12 @@ async def voters(connection: Connection, due: Round, after: Place, limit: int) -
     return found, after
 
 
-async def not_noted(connection: Connection, due: Round, after: int, limit: int) -> dict[bytes, int]:
+async def not_noted(connection: Connection, due: MailRound, after: int, limit: int) -> dict[bytes, int]:
     """Voters who got a credential after entry `after` and no note yet, with the entry of each."""
     return dict(await select(connection, _NOT_NOTED, (due.election, due.eid, after, limit)))
 
 
-async def retries(connection: Connection, due: Round, now_us: int, limit: int) -> list[bytes]:
+async def retries(connection: Connection, due: MailRound, now_us: int, limit: int) -> list[bytes]:
     return await column(connection, _RETRIES, (due.election, due.kind, due.round, now_us, limit))
 
 

@@ -10,20 +10,20 @@ from ...ledger.store.table import LogTable
 from ...ledger.store.vault import Vault
 from ...mail.bounce import message_name
 from ...mail.letter import LANGUAGES, WORDS, Kind, Language, letter, signature
-from ...mail.message import Form, Message
-from ...mail.transport import Mailer, Outcome
+from ...mail.message import BulkLetter, MailMessage
+from ...mail.transport import Delivery, Mailer
 from ...voting import document
 from ..private import addresses_in
 from ..rows import Connection
 from . import mail_due
-from .mail_due import Round
+from .mail_due import MailRound
 
 PAGES = {"result": "e", mail_due.RELEASE: "trustee"}
 """The page that a mail links to, if it is not the voting page."""
 ENTRIES_AT_ONCE = 10
 """Each entry may have the addresses of some hundred voters, and decrypting it takes most of a millisecond."""
 
-Messages = list[tuple[bytes, Message | Outcome]]
+Messages = list[tuple[bytes, MailMessage | Delivery]]
 """Each voter with the message, or with the outcome if no message can be written."""
 
 
@@ -40,29 +40,29 @@ class Writer:
     def __init__(self, post: MailSender, table: LogTable, vault: Vault) -> None:
         self._post, self._table, self._vault = post, table, vault
 
-    async def write(self, connection: Connection, due: Round, claim: bytes, voters: Sequence[bytes]) -> Messages:
+    async def write(self, connection: Connection, due: MailRound, claim: bytes, voters: Sequence[bytes]) -> Messages:
         """Writes the messages for these voters. Raises ValueError if the letter cannot be written for anybody."""
         addresses = await self._addresses(connection, due, voters)
         kind, language, values = _contents(due, await self._draft(due), self._post.site)
-        form = Form(self._post.sender, letter(kind, language, **values))
+        form = BulkLetter(self._post.sender, letter(kind, language, **values))
         return [(voter, self._message(form, addresses.get(voter), claim, voter)) for voter in voters]
 
-    def _message(self, form: Form, address: str | None, claim: bytes, voter: bytes) -> Message | Outcome:
+    def _message(self, form: BulkLetter, address: str | None, claim: bytes, voter: bytes) -> MailMessage | Delivery:
         """A message to one voter. If the address is not valid, only this voter gets no mail."""
         if address is None:
-            return Outcome("bounced", "the address is not known any more")
+            return Delivery("bounced", "the address is not known any more")
         try:
             return form.fill_in(address, message_name(claim, voter, self._vault.mail_tag(claim, voter)))
         except ValueError:
-            return Outcome("bounced", "no mail can be addressed like this")
+            return Delivery("bounced", "no mail can be addressed like this")
 
-    async def _draft(self, due: Round) -> bytes:
+    async def _draft(self, due: MailRound) -> bytes:
         if due.draft is not None:
             return due.draft
         [entry] = await self._table.read_some([due.draft_at or 0])
         return entry.private or b""
 
-    async def _addresses(self, connection: Connection, due: Round, voters: Sequence[bytes]) -> dict[bytes, str]:
+    async def _addresses(self, connection: Connection, due: MailRound, voters: Sequence[bytes]) -> dict[bytes, str]:
         find = mail_due.invitations if due.kind == mail_due.RELEASE else mail_due.places
         places = await find(connection, due.election, voters)
         entries = sorted(set(places.values()))
@@ -75,7 +75,7 @@ class Writer:
         return found
 
 
-def _contents(due: Round, written: bytes, site: str) -> tuple[Kind, Language, dict[str, str]]:
+def _contents(due: MailRound, written: bytes, site: str) -> tuple[Kind, Language, dict[str, str]]:
     draft: Any = document.decode(written)
     language: Language = draft["language"] if draft.get("language") in LANGUAGES else "en"
     words, place = WORDS[language], PAGES.get(due.kind, "vote")

@@ -17,15 +17,15 @@ from psycopg import AsyncConnection
 from ...ledger.errors import Unavailable
 from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
-from ...mail.lines import Lines
-from ...mail.message import Message
-from ...mail.transport import MailDown, Outcome
+from ...mail.lines import MailConnections
+from ...mail.message import MailMessage
+from ...mail.transport import Delivery, MailDown
 from ...voting import commands as c
 from ...voting.decisions.mailing import ORDERED
 from ..rows import Connection
 from . import mail_due
 from .duty import Bulkhead, ask
-from .mail_due import Lost, Place, Round
+from .mail_due import Lost, MailRound, Place
 from .mail_writing import MailSender, Messages, Writer
 
 log = logging.getLogger("ballot.mail")
@@ -41,7 +41,7 @@ STOP_S = 5.0
 class Mailing:
     def __init__(self, node: Node, dsn: str, post: MailSender) -> None:
         self._node, self._dsn = node, dsn
-        self._writer, self._lines = Writer(post, node.table, node.settings.vault), Lines(post.mailer)
+        self._writer, self._connections = Writer(post, node.table, node.settings.vault), MailConnections(post.mailer)
         self._step: tuple[c.ClaimMail | c.ReportMail, Messages] | None = None
         self._idle = asyncio.Event()
         self._idle.set()
@@ -54,18 +54,18 @@ class Mailing:
     async def run(self) -> None:
         connection = await AsyncConnection.connect(self._dsn, autocommit=True, options=mail_due.PLANS)
         try:
-            while not self._lines.stopping:
+            while not self._connections.stopping:
                 await asyncio.sleep(0 if self._more else POLL_S)
                 self._idle.clear()
                 await self._work(connection)
                 self._idle.set()
         finally:
             await connection.close()
-            await self._lines.close()
+            await self._connections.close()
 
     async def stop(self) -> None:
         """Finishes the messages that are being sent, and reports them."""
-        self._lines.stopping = True
+        self._connections.stopping = True
         try:
             async with asyncio.timeout(STOP_S):
                 await self._idle.wait()
@@ -76,10 +76,10 @@ class Mailing:
         self._more = False
         try:
             await self._finish()
-            if self._node.core.role == LEADER and not self._lines.stopping:
+            if self._node.core.role == LEADER and not self._connections.stopping:
                 await self._lead(connection)
             if not self._more:
-                await self._lines.close()
+                await self._connections.close()
         except (MailDown, Unavailable) as error:
             log.warning("mail has to wait", extra={"reason": str(error)})
         except Exception:
@@ -101,10 +101,10 @@ class Mailing:
             for due in await mail_due.keys(connection, now_us):
                 await self._bulkhead.serve(due.election, partial(self._ask_for_keys, connection, due, now_us))
 
-    async def _retry(self, connection: Connection, due: Round, now_us: int) -> None:
+    async def _retry(self, connection: Connection, due: MailRound, now_us: int) -> None:
         await self._mail(connection, due, await mail_due.retries(connection, due, now_us, BATCH), last=False)
 
-    async def _go_on(self, connection: Connection, due: Round) -> None:
+    async def _go_on(self, connection: Connection, due: MailRound) -> None:
         """Mails the next voters of a round that an organiser ordered. Does nothing if the election is over by then."""
         place = (due.election, due.kind, due.round)
         voters, reached = list[bytes](), mail_due.START
@@ -118,10 +118,10 @@ class Mailing:
         if len(voters) == BATCH:
             self._reached[place] = reached
 
-    async def _ask_for_keys(self, connection: Connection, due: Round, now_us: int) -> None:
+    async def _ask_for_keys(self, connection: Connection, due: MailRound, now_us: int) -> None:
         await self._mail(connection, due, await mail_due.trustees(connection, due, now_us), last=False)
 
-    async def _note(self, connection: Connection, due: Round) -> None:
+    async def _note(self, connection: Connection, due: MailRound) -> None:
         """Tells voters that credentials were issued to them."""
         issued = await mail_due.not_noted(connection, due, self._noted.get(due.election, 0), BATCH)
         await self._mail(connection, due, voters := list(issued), last=False)
@@ -130,14 +130,14 @@ class Mailing:
         if len(voters) == BATCH:
             self._noted_at = float("-inf")
 
-    async def _mail(self, connection: Connection, due: Round, voters: list[bytes], *, last: bool) -> None:
+    async def _mail(self, connection: Connection, due: MailRound, voters: list[bytes], *, last: bool) -> None:
         if not voters and not last:
             return
         # Do first what can fail before anything is sent. Then claim.
         messages: Messages = []
         claim = secrets.token_bytes(16)
         if voters:
-            await self._lines.open(len(voters))
+            await self._connections.open(len(voters))
             messages = await self._writer.write(connection, due, claim, voters)
         command = c.ClaimMail(claim, due.election, due.kind, due.round, voters, last)
         self._step = command, messages
@@ -157,8 +157,10 @@ class Mailing:
                 self._step = await self._send(command, messages), []
 
     async def _send(self, command: c.ClaimMail, messages: Messages) -> c.ReportMail:
-        sent = iter(await self._lines.send([message for _, message in messages if isinstance(message, Message)]))
-        outcomes = [message if isinstance(message, Outcome) else next(sent) for _, message in messages]
+        sent = iter(
+            await self._connections.send([message for _, message in messages if isinstance(message, MailMessage)])
+        )
+        outcomes = [message if isinstance(message, Delivery) else next(sent) for _, message in messages]
         told = [
             c.MailOutcome(voter, outcome.state, outcome.reason)
             for (voter, _), outcome in zip(messages, outcomes, strict=True)

@@ -33,20 +33,20 @@ def _base(node: str) -> str:
     return node.rstrip("/").removesuffix("/api")
 
 
-def open_url(node: str, first: int = 1) -> Answer:
+def open_url(node: str, first: int = 1) -> ResponseBody:
     """The export of a running node from entry `first` on, as bytes. Raises SourceError, Gone, also while it is read."""
-    return Answer(_base(node) + EXPORT_PATH + (f"?from={first}" if first > 1 else ""))
+    return ResponseBody(_base(node) + EXPORT_PATH + (f"?from={first}" if first > 1 else ""))
 
 
 def read_checkpoint(node: str) -> bytes:
     """The newest checkpoint of a running node, unverified. Raises SourceError, Gone."""
-    with Answer(_base(node) + CHECKPOINT_PATH) as answer:
+    with ResponseBody(_base(node) + CHECKPOINT_PATH) as answer:
         return answer.read(MAX_NOTE_BYTES)
 
 
 def node_digest(node: str) -> tuple[int, str]:
     """(applied index, digest of the public tables) of a running node. Raises SourceError."""
-    with Answer(_base(node) + DIGEST_PATH) as answer:
+    with ResponseBody(_base(node) + DIGEST_PATH) as answer:
         data = answer.read(MAX_DIGEST_BYTES)
     try:
         value = json.loads(data)
@@ -57,7 +57,7 @@ def node_digest(node: str) -> tuple[int, str]:
 
 def read_entries(node: str, first: int, last: int) -> list[tuple[bytes, bytes]]:
     """(header, public payload) of entries from `first` on: at least one, at most up to `last`. Raises SourceError."""
-    with Answer(f"{_base(node)}{ENTRIES_PATH}?from={first}&to={last}") as answer:
+    with ResponseBody(f"{_base(node)}{ENTRIES_PATH}?from={first}&to={last}") as answer:
         data = answer.read(MAX_ENTRIES_BYTES)
     try:
         entries = json.loads(data)["entries"]
@@ -69,7 +69,7 @@ def read_entries(node: str, first: int, last: int) -> list[tuple[bytes, bytes]]:
     return found
 
 
-class Answer:
+class ResponseBody:
     """The body of an answer to GET. Raises SourceError if it is refused, Gone if there is none or it breaks off."""
 
     def __init__(self, url: str) -> None:
@@ -99,7 +99,7 @@ class Answer:
             raise Gone(f"{self._url} breaks off: {error}") from error
         return data
 
-    def __enter__(self) -> Answer:
+    def __enter__(self) -> ResponseBody:
         return self
 
     def __exit__(self, *_: object) -> None:

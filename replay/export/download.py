@@ -15,7 +15,7 @@ from typing import BinaryIO
 
 from ...ledger.format.checkpoint import CheckpointError, read_note
 from ...ledger.format.entry import ZERO_HASH, EntryError, prev_hash_of
-from .answer import Answer, Gone, SourceError, open_url, read_checkpoint
+from .answer import Gone, ResponseBody, SourceError, open_url, read_checkpoint
 from .records import (
     MAGIC,
     CheckpointRecord,
@@ -40,7 +40,7 @@ means unknown.
 
 
 @dataclass
-class Progress:
+class Downloaded:
     """How much of an export is there: the number of entries, the newest one, and how many a checkpoint covers."""
 
     count: int = 0
@@ -64,7 +64,7 @@ class Progress:
         return ZERO_HASH if self.newest is None else hashlib.sha256(self.newest.header).digest()
 
 
-def records_of(node: str, progress: Progress, told: Told | None = None) -> Iterator[Record]:
+def records_of(node: str, progress: Downloaded, told: Told | None = None) -> Iterator[Record]:
     """The records after `progress` in the export of `node`. Each one is added to `progress` before it is returned.
 
     `told` is called with the number of entries. Raises ExportError, and SourceError if the node shows another log, or
@@ -99,7 +99,7 @@ def _newest_size(node: str) -> int:
         return 0
 
 
-def _continue(stream: Answer, progress: Progress) -> Iterator[Record]:
+def _continue(stream: ResponseBody, progress: Downloaded) -> Iterator[Record]:
     """The records after `progress`. Those that we have already are compared and skipped."""
     number, known, covered = progress.count, progress.newest, progress.covered
     if known is None:
@@ -124,7 +124,7 @@ def _prev_hash(header: bytes) -> bytes:
         raise SourceError(str(error)) from error
 
 
-def download(node: str, file: Path, told: Told | None = None) -> Progress:
+def download(node: str, file: Path, told: Told | None = None) -> Downloaded:
     """Downloads the export of `node` into `file`, which is replaced only when everything is there.
 
     Until then it grows in `FILE.part`. If that exists from an earlier run, the download continues after its last whole
@@ -141,9 +141,9 @@ def download(node: str, file: Path, told: Told | None = None) -> Progress:
     return progress
 
 
-def _taken_up(part: BinaryIO) -> Progress:
+def _taken_up(part: BinaryIO) -> Downloaded:
     """Reads what is in a part, and removes a broken record at its end. If it is not an export, begins again."""
-    progress, place = Progress(), 0
+    progress, place = Downloaded(), 0
     try:
         read_magic(part)
         place = len(MAGIC)

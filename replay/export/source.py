@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 from .answer import SourceError, is_url
-from .download import Progress, Told, records_of
+from .download import Downloaded, Told, records_of
 from .records import Record, read_export
 
 READ_AHEAD = 1 << 18
@@ -23,7 +23,7 @@ def open_source(source: str | Path, told: Told | None = None) -> Iterator[Record
     """
     name = str(source)
     if is_url(name):
-        yield from records_of(name, Progress(), told)
+        yield from records_of(name, Downloaded(), told)
         return
     with ExitStack() as opened:
         yield from read_export(_Files(_paths(Path(name)), opened, told))

@@ -129,11 +129,11 @@ class _Follower:
         """Looks again and again until there is an alarm, or only once. Returns the exit status."""
         import asyncio
 
-        from ...client.api import Line
+        from ...client.api import Connections
         from .follow import Monitor, worst
 
-        async with Line(self._urls, patience_s=NODE_PATIENCE_S) as line:
-            monitor = Monitor(line, self._trust, self._state, self._patience_s, time.time)
+        async with Connections(self._urls, patience_s=NODE_PATIENCE_S) as connections:
+            monitor = Monitor(connections, self._trust, self._state, self._patience_s, time.time)
             while True:
                 looks = await monitor.look()
                 self._say(looks)

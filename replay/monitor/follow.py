@@ -18,7 +18,7 @@ from typing import Any
 import msgspec
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from ...client.api import Line, NoAnswer, Public, Refused, Reply, read_json
+from ...client.api import Connections, NoAnswer, Public, Refused, Reply, read_json
 from ...client.log import Log
 from ...client.trust import Fork, Trust, UnconfirmedRecovery, Untrusted
 from ...client.wallet import FolderStore
@@ -127,8 +127,8 @@ class _Shown(msgspec.Struct):
 class _Answers(Public):
     """Asks one node first, and others if it does not answer. Remembers all answers."""
 
-    def __init__(self, line: Line, first: int) -> None:
-        super().__init__(line, first)
+    def __init__(self, connections: Connections, first: int) -> None:
+        super().__init__(connections, first)
         self.kept: list[tuple[str, Mapping[str, int], bytes]] = []
 
     async def get_at(self, node: int, path: str, query: Mapping[str, int] | None = None) -> Reply:
@@ -138,10 +138,12 @@ class _Answers(Public):
 
 
 class Monitor:
-    """`line` has the connections. A node may be behind for `patience_s`."""
+    """A node may be behind for `patience_s`."""
 
-    def __init__(self, line: Line, trust: Trust, folder: Path, patience_s: float, clock: Callable[[], float]) -> None:
-        self._line, self._trust, self._folder = line, trust, folder
+    def __init__(
+        self, connections: Connections, trust: Trust, folder: Path, patience_s: float, clock: Callable[[], float]
+    ) -> None:
+        self._connections, self._trust, self._folder = connections, trust, folder
         self._patience_s, self._clock = patience_s, clock
         self._store = FolderStore(folder)
         kept = self._store.load(NODES_RECORD)
@@ -150,18 +152,18 @@ class Monitor:
 
     async def look(self) -> list[Seen]:
         """Looks at every node once."""
-        found = [await self._look_at(number, node) for number, node in enumerate(self._line.urls)]
+        found = [await self._look_at(number, node) for number, node in enumerate(self._connections.urls)]
         self._store.save(NODES_RECORD, msgspec.json.encode(self._shown))
         return found
 
     @property
     def waits(self) -> bool:
         """Whether a node is behind or has other pages, and may still recover."""
-        known = [self._shown[node] for node in self._line.urls if node in self._shown]
+        known = [self._shown[node] for node in self._connections.urls if node in self._shown]
         return any(shown.fallen_s or shown.pages_s for shown in known)
 
     async def _look_at(self, number: int, node: str) -> Seen:
-        answers = _Answers(self._line, number)
+        answers = _Answers(self._connections, number)
         log = Log(answers, self._trust, self._store)
         note, size = b"", 0
         try:
@@ -244,12 +246,12 @@ class Monitor:
             return None
         self._store.save(COSIGNED_RECORD, checkpoint.body())
         note = assemble(checkpoint, [cosign(key, witness.name, checkpoint, int(time.time()))])
-        return {node: await self._leave(number, note) for number, node in enumerate(self._line.urls)}
+        return {node: await self._leave(number, note) for number, node in enumerate(self._connections.urls)}
 
     async def _leave(self, number: int, note: bytes) -> str:
         sent = {"Content-Type": "text/plain"}
         try:
-            await self._line.send(number, "POST", WITNESS_PATH, headers=sent, body=note, fresh=True)
+            await self._connections.send(number, "POST", WITNESS_PATH, headers=sent, body=note, fresh=True)
         except (NoAnswer, Refused) as error:
             return str(error)
         return "taken"

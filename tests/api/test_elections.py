@@ -11,7 +11,7 @@ from ballot.http.opening import PART, Leaves, refuse_early
 from ballot.http.results import most_votes, names_with
 from ballot.ledger.format.frame import frame_hash
 from ballot.projections.boards import bucket_bits
-from ballot.projections.queries import ElectionRow, Seen
+from ballot.projections.queries import ElectionRow, UserElection
 from ballot.voting.ballot import roll_leaf
 from ballot.voting.draft import ElectionDraft, encode_draft
 from ballot.voting.question import Question
@@ -28,7 +28,7 @@ def row(status: str = "draft", eid: bytes | None = None, **given: Any) -> Electi
 @pytest.mark.parametrize("draft", [b"{", b"{}", b'{"title":"from the future"}'])
 def test_an_election_that_cannot_be_read_hides_no_other(draft: bytes, caplog: pytest.LogCaptureFixture) -> None:
     documents = {b"1" * 16: (GOOD, b""), b"2" * 16: (draft, b""), b"3" * 16: (GOOD, b"")}
-    page = [Seen(row(election=name, organiser=bytes(16)), None, False, None) for name in documents]
+    page = [UserElection(row(election=name, organiser=bytes(16)), None, False, None) for name in documents]
     shown = list(readable(page, {name: [] for name in documents}, documents))
     assert [one.id for one in shown] == [b"1" * 16, b"3" * 16]
     assert "an election cannot be shown" in caplog.text

@@ -4,7 +4,7 @@ from time import process_time
 
 import pytest
 
-from ballot.http.deps import Settings
+from ballot.http.deps import HttpSettings
 from ballot.http.passwords import Passwords, _common, check_strength, prehash
 from ballot.http.problems import Refused
 
@@ -18,7 +18,7 @@ async def test_a_password_checks_against_its_own_hash_only() -> None:
     assert stored != again and stored.startswith(b"$2b$%02d$" % QUICK)
     said = [await passwords.check(guess, stored, "") for guess in (PASSWORD, "correct horsf", "")]
     assert said == [True, False, False]
-    assert Settings(node=1, issuer="ballot.test").bcrypt_cost == 12
+    assert HttpSettings(node=1, issuer="ballot.test").bcrypt_cost == 12
 
 
 def test_a_password_counts_whole_and_in_either_spelling_of_its_letters() -> None:

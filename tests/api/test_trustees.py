@@ -15,9 +15,8 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.checkpoint import Checkpoint, assemble, cosign
 from ballot.ledger.format.merkle import Tree
 from ballot.ledger.format.proof import leaf_hash
-from ballot.projections.trustees import Trustee
-from ballot.voting.definition import Registrar, Roll, decode_definition
-from ballot.voting.definition import Trustee as Defined
+from ballot.projections.trustees import TrusteeRow
+from ballot.voting.definition import ListedTrustee, Registrar, Roll, decode_definition
 from ballot.voting.draft import DraftBody, DraftChange, ElectionDraft, amended, draft_of
 from ballot.voting.question import Question
 from ballot.voting.trustee import release_message
@@ -32,15 +31,15 @@ for leaf in range(9):
     TREE.append(leaf_hash(bytes([leaf])))
 
 
-def row(number: int | None, **more: Any) -> Trustee:
+def row(number: int | None, **more: Any) -> TrusteeRow:
     n = None if number is None else rsa.modulus(trustee_key(number))
-    return Trustee(b"d" * 16, number, f"Trustee {number}", n, bytes(16), 5, 6, **more)
+    return TrusteeRow(b"d" * 16, number, f"Trustee {number}", n, bytes(16), 5, 6, **more)
 
 
 TRUSTEES = [row(1), row(2), row(3)]
 
 
-def released(number: int, of: int | None = None) -> Trustee:
+def released(number: int, of: int | None = None) -> TrusteeRow:
     p, q = factors_of(of or number)
     return replace(row(number), p=p, q=q, released_at=9)
 
@@ -59,7 +58,7 @@ def test_more_than_half_are_needed_unless_the_draft_says_otherwise() -> None:
 
 
 def test_the_definition_has_the_trustees_in_their_order_and_no_k_beyond_them() -> None:
-    trustees = [Defined(f"Trustee {number}", rsa.modulus(trustee_key(number)).hex()) for number in (2, 1, 3)]
+    trustees = [ListedTrustee(f"Trustee {number}", rsa.modulus(trustee_key(number)).hex()) for number in (2, 1, 3)]
     arguments = [Registrar(1, "f" * 768)], trustees, Roll(1, "0" * 64), genesis()
     made = decode_definition(define_election(amended(DRAFT, DraftChange(k=3)), *arguments))
     assert (made.trustees, made.k) == (trustees, 3)

@@ -10,7 +10,7 @@ from typing import Any
 
 import msgspec
 
-from ballot.client.api import Line, NoAnswer, Public, Refused, Reply
+from ballot.client.api import Connections, NoAnswer, Public, Refused, Reply
 from ballot.client.trust import Untrusted
 from ballot.client.vote import TrustedElection
 from ballot.client.voter import Voter
@@ -57,7 +57,7 @@ async def opened_with_papers(town: Town, voters: int) -> tuple[TrustedElection, 
 class Casters:
     """`counts` by what happened, `violations` in words, `answered` the times of all answers (monotonic, s)."""
 
-    def __init__(self, line: Line, election: TrustedElection, papers: list[Papers], seed: int) -> None:
+    def __init__(self, line: Connections, election: TrustedElection, papers: list[Papers], seed: int) -> None:
         self._public, self._nodes = Public(line), len(line.urls)
         self._election, self._papers = election, papers
         self._rng = random.Random(seed)

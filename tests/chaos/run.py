@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 
 import msgspec
 
-from ballot.client.api import Line, NoAnswer, Refused
+from ballot.client.api import Connections, NoAnswer, Refused
 from ballot.client.trust import Untrusted
 from tests.support.town import Town
 from tests.support.waiting import until
@@ -80,7 +80,7 @@ class _Run:
         election, papers = await opened_with_papers(town, outcome.voters)
         before = town.organiser_account.api.index
         supervisor = Supervisor(self._cluster, random.Random(outcome.seed + 1))
-        async with Line(town.line.urls, timeout_s=TRY_S) as line:
+        async with Connections(town.line.urls, timeout_s=TRY_S) as line:
             casters = Casters(line, election, papers, outcome.seed + 2)
             supervisor.start()
             try:

@@ -6,7 +6,7 @@ from typing import Any, cast
 
 import pytest
 
-from ballot.client.api import Line, NoAnswer, Refused, Reply
+from ballot.client.api import Connections, NoAnswer, Refused, Reply
 from ballot.client.vote import TrustedElection
 from ballot.client.voter import Voter
 from tests.chaos import casters as module
@@ -48,7 +48,7 @@ def run_casters(lie: str, monkeypatch: pytest.MonkeyPatch, seed: int, seconds: f
     monkeypatch.setattr(module, "RETRY_S", (0.0, 0.001))
     monkeypatch.setattr(Casters, "_keep", lambda *_: None)
     papers = [Papers(cast(Voter, Trusting()), (ONE, OTHER))]
-    casters = Casters(cast(Line, Nodes(lie)), cast(TrustedElection, None), papers, seed)
+    casters = Casters(cast(Connections, Nodes(lie)), cast(TrustedElection, None), papers, seed)
     asyncio.run(casters.run(seconds))
     assert casters.counts["acknowledged"] == 1 or casters.violations
     return casters

@@ -7,14 +7,14 @@ from typing import Any
 import pytest
 from aiohttp import web
 
-from ballot.client.api import Api, Line, NoAnswer, Public, Refused
+from ballot.client.api import Api, Connections, NoAnswer, Public, Refused
 from ballot.ledger.format.base64url import unb64
 
 Handler = Callable[[web.Request], Awaitable[web.StreamResponse]]
 
 
 @asynccontextmanager
-async def to(*handlers: Handler, patience_s: float = 2.0) -> AsyncIterator[Line]:
+async def to(*handlers: Handler, patience_s: float = 2.0) -> AsyncIterator[Connections]:
     """A line to one server a handler."""
     async with AsyncExitStack() as stack:
         urls = []
@@ -26,7 +26,7 @@ async def to(*handlers: Handler, patience_s: float = 2.0) -> AsyncIterator[Line]
             stack.push_async_callback(runner.cleanup)
             await web.TCPSite(runner, "127.0.0.1", 0).start()
             urls.append(f"http://127.0.0.1:{runner.addresses[0][1]}/")
-        yield await stack.enter_async_context(Line(urls, patience_s=patience_s))
+        yield await stack.enter_async_context(Connections(urls, patience_s=patience_s))
 
 
 async def fine(request: web.Request) -> web.Response:
@@ -70,7 +70,7 @@ async def test_an_answer_that_settles_nothing_is_no_answer(status: int) -> None:
 
 
 async def test_a_refused_connection_is_no_answer() -> None:
-    async with Line(["http://127.0.0.1:1"]) as line:
+    async with Connections(["http://127.0.0.1:1"]) as line:
         with pytest.raises(NoAnswer, match=r"^GET /: Cannot connect to host 127\.0\.0\.1:1 "):
             await line.send(0, "GET", "/")
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from ballot.client import board
-from ballot.client.api import Api, Line, Reply
+from ballot.client.api import Api, Connections, Reply
 from ballot.client.trust import Untrusted
 from ballot.ledger.format.base64url import b64
 from ballot.ledger.format.entry import encode_map
@@ -20,7 +20,7 @@ NAMES = [sha256(ballot).digest() for ballot in BALLOTS]
 
 
 def api_of(answers: Mapping[str, bytes]) -> Api:
-    class Answers(Line):
+    class Answers(Connections):
         async def send(self, node: int, method: str, path: str, **_: Any) -> Reply:
             return Reply(200, 1, answers[path])
 

@@ -17,7 +17,7 @@ from psycopg.conninfo import conninfo_to_dict
 
 from ballot.local import programs
 from ballot.local.embedded import EmbeddedPostgres, EmbeddedRedis
-from ballot.local.programs import Account, EmbeddedError, claim, closed_step, own_account, postgres_account
+from ballot.local.programs import EmbeddedError, SystemUser, claim, closed_step, own_account, postgres_account
 
 pytestmark = pytest.mark.cluster
 
@@ -137,7 +137,7 @@ def test_a_set_up_cut_short_is_begun_again(place: Path) -> None:
 
 
 def test_a_folder_closed_to_the_servers_user_is_named() -> None:
-    stranger = Account("stranger", 54321, 54321)
+    stranger = SystemUser("stranger", 54321, 54321)
     with tempfile.TemporaryDirectory() as folder:
         closed, inner = Path(folder), Path(folder, "inner")
         inner.mkdir()
@@ -164,7 +164,7 @@ def test_programs_that_the_servers_user_cannot_read_are_copied_once(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(programs, "closed_step", lambda path, account: path)
-    stranger = Account("stranger", 54321, 54321)
+    stranger = SystemUser("stranger", 54321, 54321)
     copied = programs.postgres_programs(stranger, tmp_path)
     assert subprocess.run([copied / "postgres", "--version"], check=True, capture_output=True).stdout
     assert {stat.S_IMODE(path.stat().st_mode) for path in tmp_path.rglob("*")} == {0o755}

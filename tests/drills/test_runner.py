@@ -30,8 +30,8 @@ async def nothing_open() -> Sequence[str]:
 
 async def asks_everybody(cluster: DrillCluster, record: Recorder) -> None:
     with record.step("who is asked") as step:
-        step.saw = ", ".join(cluster.line.urls)
-        expect(list(cluster.parts.urls.values()) == cluster.line.urls, "not the same")
+        step.saw = ", ".join(cluster.connections.urls)
+        expect(list(cluster.parts.urls.values()) == cluster.connections.urls, "not the same")
 
 
 def run(monkeypatch: pytest.MonkeyPatch, **status: Any) -> Report:

@@ -10,9 +10,9 @@ from typing import cast
 import pytest
 
 from ballot.http.local import read_mailbox
-from ballot.mail.message import Message
+from ballot.mail.message import MailMessage
 from ballot.mail.outbox import MOST_WAITING, Outbox
-from ballot.mail.transport import MailboxMailer, MailDown, Outcome, Session, State
+from ballot.mail.transport import Delivery, MailboxMailer, MailDown, MailSession, State
 from tests.support.waiting import until
 
 
@@ -25,15 +25,15 @@ class Server:
         self.state = "sent"
 
     @contextmanager
-    def session(self) -> Iterator[Session]:
+    def session(self) -> Iterator[MailSession]:
         self._connect()
         self.sessions += 1
         yield self
         self.ended += 1
 
-    def send(self, message: Message) -> Outcome:
+    def send(self, message: MailMessage) -> Delivery:
         self.messages += 1
-        return Outcome(cast(State, self.state))
+        return Delivery(cast(State, self.state))
 
 
 def post(outbox: Outbox, *, pretend: bool = False) -> None:

@@ -14,11 +14,11 @@ from aiosmtpd.smtp import Session as ServerSession
 
 from ballot.local.ports import free_port
 from ballot.mail.letter import letter
-from ballot.mail.message import Form
-from ballot.mail.transport import MailDown, Outcome, SmtpMailer
+from ballot.mail.message import BulkLetter
+from ballot.mail.transport import Delivery, MailDown, SmtpMailer
 from tests.support.certificate import self_signed
 
-MESSAGE = Form("ballot@example.org", letter("taken", "fr")).fill_in("voter@example.org", "name")
+MESSAGE = BulkLetter("ballot@example.org", letter("taken", "fr")).fill_in("voter@example.org", "name")
 
 
 class Server:
@@ -56,7 +56,7 @@ def serving(handler: Server, **options: Any) -> Iterator[int]:
         controller.stop()
 
 
-def send(port: int, **options: Any) -> Outcome:
+def send(port: int, **options: Any) -> Delivery:
     with SmtpMailer("127.0.0.1", port, **{"starttls": False, **options}).session() as session:
         return session.send(MESSAGE)
 
@@ -66,9 +66,9 @@ def test_a_message_arrives_as_it_was_written_also_after_a_refused_one() -> None:
         serving(server := Server(rcpt="550 5.1.1 no such user")) as port,
         SmtpMailer("127.0.0.1", port, starttls=False).session() as session,
     ):
-        assert session.send(MESSAGE) == Outcome("bounced", "550 5.1.1 no such user")
+        assert session.send(MESSAGE) == Delivery("bounced", "550 5.1.1 no such user")
         server.rcpt = "250 ok"
-        assert session.send(MESSAGE) == Outcome("sent")
+        assert session.send(MESSAGE) == Delivery("sent")
     (received,) = server.received
     assert b"Message-ID: <name@ballot.invalid>" in received
     assert b"Content-Transfer-Encoding: quoted-printable" in received
@@ -103,7 +103,7 @@ def test_a_server_that_ends_a_line_after_some_messages_gets_the_next_over_a_new_
     ):
         assert session.send(MESSAGE).state == "sent"
         server.mail = "421 4.7.0 enough for one line"
-        assert session.send(MESSAGE) == Outcome("deferred", "421 4.7.0 enough for one line")
+        assert session.send(MESSAGE) == Delivery("deferred", "421 4.7.0 enough for one line")
         server.mail, server.drop = "250 ok", "mail"
         session.send(MESSAGE)
         server.drop = ""

@@ -72,7 +72,7 @@ def test_an_address_stays_with_its_voter() -> None:
 
 def test_an_entry_that_cannot_be_read_asks_for_no_row() -> None:
     """PostgreSQL would refuse the question, and the node would end at each start anew."""
-    hidden = e.Addresses([(LIFE.listed(ANN), LIFE.tag(ANN), "", b"")]).encode()
+    hidden = e.PrivateAddresses([(LIFE.listed(ANN), LIFE.tag(ANN), "", b"")]).encode()
     entries = chain(
         [NewEvent("VotersAdded", encode_map(said), hidden) for said in ({"election": 7}, {}, {"election": b"e"})]
     )

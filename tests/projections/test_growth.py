@@ -11,7 +11,7 @@ import pytest
 
 from ballot.projections import boards, mail_views, queries, rolls, trustees
 from ballot.projections.jobs import duties, mail_due, tallying
-from ballot.projections.jobs.mail_due import START, Round
+from ballot.projections.jobs.mail_due import START, MailRound
 from tests.support.plans import Explained
 from tests.support.postgres import running_postgres
 
@@ -72,8 +72,8 @@ TAGS = [sha256(number.to_bytes(4, "big")).digest() for number in range(1, VOTERS
 Connection = Any
 
 
-def due(kind: str) -> Round:
-    return Round(TAGS[0][:16], kind, 2, TAGS[0], "open", b"{}", None)
+def due(kind: str) -> MailRound:
+    return MailRound(TAGS[0][:16], kind, 2, TAGS[0], "open", b"{}", None)
 
 
 async def everybody(connection: Connection) -> None:

@@ -14,7 +14,7 @@ from ballot.ledger.format.rsa import modulus
 from ballot.voting import commands as c
 from ballot.voting import events as e
 from ballot.voting.decisions.base import happens
-from ballot.voting.definition import Trustee, decode_definition, election_id, encode_definition
+from ballot.voting.definition import ListedTrustee, decode_definition, election_id, encode_definition
 from ballot.voting.events import RoleGranted
 from ballot.voting.tables import TABLES, Key, Row
 from tests.support.views import connect, project, rows
@@ -75,7 +75,7 @@ def test_every_table_has_rows_in_these_logs_so_that_all_columns_are_compared(dsn
     made.record(identity_enrolled(other.organiser, stuff(384)))
     made.record(happens(e.RollListed(election=other.election, first=0, leaves=[b"leaf"])))
     made.record_all([offered(1, long_key(4))])
-    named = [Trustee("node 1", modulus(long_key(4)).hex())]
+    named = [ListedTrustee("node 1", modulus(long_key(4)).hex())]
     opened = structs.replace(decode_definition(Life("nodes").definition), trustees=named, k=1, node_trustees=True)
     document = encode_definition(opened)
     made.record(happens(e.ElectionOpened(election=b"n" * 16, eid=election_id(document), definition=document)))

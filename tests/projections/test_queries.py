@@ -17,7 +17,7 @@ from ballot.ledger.store.vault import Vault, VaultError
 from ballot.projections import boards, queries, rolls, trustees
 from ballot.projections.boards import Place
 from ballot.projections.private import PrivateReader, address_in
-from ballot.voting.events import Address, Addresses
+from ballot.voting.events import PrivateAddress, PrivateAddresses
 from tests.support.postgres import running_postgres
 from tests.support.stores import VAULT
 from tests.support.views import Connection, connect, store
@@ -89,7 +89,7 @@ async def test_the_applied_index_is_told(connection: Connection) -> None:
 
 
 async def test_an_account_is_found_by_its_address_and_by_its_user(connection: Connection) -> None:
-    ann = queries.Account(b"tag", ANN, 2, 2)
+    ann = queries.AccountRow(b"tag", ANN, 2, 2)
     assert await queries.account_by_tag(connection, b"tag") == ann
     assert await queries.account_by_user(connection, ANN) == ann
     assert await queries.tag_of(connection, ANN) == await queries.tag_of(connection, b"ann here") == b"tag"
@@ -240,13 +240,13 @@ async def test_a_private_part_is_opened_and_checked(connection: Connection) -> N
     assert found.keys() == {2}
     assert address_in(found[2], b"tag") == "ann@example.org"
     assert address_in(found[2], b"other") is None
-    assert await reader.read(connection, 2, Address) == Address(b"tag", "ann@example.org")
-    assert await reader.read(connection, 1, Address) is None
+    assert await reader.read(connection, 2, PrivateAddress) == PrivateAddress(b"tag", "ann@example.org")
+    assert await reader.read(connection, 1, PrivateAddress) is None
 
 
 async def test_a_private_part_under_another_key_or_of_another_entry_is_refused(connection: Connection) -> None:
     with pytest.raises(VaultError):
-        await PrivateReader(Vault(b"x" * 32)).read(connection, 2, Address)
+        await PrivateReader(Vault(b"x" * 32)).read(connection, 2, PrivateAddress)
     entry = LOG[1]
     forged = VAULT.seal(b"s" * 32 + encode_map({"tag": b"tag"}), u64(2) + entry.private_digest)
     reader = PrivateReader(VAULT)
@@ -258,6 +258,6 @@ async def test_a_private_part_under_another_key_or_of_another_entry_is_refused(c
 
 def test_an_address_is_found_among_a_roll_s() -> None:
     digest = hashlib.sha256(b"tag").digest()
-    roll = Addresses([(ANN, b"x", "other@example.org", b""), (BOB, digest, "bob@example.org", b"")])
+    roll = PrivateAddresses([(ANN, b"x", "other@example.org", b""), (BOB, digest, "bob@example.org", b"")])
     [entry] = chain([NewEvent("VotersAdded", b"", roll.encode())])[1:]
     assert address_in(entry, digest) == "bob@example.org"

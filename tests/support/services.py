@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 from falcon.testing import Result, simulate_request
 
 from ballot.http.app import create_app
-from ballot.http.deps import Deps, Settings, make_pool, make_redis
+from ballot.http.deps import Deps, HttpSettings, make_pool, make_redis
 from ballot.http.problems import refusal_of
 from ballot.http.tokens import AccessTokens, TokenKey
 from ballot.ledger.client import Answer, LedgerClient
@@ -21,8 +21,8 @@ from ballot.ledger.format import rsa
 from ballot.ledger.store.vault import Vault
 from ballot.local.embedded import EmbeddedRedis
 from ballot.local.ports import free_port
-from ballot.mail.message import Message
-from ballot.mail.transport import Outcome, Session
+from ballot.mail.message import MailMessage
+from ballot.mail.transport import Delivery, MailSession
 
 T = TypeVar("T")
 
@@ -40,15 +40,15 @@ class Outbound:
     """Keeps what would be mailed."""
 
     def __init__(self) -> None:
-        self.messages: list[Message] = []
+        self.messages: list[MailMessage] = []
 
     @contextmanager
-    def session(self) -> Iterator[Session]:
+    def session(self) -> Iterator[MailSession]:
         yield self
 
-    def send(self, message: Message) -> Outcome:
+    def send(self, message: MailMessage) -> Delivery:
         self.messages.append(message)
-        return Outcome("sent")
+        return Delivery("sent")
 
 
 class StubLedger(LedgerClient):
@@ -96,7 +96,7 @@ def access_tokens(*keys: TokenKey) -> AccessTokens:
 def make_deps(ledger: LedgerClient, **settings: Any) -> Deps:
     """An app's parts with neither a database nor a Redis behind them."""
     return Deps(
-        settings=Settings(node=1, issuer="ballot.test", bcrypt_cost=4, **settings),
+        settings=HttpSettings(node=1, issuer="ballot.test", bcrypt_cost=4, **settings),
         ledger=ledger,
         db=make_pool("host=127.0.0.1 port=1 connect_timeout=1"),
         redis=make_redis(f"redis://127.0.0.1:{free_port()}/0"),

@@ -16,7 +16,7 @@ from typing import Any, TypeVar
 import aiohttp
 
 from ballot.client.account import Account
-from ballot.client.api import Api, Line, NoAnswer, Public, Refused, Reply
+from ballot.client.api import Api, Connections, NoAnswer, Public, Refused, Reply
 from ballot.client.log import Log
 from ballot.client.organiser import Organiser
 from ballot.client.trust import Trust
@@ -82,7 +82,7 @@ class Town:
         self._runner = asyncio.Runner()
         self._opened = AsyncExitStack()
         self._renewed_at = 0.0
-        self.line: Line
+        self.line: Connections
         self.organiser: Organiser
         self.organiser_account: Account
 
@@ -102,7 +102,7 @@ class Town:
 
     async def _start(self) -> None:
         urls = [node.url for node in self.cluster.nodes]
-        line = Line(urls, timeout_s=PATIENCE_S, patience_s=2 * PATIENCE_S, tls=self.tls)
+        line = Connections(urls, timeout_s=PATIENCE_S, patience_s=2 * PATIENCE_S, tls=self.tls)
         self.line = await self._opened.enter_async_context(line)
         self.postbox = Postbox(self.cluster.mailbox)
         self.organiser_account = await self.account("organiser@example.org", password=True)

@@ -8,10 +8,10 @@ import pytest
 from ballot.voting import document
 from ballot.voting.definition import (
     DefinitionError,
+    ListedTrustee,
     Question,
     Registrar,
     Roll,
-    Trustee,
     check_questions,
     decode_definition,
     encode_definition,
@@ -43,7 +43,7 @@ def test_a_question_without_its_rules_is_refused_although_they_may_be_empty() ->
         ({"title": "x" * 201}, "the title is longer than 200 characters"),
         ({"title": "a\nb"}, "the title has a control character"),
         ({"opens_us": -1}, "opening time"),
-        ({"trustees": [Trustee("", "a" * 768)]}, "name is empty"),
+        ({"trustees": [ListedTrustee("", "a" * 768)]}, "name is empty"),
         ({"registrars": [Registrar(1, "c" * 768), Registrar(1, "d" * 768)]}, "same weight"),
         ({"roll": Roll(-1, "0" * 64)}, "size of the roll"),
         ({"genesis": ""}, "genesis"),

@@ -25,7 +25,7 @@ def whole() -> list[Entry]:
     made.record(identity_enrolled(LIFE.organiser, stuff(384)))
     stays, goes = LIFE.listed("voter 1"), LIFE.listed("voter 0")
     kept = events.VotersKept(election=LIFE.election, source=1, voters=[stays], without=goes)
-    made.record(happens(kept, events.Addresses([(stays, LIFE.tag("voter 1"), "kept@example.org", b"")])))
+    made.record(happens(kept, events.PrivateAddresses([(stays, LIFE.tag("voter 1"), "kept@example.org", b"")])))
     return made.entries[1:]
 
 

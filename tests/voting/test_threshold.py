@@ -20,7 +20,7 @@ from ballot.ledger.format.frame import frame, parse_frame
 from ballot.voting import oaep, shamir
 from ballot.voting.ballot import cast_frame
 from ballot.voting.choice import encode_choice
-from ballot.voting.definition import Question, Registrar, Trustee, election_id, encode_definition
+from ballot.voting.definition import ListedTrustee, Question, Registrar, election_id, encode_definition
 from ballot.voting.envelope import ballot_id, seal
 from ballot.voting.tally import KeysMissing, Opener, Vote
 from tests.world.election import define
@@ -42,7 +42,7 @@ class Scheme:
         self.k, self.n = k, n
         # The registrar's key is none of theirs; signatures are taken for good here.
         self.keys = {number: long_key(number) for number in range(1, n + 1)}
-        trustees = [Trustee(f"Trustee {number}", rsa.modulus(key).hex()) for number, key in self.keys.items()]
+        trustees = [ListedTrustee(f"Trustee {number}", rsa.modulus(key).hex()) for number, key in self.keys.items()]
         self.definition = define(questions=QUESTIONS, k=k, trustees=trustees, registrars=[Registrar(1, "f" * 768)])
         self.eid = election_id(encode_definition(self.definition))
         self.bpk = rsa.modulus(ballot_key())

@@ -9,7 +9,7 @@ from urllib.parse import parse_qs, urlsplit
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ballot.client.account import Account
-from ballot.client.api import Api, Line, NoAnswer, Public, Refused, Reply
+from ballot.client.api import Api, Connections, NoAnswer, Public, Refused, Reply
 from ballot.client.log import Log as ClientLog
 from ballot.client.trust import Trust
 from ballot.client.vote import TrustedElection
@@ -24,7 +24,7 @@ from ballot.ledger.format.recovery import KIND as RECOVERED
 from ballot.ledger.format.succession import handover_fields
 from ballot.voting.ballot import parse_ballot
 from ballot.voting.blind import BlindSigner
-from ballot.voting.definition import Trustee, election_id, encode_definition
+from ballot.voting.definition import ListedTrustee, election_id, encode_definition
 from ballot.voting.trustee import enrolment_message, release_message
 from tests.world.election import ELECTION, QUESTIONS, define
 from tests.world.keys import key, trustee_key
@@ -145,7 +145,7 @@ class MemoryCluster(Log):
         return {"blind_sig": b64(self.issued[blinded]), "index": 1}
 
 
-class MemoryLine(Line):
+class MemoryLine(Connections):
     """A line to one MemoryCluster. `requests` are (node, method, path, headers, fresh); `mute` nodes do not answer."""
 
     def __init__(self, cluster: MemoryCluster, nodes: int = 3) -> None:
@@ -279,7 +279,7 @@ class TrusteeCluster(MemoryCluster):
     def hold(self, n: bytes, *, last: bool = True, casts: int = 3) -> None:
         """The election with this key, until its board is published."""
         moduli = [rsa.modulus(trustee_key(3)), n]
-        holders = [Trustee(f"Trustee {number}", modulus.hex()) for number, modulus in enumerate(moduli)]
+        holders = [ListedTrustee(f"Trustee {number}", modulus.hex()) for number, modulus in enumerate(moduli)]
         self.definition = make_definition(self.genesis, k=2, trustees=holders)
         self.open()
         named = {"election": ELECTION, "eid": election_id(self.definition)}

@@ -23,10 +23,10 @@ from ballot.voting.blind import BlindSigner, blind, finalize
 from ballot.voting.choice import encode_choice
 from ballot.voting.definition import (
     ElectionDefinition,
+    ListedTrustee,
     Question,
     Registrar,
     Roll,
-    Trustee,
     decode_definition,
     election_id,
     encode_definition,
@@ -58,7 +58,7 @@ def define(**changes: Any) -> ElectionDefinition:
         "closes_us": 0,
         "pad_len": pad_length(questions),
         "k": 1,
-        "trustees": [Trustee("Cluster", modulus("trustee").hex())],
+        "trustees": [ListedTrustee("Cluster", modulus("trustee").hex())],
         "registrars": [Registrar(1, modulus("registrar").hex())],
         "roll": Roll(1, "0" * 64),
         "origin": ORIGIN,
@@ -230,7 +230,9 @@ class ElectionLog(Log):
         return define(
             opens_us=START_US,
             k=len(self._holders) // 2 + 1,
-            trustees=[Trustee(name, rsa.modulus(trustee_key(number)).hex()) for number, name in self._holders.items()],
+            trustees=[
+                ListedTrustee(name, rsa.modulus(trustee_key(number)).hex()) for number, name in self._holders.items()
+            ],
             registrars=self._registrars(),
             roll=Roll(len(self.voters), root.hex()),
             genesis=self.entries[0].hash.hex(),

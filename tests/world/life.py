@@ -17,7 +17,7 @@ from ballot.ledger.format.frame import frame, u32
 from ballot.voting import commands as c
 from ballot.voting.attestation import board_message
 from ballot.voting.ballot import BALLOT_KEY_BYTES, CREDENTIAL_BYTES, cast_frame
-from ballot.voting.definition import Epochs, Question, Registrar, Roll, Trustee, election_id, encode_definition
+from ballot.voting.definition import Epochs, ListedTrustee, Question, Registrar, Roll, election_id, encode_definition
 from ballot.voting.trustee import product
 from tests.world.election import define
 from tests.world.keys import key
@@ -179,14 +179,14 @@ class Life:
 
     @property
     def definition(self) -> bytes:
-        trustees = [Trustee(f"Trustee {number}", self.trustee(number).n.hex()) for number in self.trustees]
+        trustees = [ListedTrustee(f"Trustee {number}", self.trustee(number).n.hex()) for number in self.trustees]
         definition = define(
             title=f"Election {self.label}",
             questions=[QUESTION],
             opens_us=self.opens_us,
             closes_us=self.closes_us,
             k=len(trustees) // 2 + 1,
-            trustees=trustees or [Trustee("cluster", product(*self.factors(1)).hex())],
+            trustees=trustees or [ListedTrustee("cluster", product(*self.factors(1)).hex())],
             registrars=[Registrar(1, stuff(384, self.label, "registrar").hex())],
             roll=Roll(len(self.leaves), stuff(32, self.label, "roll").hex()),
             claims_s=self.claims_s or UNSET,

@@ -27,7 +27,7 @@ def add_voters(view: View, cmd: c.AddVoters, now_us: int) -> Decision:
         seen |= {new.tag, new.voter}
         voters.append((new.voter, new.weight))
         hidden.append((new.voter, new.tag, new.address, new.salt))
-    return happens(e.VotersAdded(command=cmd.command, election=cmd.election, voters=voters), e.Addresses(hidden))
+    return happens(e.VotersAdded(command=cmd.command, election=cmd.election, voters=voters), e.PrivateAddresses(hidden))
 
 
 def _refuse_addition(election: Row, cmd: c.AddVoters, now_us: int) -> Refusal | None:

@@ -33,7 +33,7 @@ def invite(view: View, cmd: c.InviteTrustee, now_us: int) -> Decision:
         return Refusal("TooManyTrustees", f"an election has at most {MOST_TRUSTEES} trustees")
     return happens(
         e.TrusteeInvited(command=cmd.command, election=cmd.election, user=cmd.user, name=cmd.name),
-        e.Address(cmd.tag, cmd.address),
+        e.PrivateAddress(cmd.tag, cmd.address),
     )
 
 

@@ -11,7 +11,7 @@ from rich.console import Console
 from ballot.client.trust import Untrusted
 from ballot.client.vote import TrustedElection
 from ballot.client.voter import Voter
-from ballot.demo.checks import Board, Findings, Show, check_board, conclude
+from ballot.demo.checks import BoardCheck, DemoFindings, Show, check_board, conclude
 from ballot.ledger.format.frame import frame
 from ballot.replay.audit.report import Finding, Level, Report
 from ballot.voting.counting import count_election
@@ -46,20 +46,20 @@ def test_a_missing_ballot_a_second_ballot_and_a_broken_receipt_are_counted() -> 
     election = TrustedElection(ELECTION, EID, decode_definition(MemoryCluster().definition))
     voters = [Looking(sees=False), Looking(proves=False), Looking()]
     ballots = [ballot_of(1, key=1), ballot_of(2, key=2), ballot_of(3, key=2)]
-    assert check_board(voters, election, ballots, {0, 1, 2}) == Board(3, 1, 1, 1)
+    assert check_board(voters, election, ballots, {0, 1, 2}) == BoardCheck(3, 1, 1, 1)
 
 
-def findings() -> Findings:
+def findings() -> DemoFindings:
     casting: Any = SimpleNamespace(acknowledged=dict.fromkeys(range(4)), unanswered=(), found=0, gap_s=1, election_s=1)
     counted = count_election([QUESTION], [[answer] for answer in ([0], [0], [1, 2], [])])
     ballots = {"published": 4, "valid": 4, "invalid": 0}
     agreeing = [{"node": node, "agrees": True} for node in (1, 2, 3)]
     results = {"tally": {"ballots": ballots, "questions": counted}, "disputed": False, "attestations": agreeing}
     report = Report(findings=[], more={}, recoveries=[], elections=[], entries=9, checkpoints=2, genesis="", root="")
-    return Findings(4, casting, Board(4, 0, 0, 0), results, counted, 9, ["d"] * 3, report, 60.0)
+    return DemoFindings(4, casting, BoardCheck(4, 0, 0, 0), results, counted, 9, ["d"] * 3, report, 60.0)
 
 
-def said(found: Findings) -> tuple[int, list[str]]:
+def said(found: DemoFindings) -> tuple[int, list[str]]:
     out = io.StringIO()
     status = conclude(Show(Console(file=out, width=120)), QUESTION, found)
     return status, out.getvalue().splitlines()

@@ -41,7 +41,7 @@ def line(monkeypatch: pytest.MonkeyPatch) -> Iterator[TrusteeLine]:
     async def code(email: str) -> str:
         return "123456"
 
-    monkeypatch.setattr(trustee_cli, "Line", lambda urls, tls: line)
+    monkeypatch.setattr(trustee_cli, "Connections", lambda urls, tls: line)
     monkeypatch.setattr(trustee_cli, "ask_code", code)
     yield line
 

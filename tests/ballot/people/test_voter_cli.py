@@ -59,7 +59,7 @@ def line(monkeypatch: pytest.MonkeyPatch) -> Iterator[VoterLine]:
     async def code(email: str) -> str:
         return "123456"
 
-    monkeypatch.setattr(voter_booth, "Line", lambda urls, tls: line)
+    monkeypatch.setattr(voter_booth, "Connections", lambda urls, tls: line)
     monkeypatch.setattr(voter_booth, "ask_code", code)
     monkeypatch.setattr("ballot.client.voter.rsa.generate", lambda bits: key("ballot0"))
     yield line

@@ -13,8 +13,8 @@ from psycopg import AsyncConnection
 from ballot.ledger.node import Node
 from ballot.ledger.raft.core import FOLLOWER
 from ballot.mail import lines
-from ballot.mail.message import Message
-from ballot.mail.transport import MailDown, Outcome, Session
+from ballot.mail.message import MailMessage
+from ballot.mail.transport import Delivery, MailDown, MailSession
 from ballot.projections import mail_views
 from ballot.projections.jobs import mail_due, mailing
 from ballot.projections.jobs.mail_writing import MailSender, Writer
@@ -38,19 +38,19 @@ class Box:
 
     def __init__(self) -> None:
         self.sent: list[EmailMessage] = []
-        self.outcomes: dict[str, Outcome] = {}
+        self.outcomes: dict[str, Delivery] = {}
         self.down = False
         self.before: Callable[[], None] = lambda: None
 
     @contextmanager
-    def session(self) -> Iterator[Session]:
+    def session(self) -> Iterator[MailSession]:
         if self.down:
             raise MailDown("down")
         yield self
 
-    def send(self, message: Message) -> Outcome:
+    def send(self, message: MailMessage) -> Delivery:
         self.before()
-        outcome = self.outcomes.get(message.address, Outcome("sent"))
+        outcome = self.outcomes.get(message.address, Delivery("sent"))
         if outcome.state in ("sent", "unknown"):
             self.sent.append(read(message))
         return outcome
@@ -115,7 +115,7 @@ async def duty(dsn: str) -> AsyncIterator[Duty]:
 def small_batches(monkeypatch: pytest.MonkeyPatch) -> None:
     """And one line, so that messages go out in their order."""
     monkeypatch.setattr(mailing, "BATCH", 3)
-    monkeypatch.setattr(lines, "MOST_LINES", 1)
+    monkeypatch.setattr(lines, "MOST_CONNECTIONS", 1)
 
 
 async def test_everybody_on_the_roll_is_invited_once_in_batches(duty: Duty) -> None:
@@ -199,9 +199,9 @@ async def test_what_a_process_that_died_had_claimed_is_unknown_and_not_sent_agai
 async def test_refused_mail_is_shown_per_voter_and_only_what_was_not_sent_is_tried_again(duty: Duty) -> None:
     no_user, busy, lost = EVERYBODY[0], EVERYBODY[1], EVERYBODY[2]
     duty.box.outcomes = {
-        no_user: Outcome("bounced", "550 no such user"),
-        busy: Outcome("deferred", "451 later"),
-        lost: Outcome("unknown", "the line broke"),
+        no_user: Delivery("bounced", "550 no such user"),
+        busy: Delivery("deferred", "451 later"),
+        lost: Delivery("unknown", "the line broke"),
     }
     await duty.node.record(LIFE.order_mail())
     await duty.work(4)
@@ -221,7 +221,7 @@ async def test_a_node_that_is_stopped_gives_back_what_it_has_not_sent(duty: Duty
     await duty.node.record(LIFE.order_mail())
 
     def stop() -> None:
-        duty.mailing._lines.stopping = True
+        duty.mailing._connections.stopping = True
 
     duty.box.before = stop
     await duty.work()
@@ -281,8 +281,8 @@ async def test_an_election_whose_mail_cannot_be_written_keeps_no_other_waiting(
 ) -> None:
     due = getattr(mail_due, step)
 
-    async def with_a_broken_one(*arguments: Any) -> list[mail_due.Round]:
-        return [mail_due.Round(b"broken", "invitation", 1, None, "open", b"no draft", None), *await due(*arguments)]
+    async def with_a_broken_one(*arguments: Any) -> list[mail_due.MailRound]:
+        return [mail_due.MailRound(b"broken", "invitation", 1, None, "open", b"no draft", None), *await due(*arguments)]
 
     def of_anybody(asked: Callable[..., Awaitable[Any]], found: Any) -> Callable[..., Awaitable[Any]]:
         async def answer(*arguments: Any) -> Any:
@@ -325,7 +325,7 @@ async def test_trustees_are_asked_for_their_keys_once_the_count_waits_for_them_a
 
 async def test_the_log_of_mail_names_nobody(duty: Duty, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level("DEBUG")
-    duty.box.outcomes = {EVERYBODY[0]: Outcome("bounced", f"550 <{EVERYBODY[0]}> no such user")}
+    duty.box.outcomes = {EVERYBODY[0]: Delivery("bounced", f"550 <{EVERYBODY[0]}> no such user")}
     await duty.node.record(LIFE.order_mail())
     await duty.work(4)
     lines: list[Any] = [vars(record) for record in caplog.records if record.name == "ballot.mail"]

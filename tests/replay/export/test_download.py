@@ -6,7 +6,7 @@ import pytest
 
 from ballot.replay.export import download as module
 from ballot.replay.export.answer import SourceError
-from ballot.replay.export.download import Progress, download, records_of
+from ballot.replay.export.download import Downloaded, download, records_of
 from ballot.replay.export.records import CheckpointRecord
 from ballot.replay.export.source import open_source
 from tests.support.attacks.base import amended
@@ -76,7 +76,7 @@ def test_a_node_that_is_behind_is_waited_for(log: ElectionLog) -> None:
             self.records = log.records(8) if len(self.asked) in (1, 2) else log.records()
             return super().answer(first)
 
-    behind, progress = Behind([], [15000]), Progress()
+    behind, progress = Behind([], [15000]), Downloaded()
     with serving(behind) as node:
         assert list(records_of(node, progress)) == log.records()
     assert len(behind.asked) == 4
