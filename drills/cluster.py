@@ -24,7 +24,7 @@ from ..ledger.format.base64url import b64
 from ..ledger.format.entry import Entry
 from ..voting import commands as c
 from ..voting.question import Question
-from .post import DOMAIN, DrillMailbox
+from .mailbox import DOMAIN, DrillMailbox
 from .record import Recorder, expect
 
 TITLE = "Drill: "
@@ -49,7 +49,7 @@ class DrillCluster:
         self.parts, self.connections, self.ledger, self.redis = parts, connections, parts.ledger, parts.redis
         self.numbers = list(parts.urls)
         self.public = Public(connections)
-        self._post = DrillMailbox(parts.redis)
+        self._mailbox = DrillMailbox(parts.redis)
         self._organiser: Account | None = None
         self._stores: dict[bytes, MemoryStore] = {}
 
@@ -58,7 +58,7 @@ class DrillCluster:
     async def account(self, role: str) -> Account:
         """A new person, registered and confirmed."""
         address = f"{role}-{secrets.token_hex(6)}{DOMAIN}"
-        account = Account(Api(self.connections), address, secrets.token_urlsafe(24), self._post.code)
+        account = Account(Api(self.connections), address, secrets.token_urlsafe(24), self._mailbox.code)
         await account.register()
         return account
 

@@ -4,7 +4,7 @@ from urllib.parse import unquote, urlsplit
 
 from redis import Redis
 
-from ..drills.post import DrillMailer
+from ..drills.mailbox import DrillMailer
 from ..mail.transport import MailboxMailer, Mailer, SmtpMailer
 from ..projections.jobs.mail_writing import MailSender
 from .config import ConfigError, Settings

@@ -17,7 +17,7 @@ from psycopg import AsyncConnection
 from ...ledger.errors import Unavailable
 from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
-from ...mail.lines import MailConnections
+from ...mail.connections import MailConnections
 from ...mail.message import MailMessage
 from ...mail.transport import Delivery, MailDown
 from ...voting import commands as c

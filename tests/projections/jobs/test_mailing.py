@@ -12,7 +12,7 @@ from psycopg import AsyncConnection
 
 from ballot.ledger.node import Node
 from ballot.ledger.raft.core import FOLLOWER
-from ballot.mail import lines
+from ballot.mail import connections
 from ballot.mail.message import MailMessage
 from ballot.mail.transport import Delivery, MailDown, MailSession
 from ballot.projections import mail_views
@@ -115,7 +115,7 @@ async def duty(dsn: str) -> AsyncIterator[Duty]:
 def small_batches(monkeypatch: pytest.MonkeyPatch) -> None:
     """And one line, so that messages go out in their order."""
     monkeypatch.setattr(mailing, "BATCH", 3)
-    monkeypatch.setattr(lines, "MOST_CONNECTIONS", 1)
+    monkeypatch.setattr(connections, "MOST_CONNECTIONS", 1)
 
 
 async def test_everybody_on_the_roll_is_invited_once_in_batches(duty: Duty) -> None:
