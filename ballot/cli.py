@@ -33,15 +33,19 @@ class Commands(click.Group):
     def get_command(self, context: click.Context, name: str) -> click.Command | None:
         if name not in COMMANDS:
             return None
-        try:
-            command: click.Command = getattr(import_module(COMMANDS[name][0], __package__), name)
-        except ModuleNotFoundError as error:
-            if (error.name or "").startswith("ballot"):
-                raise
-            raise click.ClickException(
-                f"`ballot {name}` runs a server, and {error.name} is missing: pip install 'ballot-ledger[node]'"
-            ) from error
+        command: click.Command = getattr(import_module(COMMANDS[name][0], __package__), name)
         return command
+
+    def invoke(self, context: click.Context) -> object:
+        """Says what to install if a package is missing, whether the command imports it at once or while it runs."""
+        try:
+            return super().invoke(context)
+        except ModuleNotFoundError as error:
+            package = (error.name or "ballot").partition(".")[0]
+            if package == "ballot":
+                raise
+            extra = "embedded" if context.invoked_subcommand in ("demo", "up") else "node"
+            raise click.ClickException(f"this command needs {package}: pip install 'ballot-ledger[{extra}]'") from error
 
     def format_commands(self, context: click.Context, formatter: click.HelpFormatter) -> None:
         with formatter.section("Commands"):

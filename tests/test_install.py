@@ -59,7 +59,11 @@ def test_an_installed_wheel_audits_a_log(python: Path, tmp_path: Path) -> None:
     assert told.returncode == 0, told.stdout + told.stderr
 
 
-def test_a_server_s_command_says_what_it_lacks(python: Path) -> None:
-    told = run(python, "serve")
-    assert told.returncode == 1
-    assert "pip install 'ballot-ledger[node]'" in told.stderr
+@pytest.mark.parametrize(
+    ("command", "extra"),
+    [("serve", "node"), ("replay rebuild log --dsn x", "node"), ("demo", "embedded"), ("up", "embedded")],
+)
+def test_a_server_s_command_says_what_it_lacks(python: Path, command: str, extra: str) -> None:
+    told = run(python, *command.split())
+    assert told.returncode == 1 and "Traceback" not in told.stderr
+    assert f"pip install 'ballot-ledger[{extra}]'" in told.stderr
