@@ -20,7 +20,7 @@ class Step(msgspec.Struct):
     ok: bool = True
 
 
-class Report(msgspec.Struct):
+class DrillResult(msgspec.Struct):
     """`passed`: everything was right. `measured`: numbers by name, with their unit at the end of the name."""
 
     drill: str
@@ -57,9 +57,9 @@ class Recorder:
             step.ms = round(1000 * (time.monotonic() - begun), 1)
             self._tell(self.drill, step)
 
-    def report(self) -> Report:
+    def report(self) -> DrillResult:
         passed = all(step.ok for step in self.steps)
-        return Report(self.drill, passed, round(time.monotonic() - self._begun, 2), self.steps, self.measured)
+        return DrillResult(self.drill, passed, round(time.monotonic() - self._begun, 2), self.steps, self.measured)
 
 
 def expect(condition: bool, otherwise: str) -> None:

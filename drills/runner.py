@@ -9,7 +9,7 @@ from ..client.api import Connections
 from .ballots import double_vote, election, login, signature_rejection, vote
 from .cluster import TITLE, DrillCluster, Parts
 from .faults import clock_skew, failover, lock
-from .record import Failed, Recorder, Report, Step
+from .record import DrillResult, Failed, Recorder, Step
 
 log = logging.getLogger("ballot.drill")
 
@@ -48,7 +48,7 @@ class Drills:
         self._parts, self._open_titles, self._tell = parts, open_titles, tell
         self._running = asyncio.Lock()
 
-    async def run(self, name: str, *, force: bool = False, gently: bool = False) -> Report:
+    async def run(self, name: str, *, force: bool = False, gently: bool = False) -> DrillResult:
         """Runs one drill. Raises KeyError, NotNow, Unavailable."""
         drill = DRILLS[name]
         if self._running.locked():
@@ -64,7 +64,7 @@ class Drills:
             parts = replace(self._parts, gently=gently)
             return await self._run(drill, Recorder(name, self._tell), parts, [*status["voters"], *status["learners"]])
 
-    async def _run(self, drill: Drill, record: Recorder, parts: Parts, members: Sequence[int]) -> Report:
+    async def _run(self, drill: Drill, record: Recorder, parts: Parts, members: Sequence[int]) -> DrillResult:
         log.warning("a drill begins", extra={"drill": record.drill})
         # BALLOT_API may still name nodes that were removed.
         gone = [node for node in parts.urls if node not in members]

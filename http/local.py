@@ -30,7 +30,7 @@ SAMPLE_DOMAIN = "sample.example"
 """The domain of the people in the sample election. Nobody sees their mail."""
 
 
-class Sample(msgspec.Struct, frozen=True):
+class SampleProgress(msgspec.Struct, frozen=True):
     """The sample election: the present step, and how much is done."""
 
     election: str = ""
@@ -74,13 +74,13 @@ class LocalState:
         os.rename(self._used, self._link)
 
     @property
-    def sample(self) -> Sample:
+    def sample(self) -> SampleProgress:
         try:
-            return msgspec.json.decode(self._sample.read_bytes(), type=Sample)
+            return msgspec.json.decode(self._sample.read_bytes(), type=SampleProgress)
         except (FileNotFoundError, msgspec.MsgspecError):
-            return Sample()
+            return SampleProgress()
 
-    def note_sample(self, sample: Sample) -> None:
+    def note_sample(self, sample: SampleProgress) -> None:
         """Writes the whole file at once, because a node may be reading it."""
         new = self._sample.with_suffix(".new")
         new.write_bytes(msgspec.json.encode(sample))

@@ -42,7 +42,7 @@ IMPURE_CALLS = {
     *("datetime.now", "datetime.utcnow", "datetime.today", "date.today"),
 }
 
-NAMES_USED_TWICE = {"Accounting", "Refused", "Report", "Sample", "Table", "Vote"}
+NAMES_USED_TWICE = {"Accounting", "Refused", "Table", "Vote"}
 """This list may only get shorter."""
 MOST_LINES_OF_A_FILE = 400
 MOST_LINES_OF_A_FUNCTION = 60

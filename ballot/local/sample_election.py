@@ -14,7 +14,7 @@ from ..client.api import Connections, Refused
 from ..client.organiser import Organiser
 from ..demo.crowd import Crowd, Postbox, each
 from ..demo.sample import draw, load_minneapolis
-from ..http.local import SAMPLE_DOMAIN, LocalState, Sample
+from ..http.local import SAMPLE_DOMAIN, LocalState, SampleProgress
 from ..http.pages import own_manifest
 from ..ledger.format.base64url import b64, unb64
 from ..node.config import Settings, read_settings
@@ -41,7 +41,7 @@ class SampleElection:
         self._election, self._voted = b"", 0
 
     def _note(self, doing: str) -> None:
-        self._state.note_sample(Sample(b64(self._election), doing, self._voted, VOTERS))
+        self._state.note_sample(SampleProgress(b64(self._election), doing, self._voted, VOTERS))
 
     async def hold(self) -> None:
         """Holds the election, from the draft to the count. Raises Refused, NoAnswer, OperatorError."""
@@ -59,7 +59,7 @@ class SampleElection:
         self._note("counting")
         await organiser.close(self._election)
         await organiser.wait_for(self._election, ("tallied",), COUNT_TIMEOUT_S)
-        self._state.note_sample(Sample(b64(self._election)))
+        self._state.note_sample(SampleProgress(b64(self._election)))
 
     async def _organiser(self) -> Organiser:
         """Signs in as the organiser, and cancels an election that an earlier run left unfinished."""

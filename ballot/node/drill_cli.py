@@ -8,7 +8,7 @@ import msgspec
 from rich.console import Console
 from rich.table import Table
 
-from ..drills.record import Report, Step
+from ..drills.record import DrillResult, Step
 from ..drills.runner import DRILLS, NotNow
 from ..ledger.errors import Unavailable
 from .config import settings_or_exit
@@ -55,7 +55,7 @@ def _tell(drill: str, step: Step) -> None:
     click.echo(f"{drill}: {step.what}: {step.saw if step.ok else f'FAILED: {step.saw}'} ({step.ms:.0f} ms)", err=True)
 
 
-def _print(reports: list[Report]) -> None:
+def _print(reports: list[DrillResult]) -> None:
     table = Table("drill", "", "seconds", "steps", "measured", title="drills")
     for report in reports:
         verdict = "PASS" if report.passed else "[red]FAIL[/red]"

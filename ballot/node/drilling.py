@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from redis.asyncio import Redis
 
 from ..drills.cluster import Parts
-from ..drills.record import Report
+from ..drills.record import DrillResult
 from ..drills.runner import Drills, NotNow, Tell
 from ..http.deps import Pool, make_pool, make_redis
 from ..http.problems import Refused
@@ -43,7 +43,7 @@ class HttpDrills:
     def __init__(self, drills: Drills) -> None:
         self._drills = drills
 
-    async def run(self, name: str, *, force: bool, gently: bool) -> Report:
+    async def run(self, name: str, *, force: bool, gently: bool) -> DrillResult:
         """Raises Refused."""
         try:
             return await self._drills.run(name, force=force, gently=gently)
@@ -53,7 +53,7 @@ class HttpDrills:
 
 async def run_drills(
     settings: Settings, names: Sequence[str], *, force: bool, gently: bool, tell: Tell
-) -> list[Report]:
+) -> list[DrillResult]:
     """Runs these drills one after another. Raises NotNow, Unavailable."""
     ledger, db, redis = LedgerClient(settings.socket), make_pool(settings.dsn), make_redis(settings.redis_url)
     await db.open()

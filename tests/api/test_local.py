@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from ballot.http.local import LocalState, Sample
+from ballot.http.local import LocalState, SampleProgress
 from ballot.ledger.format.base64url import b64
 from ballot.mail.letter import Letter
 from ballot.mail.message import compose
@@ -50,7 +50,7 @@ def test_the_first_organisers_link_is_good_once(tmp_path: Path) -> None:
 def test_the_sample_election_is_shown_once_it_has_its_result(tmp_path: Path) -> None:
     state = LocalState(tmp_path)
     state.make_link()
-    state.note_sample(Sample(b64(bytes(16)), "voting", 3, 10))
+    state.note_sample(SampleProgress(b64(bytes(16)), "voting", 3, 10))
     begun = ask("GET", "/api/local", headers=HERE, local=tmp_path, public_urls={1: "http://127.0.0.1:8000"}).json
     assert begun == {
         "sample": None,
@@ -59,5 +59,5 @@ def test_the_sample_election_is_shown_once_it_has_its_result(tmp_path: Path) -> 
         "mailbox": False,
         "nodes": ["http://127.0.0.1:8000"],
     }
-    state.note_sample(Sample(b64(bytes(16))))
+    state.note_sample(SampleProgress(b64(bytes(16))))
     assert ask("GET", "/api/local", headers=HERE, local=tmp_path).json["sample"] == b64(bytes(16))

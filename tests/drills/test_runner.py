@@ -8,7 +8,7 @@ import pytest
 
 from ballot.drills import runner
 from ballot.drills.cluster import DrillCluster, Parts
-from ballot.drills.record import Failed, Recorder, Report, expect
+from ballot.drills.record import DrillResult, Failed, Recorder, expect
 from ballot.drills.runner import Drills, NotNow
 from ballot.ledger.client import LedgerClient
 from tests.world.log import genesis, members
@@ -34,7 +34,7 @@ async def asks_everybody(cluster: DrillCluster, record: Recorder) -> None:
         expect(list(cluster.parts.urls.values()) == cluster.connections.urls, "not the same")
 
 
-def run(monkeypatch: pytest.MonkeyPatch, **status: Any) -> Report:
+def run(monkeypatch: pytest.MonkeyPatch, **status: Any) -> DrillResult:
     monkeypatch.setattr(runner, "DRILLS", {"vote": asks_everybody})
     parts = Parts(1, URLS, cast(LedgerClient, Ledger(**status)), cast(Any, None), genesis(members()))
     return asyncio.run(Drills(parts, nothing_open).run("vote"))
