@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.test_layout import module_name, product_code
+from tests.test_layout import ALLOWED, module_name, product_code
 
 ROOT = Path(__file__).parents[1]
 PAGES = [ROOT / "README.md", ROOT / "web" / "README.md", *sorted((ROOT / "docs").rglob("*.md"))]
@@ -39,6 +39,15 @@ def test_every_decision_record_is_in_their_list() -> None:
     records = ROOT / "docs" / "adr"
     listed = set(LINK.findall((records / "README.md").read_text()))
     assert {path.name for path in records.glob("0*.md")} <= listed
+
+
+def test_the_map_has_every_folder_above_those_that_it_imports() -> None:
+    drawn, top = [], ""
+    for indent, name in re.findall(r"^( *)(\w+)/  ", (ROOT / "docs" / "architecture.md").read_text(), re.MULTILINE):
+        top = top if indent else name
+        drawn.append(f"{top}/{name}" if indent else name)
+    assert set(drawn) == {"web", *(path.parent.relative_to(ROOT).as_posix() for path in product_code())}
+    assert all(drawn.index(folder) <= drawn.index(used) for folder in ALLOWED for used in ALLOWED[folder])
 
 
 EXAMPLES = [module_name(path) for path in product_code() if ">>> " in path.read_text()]

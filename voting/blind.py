@@ -1,7 +1,7 @@
 """Blind signatures: RSABSSA-SHA384-PSS-Randomized (RFC 9474). The registrar signs a credential without seeing it.
 
 The voter calls `prepare`, `blind` and `finalize`. The registrar uses `BlindSigner`. Everybody can call
-`check_blind_signature`. The result is an ordinary PSS signature of the prepared message, which `ledger.rsa.verify`
+`check_blind_signature`. The result is an ordinary PSS signature of the prepared message, which `rsa.verify`
 accepts.
 """
 

@@ -2,7 +2,7 @@
 
 `decide` makes them, `fold` turns them into changes of the tables, `rules` and the audit judge them. On the wire the
 public part is a msgpack map with the names below. Fields that are not listed are passed over, so that a kind may gain
-some; those without a default must be there.
+some; those without a default must be there. The events about mail and offered keys are written in `event.py`.
 
 Ids of people and elections have 16 bytes, hashes 32, RSA-3072 moduli and signatures 384, RSA-2048 ones 256, released
 primes 192.
