@@ -77,9 +77,7 @@ class Cosigner:
 
     @property
     def keys(self) -> NodeKeys:
-        """This node's keys that are valid at the applied entry. Its first ones, if it is no member there."""
-        if not self.membership.holds(self.node):
-            return self._ring
+        """This node's keys that are valid at the applied entry."""
         return self._ring.in_force(self.membership.node(self.node).ed25519)
 
     def want(self, index: int) -> None:
