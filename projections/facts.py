@@ -22,7 +22,7 @@ class Facts(KeptRows):
     def __init__(self) -> None:
         super().__init__(KEEP_ROWS)
         self._in_flight: dict[Place, deque[tuple[int, Put]]] = {}
-        # Rows with all their changes in flight. Every ballot changes its election's row, and must not add up the others.
+        # Rows with their changes in flight. Otherwise each ballot would add up all ballots before it.
         self._ahead: dict[Place, Row | None] = {}
         self._clears: list[tuple[int, Clear]] = []
         self._missed: list[tuple[int, list[Change]]] | None = None
