@@ -157,20 +157,20 @@ class Accounts:
         if pending.what == "taken":
             raise wrong_code()
         if pending.what == "register":
-            return await self._record(pending)
+            return await self._register(pending)
         if pending.what == "login":
             await self._refuse_outdated(pending)
             return pending.user
         known = await self._account(pending.address)
         if known is None:
-            return await self._record(pending)
+            return await self._register(pending)
         await self._require_password(known, password)
         return known.user_id
 
     async def welcome(self, address: str) -> bytes:
         """The account of this address. Made now, without a code, if there is none. Raises Refused, Unavailable."""
         known = await self._account(address)
-        return await self._record(self._newcomer("code", address)) if known is None else known.user_id
+        return await self._register(self._newcomer("code", address)) if known is None else known.user_id
 
     def _newcomer(self, what: str, address: str, prehashed: bytes = b"") -> Pending:
         user, command = secrets.token_bytes(USER_BYTES), secrets.token_bytes(16)
@@ -194,11 +194,11 @@ class Accounts:
         if known is None or known.user_id != pending.user or known.password_at > pending.password_at:
             raise Refused("CodeExpired", "the password was changed since, or the account erased")
 
-    async def _record(self, pending: Pending) -> bytes:
+    async def _register(self, pending: Pending) -> bytes:
         prehashed = pending.prehashed
         hashed = await self._services.passwords.hash(prehashed, b64(pending.tag)) if prehashed else b""
         command = c.RegisterUser(pending.command, pending.user, pending.tag, pending.address, hashed)
-        return bytes(decode_map((await self._services.submit(command)).public)["user"])
+        return bytes(decode_map((await self._services.record(command)).public)["user"])
 
     # -- passwords
 
@@ -227,7 +227,7 @@ class Accounts:
         self, command: bytes, user: bytes, tag: bytes, address: str, password: str, language: Language
     ) -> None:
         hashed = await self._services.passwords.hash(prehash(password), b64(tag))
-        await self._services.submit(c.ChangePassword(command, user, tag, hashed))
+        await self._services.record(c.ChangePassword(command, user, tag, hashed))
         await self._services.refresh_tokens.revoke_all(user)
         self._services.outbox.post(address, "changed", language)
         log.info("password changed", extra={"user": user.hex()})

@@ -50,7 +50,7 @@ class Credentials(Routes):
                 signer = await services.opened.signer(opened, elector.weight)
                 # Not in a thread: it takes three milliseconds and holds the interpreter's lock anyway.
                 command = c.IssueCredential(opened.election, opened.eid, elector.voter, blinded, signer.sign(blinded))
-                issued = await self._submit(command)
+                issued = await self._record(command)
         # The leader sees the entry and mails a note to the voter. We answer with the signature from the log, not with
         # our own: a signature that is not recorded never leaves the node.
         resp.status = 201 if issued.new else 200

@@ -307,7 +307,7 @@ class Elections(Routes):
         draft = encode_draft(draft_of(body))
         await self._services.require_role(user, "organiser")
         election = derive_id(req, user)
-        refuse_other_draft(await self._submit(c.DraftElection(election, user, draft)), draft)
+        refuse_other_draft(await self._record(c.DraftElection(election, user, draft)), draft)
         return await self._view(election, user)
 
     @route(f"GET {ELECTION}", "guest", etag=True)
@@ -323,7 +323,7 @@ class Elections(Routes):
         """Change a draft."""
         row = await self._ask(own_election, election, user)
         draft = encode_draft(amended(await self._ask(self._services.draft, row), body))
-        refuse_other_draft(await self._submit(c.AmendElection(derive_id(req, user), election, user, draft)), draft)
+        refuse_other_draft(await self._record(c.AmendElection(derive_id(req, user), election, user, draft)), draft)
         return await self._view(election, user)
 
     @route(
@@ -361,11 +361,11 @@ class Elections(Routes):
     @route(f"POST {ELECTION}/close", "organiser", "NotOpen", appends=True)
     async def close_election(self, user: bytes, election: bytes, body: Nothing) -> ElectionView:
         """Close before its time."""
-        await self._submit(c.CloseElection(election, user))
+        await self._record(c.CloseElection(election, user))
         return await self._view(election, user)
 
     @route(f"POST {ELECTION}/cancel", "organiser", "TooLate", appends=True)
     async def cancel_election(self, user: bytes, election: bytes, body: Nothing) -> ElectionView:
         """Cancel for good."""
-        await self._submit(c.CancelElection(election, user))
+        await self._record(c.CancelElection(election, user))
         return await self._view(election, user)

@@ -195,7 +195,7 @@ class Local(AccountRoutes):
         try:
             user = await self._accounts.welcome(address)
             for role in ROLES:
-                await self._submit(c.GrantRole(secrets.token_bytes(16), user, role, b""))
+                await self._record(c.GrantRole(secrets.token_bytes(16), user, role, b""))
         except Exception:
             state.restore_link()
             raise

@@ -77,7 +77,7 @@ async def list_roll(services: Services, row: queries.ElectionRow, leaves: Leaves
         if part and row.status == "draft":
             first = tree.size - len(part)
             command = c.ListRoll(secrets.token_bytes(16), row.election, row.organiser, first, part)
-            await services.submit(command)
+            await services.record(command)
         part = following
         await asyncio.to_thread(tree.extend, part)
     return tree.size - len(part), part, tree.root()
@@ -124,7 +124,7 @@ async def open_election(services: Services, row: queries.ElectionRow) -> None:
             definition = define_election(
                 decode_draft(draft), registrars, trustees, frozen, genesis, named, nodes=not enrolled
             )
-            await services.submit(
+            await services.record(
                 c.OpenElection(
                     row.election, row.organiser, draft, definition, last, root, private, *changes, salt, listed
                 )

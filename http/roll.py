@@ -90,7 +90,7 @@ class Roll(Routes):
         """Puts voters back who were taken off the roll before."""
         for voter, weight in weights.items():
             command = derive_id(req, row.organiser, voter.hex())
-            await self._submit(c.ChangeVoter(command, row.election, row.organiser, voter, weight, row.eid or b""))
+            await self._record(c.ChangeVoter(command, row.election, row.organiser, voter, weight, row.eid or b""))
 
     async def _add(self, req: Request, election: bytes, user: bytes, voters: list[tuple[str, int]]) -> set[int]:
         """Adds the voters and returns their entries. The same request again continues where it stopped."""
@@ -98,7 +98,7 @@ class Roll(Routes):
         for start in range(0, len(voters), CHUNK):
             command = derive_id(req, user, str(start))
             new = [new_voter(self._services.deps.vault, *voter) for voter in voters[start : start + CHUNK]]
-            added.add((await self._submit(c.AddVoters(command, election, user, new))).index)
+            added.add((await self._record(c.AddVoters(command, election, user, new))).index)
         return added
 
 
@@ -183,7 +183,7 @@ class Voters(Routes):
 
     async def _change(self, req: Request, row: queries.ElectionRow, voter: bytes, weight: int) -> None:
         command = derive_id(req, row.organiser, "change")
-        await self._submit(c.ChangeVoter(command, row.election, row.organiser, voter, weight, row.eid or b""))
+        await self._record(c.ChangeVoter(command, row.election, row.organiser, voter, weight, row.eid or b""))
 
     @route(
         f"PATCH {ELECTION}/roll/{{voter:b64(16)}}",
@@ -212,7 +212,7 @@ class Voters(Routes):
             raise Refused("AlreadyOnRoll", "this address is on the roll already, or was taken off it: add it instead")
         await self._change(req, row, voter, 0)
         command = derive_id(req, row.organiser, "new")
-        await self._submit(c.AddVoters(command, row.election, row.organiser, [new]))
+        await self._record(c.AddVoters(command, row.election, row.organiser, [new]))
 
     @route(
         f"DELETE {ELECTION}/roll/{{voter:b64(16)}}",
@@ -245,7 +245,7 @@ class Voters(Routes):
         if body.kind == "reminder" and line.began:
             raise Refused("AlreadyIssued", "the voter has begun to vote")
         await self._services.limits.take(resp, AGAIN, "mail again", b64(election + voter))
-        await self._submit(c.MailAgain(derive_id(req, user), election, user, cast(str, body.kind), voter))
+        await self._record(c.MailAgain(derive_id(req, user), election, user, cast(str, body.kind), voter))
 
 
 Kind = Literal["invitation", "reminder", "result", "issued", "release"]
@@ -298,7 +298,7 @@ class Mailing(Routes):
     )
     async def order_mail(self, req: Request, user: bytes, election: bytes, body: MailBody) -> MailList:
         """Mail an invitation, a reminder or the result to the roll."""
-        recorded = await self._submit(c.OrderMail(derive_id(req, user), election, user, body.kind))
+        recorded = await self._record(c.OrderMail(derive_id(req, user), election, user, body.kind))
         if decode_map(recorded.public)["kind"] != body.kind:
             raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used to order another kind of mail")
         return MailList(_counts(await self._ask(mail_views.counts, election)), [], None)

@@ -108,7 +108,7 @@ class Services:
     async def draft(self, connection: Connection, row: queries.ElectionRow) -> ElectionDraft:
         return decode_draft((await self.documents(connection, [row]))[row.election][0])
 
-    async def submit(self, command: Command, *, receipt: bool = False) -> Answer:
+    async def record(self, command: Command, *, receipt: bool = False) -> Answer:
         """Records a command. Raises Unavailable, and Refused with the name from `voting`."""
         answer = await self.deps.ledger.submit(encode_command(command), receipt=receipt)
         self.position.note(answer.index)
@@ -229,7 +229,7 @@ class Routes:
 
     def __init__(self, services: Services) -> None:
         self._services, self._settings = services, services.settings
-        self._ask, self._reading, self._submit = services.ask, services.reading, services.submit
+        self._ask, self._reading, self._record = services.ask, services.reading, services.record
 
 
 def derive_id(req: Request, user: bytes, part: str = "") -> bytes:

@@ -151,7 +151,7 @@ class Trustees(Routes):
         """Invites under the id that this address got when it was invited before, else under a new one."""
         user = await self._ask(rows.invited_as, command.election, command.tag) or secrets.token_bytes(USER_BYTES)
         try:
-            recorded = await self._submit(msgspec.structs.replace(command, user=user))
+            recorded = await self._record(msgspec.structs.replace(command, user=user))
         except Refused as refused:
             if refused.refusal != "TrusteesChanged" or not again:
                 raise
@@ -175,7 +175,7 @@ class Trustees(Routes):
         trustee = await self._ask(rows.invited_as, election, tag)
         if trustee is None:
             raise Refused("UnknownTrustee", "this address is not invited")
-        recorded = await self._submit(c.WithdrawTrustee(derive_id(req, user), election, user, trustee))
+        recorded = await self._record(c.WithdrawTrustee(derive_id(req, user), election, user, trustee))
         if decode_map(recorded.public)["user"] != trustee:
             raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used to withdraw somebody else")
         return await self._invited(election, (await self._own(election, user))[1])
@@ -226,7 +226,7 @@ class Trustees(Routes):
             raise Refused("WeakKey", f"the trustee's key is refused: {error}") from error
         except (rsa.BadSignature, UnicodeEncodeError) as error:
             raise Refused("BadSignature", "the key did not sign its own enrolment under this name") from error
-        recorded = await self._submit(c.EnrolTrustee(election, seen.trustee, body.name, n, proof))
+        recorded = await self._record(c.EnrolTrustee(election, seen.trustee, body.name, n, proof))
         resp.status = 201 if recorded.new else 200
         return EnrolledView(decode_map(recorded.public)["number"], key_hash(n).hex(), recorded.index)
 
@@ -255,7 +255,7 @@ class Keys(Routes):
         number = await _check_key(body, row.eid, trustees)
         await self._check_point(body, row.published_at, applied)
         p, q, root, signature = map(bytes, (body.p, body.q, body.root, body.signature))
-        recorded = await self._submit(c.ReleaseTrusteeKey(election, number, p, q, body.size, root, signature))
+        recorded = await self._record(c.ReleaseTrusteeKey(election, number, p, q, body.size, root, signature))
         row, trustees, _ = await self._state(election, user)
         missing = KeysEvent.of(row.status, decode_draft(row.draft or b""), trustees).missing
         resp.status = 201 if recorded.new else 200

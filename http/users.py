@@ -40,7 +40,7 @@ class Erasure(AccountRoutes):
                 raise Refused("UnknownUser", "there is no such user")
             account = await queries.account_by_tag(connection, tag)
             erasure = await erasure_of(connection, services.private, tag, derive_id(req, by, user.hex()))
-        await self._submit(erasure)
+        await self._record(erasure)
         if account is not None:
             await services.refresh_tokens.revoke_all(account.user_id)
             await services.deps.redis.delete(kept_under(account.user_id))
@@ -87,7 +87,7 @@ class Roles(Routes):
     async def grant_role(self, req: Request, user: bytes, body: RoleBody) -> UserRole:
         """Give a user a role."""
         by = req.context.user
-        await self._submit(c.GrantRole(derive_id(req, by, body.role), user, body.role, by))
+        await self._record(c.GrantRole(derive_id(req, by, body.role), user, body.role, by))
         return UserRole(B64(user), body.role)
 
     @route("DELETE /api/users/{user:b64(16)}/roles/{role}", "admin", "RoleNotHeld MalformedCommand")
@@ -96,7 +96,7 @@ class Roles(Routes):
 
         It takes effect with the next request, because roles are read each time and are not in the token.
         """
-        await self._submit(c.WithdrawRole(secrets.token_bytes(16), user, role, req.context.user))
+        await self._record(c.WithdrawRole(secrets.token_bytes(16), user, role, req.context.user))
         return UserRole(B64(user), role)
 
 

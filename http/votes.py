@@ -124,18 +124,18 @@ class Votes(Routes):
         self._services.casts.take()
         body = await self._body(req)
         with self._services.gate:
-            cast = await self._record(body)
+            cast = await self._check_and_record(body)
         resp.status = 201 if cast.new else 200
         # Receipts count leaves from 0, the log counts entries from 1.
         receipt = receipts.Receipt(cast.index - 1, cast.header, cast.salt, cast.proof, cast.note)
         return CastView(cast.index, B64(cast.header), B64(cast.salt), receipts.encode(receipt).decode())
 
-    async def _record(self, body: bytes) -> Answer:
+    async def _check_and_record(self, body: bytes) -> Answer:
         ballot = parse_ballot(body)
         opened = await self._services.opened.by_eid(ballot.eid)
         check_ballot(opened, ballot)
         async with self._services.mutex.hold(f"cast:{b64(ballot.eid)}:{b64(ballot.bid)}"):
-            return await self._submit(c.CastBallot(opened.election, body), receipt=True)
+            return await self._record(c.CastBallot(opened.election, body), receipt=True)
 
     async def _body(self, req: Request) -> bytes:
         media, limit = media_type(req), self._settings.max_ballot
@@ -172,18 +172,18 @@ class Unused(Routes):
         """Claim that a credential was never used."""
         self._services.casts.take()
         with self._services.gate:
-            recorded = await self._record(body)
+            recorded = await self._check_and_record(body)
         resp.status = 201 if recorded.new else 200
         return UnusedView(recorded.index)
 
-    async def _record(self, body: UnusedBody) -> Answer:
+    async def _check_and_record(self, body: UnusedBody) -> Answer:
         command = await self._check(body)
         bid = ballot_id(command.bpk)
         # The same lock as for casting: at the close, one credential may be used for a ballot and a claim at once.
         async with self._services.mutex.hold(f"cast:{b64(command.eid)}:{b64(bid)}"):
             if await self._ask(queries.is_spent, command.eid, bid):
                 raise Refused("AlreadyCast", "this credential was used for a ballot")
-            return await self._submit(command)
+            return await self._record(command)
 
     async def _check(self, body: UnusedBody) -> c.ClaimUnused:
         fields = tuple(map(bytes, (body.election, body.bpk, body.prefix, body.credential, body.signature)))

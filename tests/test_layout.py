@@ -42,8 +42,8 @@ IMPURE_CALLS = {
     *("datetime.now", "datetime.utcnow", "datetime.today", "date.today"),
 }
 
-NAMES_USED_TWICE = {"Accounting", "Refused", "Table", "Vote"}
-"""This list may only get shorter."""
+NAMES_USED_TWICE = {"Refused"}
+"""One refusal at both ends of a request: the server raises it, and then the client."""
 MOST_LINES_OF_A_FILE = 400
 MOST_LINES_OF_A_FUNCTION = 60
 # Places on somebody's machine, and a merge that is half done. Written so that it does not find itself.

@@ -47,7 +47,7 @@ class KeysMissing(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Vote:
+class OpenedBallot:
     """A valid ballot. With its `seed` anybody can check what is in it. `weight`: that of its credential."""
 
     seed: bytes
@@ -78,7 +78,7 @@ class Opener:
         """What the envelope with this ballot key depends on."""
         return Context(self._eid, bid, self._definition.k, self._trustees, self._definition.pad_len)
 
-    def open(self, body: bytes, seed: bytes = b"") -> Vote | None:
+    def open(self, body: bytes, seed: bytes = b"") -> OpenedBallot | None:
         """Opens one ballot with its `seed`, else with the keys. None if it is invalid. Raises BadSeed, KeysMissing."""
         try:
             ballot = parse_ballot(body)
@@ -116,9 +116,9 @@ class Opener:
         except InvalidEnvelope:
             return None
 
-    def _vote(self, opened: OpenedEnvelope, weight: int) -> Vote | None:
+    def _vote(self, opened: OpenedEnvelope, weight: int) -> OpenedBallot | None:
         try:
-            return Vote(opened.seed, decode_choice(self._definition.questions, opened.choice), weight)
+            return OpenedBallot(opened.seed, decode_choice(self._definition.questions, opened.choice), weight)
         except InvalidChoice:
             return None
 
@@ -136,12 +136,12 @@ def weight_of(
     return None
 
 
-def seeds_of(votes: Iterable[Vote | None]) -> list[bytes]:
+def seeds_of(votes: Iterable[OpenedBallot | None]) -> list[bytes]:
     """The seeds for `TallySeeds`: one for each ballot, empty for an invalid one."""
     return [vote.seed if vote else b"" for vote in votes]
 
 
-def count_document(definition: ElectionDefinition, eid: bytes, votes: Iterable[Vote | None]) -> bytes:
+def count_document(definition: ElectionDefinition, eid: bytes, votes: Iterable[OpenedBallot | None]) -> bytes:
     """The count document, from all ballots in any order. None stands for an invalid one. `votes` is read once."""
     count = Count(definition, eid)
     for vote in votes:
@@ -157,7 +157,7 @@ class Count:
         self._weights = Counter({registrar.weight: 0 for registrar in definition.registrars})
         self._invalid = 0
 
-    def add(self, vote: Vote | None) -> None:
+    def add(self, vote: OpenedBallot | None) -> None:
         """Adds a ballot, None for an invalid one. The order does not matter."""
         if vote is None:
             self._invalid += 1

@@ -20,7 +20,7 @@ from ballot.projections.node_keys import make_release
 from ballot.replay.export.records import MAGIC, CheckpointRecord, EndRecord, EntryRecord, pack
 from ballot.voting.ballot import roll_leaf
 from ballot.voting.definition import ListedTrustee, Registrar, Roll, encode_definition
-from ballot.voting.tally import Vote, count_document
+from ballot.voting.tally import OpenedBallot, count_document
 from tests.world.election import attestation, define
 from tests.world.log import ORIGIN, follow, founded, genesis, sign
 
@@ -122,7 +122,7 @@ class Election:
         released = make_release(named["election"], self._eid, 1, self._trustee, log.state)
         log.add("TrusteeKeyReleased", asdict(released) | named)
         self._add_chunks("TallySeeds", "seeds", [one.seed for one in board])
-        votes = (Vote(one.seed, [[one.answer]], 1) for one in board)
+        votes = (OpenedBallot(one.seed, [[one.answer]], 1) for one in board)
         made = count_document(self._booth.election.definition, self._eid, votes)
         log.add("TallyPublished", named | {"document": made})
         for node in (1, 2, 3):

@@ -54,9 +54,9 @@ class Attesting(Duty):
 
     async def work(self, connection: Connection, election: Row) -> None:
         if (said := await self._say(connection, election)) is not None:
-            await self.submit(said)
+            await self.record(said)
         elif self.leads(election) and self._is_majority(election["differ"]):
-            await self.submit(c.RejectBoard(election["election"], election["published_at"]))
+            await self.record(c.RejectBoard(election["election"], election["published_at"]))
         else:
             await self._forsake(connection, election)
 

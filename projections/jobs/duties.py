@@ -137,7 +137,7 @@ class Schedule(Duty):
         if self.leads(election):
             name = election["election"]
             starts = election["status"] == "scheduled"
-            await self.submit(c.StartElection(name) if starts else c.CloseElection(name, b""))
+            await self.record(c.StartElection(name) if starts else c.CloseElection(name, b""))
 
 
 class Publishing(Duty):
@@ -152,7 +152,7 @@ class Publishing(Duty):
         if self.leads(election):
             async with aclosing(publication(connection, self._node.table, election)) as steps:
                 async for command in steps:
-                    await self.submit(command)
+                    await self.record(command)
 
 
 class Erasing(Duty):
@@ -168,4 +168,4 @@ class Erasing(Duty):
         if self.leads(election):
             async with aclosing(erasure(connection, election)) as steps:
                 async for command in steps:
-                    await self.submit(command)
+                    await self.record(command)

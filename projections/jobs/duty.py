@@ -141,15 +141,10 @@ class Duty(ABC):
         """Whether this node leads, and has applied everything that the row depends on."""
         return self._node.core.role == LEADER and self._node.applier.applied >= election["applied"]
 
-    async def submit(self, command: c.Command) -> None:
+    async def record(self, command: c.Command) -> None:
         """Records a command. Raises Unavailable, also if it is refused."""
-        await submit(self._node, command)
-
-
-async def submit(node: Node, command: c.Command) -> None:
-    """Records a command of this node. Raises Unavailable, also if it is refused."""
-    if refusal := await ask(node, command):
-        raise Unavailable(f"{type(command).__name__} was refused: {refusal}")
+        if refusal := await ask(self._node, command):
+            raise Unavailable(f"{type(command).__name__} was refused: {refusal}")
 
 
 async def ask(node: Node, command: c.Command) -> str:

@@ -64,14 +64,14 @@ class Tallying(Duty):
         may_publish = election["status"] == "published" and self.leads(election)
         if election["attested"]:
             if not await column(connection, _ATTESTED, (name, self._node.settings.node)):
-                await self.submit(c.AttestCount(name, *self._signed(election, digest)))
+                await self.record(c.AttestCount(name, *self._signed(election, digest)))
             found = await column(connection, _FOUND, (name, digest))
             may_publish &= bool(found) and found[0] >= majority(self._node.core.log.conf.voters)
         elif election["status"] == "tallied":
             # In elections of earlier versions the leader publishes its own count first.
-            await self.submit(c.AttestTally(name, *self._signed(election, digest)))
+            await self.record(c.AttestTally(name, *self._signed(election, digest)))
         if may_publish:
-            await self.submit(c.PublishTally(name, document))
+            await self.record(c.PublishTally(name, document))
 
     async def _document(self, connection: Connection, election: Row) -> bytes | None:
         """The count document. None while keys or seeds are missing. The leader publishes the seeds."""
@@ -111,7 +111,7 @@ class Tallying(Duty):
                 part.append(seed)
                 done += 1
                 if len(part) == SEEDS_A_CHUNK or done == total:
-                    await self.submit(c.PublishSeeds(election["election"], number, done == total, part))
+                    await self.record(c.PublishSeeds(election["election"], number, done == total, part))
                     part, number = [], number + 1
 
     async def _count(self, connection: Connection, election: Row, keys: Primes) -> bytes:

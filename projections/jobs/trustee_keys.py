@@ -103,7 +103,7 @@ class Releasing(Duty):
         key = await (self._clusters_own(election) if election["offered_at"] is None else self._own(election))
         checkpoint = await self._covering(election["published_at"])
         place = election["election"], election["eid"], election["number"]
-        await self.submit(await asyncio.to_thread(make_release, *place, key, checkpoint))
+        await self.record(await asyncio.to_thread(make_release, *place, key, checkpoint))
 
     async def _own(self, election: Row) -> RSAPrivateKey:
         """The key that this node offered. Raises LookupError if it cannot be decrypted any more."""

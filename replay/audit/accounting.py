@@ -1,14 +1,14 @@
 """Counts voters, credentials and ballots of each election, and proves it if a registrar made false credentials."""
 
-from .report import Accounting, Minting
+from .report import AccountingReport, Minting
 from .state import AuditedElection, AuditState
 
 
-def account(election: AuditedElection) -> Accounting:
+def account(election: AuditedElection) -> AccountingReport:
     """The numbers so far, without those that only a count can give."""
     issued, unused, published = len(election.issued), len(election.claimed), election.board.count
     silent = issued - max(published, election.casts) - unused
-    return Accounting(election.voters, issued, election.casts, published, unused=unused, silent=silent)
+    return AccountingReport(election.voters, issued, election.casts, published, unused=unused, silent=silent)
 
 
 def note_checkpoint(state: AuditState) -> None:

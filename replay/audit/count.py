@@ -13,11 +13,11 @@ from ...ledger.format.proof import ProofError
 from ...voting import document
 from ...voting import events as e
 from ...voting.definition import ElectionDefinition
-from ...voting.tally import Vote, count_document
+from ...voting.tally import OpenedBallot, count_document
 from ...voting.trustee import key_problem, release_message
 from .accounting import find_minted
 from .attested import is_found, require_board, take_count
-from .report import Accounting, Flaw, Minting, Outcome
+from .report import AccountingReport, Flaw, Minting, Outcome
 from .state import AuditedElection, AuditState, checks_election
 from .verify import Primes, check_pss, open_ballots
 
@@ -144,7 +144,7 @@ class Recount:
                 minting = Minting(election.published_at, weight, *numbers, dict(election.spans))
                 find_minted(self._state, election.published_at, election, minting)
 
-    def complete(self, accounting: Accounting) -> Accounting:
+    def complete(self, accounting: AccountingReport) -> AccountingReport:
         """Adds the numbers that only a count can give."""
         if not self.document:
             return accounting
@@ -168,7 +168,7 @@ class Recount:
             self._state.find("CannotRecount", election.tally_at, detail)
         return False
 
-    def _votes(self, progress: Progress) -> Iterator[Vote | None]:
+    def _votes(self, progress: Progress) -> Iterator[OpenedBallot | None]:
         total = self._election.board.count
         spread = total >= SPREAD_FROM
         for results in self._state.pool.map(open_ballots, self._batches(), spread):

@@ -10,7 +10,7 @@ from ...voting.drafting import differences
 from ...voting.trustee import are_the_nodes, asked_threshold, enrolment_message, threshold
 from .chain import check_key
 from .state import CLOSED, AuditedElection, AuditState, Listed, checks, checks_election
-from .table import Table
+from .table import HashTable
 from .verify import check_identity_key, check_pss
 
 
@@ -75,13 +75,13 @@ def voter_changed(state: AuditState, index: int, event: e.VoterChanged) -> None:
     election.off -= event.step
 
 
-def _changing_roll(state: AuditState, index: int, name: bytes) -> tuple[AuditedElection | None, Table]:
+def _changing_roll(state: AuditState, index: int, name: bytes) -> tuple[AuditedElection | None, HashTable]:
     """The election and its roll, if the roll may change now."""
     election = state.election(index, name)
     if election is not None and election.takes_late:
         return election, election.roll
     if election is None or not state.is_any(index, election, "ChangedAfterFreeze", "draft"):
-        return None, Table(state.scratch)
+        return None, HashTable(state.scratch)
     return election, election.added
 
 
@@ -101,7 +101,7 @@ def roll_listed(state: AuditState, index: int, event: e.RollListed, election: Au
 
 def _list_leaves(state: AuditState, index: int, election: AuditedElection, leaves: list[bytes], first: int) -> None:
     if not first:
-        election.listed, election.roll = Listed(), Table(state.scratch)
+        election.listed, election.roll = Listed(), HashTable(state.scratch)
     listed = election.listed
     in_order = sorted([listed.last, *leaves])
     if first != listed.tree.size or in_order != [listed.last, *leaves]:
@@ -120,7 +120,7 @@ def roll_frozen(state: AuditState, index: int, event: e.RollFrozen, election: Au
         state.find("RollRootDiffers", index, "root and size are not those of the leaves")
     if not listed.known == listed.tree.size == len(election.added) - election.off == len(election.roll):
         state.find("RollDiffers", index, "the frozen roll is not made of the voters that were added")
-    election.added, election.off = Table(state.scratch), 0
+    election.added, election.off = HashTable(state.scratch), 0
     election.roll_root = event.root
     election.status = "frozen"
 

@@ -104,7 +104,7 @@ class RecoveryReport:
 
 
 @dataclass(frozen=True, slots=True)
-class Accounting:
+class AccountingReport:
     """The numbers of one election. `silent` = issued - ballots - unused: credentials that nobody has heard of.
 
     A dishonest registrar could have voted for these people, and only claims of unused credentials would show it.
@@ -170,7 +170,7 @@ class ElectionReport:
     eid: str
     title: str
     status: str
-    accounting: Accounting
+    accounting: AccountingReport
     recounted: bool
     by_seed: int
     by_keys: int

@@ -18,7 +18,7 @@ from .pool import Check, Pool
 from .report import Findings, Minting, RecoveryReport
 from .scratch import Scratch, Spool
 from .series import Series
-from .table import Table
+from .table import HashTable
 
 HASH_BYTES, PLACE_BYTES = 32, 8
 CLOSED = ("closed", "published", "tallied")
@@ -65,21 +65,21 @@ class AuditedElection:
     definition: ElectionDefinition | None = None
     document: bytes = b""
     registrars: dict[int, bytes] = field(default_factory=dict)
-    added: Table = field(init=False)
-    roll: Table = field(init=False)
+    added: HashTable = field(init=False)
+    roll: HashTable = field(init=False)
     off: int = 0
-    left: Table = field(init=False)
+    left: HashTable = field(init=False)
     listed: Listed = field(default_factory=Listed)
     roll_root: bytes = b""
     invited: dict[bytes, str] = field(default_factory=dict)
     enrolments: int = 0
     trustees: dict[bytes, tuple[str, bytes]] = field(default_factory=dict)
-    issued: Table = field(init=False)
+    issued: HashTable = field(init=False)
     issued_for: Counter[int] = field(default_factory=Counter)
     casts: int = 0
     chunks: int = 0
     last_name: bytes = b""
-    spent: Table = field(init=False)
+    spent: HashTable = field(init=False)
     board: Spool = field(init=False)
     published_at: int = 0
     epoch: int = 0
@@ -87,7 +87,7 @@ class AuditedElection:
     epoch_casts: int = 0
     epoch_begun: bool = False
     epoch_since_us: int = 0
-    claimed: Table = field(init=False)
+    claimed: HashTable = field(init=False)
     claims: Spool = field(init=False)
     claims_until_us: int = 0
     unspent: int = 0
@@ -110,7 +110,7 @@ class AuditedElection:
     series: Series = field(default_factory=Series)
 
     def __post_init__(self, scratch: Scratch) -> None:
-        self.added, self.roll, self.issued, self.spent, self.claimed, self.left = (Table(scratch) for _ in range(6))
+        self.added, self.roll, self.issued, self.spent, self.claimed, self.left = (HashTable(scratch) for _ in range(6))
         self.board, self.seeds, self.claims = (Spool(scratch) for _ in range(3))
 
     @property
@@ -124,7 +124,7 @@ class AuditedElection:
 
     def clear_board(self, scratch: Scratch) -> None:
         """Removes everything that was published."""
-        self.board, self.spent = Spool(scratch), Table(scratch)
+        self.board, self.spent = Spool(scratch), HashTable(scratch)
         self.names, self.board_said, self.published_at, self.chunks = sha256(), {}, 0, 0
         self.status, self.last_name = "closed", b""
 
@@ -194,7 +194,7 @@ class AuditState:
 
     def __post_init__(self) -> None:
         self.tree, self._moduli = LogTree(self.scratch), Spool(self.scratch)
-        self._identities, self._replaced, self._holders = (Table(self.scratch) for _ in range(3))
+        self._identities, self._replaced, self._holders = (HashTable(self.scratch) for _ in range(3))
         self._owned: dict[bytes, tuple[int, list[tuple[int, str]]]] = {}
 
     def find(self, name: str, index: int, detail: str) -> None:

@@ -18,7 +18,7 @@ _WORD = 2**64 - 1
 Slot = tuple[int, int, int]
 
 
-class Table:
+class HashTable:
     """In memory up to MEMORY_KEYS keys, then in a temporary file. Values are below 2^64, keys have 8 bytes or more."""
 
     def __init__(self, scratch: Scratch) -> None:

@@ -17,7 +17,7 @@ from ...voting.blind import check_blind_signature
 from ...voting.definition import ElectionDefinition, decode_definition
 from ...voting.envelope import Context, EnvelopeError, check_shape
 from ...voting.keycheck import WeakKey, check_at_a_glance, check_long_lived_key
-from ...voting.tally import BadSeed, KeysMissing, Opener, Vote
+from ...voting.tally import BadSeed, KeysMissing, OpenedBallot, Opener
 from .report import Flaw
 
 IDENTITY_BITS, BALLOT_BITS = 3072, 2048
@@ -26,7 +26,7 @@ IDENTITY_BITS, BALLOT_BITS = 3072, 2048
 class Reopened(NamedTuple):
     """An opened ballot: the vote, whether its seed was enough, and what is wrong with the seed."""
 
-    vote: Vote | None
+    vote: OpenedBallot | None
     by_seed: bool
     flaws: list[Flaw]
 

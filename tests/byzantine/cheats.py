@@ -28,7 +28,7 @@ NEW = b"n" * 16
 
 
 @dataclass(frozen=True)
-class Scene:
+class Target:
     """An `open` election and a `counted` one, with the log so far; `cast` is a ballot recorded in the open one.
 
     `bad` is the dishonest node, `own` its RSA key; `foreign` is a key that no other node signs with.
@@ -70,7 +70,7 @@ class Scene:
 # -- forwarded to an honest leader
 
 
-def issue(scene: Scene, election: bytes, **changes: Any) -> c.IssueCredential:
+def issue(scene: Target, election: bytes, **changes: Any) -> c.IssueCredential:
     """The newest request for a credential, with changes."""
     said = scene.last(e.CredentialIssued, election)
     fields = {name: getattr(said, name) for name in c.IssueCredential.__struct_fields__}
@@ -84,31 +84,31 @@ def unsigned(body: bytes) -> bytes:
     return frame("ballot", cast, bytes(256))
 
 
-def claim(scene: Scene) -> c.ClaimUnused:
+def claim(scene: Target) -> c.ClaimUnused:
     spent = parse_ballot(scene.published)
     return c.ClaimUnused(scene.counted, spent.eid, spent.bpk, spent.prefix, spent.credential, bytes(256))
 
 
-def reopened(scene: Scene) -> c.OpenElection:
+def reopened(scene: Target) -> c.OpenElection:
     said = scene.last(e.ElectionOpened, scene.open)
     other = said.definition.replace(b'"version":1', b'"version":2')
     return c.OpenElection(scene.open, scene.organiser(scene.open), b"", other, [], bytes(32), [])
 
 
-def release(scene: Scene, election: bytes) -> c.ReleaseTrusteeKey:
+def release(scene: Target, election: bytes) -> c.ReleaseTrusteeKey:
     p, q = b"\xff" * PRIME_BYTES, b"\xfe" * PRIME_BYTES
     return c.ReleaseTrusteeKey(election, 1, p, q, 1 << 40, bytes(32), bytes(384))
 
 
-def unproven(scene: Scene) -> c.OfferTrusteeKey:
+def unproven(scene: Target) -> c.OfferTrusteeKey:
     return msgspec.structs.replace(offered(scene.bad, long_key(5), scene.own), proof=bytes(384))
 
 
-def attest_early(scene: Scene) -> c.AttestBoard:
+def attest_early(scene: Target) -> c.AttestBoard:
     return c.AttestBoard(scene.open, 1, scene.bad, True, bytes(32), bytes(384))
 
 
-COMMANDS: Mapping[str, tuple[str, Callable[[Scene], c.Command | bytes]]] = {
+COMMANDS: Mapping[str, tuple[str, Callable[[Target], c.Command | bytes]]] = {
     "publishes a count of its own": ("LeadersDuty", lambda s: c.PublishTally(s.open, b"{}")),
     "publishes a board of its own": ("LeadersDuty", lambda s: c.PublishBallots(s.open, 0, True, [])),
     "publishes seeds of its own": ("LeadersDuty", lambda s: c.PublishSeeds(s.open, 0, True, [])),
@@ -176,20 +176,20 @@ COMMANDS: Mapping[str, tuple[str, Callable[[Scene], c.Command | bytes]]] = {
 # -- appended while it leads
 
 
-def again(scene: Scene, kind: type[e.Event], election: bytes, **changes: Any) -> e.Event:
+def again(scene: Target, kind: type[e.Event], election: bytes, **changes: Any) -> e.Event:
     """What an event of this kind said, once more."""
     return msgspec.structs.replace(scene.last(kind, election), **changes)
 
 
-def in_counted(scene: Scene) -> dict[str, Any]:
+def in_counted(scene: Target) -> dict[str, Any]:
     return {"election": scene.counted, "eid": scene.last(e.ElectionOpened, scene.counted).eid}
 
 
-def in_open(scene: Scene) -> dict[str, Any]:
+def in_open(scene: Target) -> dict[str, Any]:
     return {"election": scene.open, "eid": scene.eid}
 
 
-def swapped(scene: Scene) -> e.Event:
+def swapped(scene: Target) -> e.Event:
     said = scene.last(e.TrusteeKeyReleased, scene.counted)
     return msgspec.structs.replace(said, p=said.q, q=said.p)
 
@@ -199,7 +199,7 @@ def offer_event(offer: c.OfferTrusteeKey) -> e.Event:
     return e.TrusteeKeyOffered(**{name: getattr(offer, name) for name in names})
 
 
-ENTRIES: Mapping[str, tuple[str, Callable[[Scene], e.Event]]] = {
+ENTRIES: Mapping[str, tuple[str, Callable[[Target], e.Event]]] = {
     "drafts an election that is there": (
         "DraftedTwice",
         lambda s: e.ElectionDrafted(election=s.open, organiser=s.voter),

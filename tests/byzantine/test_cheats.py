@@ -18,10 +18,10 @@ from ballot.voting import commands as c
 from ballot.voting.blind import BlindError
 from ballot.voting.decisions.base import happens
 from ballot.voting.rules import check
-from tests.byzantine.cheats import ANSWERS, COMMANDS, ENTRIES, FRAMES, Scene
+from tests.byzantine.cheats import ANSWERS, COMMANDS, ENTRIES, FRAMES, Target
 from tests.sim.node import Node, SimMachine
 from tests.sim.opening import flat, opening
-from tests.world.cluster import Scene as Asking
+from tests.world.cluster import Target as Asking
 from tests.world.courses import until_judged
 from tests.world.election import ELECTION
 from tests.world.keys import key, long_key
@@ -32,13 +32,13 @@ BAD = 2
 
 
 @cache
-def ledger() -> tuple[Ledger, Scene]:
+def ledger() -> tuple[Ledger, Target]:
     """An election that was counted, and one that is open."""
     counted, going_on, made = Life("counted", attested=True), Life("going on"), Ledger()
     until_judged(counted, made)
     made.record_all([*going_on.people(), *going_on.drafting(), *going_on.opening(), *going_on.voting()])
     cast = going_on.body(going_on.voters[0])
-    scene = Scene(made.entries, going_on.election, counted.election, cast, BAD, key(f"node{BAD}"), long_key(2))
+    scene = Target(made.entries, going_on.election, counted.election, cast, BAD, key(f"node{BAD}"), long_key(2))
     return made, scene
 
 

@@ -27,7 +27,7 @@ from ballot.ledger.raft.messages import Message
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.voting import commands as c
 from ballot.voting.events import PrivateErased
-from tests.byzantine.cheats import COMMANDS, ENTRIES, FRAMES, Scene
+from tests.byzantine.cheats import COMMANDS, ENTRIES, FRAMES, Target
 from tests.byzantine.dishonest import KEEP, SPOIL, append, append_raw
 from tests.chaos.machines import send
 from tests.cluster.test_operations import scrape
@@ -105,7 +105,7 @@ async def test_every_cheat_ends_as_promised_while_the_elections_finish_rightly(t
     await town.organiser.close(counted.id)
     await town.attested(counted.id)
     own, cast = town.cluster.nodes[BAD - 1].settings.node_settings().keys.rsa, voters[0].fill_in(going_on, [[0]])
-    scene = Scene(await town.entries(), going_on.id, counted.id, cast, BAD, own, own)
+    scene = Target(await town.entries(), going_on.id, counted.id, cast, BAD, own, own)
     await forwarded(town, scene)
     await told(town)
     void = await appended(town, scene)
@@ -133,7 +133,7 @@ async def together(node: ClusterNode, commands: Iterable[bytes]) -> list[Answer]
         client.close()
 
 
-async def forwarded(town: Town, scene: Scene) -> None:
+async def forwarded(town: Town, scene: Target) -> None:
     """Each command of the table, through the dishonest node to an honest leader."""
     made = [make(scene) for _, make in COMMANDS.values()]
     encoded = [command if isinstance(command, bytes) else c.encode_command(command) for command in made]
@@ -157,7 +157,7 @@ async def told(town: Town) -> None:
     assert (await town.status(2))["term"] < term + 100
 
 
-async def appended(town: Town, scene: Scene) -> dict[int, str]:
+async def appended(town: Town, scene: Target) -> dict[int, str]:
     """Each event of the table, by the dishonest node as leader: the rule that it breaks, by its entry."""
     ends = await together(await lead(town, BAD), [append(make(scene)) for _, make in ENTRIES.values()])
     assert not [end.refusal for end in ends if end.refusal]

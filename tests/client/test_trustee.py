@@ -20,7 +20,7 @@ KEY = long_key(4)
 N = rsa.modulus(KEY)
 
 
-class Scene:
+class TrusteeAtWork:
     def __init__(self) -> None:
         self.cluster = TrusteeCluster()
         self.line = TrusteeLine(self.cluster)
@@ -33,17 +33,17 @@ class Scene:
 
 
 @pytest.fixture
-def scene() -> Scene:
-    return Scene()
+def scene() -> TrusteeAtWork:
+    return TrusteeAtWork()
 
 
-async def test_who_is_not_invited_enrols_nothing(scene: Scene) -> None:
+async def test_who_is_not_invited_enrols_nothing(scene: TrusteeAtWork) -> None:
     scene.cluster.view["trustees"][0]["user"] = None
     with pytest.raises(NotReady, match="not invited"):
         await scene.trustee.invitation(ELECTION)
 
 
-async def test_a_node_that_recorded_another_key_is_found_out(scene: Scene) -> None:
+async def test_a_node_that_recorded_another_key_is_found_out(scene: TrusteeAtWork) -> None:
     record = scene.cluster.enrol
 
     def swapped(fields: Any) -> dict[str, Any]:
@@ -57,7 +57,7 @@ async def test_a_node_that_recorded_another_key_is_found_out(scene: Scene) -> No
 
 
 @pytest.mark.parametrize("status", ["draft", "closed"])
-async def test_nothing_is_released_before_the_board_is_published(scene: Scene, status: str) -> None:
+async def test_nothing_is_released_before_the_board_is_published(scene: TrusteeAtWork, status: str) -> None:
     if status == "closed":
         scene.cluster.hold(N)
         scene.cluster.view |= {"published_at": None, "status": status}
@@ -83,7 +83,7 @@ FALSE: dict[str, Callable[[TrusteeCluster], dict[str, Any]]] = {
 
 @pytest.mark.parametrize("shown", FALSE.values(), ids=FALSE)
 async def test_a_log_that_does_not_say_so_keeps_the_key_here(
-    scene: Scene, shown: Callable[[TrusteeCluster], dict[str, Any]]
+    scene: TrusteeAtWork, shown: Callable[[TrusteeCluster], dict[str, Any]]
 ) -> None:
     scene.cluster.hold(N)
     scene.cluster.view |= shown(scene.cluster)
@@ -93,23 +93,23 @@ async def test_a_log_that_does_not_say_so_keeps_the_key_here(
 
 
 @pytest.mark.parametrize(("n", "last"), [(rsa.modulus(long_key(6)), True), (N, False)], ids=["another key", "a part"])
-async def test_a_key_that_is_not_asked_for_yet_stays_here(scene: Scene, n: bytes, last: bool) -> None:
+async def test_a_key_that_is_not_asked_for_yet_stays_here(scene: TrusteeAtWork, n: bytes, last: bool) -> None:
     scene.cluster.hold(n, last=last)
     with pytest.raises(Untrusted):
         await scene.trustee.board(ELECTION)
 
 
-async def test_a_checkpoint_that_no_majority_signed_keeps_the_key_here(scene: Scene) -> None:
+async def test_a_checkpoint_that_no_majority_signed_keeps_the_key_here(scene: TrusteeAtWork) -> None:
     scene.cluster.hold(N)
     scene.cluster.cosigners = 1
     with pytest.raises(Untrusted):
         await scene.trustee.board(ELECTION)
 
 
-async def test_a_log_that_was_rewritten_since_the_enrolment_keeps_the_key_here(scene: Scene) -> None:
+async def test_a_log_that_was_rewritten_since_the_enrolment_keeps_the_key_here(scene: TrusteeAtWork) -> None:
     scene.cluster.append("Note", {"said": "then"})
     await scene.trustee.enrol(await scene.trustee.invitation(ELECTION))
-    other = Scene()
+    other = TrusteeAtWork()
     other.cluster.append("Note", {"said": "now"})
     other.cluster.hold(N)
     other.store = scene.store
@@ -117,7 +117,7 @@ async def test_a_log_that_was_rewritten_since_the_enrolment_keeps_the_key_here(s
         await other.new_trustee().board(ELECTION)
 
 
-async def test_a_release_that_is_not_in_the_log_is_noticed(scene: Scene) -> None:
+async def test_a_release_that_is_not_in_the_log_is_noticed(scene: TrusteeAtWork) -> None:
     scene.cluster.hold(N)
     board = await scene.trustee.board(ELECTION)
     scene.line.spoil = {"index": 1, "last": 99}

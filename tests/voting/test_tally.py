@@ -12,7 +12,7 @@ from ballot.voting.choice import encode_choice
 from ballot.voting.counting.lot import draw
 from ballot.voting.definition import ElectionDefinition, Question, Registrar, election_id, encode_definition
 from ballot.voting.envelope import Context, ballot_id, seal
-from ballot.voting.tally import BadSeed, KeysMissing, Opener, Vote, count_document, seeds_of
+from ballot.voting.tally import BadSeed, KeysMissing, OpenedBallot, Opener, count_document, seeds_of
 from tests.world.election import define, open_board
 from tests.world.keys import key, modulus
 
@@ -44,7 +44,7 @@ def body(definition: ElectionDefinition, choice: bytes, number: int = 0, registr
 # Two valid ballots, one whose choice is none, one that is no ballot, and one of another election.
 BOARD = [*(body(SIMPLE, choice, at) for at, choice in enumerate((ADA, BO, b"nobody"))), b"garbage", body(WEIGHTED, ADA)]
 SEEDS = [hashlib.sha256(b"%d" % number).digest() for number in range(2)]
-VOTES = [Vote(SEEDS[0], [[0]], 1), Vote(SEEDS[1], [[1]], 1), None, None, None]
+VOTES = [OpenedBallot(SEEDS[0], [[0]], 1), OpenedBallot(SEEDS[1], [[1]], 1), None, None, None]
 
 
 def test_every_ballot_of_a_board_is_opened_by_keys_and_seeds_alike() -> None:

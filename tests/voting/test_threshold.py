@@ -22,7 +22,7 @@ from ballot.voting.ballot import cast_frame
 from ballot.voting.choice import encode_choice
 from ballot.voting.definition import ListedTrustee, Question, Registrar, election_id, encode_definition
 from ballot.voting.envelope import ballot_id, seal
-from ballot.voting.tally import KeysMissing, Opener, Vote
+from ballot.voting.tally import KeysMissing, OpenedBallot, Opener
 from tests.world.election import define
 from tests.world.keys import ballot_key, long_key
 
@@ -52,9 +52,9 @@ class Scheme:
     def body(self, env: bytes) -> bytes:
         return frame("ballot", cast_frame(self.eid, self.bpk, bytes(32), bytes(384), env), bytes(256))
 
-    def outcomes(self, body: bytes) -> list[Vote | None]:
+    def outcomes(self, body: bytes) -> list[OpenedBallot | None]:
         """What every k of the trustees make of a ballot."""
-        found: list[Vote | None] = []
+        found: list[OpenedBallot | None] = []
         for keys in itertools.combinations(self.keys.items(), self.k):
             vote = Opener(self.definition, self.eid, dict(keys), signed=True).open(body)
             found += [] if vote in found else [vote]
@@ -153,7 +153,7 @@ corruptions = st.one_of(
 @pytest.mark.parametrize(("k", "n"), SCHEMES)
 def test_a_good_ballot_opens_to_the_same_vote_for_every_k_trustees(k: int, n: int) -> None:
     made = scheme(k, n)
-    assert made.outcomes(made.body(made.envelope)) == [Vote(SEED, ANSWERS, 1)]
+    assert made.outcomes(made.body(made.envelope)) == [OpenedBallot(SEED, ANSWERS, 1)]
 
 
 @pytest.mark.parametrize(("k", "n"), SCHEMES)
@@ -168,7 +168,7 @@ def test_an_envelope_corrupted_at_will_is_one_thing_to_every_k_trustees(
         if len(fields) == 1 + n:
             fields = change(made, fields, *arguments)
     env = frame("envelope", *fields)
-    expected = Vote(SEED, ANSWERS, 1) if env == made.envelope else None
+    expected = OpenedBallot(SEED, ANSWERS, 1) if env == made.envelope else None
     assert made.outcomes(made.body(env)) == [expected]
 
 

@@ -35,7 +35,7 @@ from ballot.voting.definition import (
 from ballot.voting.drafting import BOUND
 from ballot.voting.envelope import Context, ballot_id
 from ballot.voting.envelope import seal as seal_envelope
-from ballot.voting.tally import Opener, Vote, count_document, seeds_of
+from ballot.voting.tally import OpenedBallot, Opener, count_document, seeds_of
 from tests.world.keys import factors_of, key, modulus, offered, trustee_key
 from tests.world.log import ORIGIN, START_US, Draft, Log, founded
 
@@ -136,7 +136,7 @@ def open_board(
     bodies: Sequence[bytes],
     keys: Mapping[int, RSAPrivateKey],
     seeds: Sequence[bytes] = (),
-) -> list[Vote | None]:
+) -> list[OpenedBallot | None]:
     """All votes in their order, None for an invalid one. Each has a seed, empty where the keys must open the ballot."""
     opener = Opener(definition, eid, keys)
     return [opener.open(body, seed) for body, seed in zip(bodies, seeds or [b""] * len(bodies), strict=True)]

@@ -149,7 +149,7 @@ class Counting(Tallying):
     def leads(self, election: Row) -> bool:
         return True
 
-    async def submit(self, command: c.Command) -> None:
+    async def record(self, command: c.Command) -> None:
         self.submitted.append(command)
 
 

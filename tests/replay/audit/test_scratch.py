@@ -9,7 +9,7 @@ from ballot.ledger.format.proof import ProofError, leaf_hash
 from ballot.replay.audit import table as module
 from ballot.replay.audit.logtree import LogTree
 from ballot.replay.audit.scratch import PIECE_BYTES, Scratch, Spool
-from ballot.replay.audit.table import Table
+from ballot.replay.audit.table import HashTable
 
 PARTS = [b"one", b"", b"three" * 1000, bytes(PIECE_BYTES), b"five", bytes(3 * PIECE_BYTES), b"seven"]
 KEYS = st.integers(0, 3000).map(lambda number: number.to_bytes(8, "big"))
@@ -34,7 +34,7 @@ def test_spools_give_back_what_they_were_given_and_keep_out_of_each_others_way(
 
 @given(st.lists(st.tuples(KEYS, VALUES), max_size=3000), st.lists(KEYS), st.integers(0, 4000))
 def test_a_table_says_what_a_dictionary_says(puts: list[tuple[bytes, int]], asked: list[bytes], spilled: int) -> None:
-    table, known = Table(Scratch()), dict[bytes, int]()
+    table, known = HashTable(Scratch()), dict[bytes, int]()
     for number, (key, value) in enumerate(puts):
         assert table.put(key, value) == known.get(key)
         known[key] = value
@@ -49,7 +49,7 @@ def test_a_table_says_what_a_dictionary_says(puts: list[tuple[bytes, int]], aske
 def test_a_table_leaves_memory_and_grows_there(monkeypatch: pytest.MonkeyPatch, block: int) -> None:
     monkeypatch.setattr(module, "MEMORY_KEYS", 100)
     monkeypatch.setattr(module, "BLOCK_SLOTS", block)
-    table, keys = Table(Scratch()), [number.to_bytes(8, "big") for number in range(5_001)]
+    table, keys = HashTable(Scratch()), [number.to_bytes(8, "big") for number in range(5_001)]
     for number, key in enumerate(keys[:-1]):
         assert table.put(key, number) is None
     assert len(table) == 5_000
@@ -58,7 +58,7 @@ def test_a_table_leaves_memory_and_grows_there(monkeypatch: pytest.MonkeyPatch, 
 
 
 def test_keys_that_end_alike_are_told_apart_outside_of_memory_too() -> None:
-    table = Table(Scratch())
+    table = HashTable(Scratch())
     assert table.add(b"one" + bytes(8))
     table.spill()
     assert b"two" + bytes(8) not in table and b"one" + bytes(8) in table
