@@ -62,8 +62,11 @@ class RefreshBody(Input, frozen=True):
 
 
 class Challenge(msgspec.Struct, frozen=True):
+    """`sender`: whom the mail with the code is from, so that people can look for it."""
+
     challenge: B64
     expires_in: int
+    sender: str
 
 
 class TokenSet(msgspec.Struct, frozen=True):
@@ -108,7 +111,7 @@ class AccountRoutes(Routes):
 
 class Auth(AccountRoutes):
     def _challenge(self, challenge: bytes, left_s: int = 0) -> Challenge:
-        return Challenge(B64(challenge), left_s or self._services.settings.code_lifetime_s)
+        return Challenge(B64(challenge), left_s or self._settings.code_lifetime_s, self._settings.mail_sender)
 
     @route("POST /api/auth/register", "anyone", "BadAddress WeakPassword Overloaded", status=202, limited=True)
     async def register(self, req: Request, resp: Response, body: Credentials) -> Challenge:

@@ -19,7 +19,7 @@ async def post(town: Town, node: int, path: str, fields: dict[str, str], **heade
 async def begun(town: Town, what: str, email: str, node: int = 0, **more: str) -> dict[str, str]:
     """A challenge and its code: all that is missing is to send them."""
     told = await post(town, node, what, {"email": email, **more})
-    assert (told.status, set(told.json)) == (202, {"challenge", "expires_in"})
+    assert (told.status, set(told.json)) == (202, {"challenge", "expires_in", "sender"})
     return {"challenge": told.json["challenge"], "code": await town.postbox.code(email.lower())}
 
 

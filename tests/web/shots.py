@@ -93,6 +93,16 @@ class Pages:
 
 
 async def flaws(page: Page) -> list[str]:
+    """What is wrong with the page, and with each of its dialogs when that is open."""
+    found = await _flaws_now(page)
+    for dialog in await page.query_selector_all("dialog:not([open])"):
+        await dialog.evaluate("(dialog) => dialog.isConnected && dialog.showModal()")
+        found += await _flaws_now(page)
+        await dialog.evaluate("(dialog) => dialog.close()")
+    return found
+
+
+async def _flaws_now(page: Page) -> list[str]:
     """Whether it is wider than its screen; what axe finds, one line a rule, with the first element that breaks it."""
     wide = await page.evaluate("document.documentElement.scrollWidth > innerWidth")
     await page.evaluate((MODULES / "axe-core" / "axe.min.js").read_text())

@@ -96,6 +96,7 @@ async def test_seven_taps_and_one_a_choice_and_no_screen_has_a_flaw(polls: Polls
         assert await flaws(page) == []
         await page.tap("button.main")
         await page.tap("#code")  # To paste it.
+        assert f"from {polls.town.cluster.nodes[0].settings.mail_from}." in await page.inner_text("form")
         await page.keyboard.insert_text(await polls.town.postbox.code(email))
         assert await flaws(page) == []
         await page.tap("button.main")
@@ -134,6 +135,16 @@ async def test_a_network_that_is_lost_at_each_step_is_told_and_the_same_button_g
         assert await flaws(page) == []
         await cast(page)
     assert await polls.town.cast_count(polls.id) == before + 1
+
+
+async def test_a_page_whose_node_is_away_uses_another_and_says_so(polls: Polls) -> None:
+    async with polls.phone() as context:
+        page = await polls.enter(context)
+        await page.route(f"{polls.url}/api/**", lambda route: route.abort())
+        await choose(page)
+        await cast(page)
+        assert "One server did not answer" in await page.inner_text("footer")
+        assert await flaws(page) == []
 
 
 async def test_a_vote_begun_goes_on_after_a_closed_tab_without_another_code(polls: Polls) -> None:

@@ -105,3 +105,9 @@ function drop() {
 
 const page = await openPage({ areas: ["check", "charts"], view });
 const auditor = new Auditor((told) => change({ progress: told }));
+// The check needs no login. Whom to ask is shown only to those who may see the election.
+const election = wanted && (await api.get(`/api/elections/${encodeURIComponent(wanted)}`).catch(() => null));
+if (election) {
+  page.help = { name: election.organised_by, contact: election.contact };
+  page.update();
+}

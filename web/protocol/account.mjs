@@ -19,6 +19,8 @@ export function memory() {
 
 export class Account {
   #index = 0;
+  /** Whom the mail with the last code is from. */
+  sender = "";
 
   /**
    * @param {string[]} nodes Their addresses; the first that answers is asked.
@@ -41,7 +43,9 @@ export class Account {
 
   /** Has a code mailed to this address. Its challenge, which `enter` wants. */
   async askCode(email) {
-    return (await this.post("/api/auth/code", { email })).challenge;
+    const { challenge, sender } = await this.post("/api/auth/code", { email });
+    this.sender = sender;
+    return challenge;
   }
 
   /** Mails the same code again. */

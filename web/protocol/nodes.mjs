@@ -27,6 +27,9 @@ export const ALONE = { credentials: "omit", referrerPolicy: "no-referrer" };
 
 const PATIENCE_MS = 15_000;
 
+/** Has the event "detour" whenever one node did not answer and another did. */
+export const network = new EventTarget();
+
 /**
  * One request to the first of `nodes` (addresses; "" is the page's own) that answers. Throws Refused, NoAnswer.
  * @param {string[]} nodes
@@ -37,7 +40,9 @@ export async function send(nodes, path, options = {}) {
   let failure;
   for (const node of nodes) {
     try {
-      return await sendTo(node, path, options);
+      const response = await sendTo(node, path, options);
+      if (failure) network.dispatchEvent(new Event("detour"));
+      return response;
     } catch (error) {
       if (!(error instanceof NoAnswer)) throw error;
       failure = failure?.waitS ? failure : error;

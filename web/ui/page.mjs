@@ -1,5 +1,6 @@
 // The shell of every page: header with the language, the page's own view, and below it whom to ask.
 
+import { network } from "../protocol/nodes.mjs";
 import { api, meetNodes, pagesInForce } from "./api.mjs";
 import { keepLanguage, LANGUAGES, speak, t, wantedLanguage } from "./i18n.mjs";
 import { html, nothing, render, svg } from "./vendor/lit-html.js";
@@ -23,6 +24,7 @@ export { html, nothing, svg };
 export async function openPage(options) {
   const page = new Page(options);
   await page.speak(wantedLanguage(options.languages));
+  network.addEventListener("detour", () => page.tellDetour(), { once: true });
   meetNodes();
   page.tellVersion();
   return page;
@@ -35,6 +37,7 @@ class Page {
   title = "";
   #isShown = false;
   #version = 0;
+  #tookDetour = false;
 
   /** @param {Options} options */
   constructor(options) {
@@ -50,6 +53,12 @@ class Page {
   async tellVersion() {
     this.#version = await pagesInForce();
     if (this.#version) this.update();
+  }
+
+  /** Said at the foot, so that no button moves under a finger. */
+  tellDetour() {
+    this.#tookDetour = true;
+    this.update();
   }
 
   update() {
@@ -80,7 +89,10 @@ class Page {
         </div>
       </header>
       <main id="main" tabindex="-1" class=${wide ? "wide" : ""}>${view()}</main>
-      <footer class="bottom"><div class="bottom-row">${this.#help()}${this.#version ? version(this.#version) : nothing}</div></footer>
+      <footer class="bottom"><div class="bottom-row">
+        ${this.#tookDetour ? html`<p role="status">${t("detour")}</p>` : nothing}
+        ${this.#help()}${this.#version ? version(this.#version) : nothing}
+      </div></footer>
     `;
   }
 

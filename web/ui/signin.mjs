@@ -2,7 +2,7 @@
 
 import { api, NoAnswer } from "./api.mjs";
 import { button, field } from "./components.mjs";
-import { parts, t } from "./i18n.mjs";
+import { locale, parts, t } from "./i18n.mjs";
 import { html, nothing } from "./page.mjs";
 import { Work } from "./work.mjs";
 
@@ -19,6 +19,7 @@ export class SignIn extends Work {
   #asksPassword = false;
   #maySendAgain = false;
   #said = "";
+  #sentAt = "";
   /** Who gave the right code. A code works once, also when the network is lost just after it. */
   #user = null;
 
@@ -72,7 +73,8 @@ export class SignIn extends Work {
     });
     return html`
       <p>${parts("signin.sent", { email: html`<strong>${this.email.trim()}</strong>` })}</p>
-      <p class="soft">${isThisComputer ? mailbox() : t("signin.spam")}</p>
+      <p class="soft">${parts("signin.from", { time: this.#sentAt, sender: html`<bdi>${api.sender}</bdi>` })}
+        ${isThisComputer ? mailbox() : t("signin.spam")}</p>
       ${code} ${this.#asksPassword ? password : nothing}
     `;
   }
@@ -119,6 +121,7 @@ export class SignIn extends Work {
 
   /** After half a minute: mail takes its time, and a second code by then would only confuse. */
   #allowAgain() {
+    this.#sentAt = new Date().toLocaleTimeString(locale(), { hour: "numeric", minute: "2-digit" });
     this.#maySendAgain = false;
     setTimeout(() => {
       this.#maySendAgain = true;
