@@ -7,10 +7,12 @@ parts.
 from collections.abc import AsyncGenerator, AsyncIterator, Sequence
 from contextlib import aclosing, asynccontextmanager
 from secrets import token_hex
+from time import monotonic
 from typing import Any, LiteralString
 
 from psycopg import AsyncServerCursor
 
+from ...ledger.node import Node
 from ...ledger.raft.quorum import majority
 from ...ledger.store.table import LogTable
 from ...voting import commands as c
@@ -18,6 +20,8 @@ from ..rows import Connection, column
 from .duty import Duty, Row
 
 CHUNK_BYTES = 700_000
+LAST_NODE_S = 5.0
+"""So long the erasure waits for a running node that has not compared the board. Afterwards it could not."""
 ERASED_AT_ONCE = 500
 """How many ballots are erased with one entry. With thousands, everything after it would have to wait."""
 
@@ -118,7 +122,9 @@ where (status = 'open' and ended_at is null and since_us + interval_us <= %b
    or status = 'closed'"""
 
 _TO_ERASE = """
-select elections.*, (select max(index) from ledger_applied) as applied from elections
+select elections.*, (select max(index) from ledger_applied) as applied,
+    (select agree + differ from boards where boards.election = elections.election) as heard
+from elections
 where erased_at is null and (status = 'cancelled' and cast_count > 0 or status in ('published', 'tallied') and (
     attested is not true or exists (select from boards where boards.election = elections.election and agree >= %b)))"""
 
@@ -161,11 +167,23 @@ class Erasing(Duty):
     name = "erasing"
     at_once = 2
 
+    def __init__(self, node: Node, dsn: str) -> None:
+        super().__init__(node, dsn)
+        self._due_since: dict[bytes, float] = {}
+
+    def waits_for_a_node(self, election: Row) -> bool:
+        """A majority is enough. But audits name a node that said nothing, so it gets a moment."""
+        if not election["attested"] or election["status"] != "published":
+            return False
+        since = self._due_since.setdefault(election["election"], monotonic())
+        return election["heard"] <= len(self._node.transport.connected()) and monotonic() < since + LAST_NODE_S
+
     def due(self) -> tuple[LiteralString, Sequence[Any]]:
         return _TO_ERASE, (majority(self._node.core.log.conf.voters),)
 
     async def work(self, connection: Connection, election: Row) -> None:
-        if self.leads(election):
+        if self.leads(election) and not self.waits_for_a_node(election):
             async with aclosing(erasure(connection, election)) as steps:
                 async for command in steps:
                     await self.record(command)
+            self._due_since.pop(election["election"], None)

@@ -20,7 +20,7 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.entry import encode_map
 from ballot.ledger.node import Node
 from ballot.projections import trustees
-from ballot.projections.jobs import duty, trustee_keys
+from ballot.projections.jobs import duties, duty, trustee_keys
 from ballot.projections.jobs.duty import Duty, Row
 from ballot.projections.jobs.tallying import Tallying
 from ballot.projections.rows import Connection
@@ -40,6 +40,17 @@ async def test_the_key_waits_for_a_checkpoint_that_no_majority_signs_yet(monkeyp
     cut_off = SimpleNamespace(cosigner=SimpleNamespace(want=int), notes=SimpleNamespace(covering=_never))
     with pytest.raises(Unavailable, match="no majority"):
         await trustee_keys.Releasing(cast(Node, cut_off), "")._covering(7)
+
+
+def test_the_erasure_gives_a_running_node_a_moment_to_compare_the_board(monkeypatch: pytest.MonkeyPatch) -> None:
+    def waits(heard: int, connected: list[int]) -> bool:
+        node = cast(Node, SimpleNamespace(transport=SimpleNamespace(connected=lambda: connected)))
+        row = {"election": ELECTION, "attested": True, "status": "published", "heard": heard}
+        return duties.Erasing(node, "").waits_for_a_node(row)
+
+    assert (waits(2, [2, 3]), waits(3, [2, 3]), waits(2, [2])) == (True, False, False)
+    monkeypatch.setattr(duties, "LAST_NODE_S", 0)
+    assert not waits(2, [2, 3])
 
 
 def test_a_node_that_is_no_member_yet_offers_no_key_and_asks_for_none_of_its_own() -> None:
