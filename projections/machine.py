@@ -45,6 +45,7 @@ class ElectionMachine:
         self._reader: Connection | None = None
         self._lane: Lane | None = None
         self._facts = Facts()
+        self._prepared: dict[bytes, c.Command] = {}
         self._taking_others: set[bytes] = set()
         self._folded: list[tuple[int, list[Change]]] = []
 
@@ -64,10 +65,11 @@ class ElectionMachine:
     async def prepare(self, commands: Sequence[bytes]) -> None:
         assert self._lane is not None and self._reader is not None
         places = []
+        self._prepared.clear()
         self._taking_others.clear()
         for data in commands:
             try:
-                command = decode_command(data)
+                command = self._prepared[data] = decode_command(data)
                 places += reads(command)
                 if isinstance(command, c.EraseUser) and await self._erasures.takes_others(self._reader, command):
                     self._taking_others.add(data)
@@ -79,9 +81,12 @@ class ElectionMachine:
         self._facts.trim()
         await self._facts.load(self._lane, places)
 
+    def _decoded(self, command: bytes) -> c.Command:
+        return self._prepared.get(command) or decode_command(command)
+
     def decide(self, command: bytes, now_us: int) -> Decision:
         try:
-            decision = decide(self._facts, decode_command(command), now_us)
+            decision = decide(self._facts, self._decoded(command), now_us)
         except CommandError as error:
             return Refusal("MalformedCommand", str(error))
         if command in self._taking_others and not isinstance(decision, Refusal | Known):
@@ -91,7 +96,7 @@ class ElectionMachine:
     def decide_forwarded(self, command: bytes, now_us: int) -> Decision:
         """What only the leader does by itself is refused, and so is a ballot that nobody signed."""
         try:
-            asked = decode_command(command)
+            asked = self._decoded(command)
         except CommandError as error:
             return Refusal("MalformedCommand", str(error))
         if isinstance(asked, DUTIES) or (isinstance(asked, c.CloseElection) and not asked.by):

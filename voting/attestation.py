@@ -15,7 +15,7 @@ from ..ledger.format.frame import frame, u32, u64
 from ..ledger.format.members import Membership, MembershipError, membership_of
 from ..ledger.format.rsa import BadSignature, verify
 from . import commands as c
-from .ballot import Ballot, BallotError, parse_ballot, verify_signature
+from .ballot import Ballot, BallotError, verify_signature
 from .decisions.base import View
 from .definition import decode_definition
 from .envelope import envelope_size
@@ -111,7 +111,7 @@ def refuse_unsigned(view: View, command: c.Command) -> Refusal | None:
     held: Ballot | c.ClaimUnused
     try:
         if isinstance(command, c.CastBallot):
-            held = parse_ballot(command.body)
+            held = command.ballot
             verify_signature(held)
             if held.eid != election["eid"] or len(held.envelope) != envelope_bytes:
                 return Refusal("MalformedBallot", "the ballot is for another election, or has another size")

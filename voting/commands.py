@@ -4,13 +4,14 @@ Every command can be sent again safely: `command` (16 bytes, chosen by the clien
 are raw bytes. `election` is the 16-byte id of a draft, `eid` the 32-byte hash of its definition.
 """
 
-from functools import reduce
+from functools import cached_property, reduce
 from operator import or_
 from typing import Annotated
 
 import msgspec
 
 from ..ledger.format.frame import frame_hash
+from .ballot import Ballot, parse_ballot
 from .command import AttestBoard as AttestBoard
 from .command import AttestCount as AttestCount
 from .command import ClaimMail as ClaimMail
@@ -197,11 +198,16 @@ class IssueCredential(Command, frozen=True):
     blind_sig: bytes
 
 
-class CastBallot(Command, frozen=True):
+class CastBallot(Command, frozen=True, dict=True):
     """`body` is F(ballot, cast, sig). The HTTP worker has checked its signatures."""
 
     election: bytes
     body: bytes
+
+    @cached_property
+    def ballot(self) -> Ballot:
+        """The body, which is read only once. Raises BallotError."""
+        return parse_ballot(self.body)
 
 
 class EndEpoch(Command, frozen=True):

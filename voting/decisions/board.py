@@ -50,7 +50,8 @@ def end_epoch(view: View, cmd: c.EndEpoch, now_us: int) -> Decision:
 
 
 def _board_reads(cmd: c.PublishBallots) -> list[tuple[str, Key]]:
-    return [("epochs", (cmd.election,)), *(place for body in cmd.ballots for place in places_of(body))]
+    casts = (c.CastBallot(cmd.election, body) for body in cmd.ballots)
+    return [("epochs", (cmd.election,)), *(place for cast in casts for place in places_of(cast))]
 
 
 @decides(_board_reads)

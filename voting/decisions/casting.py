@@ -7,7 +7,7 @@ from msgspec.structs import asdict
 from ...ledger.decision import Decision, Known, Refusal
 from .. import commands as c
 from .. import events as e
-from ..ballot import BallotError, parse_ballot
+from ..ballot import BallotError
 from ..envelope import ballot_id
 from ..tables import Key, Row
 from .base import View, decides, happens
@@ -42,29 +42,31 @@ def issue(view: View, cmd: c.IssueCredential, now_us: int) -> Decision:
     return happens(e.CredentialIssued(**asdict(cmd)))
 
 
-def places_of(body: bytes) -> list[tuple[str, Key]]:
+def places_of(cmd: c.CastBallot) -> list[tuple[str, Key]]:
     """The rows that say whether a ballot's key was used before."""
     try:
-        ballot = parse_ballot(body)
+        ballot = cmd.ballot
     except BallotError:
         return []
-    return [("casts", (ballot.eid, ballot.bid)), ("spent", (ballot.eid, ballot.bid))]
+    key = ballot.eid, ballot.bid
+    return [("casts", key), ("spent", key)]
 
 
-@decides(lambda cmd: places_of(cmd.body))
+@decides(places_of)
 def cast(view: View, cmd: c.CastBallot, now_us: int) -> Decision:
     try:
-        ballot = parse_ballot(cmd.body)
+        ballot = cmd.ballot
     except BallotError as error:
         return Refusal(error.name, str(error))
     election = view.get("elections", cmd.election) or {}
     if election.get("eid") not in (None, ballot.eid):
         return Refusal("WrongElection", "the ballot is for another election")
-    recorded = view.get("casts", ballot.eid, ballot.bid)
+    key = ballot.eid, ballot.bid
+    recorded = view.get("casts", *key)
     is_open = election.get("status") == "open"
     # This comes first. Anybody who reads the board can send its ballots again, and must not learn when they were cast.
     # While people vote, every published ballot is also recorded. Another one was made up to use the voter's key.
-    if view.get("spent", ballot.eid, ballot.bid) is not None and (recorded is not None or not is_open):
+    if view.get("spent", *key) is not None and (recorded is not None or not is_open):
         return Refusal("AlreadyPublished", "the ballot of this credential is already published")
     if recorded is not None and recorded["name"] == ballot.name:
         return Known(recorded["cast_at"])
