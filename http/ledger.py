@@ -8,13 +8,14 @@ import asyncio
 import logging
 import sys
 from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from time import monotonic
 from typing import Annotated, Literal
 
 import msgspec
 from falcon.asgi import Request, Response
 
+from ..ledger.errors import Unavailable
 from ..ledger.format.witness import Unknown, WitnessError, read_cosignatures, with_lines
 from ..ledger.rpc import size_of
 from ..projections import queries
@@ -30,6 +31,7 @@ from .services import Routes, Services
 log = logging.getLogger("ballot.http")
 
 MOST_ENTRIES, MOST_BYTES = 500, 4 * 1024 * 1024
+TABLES_FOLLOW_S = 0.25
 MOST_LISTS = 100
 MOST_NOTE_BYTES = 16 * 1024
 EXPORTS_AT_ONCE, PIECES_AT_ONCE = 50, 2
@@ -186,6 +188,10 @@ class Log(Routes):
     async def _reached(self, part: int, size: int) -> None:
         """Raises Refused(BadRange) unless `part` is within `size`, and this node has applied `size` entries."""
         newest = await self._ask(queries.applied)
+        if size > newest:
+            # A checkpoint is signed a moment before its entries are in the tables.
+            with suppress(Unavailable):
+                newest = await self._services.deps.ledger.wait(size, TABLES_FOLLOW_S)
         if not part <= size <= newest:
             raise Refused("BadRange", f"this node has applied {newest} entries, and a part is no larger than the whole")
 
