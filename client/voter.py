@@ -35,8 +35,15 @@ async def make_key() -> RSAPrivateKey:
 class Voter:
     """One voter with one account.
 
-    After a failure or a crash, call the same method again: it continues where it stopped. The order is
-    `fetch_election`, `ask_credential`, `fill_in`, `cast`, `accept`. `new_key` makes a new ballot key.
+    After a failure or a crash, call the same method again: it continues where it stopped. `new_key` makes a new ballot
+    key. With a running cluster:
+
+        election = await voter.fetch_election(election_id)
+        await voter.ask_credential(election)
+        voter.fill_in(election, [[2, 0]])  # One question: its third option, then its first.
+        reply = await voter.cast(election, node=0)
+        index = await voter.accept(election, reply.json())
+        assert voter.recheck(election) == index
     """
 
     def __init__(self, account: Account, log: Log, store: Store, new_key: NewKey = make_key) -> None:

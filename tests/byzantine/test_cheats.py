@@ -21,7 +21,7 @@ from ballot.voting.rules import check
 from tests.byzantine.cheats import ANSWERS, COMMANDS, ENTRIES, FRAMES, Target
 from tests.sim.node import Node, SimMachine
 from tests.sim.opening import flat, opening
-from tests.world.cluster import Target as Asking
+from tests.world.cluster import Scene
 from tests.world.courses import until_judged
 from tests.world.election import ELECTION
 from tests.world.keys import key, long_key
@@ -139,7 +139,7 @@ def test_whoever_claims_to_lead_first_does_not_keep_a_follower_from_whom_it_vote
 @pytest.mark.parametrize("name", ANSWERS)
 async def test_what_a_node_answers_to_a_voter_is_not_believed(name: str) -> None:
     step, says, untrue = ANSWERS[name]
-    asking = Asking()
+    asking = Scene()
     asking.cluster.open()
     with pytest.raises((Untrusted, BlindError), match=says):
         if step == "election":

@@ -119,7 +119,7 @@ async def recovers(survivor: ClusterNode, last: int) -> None:
 
 async def lives_on(cluster: Cluster, survivor: ClusterNode, last: int) -> None:
     known = await submitted(survivor, NEVER_ANSWERED)
-    assert not known.refusal and not known.new and known.index == last
+    assert not known.refusal and not known.new and known.index <= last, "offered keys may follow it"
     async with loaded(survivor):
         newcomers = [await asyncio.to_thread(cluster.join) for _ in range(2)]
         for node in newcomers:

@@ -2,6 +2,7 @@
 
 import asyncio
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -25,3 +26,19 @@ async def test_a_process_that_hangs_is_not_waited_for_for_ever(tmp_path: Path, m
             server.close()
 
     assert await ask() == 0
+
+
+async def test_commands_of_one_moment_share_a_request_and_each_has_its_own_answer() -> None:
+    requests = []
+
+    class Answering(LedgerClient):
+        async def call(self, method: str, argument: Any = None) -> Any:
+            commands, receipt, _ = argument
+            requests.append((len(commands), receipt))
+            return [[len(command)] if command else "no majority" for command in commands]
+
+    ledger, large = Answering(Path()), bytes(client.MAX_BATCH_BYTES)
+    asked = [*map(ledger.submit, (b"a", b"", b"abc", large)), ledger.submit(b"ab", receipt=True)]
+    answers = await asyncio.gather(*asked, return_exceptions=True)
+    assert [getattr(one, "index", type(one)) for one in answers] == [1, Unavailable, 3, len(large), 2]
+    assert requests == [(3, False), (1, False), (1, True)]

@@ -107,7 +107,7 @@ GUARDS: dict[str, list[pytest.MarkDecorator]] = {
     "flow-merged-answers": [fails_without(Leadership._on_match, never("next"))],
     "flow-catch-up-guess": [fails_without(Progress.probe, always("probing"))],
     "store-writes": [
-        fails_without("ledger_write", instead(" where commit < p_commit", "")),
+        fails_without("ledger_write", instead("greatest(commit, ", "greatest(0, ")),
         fails_without(
             "ledger_refuse_private_delete", instead("if old.index <= (select commit from ledger_state)", "if false")
         ),

@@ -14,7 +14,7 @@ from ballot.ledger.raft.belief import Lie
 from ballot.ledger.raft.messages import Message, NotLeader, Overloaded
 from ballot.voting import commands as c
 from ballot.voting.decisions.base import happens
-from tests.byzantine.cheats import COMMANDS, ENTRIES, FRAMES, Scene
+from tests.byzantine.cheats import COMMANDS, ENTRIES, FRAMES, Target
 from tests.sim.node import Node
 from tests.sim.opening import BAD, COUNTED, ELECTION, opening
 from tests.sim.world import World
@@ -23,9 +23,9 @@ from tests.world.keys import key, long_key
 
 
 @cache
-def scene() -> Scene:
+def scene() -> Target:
     cast = ELECTION.body(ELECTION.voters[-1])
-    return Scene(opening(3).entries, ELECTION.election, COUNTED.election, cast, BAD, key(f"node{BAD}"), long_key(2))
+    return Target(opening(3).entries, ELECTION.election, COUNTED.election, cast, BAD, key(f"node{BAD}"), long_key(2))
 
 
 @cache

@@ -95,10 +95,12 @@ def access_tokens(*keys: TokenKey) -> AccessTokens:
 
 def make_deps(ledger: LedgerClient, **settings: Any) -> Deps:
     """An app's parts with neither a database nor a Redis behind them."""
+    no_database = make_pool("host=127.0.0.1 port=1 connect_timeout=1")
+    no_database.timeout = 0.01
     return Deps(
         settings=HttpSettings(node=1, issuer="ballot.test", bcrypt_cost=4, **settings),
         ledger=ledger,
-        db=make_pool("host=127.0.0.1 port=1 connect_timeout=1"),
+        db=no_database,
         redis=make_redis(f"redis://127.0.0.1:{free_port()}/0"),
         vault=Vault(bytes(32)),
         jwt_keys=[TokenKey(jwt_key())],
