@@ -98,13 +98,14 @@ export function progress({ label, value = undefined, max = 1 }) {
  */
 export function table({ caption, columns, rows }) {
   const side = (at) => (columns[at].number ? "number" : "");
+  const heading = ({ label }, at) => (label ? html`<th scope="col" class=${side(at)}>${label}</th>` : html`<td></td>`);
   const cell = (value, at) =>
     at ? html`<td class=${side(at)}>${value}</td>` : html`<th scope="row" class=${side(at)}>${value}</th>`;
   return html`
     <div class="table" tabindex="0" role="region" aria-label=${caption}>
       <table>
         <caption>${caption}</caption>
-        <thead><tr>${columns.map(({ label }, at) => html`<th scope="col" class=${side(at)}>${label}</th>`)}</tr></thead>
+        <thead><tr>${columns.map(heading)}</tr></thead>
         <tbody>${rows.map((row) => html`<tr>${row.map(cell)}</tr>`)}</tbody>
       </table>
     </div>
