@@ -64,7 +64,7 @@ def check(view: View, entry: Entry) -> str:
     event = _event(entry)
     if event is None:
         return "MalformedEvent" if entry.kind in e.KINDS else ""
-    if type(event) in _WHEN and (problem := _untimely(view, event)):
+    if type(event) in _WHEN and (problem := _untimely(view, event, entry.time_us)):
         return problem
     rule = _RULES.get(type(event))
     problem = "" if rule is None else rule(view, event)
@@ -82,15 +82,16 @@ def _drafted(view: View, event: e.ElectionDrafted) -> str:
     return "" if view.get("elections", event.election) is None else "DraftedTwice"
 
 
-def _untimely(view: View, event: Any) -> str:
-    """Checks that the election exists, is the right one, and is in the right state."""
+def _untimely(view: View, event: Any, time_us: int) -> str:
+    """Checks that the election exists, is the right one, is in the right state, and that nobody votes too late."""
     election = view.get("elections", event.election)
     if election is None:
         return "UnknownElection"
     if type(event) is not e.ElectionOpened and getattr(event, "eid", election.get("eid")) != election.get("eid"):
         return "WrongElection"
     problem, states = _WHEN[type(event)]
-    return "" if election["status"] in states.split() else problem
+    is_late = isinstance(event, e.BallotCast | e.CredentialIssued) and 0 < (election.get("closes_us") or 0) <= time_us
+    return "" if election["status"] in states.split() and not is_late else problem
 
 
 def _opened(view: View, event: e.ElectionOpened) -> str:

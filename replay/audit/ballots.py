@@ -20,6 +20,7 @@ from .verify import check_ballot, check_issue, check_pss, check_unused
 def issued(state: AuditState, index: int, event: e.CredentialIssued, election: AuditedElection) -> None:
     if _is_over(state, election):
         state.find("IssuedOutsideElection", index, "the closing time had passed")
+        return
     weight = election.roll.get(event.voter)
     if not weight:
         state.find("NotOnRoll", index, f"voter {event.voter.hex()} is not on the roll")
@@ -54,6 +55,7 @@ def cast(state: AuditState, index: int, event: e.BallotCast, election: AuditedEl
     if state.is_any(index, election, "CastOutsideElection", "open"):
         if _is_over(state, election):
             state.find("CastOutsideElection", index, "the closing time had passed")
+            return
         election.casts += 1
         election.span("BallotCast", index)
         check_minted(state, index, election)

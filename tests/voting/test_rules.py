@@ -77,6 +77,17 @@ def test_what_would_keep_others_from_the_next_step_is_void(
     assert check(made.state, forged(made, kind, EID | public)) == rule
 
 
+@pytest.mark.parametrize("kind", ["BallotCast", "CredentialIssued"])
+def test_a_leader_that_does_not_close_cannot_let_people_vote_after_the_closing_time(kind: str) -> None:
+    made = LIFE.until("open")
+    issued = {"voter": LIFE.listed(CY), "blinded": bytes(384), "blind_sig": bytes(384)}
+    entry, election = forged(made, kind, EID | issued), made.state.get("elections", LIFE.election) or {}
+    election["closes_us"] = entry.time_us + 1
+    assert check(made.state, entry) == ""
+    election["closes_us"] = entry.time_us
+    assert check(made.state, entry).endswith("OutsideElection")
+
+
 def test_a_count_that_no_majority_found_is_void() -> None:
     made = judged()
     tally = made.entries.pop()

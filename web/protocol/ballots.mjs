@@ -9,9 +9,10 @@ import { ofElection } from "./state.mjs";
 
 function issued(state, index, event, election) {
   const voter = hex(event.voter);
-  if (election.status !== "open" || isOver(state, election))
+  if (election.status !== "open" || isOver(state, election)) {
     state.find("ballots", "IssuedOutsideElection", index, `it is ${election.status}, or its closing time had passed`);
-  if (election.status !== "open") return;
+    return;
+  }
   if (!election.roll.get(voter)) {
     state.find("ballots", "NotOnRoll", index, `voter ${voter}`);
     return;
@@ -42,11 +43,12 @@ function checkIssue(state, index, election, { voter, blinded, blind_sig: blindSi
 
 function cast(state, index, _event, election) {
   if (!state.digest.length) state.find("ballots", "CastNotCommitted", index, "it commits to no ballot");
-  if (election.status === "open") {
-    if (isOver(state, election)) state.find("ballots", "CastOutsideElection", index, "the closing time had passed");
-    election.casts += 1;
-    checkMinted(state, index, election);
-  } else state.find("ballots", "CastOutsideElection", index, `the election is ${election.status}`);
+  if (election.status !== "open" || isOver(state, election)) {
+    state.find("ballots", "CastOutsideElection", index, `it is ${election.status}, or its closing time had passed`);
+    return;
+  }
+  election.casts += 1;
+  checkMinted(state, index, election);
 }
 
 /** Whether the closing time that the definition states has come. */
