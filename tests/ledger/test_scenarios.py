@@ -85,7 +85,7 @@ GUARDS: dict[str, list[pytest.MarkDecorator]] = {
     ],
     "trap-22-two-writers": [fails_without(take_over, without("_END_HOLDER"))],
     "trap-22-stale-epoch": [
-        fails_without("ledger_write", instead("vote = p_vote where epoch = p_epoch", "vote = p_vote")),
+        fails_without("ledger_write", instead("where epoch = p_epoch", "")),
         fails_without(LogTable.open, instead("epoch + 1", "epoch")),
     ],
     "trap-26-votes-on-an-unpersisted-log": [fails_without(RaftCore._ask_for_votes, SENT_EARLY)],

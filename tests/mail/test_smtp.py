@@ -127,7 +127,7 @@ def test_a_message_goes_over_starttls_and_a_login(tmp_path: Path) -> None:
 
     def authenticate(server: SMTP, session: ServerSession, envelope: Envelope, mechanism: str, data: Any) -> AuthResult:
         logins.append(data)
-        return AuthResult(success=data.password == b"right")
+        return AuthResult(success=data.password == b"right", handled=False)
 
     options: dict[str, Any] = {
         "tls_context": tls,

@@ -169,6 +169,8 @@ async def test_a_batch_that_fails_leaves_nothing_and_ends_the_applier(dsn: str) 
         async with applying(dsn, entries, batch=10) as bench:
             bench.machine.fail_at = 15
             reached = [asyncio.ensure_future(bench.applier.reached(index)) for index in (10, 15)]
+            bench.applier.advance(10)
+            await reached[0]
             bench.applier.advance(31)
             await asyncio.wait([bench.running])
             await asyncio.sleep(0)
