@@ -69,7 +69,7 @@ async def running_etcd(nodes: int = 3) -> AsyncIterator[Etcd | None]:
         command = ["etcd", f"--name=n{i}", f"--data-dir={folder}/n{i}", f"--initial-cluster={members}"]
         command += [f"--listen-client-urls={client}", f"--advertise-client-urls={client}"]
         command += [f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={peer}", "--log-level=error"]
-        processes.append(await asyncio.create_subprocess_exec(*command, stdout=subprocess.DEVNULL))
+        processes.append(await asyncio.create_subprocess_exec(*command, stderr=subprocess.DEVNULL))
     async with aiohttp.ClientSession(connector=aiohttp.TCPConnector(limit=0)) as session:
         try:
             etcd = Etcd(folder, clients, session)

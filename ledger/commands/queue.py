@@ -28,6 +28,8 @@ log = logging.getLogger("ballot.queue")
 MAX_BATCH = 1000
 MAX_WAITING = 4 * MAX_BATCH
 PACE_S = 0.01
+TURN_S = 0.01
+"""After so long the rest of a batch waits, so that heartbeats go out."""
 
 
 class Verdict(msgspec.Struct, frozen=True):
@@ -175,12 +177,22 @@ class CommandQueue:
         # Leaves out requests that nobody waits for any more.
         self._batch, self._since = [one for one in batch if not one[0].answer.done()], time.monotonic()
         await self._machine.prepare([request.command for _, request in self._batch])
-        # There is no `await` below. So if this node may decide now, it may do so for the whole batch.
+        self._decide_some()
+        while self._batch:
+            self._since = time.monotonic()
+            await asyncio.sleep(0)
+            self._decide_some()
+
+    def _decide_some(self) -> None:
+        """Decides for one turn of the event loop. Within a turn this node cannot stop leading."""
         no = None if self._may_decide() else self._not_leading()
-        batch, self._batch = self._batch, ()
-        for together, request in batch:
+        until, left = time.monotonic() + TURN_S, iter(self._batch)
+        for together, request in left:
             if not together.answer.done():
                 together.add(no or self._outcome(request))
+            if time.monotonic() >= until:
+                break
+        self._batch = list(left)
         self._wake()
 
     def _outcome(self, request: Request) -> Outcome:
