@@ -1,14 +1,17 @@
-"""How soon a phone can use the booth: python -m tests.web.speed ADDRESS, where ADDRESS is /vote/#ID at a running node.
+"""How soon a phone can use the booth: `python -m tests.web.speed`, which starts a cluster of its own.
 
 A processor four times as slow, and a slow 4G line: 150 ms there and back, 1.6 Mbit/s.
 """
 
 import asyncio
 import statistics
-import sys
+from contextlib import contextmanager
 
 from playwright.async_api import Browser
 
+from ballot.ledger.format.base64url import b64
+from tests.support.town import Town, running_town
+from tests.support.waiting import PATIENCE_S
 from tests.web.shots import SIZES, browser
 
 SLOWER = 4
@@ -37,16 +40,19 @@ async def visit(chromium: Browser, url: str) -> float:
     await page.add_init_script(WATCH)
     await page.goto(url, wait_until="commit")
     try:
-        return await passed / 1000
+        return await asyncio.wait_for(passed, PATIENCE_S) / 1000
     finally:
         await context.close()
 
 
-async def main(url: str) -> None:
+async def main(town: Town) -> None:
+    election = await town.open_for(["voter@example.org"], audience="everyone")
+    url = f"{town.cluster.nodes[0].url}/vote/#{b64(election)}"
     async with browser() as chromium:
         times = [await visit(chromium, url) for _ in range(ROUNDS)]
     print(f"usable after {statistics.median(times):.2f} s (median of {ROUNDS}; {min(times):.2f} to {max(times):.2f})")
 
 
 if __name__ == "__main__":
-    asyncio.run(main(sys.argv[1]))
+    with contextmanager(running_town)() as running:
+        running.run(main(running))
