@@ -1,5 +1,6 @@
 """/api/elections/{id}/credential: signs one credential for each voter, without seeing it (a blind signature)."""
 
+import asyncio
 from time import time
 from typing import Annotated
 
@@ -48,8 +49,12 @@ class Credentials(Routes):
                 raise Refused("NotOnRoll", "the voter is not on the roll of this election")
             async with services.mutex.hold(f"credential:{b64(opened.eid)}:{b64(elector.voter)}"):
                 signer = await services.opened.signer(opened, elector.weight)
-                # Not in a thread: it takes three milliseconds and holds the interpreter's lock anyway.
-                command = c.IssueCredential(opened.election, opened.eid, elector.voter, blinded, signer.sign(blinded))
+                # One signature in each turn of the loop: it takes three milliseconds. A thread would not help, because
+                # it holds the interpreter's lock.
+                async with services.signing:
+                    await asyncio.sleep(0)
+                    signature = signer.sign(blinded)
+                command = c.IssueCredential(opened.election, opened.eid, elector.voter, blinded, signature)
                 issued = await self._record(command)
         # The leader sees the entry and mails a note to the voter. We answer with the signature from the log, not with
         # our own: a signature that is not recorded never leaves the node.

@@ -71,6 +71,7 @@ class Services:
         self.casts = Bucket(settings.votes_per_second)
         self.gate = Gate(settings.at_once)
         self.large = Gate(LARGE_AT_ONCE)
+        self.signing = asyncio.Lock()
         self.listeners = Listeners()
         self.turns = Turns(ACCOUNTS_AT_ONCE, ACCOUNTS_WAITING)
         self.passwords = Passwords(settings.bcrypt_cost)

@@ -157,6 +157,17 @@ async def test_a_command_becomes_an_entry_at_its_ticket() -> None:
     assert cast(Entry, bench.core.log.last).fields == {"by": b"ada", "right": b"vote"}
 
 
+async def test_a_long_batch_lets_others_in_and_ends_with_the_leadership(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(queue, "TURN_S", 0)
+    bench = leading()
+    async with bench.deciding():
+        asked = asyncio.ensure_future(bench.submit(b"ada:vote", b"bo:vote", b"cy:other", b"di:more"))
+        for _ in iter(bench.queue.refusals.total, 1):  # In every turn, until the second one is refused.
+            await asyncio.sleep(0)
+        bench.core.step_down()
+        assert [type(outcome) for outcome in await asked] == [Verdict, Verdict, NotLeader, NotLeader]
+
+
 async def test_two_commands_in_one_batch_cannot_spend_one_right_twice() -> None:
     bench = leading()
     first, second = await decided(bench, b"ada:vote", b"bo:vote")
