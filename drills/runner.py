@@ -59,7 +59,7 @@ class Drills:
                 raise NotNow("NotAMember", "this node is no member of the cluster: run drills on one that is")
             real = [title for title in await self._open_titles() if not title.startswith(TITLE)]
             if real and not force:
-                detail = f"{len(real)} elections are open, {real[0]!r} among them: to run drills anyway, use force"
+                detail = f"{len(real)} elections are open, {real[0]!r} among them: `ballot drill --force` runs anyway"
                 raise NotNow("ElectionRunning", detail)
             parts = replace(self._parts, gently=gently)
             return await self._run(drill, Recorder(name, self._tell), parts, [*status["voters"], *status["learners"]])

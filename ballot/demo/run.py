@@ -66,7 +66,7 @@ class _Demo:
         """Returns the organiser."""
         count = len(self._drawn)
         voters: dict[int, Voter] = {}
-        step = self._show.bar("registering, confirming, logging in", count)
+        step = self._show.bar("signing in with mailed codes", count)
         crowd = Crowd(connections, self._cluster.genesis, Postbox(self._cluster.mailbox))
         organiser = await crowd.account(ORGANISER)
         await self._cluster.grant(ORGANISER, "organiser")

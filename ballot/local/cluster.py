@@ -142,6 +142,7 @@ class Cluster:
 
     def _take_folder(self) -> None:
         """Stops servers that an earlier run left behind. If that run still goes on, raises ClusterError."""
+        (self.folder / "lock").touch(0o600)
         self._lock = (self.folder / "lock").open("a")
         try:
             fcntl.flock(self._lock, fcntl.LOCK_EX | fcntl.LOCK_NB)

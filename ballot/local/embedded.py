@@ -184,9 +184,18 @@ class EmbeddedPostgres(_Server):
         shutil.rmtree(draft, ignore_errors=True)
         argv = [str(programs / "initdb"), "-D", str(draft), "-U", "postgres", "--encoding=UTF8", "--locale=C"]
         argv += ["--auth-local=trust", "--auth-host=reject", "--data-checksums", "--no-instructions"]
-        if self._run(argv, account).wait() != 0:
+        self._process = initdb = self._run(argv, account)
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            initdb.wait(START_SECONDS)
+        self.stop()
+        if initdb.returncode != 0:
             raise EmbeddedError(f"PostgreSQL could not be set up in {self._home}:\n{tail(self._log)}")
         draft.rename(data)
+        # If a power cut lost the new name, the next start would delete the data as a half folder.
+        for folder in (self._home, self._home.parent):
+            opened = os.open(folder, os.O_RDONLY)
+            os.fsync(opened)
+            os.close(opened)
 
     def _make_database(self) -> None:
         superuser = make_conninfo(self.dsn, user="postgres", dbname="postgres", connect_timeout=5)

@@ -10,6 +10,7 @@ import os
 import pwd
 import shutil
 import stat
+import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -114,11 +115,13 @@ def postgres_programs(account: SystemUser, home: Path) -> Path:
 
 
 def _copy_programs(site: Path, copy: Path) -> None:
-    """Copies under another name first, so that an interrupted start leaves no half copy."""
-    draft = copy.with_name("programs.draft")
-    shutil.rmtree(draft, ignore_errors=True)
-    for part in INSTALL_PARTS:
-        shutil.copytree(site / part, draft / part)
-    for path in (draft, *draft.rglob("*")):
-        path.chmod(0o755)
-    draft.rename(copy)
+    """Copies beside the account's folder first. There it cannot put links in our way, and an interrupted start leaves
+    no half copy.
+    """
+    with tempfile.TemporaryDirectory(dir=copy.parents[1]) as ours:
+        draft = Path(ours, "programs")
+        for part in INSTALL_PARTS:
+            shutil.copytree(site / part, draft / part)
+        for path in (draft, *draft.rglob("*")):
+            path.chmod(0o755)
+        draft.rename(copy)
