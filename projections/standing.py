@@ -73,14 +73,16 @@ class Standing(KeptRows):
         return left
 
     def _without_unsigned(self, entry: Entry) -> Entry:
-        """A ballot that nobody signed uses up no ballot key. Only a dishonest leader records one."""
+        """A ballot that nobody signed uses up no ballot key. Nor does one in an entry with unusual bytes, whose receipt
+        the voter would refuse. Only a dishonest leader records these.
+        """
         if entry.kind != e.BallotCast.__name__ or entry.private is None:
             return entry
         cast = entry.said(e.BallotCast)
-        if (cast.election, entry.private) in self.checked:
-            self.checked.remove((cast.election, entry.private))
-            return entry
-        if refuse_unsigned(self, c.CastBallot(cast.election, entry.private)) is None:
+        is_checked = (cast.election, entry.private) in self.checked
+        self.checked.discard((cast.election, entry.private))
+        is_usual = entry.public == e.BallotCast(election=cast.election, eid=cast.eid).encode()
+        if is_usual and (is_checked or refuse_unsigned(self, c.CastBallot(cast.election, entry.private)) is None):
             return entry
         self.void += 1
         log.error("a ballot in the log is not signed", extra={"index": entry.index})

@@ -53,12 +53,12 @@ def test_a_claim_needs_its_signatures_too() -> None:
     assert refusal(c.ClaimUnused(**said | {"signature": bytes(256)})) == "BadSignature"
 
 
-def recorded(body: bytes, *checked: tuple[bytes, bytes]) -> list[str]:
+def recorded(body: bytes, *checked: tuple[bytes, bytes], **more: bytes) -> list[str]:
     """The tables that a node changes for a recorded ballot, while the election is open."""
     standing, columns = Standing(), (*TABLES["elections"].columns, "at")
     row: dict[str, Any] = {**(LOG.get("elections", ELECTION) or {}), "status": "open"}
     standing.keep("elections", [(ELECTION,)], [[row.get(column) for column in columns]])
-    entry: Entry = chain(happens(BallotCast(election=ELECTION, eid=LOG.eid), body), after=LOG.entries[-1])[0]
+    entry: Entry = chain(happens(BallotCast(election=ELECTION, eid=LOG.eid, **more), body), after=LOG.entries[-1])[0]
     standing.checked.update(checked)
     return [change.table for change in standing.fold(entry) if isinstance(change, Put)]
 
@@ -66,6 +66,10 @@ def recorded(body: bytes, *checked: tuple[bytes, bytes]) -> list[str]:
 @pytest.mark.parametrize(("body", "tables"), [(GOOD, ["elections", "casts"]), (SPOILED, ["elections"])])
 def test_a_spoiled_ballot_in_the_log_leaves_its_voter_the_ballot_key(body: bytes, tables: list[str]) -> None:
     assert recorded(body) == tables
+
+
+def test_so_does_a_ballot_in_an_entry_whose_receipt_the_voter_would_refuse() -> None:
+    assert "casts" not in recorded(GOOD, (ELECTION, GOOD), command=bytes(16))
 
 
 def test_a_node_checks_a_ballot_once_for_each_election() -> None:
