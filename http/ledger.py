@@ -17,7 +17,7 @@ from falcon.asgi import Request, Response
 
 from ..ledger.errors import Unavailable
 from ..ledger.format.witness import Unknown, WitnessError, read_cosignatures, with_lines
-from ..ledger.rpc import size_of
+from ..ledger.rpc import TABLES_FOLLOW_S, size_of
 from ..projections import queries
 from ..projections.digest import public_digest
 from ..projections.rows import Connection
@@ -31,7 +31,6 @@ from .services import Routes, Services
 log = logging.getLogger("ballot.http")
 
 MOST_ENTRIES, MOST_BYTES = 500, 4 * 1024 * 1024
-TABLES_FOLLOW_S = 0.25
 MOST_LISTS = 100
 MOST_NOTE_BYTES = 16 * 1024
 EXPORTS_AT_ONCE, PIECES_AT_ONCE = 50, 2

@@ -30,6 +30,7 @@ from .raft.messages import NotLeader
 log = logging.getLogger("ballot.rpc")
 
 PEER_TIMEOUT_S = 2.0
+TABLES_FOLLOW_S = 0.25
 CHECKPOINT_TIMEOUT_S = 8.0
 
 Method = Callable[[Any], Awaitable[Any]]
@@ -230,7 +231,12 @@ class RpcServer:
         return tree.consistency_proof(old, new)
 
     async def _checkpoint(self, _: Any) -> bytes:
-        return self._node.notes.newest
+        """Whoever gets a checkpoint may ask for its entries next, so the tables get a moment to follow."""
+        notes = self._node.notes
+        note = notes.newest
+        with suppress(TimeoutError):
+            await self._wait([notes.newest_size, TABLES_FOLLOW_S])
+        return note
 
     async def _witness(self, argument: Any) -> None:
         await self._node.notes.keep_witness(*argument)

@@ -31,7 +31,11 @@ def shown(folder: Path, cluster: MemoryCluster, receipts: Sequence[bytes], genes
     file.write_text(json.dumps(told))
     line = MemoryLine(cluster)
 
+    behind = [{"entries": [], "last": 0, "next": None}]
+
     async def answer(request: web.BaseRequest) -> web.Response:
+        if request.path.endswith("/members") and behind:  # At first the tables are a moment behind the checkpoint.
+            return web.json_response(behind.pop())
         return web.Response(body=(await line.send(0, "GET", request.path_qs)).body)
 
     async def run() -> list[Any]:

@@ -46,12 +46,21 @@ export class Reader {
   async membershipEntries(first, size) {
     const found = [];
     for (let from = first; from !== null; ) {
-      const { entries, last, next } = await this.#get(`members?from=${from}`);
-      if (last < size) throw new NoAnswer(`the node has not got to entry ${size} yet`);
+      const { entries, next } = await this.#members(from, size);
       found.push(...entries.map(read));
       from = next;
     }
     return found.filter(({ index }) => index <= size);
+  }
+
+  /** A checkpoint is signed a moment before every node shows its entries. So this asks again, for most of a second. */
+  async #members(from, size) {
+    for (const pauseMs of [0, 30, 150, 600]) {
+      if (pauseMs) await new Promise((done) => setTimeout(done, pauseMs));
+      const found = await this.#get(`members?from=${from}`);
+      if (found.last >= size) return found;
+    }
+    throw new NoAnswer(`the node has not got to entry ${size} yet`);
   }
 
   /** The file of the first entry, as `foundersOf` reads it. */
