@@ -28,8 +28,8 @@ log = logging.getLogger("ballot.queue")
 MAX_BATCH = 1000
 MAX_WAITING = 4 * MAX_BATCH
 PACE_S = 0.01
-TURN_S = 0.01
-"""After so long the rest of a batch waits, so that heartbeats go out."""
+TURN_S = 0.015
+"""After so much processor time the rest of a batch waits, so that heartbeats go out."""
 
 
 class Verdict(msgspec.Struct, frozen=True):
@@ -186,11 +186,11 @@ class CommandQueue:
     def _decide_some(self) -> None:
         """Decides for one turn of the event loop. Within a turn this node cannot stop leading."""
         no = None if self._may_decide() else self._not_leading()
-        until, left = time.monotonic() + TURN_S, iter(self._batch)
+        until, left = time.thread_time() + TURN_S, iter(self._batch)
         for together, request in left:
             if not together.answer.done():
                 together.add(no or self._outcome(request))
-            if time.monotonic() >= until:
+            if time.thread_time() >= until:
                 break
         self._batch = list(left)
         self._wake()
