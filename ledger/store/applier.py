@@ -1,8 +1,7 @@
 """Applies committed entries to the Merkle tree and the tables.
 
-An entry goes into the tree at once, so that it can be signed. It goes into the tables at once if somebody waits for it
-on this node. Otherwise the entries of a moment share one transaction. The stored tree, the tables and the position
-always change together (rule R4 in docs/consensus.md). This runs beside the writing of new entries.
+Tree, tables and position change in one transaction (rule R4 in docs/consensus.md). This runs beside the writing of new
+entries.
 """
 
 import asyncio
@@ -23,9 +22,7 @@ from .takeover import APPLIER_LOCK, take_over
 log = logging.getLogger("ballot.apply")
 
 ERASED = "PrivateErased"
-PAUSE_S = 0.02
-"""So long the tables rest after a transaction, unless somebody waits."""
-MAX_BATCH, MAX_BATCH_BYTES = 100, 256 << 10
+MAX_BATCH = 100
 """So many entries share a transaction. Checking more ballots would hold the event loop for too long."""
 
 _KEEP_TILE = "insert into ledger_tile values ($1::bigint, $2, $3)"
@@ -56,8 +53,6 @@ class Applier:
         self._lane: Lane | None = None
         self._reader: AsyncConnection[Any] | None = None
         self._target = 0
-        self._unwritten: list[Entry] = []
-        self._pause: asyncio.TimerHandle | None = None
         self._more = asyncio.Event()
         self._waiting: list[tuple[int, int, asyncio.Future[None]]] = []
         self._waiters = 0
@@ -128,28 +123,17 @@ class Applier:
         while True:
             await self._more.wait()
             self._more.clear()
-            while self.tree.size < self._target:
-                for batch in _batches(await self._read(self.tree.size + 1, self._target)):
-                    if batch[0].kind == ERASED or not _fit_together(self._unwritten, batch):
-                        await self._apply()
-                    self._grow(batch)
-            if self._pause is None or (self._waiting and self._waiting[0][0] <= self.tree.size):
-                await self._apply()
+            while self.applied < self._target:
+                for batch in _batches(await self._read(self.applied + 1, self._target)):
+                    await self._apply(batch)
 
-    def _grow(self, entries: Sequence[Entry]) -> None:
+    async def _apply(self, entries: Sequence[Entry]) -> None:
+        assert self._lane is not None
         for entry in entries:
             self._check_follows(entry.index, entry.prev_hash)
             self.tree.append(leaf_hash(entry.header))
             self._head = entry.hash
-        self._unwritten += entries
         self._on_grown(entries)
-
-    async def _apply(self) -> None:
-        """Brings the tables as far as the tree is."""
-        assert self._lane is not None
-        entries, self._unwritten = self._unwritten, []
-        if not entries:
-            return
         await asyncio.sleep(0)  # A signature for the leader leaves first.
         last = entries[-1].index
         # This comes first: if an older process of this node still applies entries, the second one fails here.
@@ -163,11 +147,6 @@ class Applier:
         log.debug("entries applied", extra={"first": entries[0].index, "last": self.applied})
         self._wake()
         self._on_applied(entries)
-        self._pause = self._pause or asyncio.get_running_loop().call_later(PAUSE_S, self._end_pause)
-
-    def _end_pause(self) -> None:
-        self._pause = None
-        self._more.set()
 
     def _erasing(self, entries: Sequence[Entry]) -> Iterator[Statement]:
         """Deletes the private parts that a committed PrivateErased names. A trigger in the database checks it again."""
@@ -186,8 +165,6 @@ class Applier:
         self._waiters += 1
         waiter = (index, self._waiters, future)
         heapq.heappush(self._waiting, waiter)
-        if index <= self.tree.size:
-            self._more.set()
         try:
             await future
         except asyncio.CancelledError:
@@ -217,8 +194,3 @@ def _batches(entries: Sequence[Entry]) -> Iterator[Sequence[Entry]]:
             yield entries[first:place]
             first = place
     yield entries[first:]
-
-
-def _fit_together(some: Sequence[Entry], more: Sequence[Entry]) -> bool:
-    entries = [*some, *more]
-    return len(entries) <= MAX_BATCH and sum(entry.size for entry in entries) <= MAX_BATCH_BYTES

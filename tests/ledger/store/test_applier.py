@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import asynccontextmanager, suppress
-from functools import partial
 from typing import cast
 
 import psycopg
@@ -18,7 +17,7 @@ from ballot.ledger.store.applier import Applier
 from ballot.ledger.store.lane import Statement
 from ballot.ledger.store.table import LogTable, install_genesis
 from ballot.ledger.store.vault import Vault
-from tests.support.waiting import beside, until
+from tests.support.waiting import beside
 from tests.world.log import chain, notes
 
 pytestmark = pytest.mark.cluster
@@ -130,22 +129,7 @@ async def test_tables_tree_and_position_move_together(dsn: str, batch: int) -> N
 async def test_a_batch_is_in_the_tree_before_it_is_in_the_tables(dsn: str) -> None:
     """So it can be signed meanwhile."""
     bench = await applied(dsn, await log(dsn, texts(30)), 31, batch=20)
-    assert bench.grown == [(20, 20, 0), (31, 31, 0)]
-
-
-@pytest.mark.parametrize("somebody_waits", [True, False])
-async def test_the_tables_rest_between_transactions_unless_somebody_waits(
-    dsn: str, monkeypatch: pytest.MonkeyPatch, somebody_waits: bool
-) -> None:
-    monkeypatch.setattr("ballot.ledger.store.applier.PAUSE_S", 3600 if somebody_waits else 0.01)
-    async with applying(dsn, await log(dsn, texts(30))) as bench:
-        for last in (10, 20, 31):
-            bench.applier.advance(last)
-            await until(partial(lambda size: bench.applier.tree.size == size, last))
-        if somebody_waits:
-            await bench.applier.reached(31)
-            assert bench.told == [10, 31]
-        await until(lambda: bench.stored() == (31, 31, 0))
+    assert bench.grown == [(20, 20, 0), (31, 31, 20)]
 
 
 async def test_a_long_run_of_entries_is_applied_in_short_batches(dsn: str) -> None:
@@ -169,8 +153,6 @@ async def test_a_batch_that_fails_leaves_nothing_and_ends_the_applier(dsn: str) 
         async with applying(dsn, entries, batch=10) as bench:
             bench.machine.fail_at = 15
             reached = [asyncio.ensure_future(bench.applier.reached(index)) for index in (10, 15)]
-            bench.applier.advance(10)
-            await reached[0]
             bench.applier.advance(31)
             await asyncio.wait([bench.running])
             await asyncio.sleep(0)
