@@ -7,6 +7,7 @@ import os
 import sys
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from functools import partial
 from signal import SIGCONT, SIGSTOP
 
 import pytest
@@ -135,6 +136,7 @@ async def together(node: ClusterNode, commands: Iterable[bytes]) -> list[Answer]
 
 async def forwarded(town: Town, scene: Target) -> None:
     """Each command of the table, through the dishonest node to an honest leader."""
+    await lead(town, 2)
     made = [make(scene) for _, make in COMMANDS.values()]
     encoded = [command if isinstance(command, bytes) else c.encode_command(command) for command in made]
     ends = await together(town.cluster.nodes[BAD - 1], encoded)
@@ -147,13 +149,21 @@ async def told(town: Town) -> None:
     stolen, leading = town.cluster.nodes[BAD - 1].settings.node_settings().tls, town.cluster.nodes[1]
     context = stolen.context(server=False)
     term = (await town.status(2))["term"]
-    for _, make in FRAMES.values():
-        message = make(BAD, 2, term)
-        _, writer = await asyncio.open_connection(*leading.settings.listen, ssl=context, server_hostname="node-2")
-        writer.write(pack([0, encode(message) if isinstance(message, Message) else message, []]))
-        await writer.drain()
-        writer.close()
-    await until(lambda: all(said in leading.log.read_text() for said, _ in FRAMES.values()))
+
+    async def is_refused(name: str, before: int) -> bool:
+        """It is sent again and again: another connection may replace this one, and the leader may change."""
+        said, make = FRAMES[name]
+        await lead(town, 2)
+        message = make(BAD, 2, (await town.status(2))["term"])
+        with suppress(OSError):
+            _, writer = await asyncio.open_connection(*leading.settings.listen, ssl=context, server_hostname="node-2")
+            writer.write(pack([0, encode(message) if isinstance(message, Message) else message, []]))
+            await writer.drain()
+            writer.close()
+        return leading.log.read_text().count(said) > before
+
+    for name, (said, _) in FRAMES.items():
+        await until(partial(is_refused, name, leading.log.read_text().count(said)))
     assert (await town.status(2))["term"] < term + 100
 
 
