@@ -60,7 +60,7 @@ class FolderStore:
             file.flush()
             os.fsync(descriptor)
         beside.replace(path)
-        self._sync_folder()
+        sync_folder(self._folder)
 
     def names(self) -> list[str]:
         """The names of all records, sorted."""
@@ -70,14 +70,6 @@ class FolderStore:
         if not _NAME.fullmatch(name):
             raise ValueError(f"not the name of a record: {name!r}")
         return self._folder / f"{name}.json"
-
-    def _sync_folder(self) -> None:
-        """Makes sure that the new file name is on the disk too."""
-        descriptor = os.open(self._folder, os.O_RDONLY | os.O_DIRECTORY)
-        try:
-            os.fsync(descriptor)
-        finally:
-            os.close(descriptor)
 
 
 class Secrets(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True):
@@ -113,3 +105,12 @@ def decode_secrets(data: bytes) -> Secrets:
         return msgspec.json.decode(data, type=Secrets)
     except msgspec.DecodeError as error:
         raise WalletError(f"the stored secrets do not parse: {error}") from error
+
+
+def sync_folder(folder: Path) -> None:
+    """Makes sure that the new file name is on the disk too."""
+    descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)

@@ -20,6 +20,7 @@ from urllib.parse import quote
 import psycopg
 from psycopg.conninfo import make_conninfo
 
+from ..client.wallet import sync_folder
 from .guard import CHILDREN
 from .programs import EmbeddedError, SystemUser, claim, own_account, package_site, postgres_account, postgres_programs
 
@@ -192,10 +193,8 @@ class EmbeddedPostgres(_Server):
             raise EmbeddedError(f"PostgreSQL could not be set up in {self._home}:\n{tail(self._log)}")
         draft.rename(data)
         # If a power cut lost the new name, the next start would delete the data as a half folder.
-        for folder in (self._home, self._home.parent):
-            opened = os.open(folder, os.O_RDONLY)
-            os.fsync(opened)
-            os.close(opened)
+        sync_folder(self._home)
+        sync_folder(self._home.parent)
 
     def _make_database(self) -> None:
         superuser = make_conninfo(self.dsn, user="postgres", dbname="postgres", connect_timeout=5)
