@@ -119,7 +119,10 @@ async def recovers(survivor: ClusterNode, last: int) -> None:
 
 async def lives_on(cluster: Cluster, survivor: ClusterNode, last: int) -> None:
     known = await submitted(survivor, NEVER_ANSWERED)
-    assert not known.refusal and not known.new and known.index <= last, "offered keys may follow it"
+    assert not known.refusal and not known.new
+    with psycopg.connect(survivor.settings.dsn) as connection:
+        query = "select max(index) from ledger_entry where index <= %s and kind <> 'TrusteeKeyOffered'"
+        assert connection.execute(query, (last,)).fetchone() == (known.index,), "only offered keys follow it"
     async with loaded(survivor):
         newcomers = [await asyncio.to_thread(cluster.join) for _ in range(2)]
         for node in newcomers:
