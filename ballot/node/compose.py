@@ -13,10 +13,10 @@ from ..keys.pem import load_token_keys
 from ..ledger.client import LedgerClient
 from ..ledger.format.members import membership_of
 from ..loop_watch import LoopWatch
+from .collector import relax_collector
 from .config import ConfigError, Settings, read_settings
 from .logs import configure
 from .mail_sender import make_mailer
-from .run import relax_collector
 
 
 def create_application() -> Any:

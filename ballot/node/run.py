@@ -1,7 +1,6 @@
 """`ballot node`: runs the ledger process of one node."""
 
 import asyncio
-import gc
 import logging
 import signal
 from contextlib import suppress
@@ -22,6 +21,7 @@ from ..projections.jobs.mailing import Mailing
 from ..projections.jobs.tallying import Tallying
 from ..projections.jobs.trustee_keys import Offering, Releasing
 from ..projections.machine import ElectionMachine
+from .collector import relax_collector
 from .config import Settings
 from .mail_sender import make_post
 
@@ -34,17 +34,6 @@ def prepare_database(settings: Settings) -> None:
     """Updates or checks the database's schema, and writes the genesis."""
     (migrate if settings.migrate else require_migrated)(settings.dsn)
     install_genesis(settings.dsn, settings.genesis())
-
-
-def relax_collector() -> None:
-    """Makes Python's garbage collector run less often, and ignore everything that is loaded now.
-
-    Every entry makes some dozens of objects, and they hardly ever form cycles. By default the collector would run every
-    few entries.
-    """
-    gc.collect()
-    gc.freeze()
-    gc.set_threshold(10_000, 20, 50)
 
 
 def run_node(settings: Settings) -> None:

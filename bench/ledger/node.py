@@ -12,9 +12,10 @@ from ballot.ledger.machine import Erased
 from ballot.ledger.node import Node
 from ballot.ledger.rpc import RpcServer
 from ballot.ledger.store.lane import Statement
+from ballot.node.collector import relax_collector
 from ballot.node.config import Settings, read_settings
 from ballot.node.logs import configure
-from ballot.node.run import prepare_database, relax_collector
+from ballot.node.run import prepare_database
 
 
 class NoteMachine:

@@ -1,0 +1,14 @@
+"""The garbage collector of a node's processes."""
+
+import gc
+
+
+def relax_collector() -> None:
+    """Makes Python's garbage collector run less often, and ignore everything that is loaded now.
+
+    Every entry makes some dozens of objects, and they hardly ever form cycles. By default the collector would run every
+    few entries.
+    """
+    gc.collect()
+    gc.freeze()
+    gc.set_threshold(10_000, 20, 50)
