@@ -5,17 +5,22 @@
 # PYTHON_IMAGE may name a digest (python:3.11-slim-bookworm@sha256:...). Without a network, put the files of
 # deploy/requirements.txt, setuptools and wheel into wheels/ (`pip download -d wheels ...`) and build with --build-arg
 # PIP_NO_INDEX=1.
+#
+# For the compiled build, run `make wheels` on the same Debian and Python, and name the wheel:
+#
+#   docker build --build-arg PACKAGE="$(ls wheels/ballot_ledger-*-cp3*.whl)" -t ballot-ledger:0.1.0-compiled .
 ARG PYTHON_IMAGE=python:3.11-slim-bookworm
 
 FROM ${PYTHON_IMAGE} AS build
 ARG PIP_NO_INDEX
+ARG PACKAGE=.
 ENV PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_CACHE_DIR=1 PIP_ROOT_USER_ACTION=ignore
 WORKDIR /src
 RUN python3 -m venv /opt/ballot
 COPY . .
 # Every package by the hash of its file; compiled here, since the running image's file system is read-only.
 RUN /opt/ballot/bin/python -m pip install --find-links=wheels --require-hashes --requirement=deploy/requirements.txt \
-    && /opt/ballot/bin/python -m pip install --find-links=wheels --no-deps . \
+    && /opt/ballot/bin/python -m pip install --find-links=wheels --no-deps "$PACKAGE" \
     && /opt/ballot/bin/python -m pip uninstall --yes setuptools pip \
     && /opt/ballot/bin/python -m compileall -q /opt/ballot/lib
 

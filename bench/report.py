@@ -28,6 +28,11 @@ class Figures:
     p99_ms: float
 
 
+def numbers(_: click.Context, __: click.Parameter, text: str) -> list[int]:
+    """Reads an option such as `1,64,256`; empty for none."""
+    return [int(one) for one in text.split(",") if one]
+
+
 def figures_of(latencies_s: Iterable[float], took_s: float) -> Figures:
     """Raises IndexError when nothing was answered."""
     ordered = sorted(latencies_s)

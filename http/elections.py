@@ -38,7 +38,6 @@ from ..voting.draft import (
 from ..voting.known_keys import key_hash
 from ..voting.moment import to_time
 from ..voting.question import Question
-from ..voting.trustee import key_problem
 from .describe import ELECTION, route
 from .opening import open_election
 from .parse import B64, Cursor, Nothing
@@ -79,18 +78,11 @@ def trustee_view(trustee: TrusteeRow, viewer: bytes | None) -> TrusteeView:
         name=trustee.name,
         user=B64(viewer) if viewer and trustee.user == viewer else None,
         node=trustee.node,
-        status="released" if has_released(trustee) else status,
+        status="released" if trustee.released_at else status,
         fingerprint=None if trustee.n is None else key_hash(trustee.n).hex(),
         enrolled_at=trustee.enrolled_at,
-        released_at=trustee.released_at if has_released(trustee) else None,
+        released_at=trustee.released_at,
     )
-
-
-def has_released(trustee: TrusteeRow) -> bool:
-    """Whether the right key was released. A wrong one counts as missing, as in the count."""
-    if trustee.n is None or trustee.p is None or trustee.q is None:
-        return False
-    return not key_problem(trustee.n, trustee.p, trustee.q)
 
 
 class KeysEvent(msgspec.Struct, frozen=True):
@@ -103,7 +95,7 @@ class KeysEvent(msgspec.Struct, frozen=True):
     @classmethod
     def of(cls, status: str, draft: ElectionDraft, trustees: Sequence[TrusteeRow]) -> Self:
         nodes = any(trustee.node for trustee in trustees)
-        needed, released = draft.needed(len(trustees), nodes=nodes), sum(map(has_released, trustees))
+        needed, released = draft.needed(len(trustees), nodes=nodes), sum(bool(one.released_at) for one in trustees)
         return cls(needed, released, max(0, needed - released) if status == "published" and not nodes else 0)
 
 

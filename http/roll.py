@@ -2,6 +2,7 @@
 
 import asyncio
 import secrets
+from itertools import islice
 from typing import Annotated, Literal, cast, get_args
 
 import msgspec
@@ -12,6 +13,7 @@ from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.entry import decode_map
 from ..ledger.format.frame import read_u64, u64
 from ..ledger.store.vault import Vault
+from ..ledger.turns import in_turns
 from ..mail.address import normal_address
 from ..projections import mail_views, queries, rolls
 from ..voting import commands as c
@@ -25,7 +27,7 @@ from .problems import Refused
 from .roll_file import RefusedLine, RollBody, read_upload
 from .services import Routes, derive_id
 
-CHUNK = 500
+CHUNK = 250
 
 
 class RollAnswer(msgspec.Struct, frozen=True):
@@ -68,23 +70,15 @@ class Roll(Routes):
         weights = await self._ask(rolls.weights, election)
         if len(weights | set(upload.voters.values())) > MOST_WEIGHTS:
             raise Refused("TooManyWeights", f"an election has at most {MOST_WEIGHTS} different weights")
-        address_tag = self._services.deps.vault.address_tag
-        # In a thread, because it takes long for a large roll.
-        tags = await asyncio.to_thread(lambda: {address_tag(address): address for address in upload.voters})
-        gone, added = await self._ask(rolls.taken_off, election, list(tags)), None
-        if check is UNSET:
-            await self._restore(req, row, {voter: upload.voters[tags[tag]] for tag, voter in gone.items()})
-            added = await self._add(req, election, user, list(upload.voters.items()))
-        places = await self._ask(rolls.places, election, list(tags))
-        known = [
-            tag for tag in tags.keys() - gone.keys() if tag in places and (added is None or places[tag] not in added)
-        ]
-        for tag in known:
-            upload.refuse(*upload.lines[tags[tag]], "the address is on the roll already")
+        known, left = 0, iter(upload.voters.items())
+        for start in range(0, len(upload.voters), CHUNK):
+            command = derive_id(req, user, str(start)) if check is UNSET else None
+            for address in await self._add(req, row, command, dict(islice(left, CHUNK))):
+                upload.refuse(*upload.lines[address], "the address is on the roll already")
+                known += 1
         upload.refused.sort(key=lambda refused: refused.line)
         row = await self._ask(own_election, election, user)
-        accepted = len(upload.voters) - len(known)
-        return RollAnswer(accepted, len(known), upload.refused, row.roll_size, upload.unread)
+        return RollAnswer(len(upload.voters) - known, known, upload.refused, row.roll_size, upload.unread)
 
     async def _restore(self, req: Request, row: queries.ElectionRow, weights: dict[bytes, int]) -> None:
         """Puts voters back who were taken off the roll before."""
@@ -92,14 +86,22 @@ class Roll(Routes):
             command = derive_id(req, row.organiser, voter.hex())
             await self._record(c.ChangeVoter(command, row.election, row.organiser, voter, weight, row.eid or b""))
 
-    async def _add(self, req: Request, election: bytes, user: bytes, voters: list[tuple[str, int]]) -> set[int]:
-        """Adds the voters and returns their entries. The same request again continues where it stopped."""
-        added = set()
-        for start in range(0, len(voters), CHUNK):
-            command = derive_id(req, user, str(start))
-            new = [new_voter(self._services.deps.vault, *voter) for voter in voters[start : start + CHUNK]]
-            added.add((await self._record(c.AddVoters(command, election, user, new))).index)
-        return added
+    async def _add(
+        self, req: Request, row: queries.ElectionRow, command: bytes | None, weights: dict[str, int]
+    ) -> list[str]:
+        """Adds some voters, and returns the addresses that were on the roll already. Without a `command` it only looks.
+
+        The same command again adds nothing, so a repeated request continues where it stopped.
+        """
+        vault = self._services.deps.vault
+        new = await in_turns(lambda address: new_voter(vault, address, weights[address]), weights)
+        tags = {voter.tag: address for voter, address in zip(new, weights, strict=True)}
+        gone, added = await self._ask(rolls.taken_off, row.election, list(tags)), None
+        if command is not None:
+            await self._restore(req, row, {voter: weights[tags[tag]] for tag, voter in gone.items()})
+            added = (await self._record(c.AddVoters(command, row.election, row.organiser, new))).index
+        places = await self._ask(rolls.places, row.election, list(tags))
+        return [tags[tag] for tag, place in places.items() if place != added and tag not in gone]
 
 
 SALT_BYTES, VOTER_BYTES = 32, 16

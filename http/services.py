@@ -110,9 +110,13 @@ class Services:
         return decode_draft((await self.documents(connection, [row]))[row.election][0])
 
     async def record(self, command: Command, *, receipt: bool = False) -> Answer:
-        """Records a command. Raises Unavailable, and Refused with the name from `voting`."""
-        answer = await self.deps.ledger.submit(encode_command(command), receipt=receipt)
-        self.position.note(answer.index)
+        """Records a command. Raises Unavailable, and Refused with the name from `voting`.
+
+        A receipt is made from the log alone, so it does not wait for the tables.
+        """
+        answer = await self.deps.ledger.submit(encode_command(command), receipt=receipt, tables=not receipt)
+        if not receipt:
+            self.position.note(answer.index)
         if answer.refusal:
             log.info("refused by the ledger", extra={"command": type(command).__name__, "refusal": answer.refusal})
             raise Refused(answer.refusal, answer.detail)

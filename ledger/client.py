@@ -42,9 +42,9 @@ class Answer(msgspec.Struct, frozen=True, array_like=True):
 
 @dataclass(slots=True)
 class _Submission:
-    """Commands that came in one turn of the event loop and share a request. `how` is (receipt, timeout_s)."""
+    """Commands that came in one turn of the event loop and share a request. `how` is (receipt, tables, timeout_s)."""
 
-    how: tuple[bool, float]
+    how: tuple[bool, bool, float]
     size: int = 0
     commands: list[bytes] = field(default_factory=list)
     answers: list[asyncio.Future[Any]] = field(default_factory=list)
@@ -69,7 +69,7 @@ class LedgerClient:
         self._connecting = asyncio.Lock()
         self._asked: dict[int, asyncio.Future[Any]] = {}
         self._numbers = 0
-        self._collecting: dict[tuple[bool, float], _Submission] = {}
+        self._collecting: dict[tuple[bool, bool, float], _Submission] = {}
         self._sending: set[asyncio.Task[None]] = set()
 
     async def _connected(self) -> FrameProtocol:
@@ -118,9 +118,14 @@ class LedgerClient:
             timer.cancel()
             self._asked.pop(number, None)
 
-    async def submit(self, command: bytes, *, receipt: bool = False, timeout_s: float = 8.0) -> Answer:
-        """Records a command, or returns the name of the refusal. Raises Unavailable."""
-        loop, how = asyncio.get_running_loop(), (receipt, timeout_s)
+    async def submit(
+        self, command: bytes, *, receipt: bool = False, tables: bool = True, timeout_s: float = 8.0
+    ) -> Answer:
+        """Records a command, or returns the name of the refusal. Raises Unavailable.
+
+        `tables`: also waits until this node's tables show it. It is durable on a majority of the nodes before that.
+        """
+        loop, how = asyncio.get_running_loop(), (receipt, tables, timeout_s)
         batch = self._collecting.get(how)
         if batch is None or len(batch.commands) == MAX_BATCH or batch.size + len(command) > MAX_BATCH_BYTES:
             batch = self._collecting[how] = _Submission(how)

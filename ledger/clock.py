@@ -93,7 +93,7 @@ class Clock:
         A clock that has not answered could show anything. So the median of all clocks lies somewhere between two of
         those that did answer. One wrong clock must not decide because it answered first.
         """
-        counted = self._samples if self._counted is None else self._counted & self._samples.keys()
+        counted = self._samples if self._counted is None else self._samples.keys() & self._counted
         heard = sorted([0, *(self.offset_us(known) for known in counted)])
         missing = self._voters - len(heard)
         lowest, highest = (self._voters - 1) // 2 - missing, self._voters // 2

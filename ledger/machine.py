@@ -1,7 +1,6 @@
 """What the ledger needs from the software that uses it. The ledger itself knows only bytes."""
 
 from collections.abc import Iterable, Sequence
-from contextlib import AbstractContextManager
 from typing import NamedTuple, Protocol
 
 from .decision import Decision
@@ -40,10 +39,8 @@ class StateMachine(Protocol):
     def decide_forwarded(self, command: bytes, now_us: int) -> Decision:
         """The same for a command that another node sends, which may be dishonest."""
 
-    def checked(self, commands: Sequence[bytes]) -> AbstractContextManager[None]:
-        """While this lasts, the signatures in these commands need no other check here: this node's own HTTP worker has
-        checked them.
-        """
+    def checked(self, commands: Sequence[bytes]) -> None:
+        """The signatures in these commands need no other check here: this node's own HTTP worker has checked them."""
 
     def proposed(self, entries: Sequence[Entry]) -> None:
         """These entries were appended and are not committed yet. Later decisions must see them."""
@@ -51,13 +48,10 @@ class StateMachine(Protocol):
     def rewind(self) -> None:
         """Leadership began or ended: forgets everything that was proposed and is not committed."""
 
-    async def expect(self, entries: Sequence[Entry]) -> None:
-        """Loads what is needed to check these entries, which are applied next."""
-
     def erased(self, entry: Entry) -> Sequence[Erased]:
         """Which private parts a `PrivateErased` deletes: never more than it names."""
 
-    def apply(self, entries: Sequence[Entry]) -> Iterable[Statement]:
+    async def apply(self, entries: Sequence[Entry]) -> Iterable[Statement]:
         """The SQL statements that bring committed entries into the tables. The caller runs them in one transaction."""
 
     def applied(self, entries: Sequence[Entry]) -> None:

@@ -90,10 +90,10 @@ class RpcServer:
 
     async def _submit(self, argument: Any) -> list[Any]:
         """For each command the fields of an `Answer`, or the reason why there is none."""
-        commands, receipt, timeout_s = argument
+        commands, receipt, tables, timeout_s = argument
         node = self._node
-        with node.machine.checked(commands):
-            results = await node.forwarder.forward_all(commands, receipt=receipt, timeout_s=timeout_s)
+        node.machine.checked(commands)
+        results = await node.forwarder.forward_all(commands, receipt=receipt, timeout_s=timeout_s, tables=tables)
         recorded = [one.index for one in results if isinstance(one, Verdict) and not one.refusal]
         note = await self._checkpoint_over(max(recorded)) if receipt and recorded else None
         answers: list[Any] = []
@@ -128,15 +128,14 @@ class RpcServer:
         order, timeout_s = argument
         node = self._node
         place = node.members.current.origin, node.core.log.conf_index, node.settings.node
-        return (await self._submit([[signed(order, *place, node.cosigner.keys.rsa)], False, timeout_s]))[0]
+        return (await self._submit([[signed(order, *place, node.cosigner.keys.rsa)], False, True, timeout_s]))[0]
 
     async def _checkpoint_over(self, index: int) -> bytes:
         """A checkpoint with this entry, of a tree that this node has. Empty if none comes in time."""
         with suppress(TimeoutError):
             async with asyncio.timeout(CHECKPOINT_TIMEOUT_S):
                 note = await self._node.notes.covering(index)
-                if size_of(note) > self._node.applier.tree.size:
-                    await self._node.applier.reached(size_of(note))
+                await self._node.applier.grown.reached(size_of(note))
                 return note
         return b""
 

@@ -78,8 +78,12 @@ class NodeSettings:
     vault: Vault = field(repr=False)
     tick_ms: int = 15
     election_ticks: int = 12
-    heartbeat_ticks: int = 3
     clock_bound_us: int = 1_000_000
     clock_offset_us: int = 0
     drills: bool = False
     batch_ms: int = 0
+
+    @property
+    def heartbeat_ticks(self) -> int:
+        """A follower misses four heartbeats before it doubts the leader."""
+        return max(1, self.election_ticks // 4)

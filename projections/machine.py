@@ -2,8 +2,8 @@
 
 import logging
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Sequence
+from contextlib import suppress
 
 from psycopg import AsyncConnection
 
@@ -12,6 +12,7 @@ from ..ledger.format.entry import Entry
 from ..ledger.machine import Erased
 from ..ledger.store.lane import Lane, Statement
 from ..ledger.store.vault import Vault
+from ..ledger.turns import in_turns
 from ..voting import commands as c
 from ..voting import events as e
 from ..voting.attestation import refuse_malformed, refuse_unsigned
@@ -106,40 +107,30 @@ class ElectionMachine:
             return decision
         return refuse_unsigned(self._facts, asked) or refuse_malformed(decision) or decision
 
-    @contextmanager
-    def checked(self, commands: Sequence[bytes]) -> Iterator[None]:
-        ballots = set()
+    def checked(self, commands: Sequence[bytes]) -> None:
         for command in commands:
             with suppress(CommandError):
                 if isinstance(asked := decode_command(command), c.CastBallot):
-                    ballots.add((asked.election, asked.body))
-        self._standing.checked |= ballots
-        try:
-            yield
-        finally:
-            self._standing.checked -= ballots
+                    self._standing.checked(asked.election, asked.body)
 
     def proposed(self, entries: Sequence[Entry]) -> None:
         self._facts.proposed(entries)
-        # They were checked when they were decided.
-        casts = [entry for entry in entries if entry.kind == e.BallotCast.__name__]
-        self._standing.checked.update((entry.said(e.BallotCast).election, entry.private or b"") for entry in casts)
+        for entry in entries:
+            if entry.kind == e.BallotCast.__name__:  # It was checked when it was decided.
+                self._standing.checked(entry.said(e.BallotCast).election, entry.private or b"")
 
     def rewind(self) -> None:
         self._facts.rewind()
-        self._standing.checked.clear()
-
-    async def expect(self, entries: Sequence[Entry]) -> None:
-        assert self._reader is not None
-        await self._standing.load(self._reader, entries)
-        await self._erasures.look(self._reader, entries)
 
     def erased(self, entry: Entry) -> Sequence[Erased]:
         is_void = not next(changes for index, changes in self._folded if index == entry.index)
         return () if is_void else self._erasures.of(entry)
 
-    def apply(self, entries: Sequence[Entry]) -> list[Statement]:
-        self._folded = [(entry.index, self._fold(entry)) for entry in entries]
+    async def apply(self, entries: Sequence[Entry]) -> list[Statement]:
+        assert self._reader is not None
+        await self._standing.load(self._reader, entries)
+        await self._erasures.look(self._reader, entries)
+        self._folded = await in_turns(lambda entry: (entry.index, self._fold(entry)), entries)
         return statements(self._folded)
 
     def _fold(self, entry: Entry) -> list[Change]:

@@ -8,7 +8,7 @@ from psycopg.rows import tuple_row
 
 from .rows import Connection, column, fetch, first, select
 
-READ_AT_ONCE = 2000
+READ_AT_ONCE = 1000
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,9 @@
 """The public rows that `voting.rules` needs to check an entry, as they are before it."""
 
 import logging
+from collections import OrderedDict
 from collections.abc import Sequence
+from hashlib import sha256
 from typing import Any
 
 import msgspec
@@ -21,20 +23,26 @@ from .rows import Connection
 log = logging.getLogger("ballot.rules")
 
 KEEP_ROWS = 10_000
+KEEP_CHECKED = 4000
 
 
 class Standing(KeptRows):
-    """`void` counts the entries that broke a rule. `checked` are ballots, each with its election, whose
-    signatures this node has checked already: as the leader, or in its HTTP worker. Private parts can be judged
-    only with an `address_tag`.
-    """
+    """`void` counts the entries that broke a rule. Private parts can be judged only with an `address_tag`."""
 
     def __init__(self, address_tag: AddressTag | None = None) -> None:
         super().__init__(KEEP_ROWS)
         self._address_tag = address_tag
         self._claims: dict[int, list[Claim]] = {}
         self.void = 0
-        self.checked: set[tuple[bytes, bytes]] = set()
+        self._checked: OrderedDict[bytes, bytes] = OrderedDict()
+
+    def checked(self, election: bytes, ballot: bytes) -> None:
+        """This node has checked the ballot's signatures already: as the leader, or in its HTTP worker. Some ballots
+        never reach the log, so the oldest are forgotten.
+        """
+        self._checked[sha256(ballot).digest()] = election
+        if len(self._checked) > KEEP_CHECKED:
+            self._checked.popitem(last=False)
 
     def get(self, table: str, *key: Any) -> Row | None:
         return self._kept[table, key]
@@ -79,8 +87,7 @@ class Standing(KeptRows):
         if entry.kind != e.BallotCast.__name__ or entry.private is None:
             return entry
         cast = entry.said(e.BallotCast)
-        is_checked = (cast.election, entry.private) in self.checked
-        self.checked.discard((cast.election, entry.private))
+        is_checked = self._checked.pop(sha256(entry.private).digest(), None) == cast.election
         is_usual = entry.public == e.BallotCast(election=cast.election, eid=cast.eid).encode()
         if is_usual and (is_checked or refuse_unsigned(self, c.CastBallot(cast.election, entry.private)) is None):
             return entry

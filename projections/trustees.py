@@ -1,8 +1,10 @@
 """The trustees of elections, and their released keys."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from ..ledger.turns import in_turns
+from ..voting.trustee import key_problem
 from .rows import Connection, column, fetch, select
 
 
@@ -55,9 +57,17 @@ where trustees.election = %b order by trustees.number"""
 async def of(connection: Connection, elections: Sequence[bytes]) -> dict[bytes, list[TrusteeRow]]:
     """The trustees of each of these elections, by their numbers. Those who have not enrolled yet come last."""
     found: dict[bytes, list[TrusteeRow]] = {election: [] for election in elections}
-    for trustee in await fetch(connection, TrusteeRow, _ALL, (list(elections), list(elections))):
+    rows = await fetch(connection, TrusteeRow, _ALL, (list(elections), list(elections)))
+    for trustee in await in_turns(_without_wrong_key, rows):
         found[trustee.election].append(trustee)
     return found
+
+
+def _without_wrong_key(trustee: TrusteeRow) -> TrusteeRow:
+    """A wrong key counts as missing, as in the count. The first check of a key takes about 10 ms."""
+    if trustee.n and trustee.p and trustee.q and key_problem(trustee.n, trustee.p, trustee.q):
+        return replace(trustee, p=None, q=None, released_at=None)
+    return trustee
 
 
 async def invited_as(connection: Connection, election: bytes, tag: bytes) -> bytes | None:

@@ -4,6 +4,7 @@ import asyncio
 import logging
 import time
 from collections.abc import Awaitable, Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -11,7 +12,8 @@ from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
 from ballot.ledger.format import rsa
 from ballot.loop_watch import LoopWatch
-from tests.support.held import accused
+from ballot.node.logs import JsonLines
+from tests.support.held import accused, logged
 
 LIMIT_S = 0.03
 
@@ -76,3 +78,10 @@ def test_a_function_that_holds_a_loop_again_and_again_is_accused_and_no_slow_mac
     assert len(accused([told(), told(where="tally.py:8 count < jobs.py:9 run"), told(70)])) == 3
     for innocent in (told(50), told(waited_ms=30), told(where="")):
         assert accused([innocent] * 5 + [told()] * 2 + [told(where="board.py:7 sort")]) == []
+
+
+def test_what_a_node_logs_about_its_loop_is_found_by_the_tests_of_clusters(tmp_path: Path) -> None:
+    with (tmp_path / "log").open("wb") as file:
+        for name in ("ballot.loop", "ballot.node"):
+            JsonLines(file).emit(logging.makeLogRecord({"name": name, "msg": "ballot.loop", "ms": 70}))
+    assert [line["ms"] for line in logged([tmp_path / "log"], log="ballot.loop")] == [70]

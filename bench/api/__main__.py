@@ -18,9 +18,11 @@ from rich.console import Console
 from ballot.local.ports import free_port
 from ballot.node.serve import gunicorn_command, stop_all
 from ballot.voting.ballot import parse_ballot, verify_credential, verify_signature
+from bench import goals
 from bench.audit.voters import make_ballots
 from bench.processes import own_cpu_s
 from bench.report import Row, medians, show
+from tests.support.held import leaders
 from tests.support.postgres import running_postgres
 
 from .ours import Nodes
@@ -35,7 +37,8 @@ WORKERS = 2
 @click.option("--ballots", default=4000, show_default=True, help="Ballots of each measurement.")
 @click.option("--rounds", default=3, show_default=True, help="Repetitions in turn with the ceilings; medians count.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON document.")
-def main(clients: int, ballots: int, rounds: int, as_json: bool) -> None:
+@goals.option
+def main(clients: int, ballots: int, rounds: int, as_json: bool, check: bool) -> None:
     """Cast ballots over HTTP through three nodes with all checks on, as fast as they are taken.
 
     Beside it, in the same run and under the same gunicorn: a bare app that answers the same body (echo), one that also
@@ -45,11 +48,12 @@ def main(clients: int, ballots: int, rounds: int, as_json: bool) -> None:
     try:
         with console.status("starting three nodes"):
             nodes.start()
-            booth = nodes.open()
+            booth, first = nodes.open(), leaders(nodes.cluster)
         with console.status(f"making {ballots * (rounds + 1)} ballots"):
             made = make_ballots(booth, ballots * (rounds + 1))
         with console.status("measuring"), _ceilings(booth.registrar.modulus) as ports:
             runs = _measure(nodes, ports, [made[i :: rounds + 1] for i in range(rounds + 1)], clients)
+        changes = leaders(nodes.cluster) - first
     finally:
         nodes.stop()
     rows = {name: {"servers": name, **medians(several)} for name, several in runs.items()}
@@ -60,6 +64,9 @@ def main(clients: int, ballots: int, rounds: int, as_json: bool) -> None:
     whole["us_signature_checks"] = _signature_us(booth.registrar.modulus, made[:300])
     whole["us_lock"] = whole["us_HTTP"] - without["us_HTTP"] + whole["us_Redis"]
     show({f"ballots cast by {clients} clients, us of processor time a ballot": list(rows.values())}, as_json)
+    if check:
+        ratio = rows["stored"]["three_nodes_reach"]
+        goals.compare({f"ballots, of a single server's rate, clients: {clients}": ratio, goals.NEW_LEADERS: changes})
 
 
 def _measure(

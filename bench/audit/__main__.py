@@ -8,7 +8,8 @@ from tempfile import TemporaryDirectory
 
 import click
 
-from bench.report import Row, progress, show
+from bench import goals
+from bench.report import Row, numbers, progress, show
 
 from .bare import run_bare
 from .making import make_export
@@ -16,15 +17,14 @@ from .ours import run_ours
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
-@click.option(
-    "--lengths", default="10000,100000,1000000", show_default=True, help="Entries of the logs, separated by ,"
-)
+@click.option("--lengths", default="10000,300000", show_default=True, callback=numbers, help="Entries of the logs.")
 @click.option("--workers", default=os.cpu_count() or 1, show_default=True, type=click.IntRange(1))
 @click.option(
     "--folder", type=click.Path(file_okay=False, path_type=Path), help="Keep the logs there, and use them again."
 )
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON document.")
-def main(lengths: str, workers: int, folder: Path | None, as_json: bool) -> None:
+@goals.option
+def main(lengths: list[int], workers: int, folder: Path | None, as_json: bool, check: bool) -> None:
     """Audit and rebuild logs of several lengths, made for it: real elections of up to 25,000 voters, one after another.
 
     Beside each audit of the signatures, half before and half after it, the same number of the same verifications in a
@@ -35,10 +35,13 @@ def main(lengths: str, workers: int, folder: Path | None, as_json: bool) -> None
         place = folder or Path(temporary)
         place.mkdir(parents=True, exist_ok=True)
         rows = []
-        for entries in sorted(int(one) for one in lengths.split(",")):
+        for entries in lengths:
             path = place / f"{entries}.ballots"
             rows.append(measure(path, _made(path, entries, workers), workers))
     show({f"audit and rebuild, {workers} processes": rows}, as_json)
+    if check:
+        names = [f"audit, of the bare loop's rate, entries: {entries}" for entries in lengths]
+        goals.compare({name: row["ratio"] for name, row in zip(names, rows, strict=True)})
 
 
 def measure(path: Path, counts: Mapping[str, int], workers: int) -> Row:

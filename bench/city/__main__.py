@@ -79,6 +79,17 @@ def _print_parts(console: Console, day: Day) -> None:
     for step in STEPS:
         waits.add_row(step, f"{sum(one.steps[step] for one in day.polled) / day.voters * 1000:.0f}")
     console.print(waits)
+    for kind, most in day.memory.items():
+        console.print(f"most memory of {kind}: {most:.0f} MiB")
+    print_held(console, day)
+
+
+def print_held(console: Console, day: Day) -> None:
+    """With BALLOT_HELD_MS=20 in the environment: the longest turns of the nodes' event loops."""
+    if day.held:
+        console.print(f"{day.voters:,} voters: {len(day.held)} long turns of event loops. The longest:")
+    for turn in sorted(day.held, key=lambda turn: -turn["ms"])[:10]:
+        console.print(f"{turn['ms']:>5} ms  {turn.get('part', 'ledger')}  {turn['where']}", soft_wrap=True)
 
 
 def facts(day: Day) -> list[tuple[str, str, bool]]:
@@ -97,7 +108,7 @@ def facts(day: Day) -> list[tuple[str, str, bool]]:
         ("recorded and not there, there and not recorded", f"{lost}, {strange}", lost == strange == 0),
         ("cast again for want of an answer", f"{again}, of which {known} were recorded already", True),
         ("without a leader", f"{day.gap_s:.2f} s as voters saw it; a new one after {day.election_s:.2f} s", True),
-        ("leaders", f"{day.leaders}, one of them killed", True),
+        ("leaders", f"{day.leaders}, one of them killed", day.leaders == 2),
         ("mails", f"{day.mails:,}", True),
         ("the count", "that of the ballots cast" if counted == drawn else "WRONG", counted == drawn),
         ("attested by", f"{agreeing} nodes", agreeing == len(results["attestations"]) and not results["disputed"]),

@@ -2,6 +2,7 @@
 
 import asyncio
 import multiprocessing
+import os
 import re
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
@@ -10,7 +11,6 @@ from dataclasses import dataclass, field
 from functools import partial
 from itertools import pairwise
 from multiprocessing.connection import Connection
-from pathlib import Path
 from typing import Any
 
 from ballot.client import board
@@ -31,6 +31,7 @@ from ballot.voting.question import Question
 from bench import smtp
 from bench.primes import make_pairs
 from bench.processes import memory_mib, with_children
+from tests.support.held import leaders, logged
 
 from .precinct import Citizen, Orders, Polled, address_of, run_precinct
 
@@ -52,7 +53,7 @@ _CODE = re.compile(rb"^Your code: (\d+)\r$", re.MULTILINE)
 @dataclass
 class Day:
     """What the day brought. `parts` are (what, seconds), `polled` is what each precinct's voters saw, and `memory` the
-    most that one process of a kind had, in MiB.
+    most that one process of a kind had, in MiB. `held` are the log lines about event loops.
     """
 
     question: Question
@@ -62,6 +63,7 @@ class Day:
     killed_at: float = 0.0
     election_s: float = 0.0
     leaders: int = 0
+    held: list[dict[str, Any]] = field(default_factory=list)
     mails: int = 0
     names: set[bytes] = field(default_factory=set)
     results: dict[str, Any] = field(default_factory=dict)
@@ -93,7 +95,14 @@ class Town:
         self._mail_port = free_port()
         mail = {"BALLOT_MAILBOX": "", "BALLOT_SMTP_URL": f"smtp+plain://127.0.0.1:{self._mail_port}"}
         sparing = {"BALLOT_BATCH_MS": str(BATCH_MS), "BALLOT_ELECTION_MS": str(ELECTION_MS)}
-        self.cluster = Cluster.temporary(settings={"BALLOT_AUTH_PER_CLIENT": "0", **sparing, **mail})
+        self.cluster = Cluster.temporary(
+            settings={
+                "BALLOT_AUTH_PER_CLIENT": "0",
+                "BALLOT_HELD_MS": os.environ.get("BALLOT_HELD_MS", "0"),
+                **sparing,
+                **mail,
+            }
+        )
         self._codes: asyncio.Queue[str] = asyncio.Queue()
         self._lines: list[Connection] = []
         self.day = Day(sample.question, answers)
@@ -113,7 +122,8 @@ class Town:
         nodes = self.cluster.nodes
         kinds = {"a ledger process": [node.ledger_pid for node in nodes], "an HTTP worker": _workers(nodes)}
         self.day.memory = {kind: max(memory_mib(pid)[1] for pid in pids) for kind, pids in kinds.items()}
-        self.day.leaders = sum(_times_led(node.log) for node in nodes)
+        self.day.leaders = leaders(self.cluster)
+        self.day.held = list(logged((node.log for node in nodes), log="ballot.loop"))
         return self.day
 
     async def _hold(self) -> None:
@@ -283,12 +293,6 @@ def _listen(line: Connection, count: Callable[[int], None], ended: asyncio.Futur
         ended.set_result(said)
     else:
         count(said)
-
-
-def _times_led(log: Path) -> int:
-    """How often a node became the leader."""
-    with log.open("rb") as lines:
-        return sum(b'"role":"leader"' in line for line in lines)
 
 
 def _workers(nodes: Sequence[ClusterNode]) -> list[int]:

@@ -6,7 +6,7 @@ import click
 from rich.console import Console
 from rich.table import Table
 
-from bench.city.__main__ import hold, only_open
+from bench.city.__main__ import hold, only_open, print_held
 from bench.city.run import Day
 
 
@@ -22,10 +22,14 @@ def main(sizes: str, rolls: bool, as_json: bool) -> None:
     measure = only_open if rolls else hold
     days = [measure(int(size), console=Console(stderr=True, highlight=False)) for size in sizes.split(",")]
     if as_json:
-        rows = {day.voters: {"seconds": dict(day.parts), "memory_mib": day.memory} for day in days}
+        rows = {
+            day.voters: {"seconds": dict(day.parts), "memory_mib": day.memory, "leaders": day.leaders} for day in days
+        }
         click.echo(json.dumps(rows))
     else:
         Console(width=120).print(table_of(days))
+        for day in days:
+            print_held(Console(highlight=False), day)
 
 
 def table_of(days: list[Day]) -> Table:
@@ -34,6 +38,7 @@ def table_of(days: list[Day]) -> Table:
         table.add_row(what, *(f"{day.parts[at][1] / day.voters * 1000:.2f}" for day in days))
     for kind in days[0].memory:
         table.add_row(f"most memory of {kind}, MiB", *(f"{day.memory[kind]:.0f}" for day in days))
+    table.add_row("leaders", *(str(day.leaders) for day in days))
     return table
 
 

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Sequence
-from contextlib import AbstractContextManager, nullcontext
 
 import uvloop
 
@@ -34,17 +33,14 @@ class NoteMachine:
 
     decide_forwarded = decide
 
-    def checked(self, commands: Sequence[bytes]) -> AbstractContextManager[None]:
-        return nullcontext()
+    def checked(self, commands: Sequence[bytes]) -> None: ...
 
     def proposed(self, entries: Sequence[Entry]) -> None: ...
 
     def rewind(self) -> None: ...
 
-    def apply(self, entries: Sequence[Entry]) -> Sequence[Statement]:
+    async def apply(self, entries: Sequence[Entry]) -> Sequence[Statement]:
         return []
-
-    async def expect(self, entries: Sequence[Entry]) -> None: ...
 
     def erased(self, entry: Entry) -> Sequence[Erased]:
         return ()

@@ -41,10 +41,12 @@ class Ledger:
         self.cluster.remove()
 
     async def append(self, client: int) -> tuple[int, int]:
-        """Appends 1 KiB. Returns (name, index): the name, never used again, is what the entry's data begins with."""
+        """Appends 1 KiB and, like a ballot, does not wait for the tables. Returns (name, index): the name, never used
+        again, is what the entry's data begins with.
+        """
         name = next(self._names)
         data = name.to_bytes(NAME_BYTES, "big") + _PADDING
-        return name, (await self.clients[client % len(self.clients)].submit(data)).index
+        return name, (await self.clients[client % len(self.clients)].submit(data, tables=False)).index
 
     async def last_index(self) -> int:
         return max([int((await client.status())["last"]) for client in self.clients])

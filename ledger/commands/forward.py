@@ -58,17 +58,29 @@ class Forwarder:
             raise result
         return result
 
-    async def forward_all(self, commands: Sequence[bytes], *, receipt: bool, timeout_s: float) -> list[Result]:
-        """The same for several commands. Errors are returned, so that one command does not spoil the others."""
+    async def forward_all(
+        self, commands: Sequence[bytes], *, receipt: bool, timeout_s: float, tables: bool = True
+    ) -> list[Result]:
+        """The same for several commands. Errors are returned, so that one command does not spoil the others.
+
+        Without `tables` it returns as soon as the results are committed and on this node's disk.
+        """
         loop = asyncio.get_running_loop()
         waiting = [_Waiting(Request(command, receipt), loop.create_future()) for command in commands]
         if not self._waiting:
             loop.call_soon(self._send)
         self._waiting += waiting
         unknown = Unavailable(f"no majority of the nodes answered within {timeout_s:g} s")
-        timer = loop.call_later(timeout_s, _fail, waiting, unknown)
+        ends = loop.time() + timeout_s
+        timer = loop.call_at(ends, _fail, waiting, unknown)
         try:
-            return [await one.verdict for one in waiting]
+            results = [await one.verdict for one in waiting]
+            if tables:
+                async with asyncio.timeout_at(ends):
+                    await self._applier.reached(max([0, *(one.index for one in results if isinstance(one, Verdict))]))
+            return results
+        except TimeoutError:
+            return [Unavailable(f"this node's tables did not follow within {timeout_s:g} s")] * len(commands)
         finally:
             timer.cancel()
             _fail(waiting, unknown)
@@ -138,16 +150,16 @@ class Forwarder:
         return [_encode(outcome) for outcome in await self._queue.decide_all(requests)]
 
     async def _settled(self, verdicts: Sequence[Verdict], asking: Sequence[_Waiting]) -> None:
-        """Waits until this node has applied each of these places, or knows that another entry is there."""
+        """Waits until each of these places is committed and in this node's tree, or has another entry."""
         while waiting := [verdict.index for verdict in verdicts if not self._is_settled(verdict)]:
             if all(one.verdict.done() for one in asking):
                 return  # A dishonest leader may name a place that never comes.
             with suppress(TimeoutError):
                 async with asyncio.timeout(SETTLE_S):
-                    await self._applier.reached(max(waiting))
+                    await self._applier.grown.reached(max(waiting))
 
     def _is_settled(self, verdict: Verdict) -> bool:
-        if self._applier.applied >= verdict.index:
+        if self._applier.grown.index >= verdict.index:
             return True
         return self._core.term > verdict.term and self._core.log.term(verdict.index) != verdict.term
 

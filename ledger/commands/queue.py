@@ -22,14 +22,13 @@ from ..format.entry import MAX_PAYLOAD_BYTES, Entry
 from ..raft.belief import Lie
 from ..raft.core import LEADER, RaftCore
 from ..raft.messages import ConfRefused, NotLeader, Overloaded, Ticket
+from ..turns import TURN_S
 
 log = logging.getLogger("ballot.queue")
 
 MAX_BATCH = 1000
 MAX_WAITING = 4 * MAX_BATCH
 PACE_S = 0.01
-TURN_S = 0.015
-"""After so much processor time the rest of a batch waits, so that heartbeats go out."""
 
 
 class Verdict(msgspec.Struct, frozen=True):
@@ -182,18 +181,18 @@ class CommandQueue:
             self._since = time.monotonic()
             await asyncio.sleep(0)
             self._decide_some()
+        self._wake()
 
     def _decide_some(self) -> None:
         """Decides for one turn of the event loop. Within a turn this node cannot stop leading."""
         no = None if self._may_decide() else self._not_leading()
-        until, left = time.thread_time() + TURN_S, iter(self._batch)
+        until, left = time.monotonic() + TURN_S, iter(self._batch)
         for together, request in left:
             if not together.answer.done():
                 together.add(no or self._outcome(request))
-            if time.thread_time() >= until:
+            if time.monotonic() >= until:
                 break
         self._batch = list(left)
-        self._wake()
 
     def _outcome(self, request: Request) -> Outcome:
         try:

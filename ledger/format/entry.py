@@ -29,6 +29,7 @@ ZERO_HASH = bytes(32)
 SALT_BYTES = 32
 MAX_PAYLOAD_BYTES = 16 << 20
 MAX_KIND = 64
+SHORT_BYTES = 1024
 NEVER_US = 2**63 - 1
 
 
@@ -70,7 +71,8 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
         """The public payload as the type `kind`. Read only once. Raises EntryError, msgspec.ValidationError."""
         held = self.__dict__.get("_said")
         if type(held) is not kind:
-            held = self.__dict__["_said"] = msgspec.convert(self.fields, kind, builtin_types=(bytes,))
+            held = _as_we_write(self.public, kind) or msgspec.convert(self.fields, kind, builtin_types=(bytes,))
+            self.__dict__["_said"] = held
         return held
 
     @property
@@ -87,6 +89,19 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
     def private_fields(self) -> dict[str, Any]:
         """The private payload, decoded. Empty if there is none."""
         return {} if self.private is None else decode_map(self.private)
+
+
+def _as_we_write(payload: bytes, kind: type[T]) -> T | None:
+    """Reads a short payload in one step, if it has exactly the bytes that this version writes. Other bytes could mean
+    something else to the strict reader, which decides.
+    """
+    if len(payload) > SHORT_BYTES:
+        return None
+    try:
+        value = msgspec.msgpack.decode(payload, type=kind)
+    except (ValueError, msgspec.MsgspecError, RecursionError):
+        return None
+    return value if msgspec.msgpack.encode(value) == payload else None
 
 
 def entry_of(

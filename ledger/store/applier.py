@@ -1,11 +1,11 @@
 """Applies committed entries to the Merkle tree and the tables.
 
-Tree, tables and position change in one transaction (rule R4 in docs/consensus.md). This runs beside the writing of new
-entries.
+An entry goes into the tree at once: a receipt needs no more. It goes into the tables at once if somebody waits for that
+on this node. Otherwise the entries of a moment share one transaction. The stored tree, the tables and the position
+always change together (rule R4 in docs/consensus.md).
 """
 
 import asyncio
-import heapq
 import logging
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from hashlib import sha256
@@ -14,16 +14,22 @@ from typing import Any
 from psycopg import AsyncConnection
 
 from ..format.entry import ZERO_HASH, Entry, EntryError, prev_hash_of
+from ..format.members import CONF_KINDS
 from ..format.merkle import TILE_WIDTH, TileId, Tree, edge_tiles, leaf_hash
 from ..machine import StateMachine
 from .lane import Lane, Statement, array
 from .takeover import APPLIER_LOCK, take_over
+from .watermark import Watermark
 
 log = logging.getLogger("ballot.apply")
 
 ERASED = "PrivateErased"
-MAX_BATCH = 100
-"""So many entries share a transaction. Checking more ballots would hold the event loop for too long."""
+URGENT = CONF_KINDS | {"TermOpened"}
+"""The node itself waits until these are applied."""
+REST_S = 0.05
+"""So long the tables rest after a transaction, unless somebody waits."""
+MAX_BATCH, MAX_BATCH_BYTES = 200, 256 << 10
+"""A transaction is full with so many entries, or bytes. More would hold the event loop for too long."""
 
 _KEEP_TILE = "insert into ledger_tile values ($1::bigint, $2, $3)"
 _NOTE_ERASED = """
@@ -44,7 +50,7 @@ Told = Callable[[Sequence[Entry]], None]
 
 class Applier:
     """`read(first, last)` returns committed entries. Of each batch, `on_grown(entries)` is called when it is in the
-    tree, and `on_applied(entries)` when it is in the tables.
+    tree, and `on_applied(entries)` when it is in the tables. `grown` is the last entry in the tree.
     """
 
     def __init__(self, dsn: str, machine: StateMachine, read: Read, on_grown: Told, on_applied: Told) -> None:
@@ -54,11 +60,17 @@ class Applier:
         self._reader: AsyncConnection[Any] | None = None
         self._target = 0
         self._more = asyncio.Event()
-        self._waiting: list[tuple[int, int, asyncio.Future[None]]] = []
-        self._waiters = 0
-        self.applied = 0
+        self._batch: list[Entry] = []
+        self._batch_bytes = 0
+        self._resting: asyncio.TimerHandle | None = None
+        self.grown, self._applied = Watermark(), Watermark()
         self.tree = Tree()
         self._head = ZERO_HASH
+
+    @property
+    def applied(self) -> int:
+        """The last entry in the tables."""
+        return self._applied.index
 
     async def open(self) -> None:
         """Restores position and tree, and ends other processes that apply here. Raises EntryError, TileError."""
@@ -72,8 +84,9 @@ class Applier:
         cursor = await connection.execute("select index from ledger_applied")
         row = await cursor.fetchone()
         assert row is not None
-        self.applied = row[0]
+        self._applied.rise(row[0])
         await self._restore_tree()
+        self.grown.rise(self.tree.size)
 
     async def _restore_tree(self) -> None:
         assert self._reader is not None
@@ -123,30 +136,54 @@ class Applier:
         while True:
             await self._more.wait()
             self._more.clear()
-            while self.applied < self._target:
-                for batch in _batches(await self._read(self.applied + 1, self._target)):
-                    await self._apply(batch)
+            while self.tree.size < self._target:
+                await self._grow(await self._read(self.tree.size + 1, self._target))
+            if self._resting is None or self._applied.is_awaited(self.tree.size):
+                await self._apply()
 
-    async def _apply(self, entries: Sequence[Entry]) -> None:
-        assert self._lane is not None
+    async def _grow(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
+            if entry.kind == ERASED:
+                await self._apply()  # An erasure begins a batch: it depends on everything before it.
             self._check_follows(entry.index, entry.prev_hash)
             self.tree.append(leaf_hash(entry.header))
             self._head = entry.hash
-        self._on_grown(entries)
+            self._batch.append(entry)
+            self._batch_bytes += entry.size
+            if entry.kind in URGENT or len(self._batch) == MAX_BATCH or self._batch_bytes >= MAX_BATCH_BYTES:
+                await self._apply()
+        self._tell_grown()
+
+    def _tell_grown(self) -> None:
+        if new := self.tree.size - self.grown.index:
+            self._on_grown(self._batch[-new:])
+            self.grown.rise(self.tree.size)
+
+    async def _apply(self) -> None:
+        """Brings the tables as far as the tree is."""
+        assert self._lane is not None
+        if not self._batch:
+            return
+        self._tell_grown()
+        entries, self._batch, self._batch_bytes = self._batch, [], 0
         await asyncio.sleep(0)  # A signature for the leader leaves first.
         last = entries[-1].index
         # This comes first: if an older process of this node still applies entries, the second one fails here.
         move: Statement = "select ledger_apply($1, $2)", (self.applied, last)
         tiles = [(_KEEP_TILE, tile) for tile in self.tree.completed_tiles()]
-        await self._machine.expect(entries)
-        changes = self._machine.apply(entries)
+        changes = await self._machine.apply(entries)
         await self._lane.run([move, *changes, *self._erasing(entries), *tiles])
-        self.applied = last
+        self._applied.rise(last)
         self._machine.applied(entries)
         log.debug("entries applied", extra={"first": entries[0].index, "last": self.applied})
-        self._wake()
         self._on_applied(entries)
+        if self._resting is not None:
+            self._resting.cancel()
+        self._resting = asyncio.get_running_loop().call_later(REST_S, self._end_rest)
+
+    def _end_rest(self) -> None:
+        self._resting = None
+        self._more.set()
 
     def _erasing(self, entries: Sequence[Entry]) -> Iterator[Statement]:
         """Deletes the private parts that a committed PrivateErased names. A trigger in the database checks it again."""
@@ -159,38 +196,11 @@ class Applier:
 
     async def reached(self, index: int) -> None:
         """Waits until everything up to `index` is applied here."""
-        if self.applied >= index:
-            return
-        future: asyncio.Future[None] = asyncio.get_running_loop().create_future()
-        self._waiters += 1
-        waiter = (index, self._waiters, future)
-        heapq.heappush(self._waiting, waiter)
-        try:
-            await future
-        except asyncio.CancelledError:
-            # The index may never come, so do not keep the waiter for ever.
-            if waiter in self._waiting:
-                self._waiting.remove(waiter)
-                heapq.heapify(self._waiting)
-            raise
-
-    def _wake(self) -> None:
-        while self._waiting and self._waiting[0][0] <= self.applied:
-            future = heapq.heappop(self._waiting)[2]
-            if not future.done():
-                future.set_result(None)
+        if self.applied < index:
+            self._more.set()
+            await self._applied.reached(index)
 
     async def close(self) -> None:
         for connection in (self._lane, self._reader):
             if connection is not None:
                 await connection.close()
-
-
-def _batches(entries: Sequence[Entry]) -> Iterator[Sequence[Entry]]:
-    """An erasure begins a batch: it depends on everything before it."""
-    first = 0
-    for place, entry in enumerate(entries):
-        if place > first and (entry.kind == ERASED or place - first == MAX_BATCH):
-            yield entries[first:place]
-            first = place
-    yield entries[first:]

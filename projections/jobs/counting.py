@@ -2,8 +2,8 @@
 
 This work would block the ledger process, and the other nodes would think that it is dead.
 
-The leader opens the ballots with the released keys and publishes their seeds. With a seed anybody opens a ballot ten
-times as fast, with the same result. So all nodes count with the seeds.
+The leader opens and counts the ballots with the released keys, and publishes their seeds. With a seed anybody opens a
+ballot ten times as fast, with the same result. So the other nodes count with the seeds.
 """
 
 import asyncio
@@ -14,7 +14,7 @@ from collections.abc import AsyncGenerator, AsyncIterator, Callable, Sequence
 from concurrent.futures import BrokenExecutor, ProcessPoolExecutor
 from functools import lru_cache
 from multiprocessing import get_context
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from ...ledger.child import end_with_parent
 from ...ledger.format import rsa
@@ -28,11 +28,16 @@ NICE = 10
 
 Primes = dict[int, tuple[bytes, bytes]]
 """The released (p, q) by the trustee's number."""
-Board = AsyncIterator[list[bytes]]
-"""The ballots in their order, in small parts."""
 Part = tuple[list[bytes], Sequence[bytes]]
 """Ballots in their order, and a seed for each, empty for an invalid ballot."""
 T = TypeVar("T")
+
+
+class OpenedPart(NamedTuple):
+    """The true seeds of some ballots, and their count for `BoardCounter.document`."""
+
+    seeds: list[bytes]
+    counted: bytes
 
 
 class BoardCounter:
@@ -41,23 +46,19 @@ class BoardCounter:
     def __init__(self) -> None:
         self._pool: ProcessPoolExecutor | None = None
 
-    async def open(
-        self, definition: bytes, keys: Primes, board: AsyncIterator[list[bytes]]
-    ) -> AsyncGenerator[bytes, None]:
-        """The ballots' seeds, in their order. Raises BrokenExecutor if a process was ended: begin again."""
-        parts = ((definition, keys, ballots) async for ballots in board)
-        async for seeds in self._each(find_seeds, parts):
-            for seed in seeds:
-                yield seed
+    def open(self, definition: bytes, keys: Primes, board: AsyncIterator[Part]) -> AsyncGenerator[OpenedPart, None]:
+        """Opens and counts each part. If a seed does not open its ballot, the keys do.
 
-    async def count(self, definition: bytes, keys: Primes, board: AsyncIterator[Part]) -> bytes:
-        """The count document. If a seed does not open its ballot, the keys do. Raises BrokenExecutor."""
-        parts = ((definition, keys, *part) async for part in board)
-        counted = [count async for count in self._each(count_part, parts)]
-        [document] = [found async for found in self._each(finish, _one((definition, counted)))]
+        Raises BrokenExecutor if a process was ended: begin again.
+        """
+        return self._each(open_part, ((definition, keys, *part) async for part in board))
+
+    async def document(self, definition: bytes, counts: Sequence[bytes]) -> bytes:
+        """The count document, from the counts of all parts. Raises BrokenExecutor."""
+        [document] = [found async for found in self._each(finish, _one((definition, counts)))]
         return document
 
-    async def _each(self, work: Callable[..., T], parts: AsyncIterator[tuple[object, ...]]) -> AsyncIterator[T]:
+    async def _each(self, work: Callable[..., T], parts: AsyncIterator[tuple[object, ...]]) -> AsyncGenerator[T, None]:
         """The results in the order of the parts. The next parts are worked on meanwhile."""
         if self._pool is None:
             self._pool = ProcessPoolExecutor(CORES, mp_context=get_context("spawn"), initializer=_start)
@@ -95,21 +96,17 @@ def _start() -> None:
     os.nice(NICE)
 
 
-def find_seeds(definition: bytes, keys: Primes, ballots: Sequence[bytes]) -> list[bytes]:
-    opener = _opener(definition, tuple(keys.items()))
-    return seeds_of([opener.open(body) for body in ballots])
-
-
-def count_part(definition: bytes, keys: Primes, ballots: Sequence[bytes], seeds: Sequence[bytes]) -> bytes:
-    """Counts some ballots, for `finish`."""
+def open_part(definition: bytes, keys: Primes, ballots: Sequence[bytes], seeds: Sequence[bytes]) -> OpenedPart:
     opener, count = _opener(definition, tuple(keys.items())), Count(_definition(definition), election_id(definition))
+    votes = []
     for body, seed in zip(ballots, seeds, strict=True):
         try:
             vote = opener.open(body, seed)
         except BadSeed:
             vote = opener.open(body)
         count.add(vote)
-    return pickle.dumps(count)
+        votes.append(vote)
+    return OpenedPart(seeds_of(votes), pickle.dumps(count))
 
 
 def finish(definition: bytes, counted: Sequence[bytes]) -> bytes:

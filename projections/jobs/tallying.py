@@ -89,7 +89,10 @@ class Tallying(Duty):
                 return None
             if sum([len(seeds) async for seeds in self._seeds(connection, election)]) < published:
                 return None
-        document = self._documents[election["eid"]] = await self._count(connection, election, keys)
+        return self._keep(election, await self._count(connection, election, keys))
+
+    def _keep(self, election: Row, document: bytes) -> bytes:
+        self._documents[election["eid"]] = document
         while len(self._documents) > KEPT_COUNTS:
             del self._documents[next(iter(self._documents))]
         return document
@@ -102,22 +105,28 @@ class Tallying(Duty):
         return None if len(keys) < k else dict(sorted(keys.items())[:k])
 
     async def _publish_seeds(self, connection: Connection, election: Row, keys: Primes) -> None:
+        """Goes on where the seeds in the log end. A node that opens all ballots here need not count them again."""
         total, number = election["published"] or 0, election["seed_chunks"] or 0
-        done = sum([len(seeds) async for seeds in self._seeds(connection, election)])
-        part: list[bytes] = []
-        board = _from(done, self._board(connection, election))
+        done = before = sum([len(seeds) async for seeds in self._seeds(connection, election)])
+        chunk, counts = list[bytes](), list[bytes]()
+        board = _with([], _from(done, self._board(connection, election)))
         async with aclosing(self._counter.open(election["definition"], keys, board)) as opened:
-            async for seed in opened:
-                part.append(seed)
-                done += 1
-                if len(part) == SEEDS_A_CHUNK or done == total:
-                    await self.record(c.PublishSeeds(election["election"], number, done == total, part))
-                    part, number = [], number + 1
+            async for part in opened:
+                counts.append(part.counted)
+                for seed in part.seeds:
+                    chunk.append(seed)
+                    done += 1
+                    if len(chunk) == SEEDS_A_CHUNK or done == total:
+                        await self.record(c.PublishSeeds(election["election"], number, done == total, chunk))
+                        chunk, number = [], number + 1
+        if counts and not before:
+            self._keep(election, await self._counter.document(election["definition"], counts))
 
     async def _count(self, connection: Connection, election: Row, keys: Primes) -> bytes:
         """The count document, from the seeds in the log."""
         seeds = [seed async for part in self._seeds(connection, election) for seed in part]
-        return await self._counter.count(election["definition"], keys, _with(seeds, self._board(connection, election)))
+        opened = self._counter.open(election["definition"], keys, _with(seeds, self._board(connection, election)))
+        return await self._counter.document(election["definition"], [part.counted async for part in opened])
 
     async def _board(self, connection: Connection, election: Row) -> AsyncIterator[list[bytes]]:
         """The published ballots, in order and in small parts."""

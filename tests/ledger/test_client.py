@@ -33,7 +33,7 @@ async def test_commands_of_one_moment_share_a_request_and_each_has_its_own_answe
 
     class Answering(LedgerClient):
         async def call(self, method: str, argument: Any = None) -> Any:
-            commands, receipt, _ = argument
+            commands, receipt, *_ = argument
             requests.append((len(commands), receipt))
             return [[len(command)] if command else "no majority" for command in commands]
 

@@ -61,8 +61,7 @@ class Leader:
         if not batch:
             return
         self.applied = batch[-1].index
-        await self.machine.expect(batch)
-        await carry_out(self._connection, self.machine.apply(batch))
+        await carry_out(self._connection, await self.machine.apply(batch))
         self.machine.applied(batch)
 
     def lose_leadership(self) -> None:

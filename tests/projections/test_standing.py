@@ -7,7 +7,7 @@ import pytest
 from ballot.ledger.format.entry import Entry
 from ballot.ledger.store.vault import Vault
 from ballot.projections.machine import ElectionMachine
-from ballot.projections.standing import Standing
+from ballot.projections.standing import KEEP_CHECKED, Standing
 from ballot.voting import commands as c
 from ballot.voting.attestation import refuse_unsigned
 from ballot.voting.ballot import cast_frame, parse_ballot
@@ -59,7 +59,8 @@ def recorded(body: bytes, *checked: tuple[bytes, bytes], **more: bytes) -> list[
     row: dict[str, Any] = {**(LOG.get("elections", ELECTION) or {}), "status": "open"}
     standing.keep("elections", [(ELECTION,)], [[row.get(column) for column in columns]])
     entry: Entry = chain(happens(BallotCast(election=ELECTION, eid=LOG.eid, **more), body), after=LOG.entries[-1])[0]
-    standing.checked.update(checked)
+    for one in checked:
+        standing.checked(*one)
     return [change.table for change in standing.fold(entry) if isinstance(change, Put)]
 
 
@@ -77,8 +78,9 @@ def test_a_node_checks_a_ballot_once_for_each_election() -> None:
     assert recorded(SPOILED, (bytes(16), SPOILED), (ELECTION, GOOD)) == ["elections"]
 
 
-def test_what_the_own_worker_checked_counts_until_it_is_answered() -> None:
+def test_what_the_own_worker_checked_is_remembered_but_not_for_ever() -> None:
     machine = ElectionMachine("", Vault(bytes(32)))
-    with machine.checked([b"nonsense", c.encode_command(c.CastBallot(ELECTION, GOOD))]):
-        assert machine._standing.checked == {(ELECTION, GOOD)}
-    assert machine._standing.checked == set()
+    machine.checked([b"nonsense", c.encode_command(c.CastBallot(ELECTION, GOOD))])
+    assert list(machine._standing._checked.values()) == [ELECTION]
+    others = [(ELECTION, b"%d" % number) for number in range(KEEP_CHECKED)]
+    assert recorded(SPOILED, (ELECTION, SPOILED), *others) == ["elections"]

@@ -15,6 +15,7 @@ import textwrap
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from types import BuiltinFunctionType, GetSetDescriptorType, MethodDescriptorType, WrapperDescriptorType
 from typing import Any
 
 import psycopg
@@ -109,6 +110,13 @@ class Guard:
     def name(self) -> str:
         return str(getattr(self.function, "__qualname__", self.function))
 
+    @property
+    def is_compiled(self) -> bool:
+        """Such a guard cannot be taken out: see `make test-compiled`."""
+        return isinstance(
+            self.function, BuiltinFunctionType | MethodDescriptorType | GetSetDescriptorType | WrapperDescriptorType
+        )
+
     def edit(self, source: str) -> str:
         for edit in self.edits:
             source = edit(source)
@@ -168,6 +176,8 @@ def run_without_guards(test: pytest.Function, call: Callable[[], None]) -> None:
     """Runs a test that has just passed again for each of its guards."""
     for mark in test.iter_markers("fails_without"):
         [guard] = mark.args
+        if guard.is_compiled:
+            continue
         with _impatient(), guard.removed(lambda: test._request.getfixturevalue("superuser")):
             try:
                 call()

@@ -1,8 +1,9 @@
-"""What held the event loops of a cluster's processes, as their logs tell it (see `ballot.loop_watch`)."""
+"""What the logs of a cluster tell: what held its event loops (see `ballot.loop_watch`), and how many leaders it had."""
 
 import json
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from pathlib import Path
 from typing import Any
 
 from ballot.local.cluster import Cluster
@@ -12,7 +13,7 @@ FAILS_MS, WAITED_MS, OFTEN = 60, 20, 3
 
 
 def held_loops(cluster: Cluster) -> list[str]:
-    return accused(_told(cluster))
+    return accused(logged((node.log for node in cluster.nodes), log="ballot.loop"))
 
 
 def accused(told: Iterable[dict[str, Any]]) -> list[str]:
@@ -33,7 +34,16 @@ def _function(told: dict[str, Any]) -> tuple[str, str]:
     return place.partition(":")[0], name
 
 
-def _told(cluster: Cluster) -> Iterator[dict[str, Any]]:
-    for node in cluster.nodes:
-        with node.log.open(errors="replace") as lines:
-            yield from (json.loads(line) for line in lines if '"log": "ballot.loop"' in line)
+def logged(files: Iterable[Path], **wanted: str) -> Iterator[dict[str, Any]]:
+    """The lines of these logs that have the `wanted` fields."""
+    for file in files:
+        with file.open(errors="replace") as lines:
+            for line in lines:
+                may_be = line.startswith("{") and line.endswith("}\n") and all(text in line for text in wanted.values())
+                if may_be and wanted.items() <= (fields := json.loads(line)).items():
+                    yield fields
+
+
+def leaders(cluster: Cluster) -> int:
+    """How often a node became the leader so far."""
+    return sum(1 for _ in logged((node.log for node in cluster.nodes), event="role", role="leader"))

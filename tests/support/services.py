@@ -77,7 +77,9 @@ class StubLedger(LedgerClient):
             return {"node": 1, "role": "leader", "leader": int(self.member), "member": self.member, **place}
         return b"" if method == "checkpoint" else applied
 
-    async def submit(self, command: bytes, *, receipt: bool = False, timeout_s: float = 8.0) -> Answer:
+    async def submit(
+        self, command: bytes, *, receipt: bool = False, tables: bool = True, timeout_s: float = 8.0
+    ) -> Answer:
         self.asked.append("submit")
         self._applied()
         assert self.answer is not None

@@ -33,7 +33,11 @@ class NotReady(Exception):
 
 
 def build(say: Report) -> None:
-    """The image from this checkout, of wheels fetched as this machine fetches them; and the same under a second tag."""
+    """The image from this checkout, of wheels fetched as this machine fetches them. The next one has the compiled
+    build, so both kinds of nodes work together during the update.
+    """
+    say("compiling")
+    subprocess.run(["make", "--silent", "wheels"], cwd=ROOT, check=True)
     with tempfile.TemporaryDirectory(prefix="ballot-context-") as folder:
         context = Path(folder)
         listing = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
@@ -48,9 +52,14 @@ def build(say: Report) -> None:
         hashed = ["--require-hashes", "--requirement", "deploy/requirements.txt"]
         for wanted in (hashed, ["--constraint", "constraints.txt", "async-timeout", "setuptools", "wheel"]):
             subprocess.run([*pip, *wanted], cwd=context, check=True, stderr=subprocess.DEVNULL)
-        say("building the image")
-        docker("build", "--quiet", "--build-arg", "PIP_NO_INDEX=1", "--tag", IMAGE, str(context))
-    docker("tag", IMAGE, NEXT)
+        say("building the images")
+        [compiled] = ROOT.glob("wheels/ballot_ledger-*-cp3*.whl")
+        shutil.copy(compiled, context / "wheels")
+        for tag, package, ending in ((IMAGE, ".", ".py"), (NEXT, f"wheels/{compiled.name}", ".so")):
+            arguments = ("--build-arg", "PIP_NO_INDEX=1", "--build-arg", f"PACKAGE={package}")
+            docker("build", "--quiet", *arguments, "--tag", tag, str(context))
+            program = f"from ballot.ledger.raft import core; assert core.__file__.endswith({ending!r})"
+            docker("run", "--rm", "--network=none", "--entrypoint=python3", tag, "-c", program)
 
 
 class Gateway(ClusterNode):

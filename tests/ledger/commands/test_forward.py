@@ -14,6 +14,7 @@ from ballot.ledger.peers.transport import PeerLost
 from ballot.ledger.raft.core import RaftCore
 from ballot.ledger.raft.messages import NotLeader, Overloaded
 from ballot.ledger.store.applier import Applier
+from ballot.ledger.store.watermark import Watermark
 from tests.support.peers import FakeLine
 from tests.support.waiting import PATIENCE_S
 
@@ -31,8 +32,9 @@ class Node:
         self.batches: list[list[bytes]] = []
         self.terms = {10: 5, 11: 5, 12: 6}
         self.core = SimpleNamespace(node=1, leader=leader, term=5, log=SimpleNamespace(term=self._term))
-        self._moved = asyncio.Event()
-        self.applier = SimpleNamespace(applied=12, reached=self._reached)
+        self.tree, self.tables = Watermark(), Watermark()
+        self.apply(12)
+        self.applier = SimpleNamespace(grown=self.tree, reached=self.tables.reached)
         self.on_asked: Callable[[], None] = lambda: None
         self.forwarder = Forwarder(
             cast(RaftCore, self.core),
@@ -44,14 +46,9 @@ class Node:
     def _term(self, index: int) -> int:
         return self.terms.get(index, -1)
 
-    async def _reached(self, index: int) -> None:
-        while self.applier.applied < index:
-            self._moved.clear()
-            await self._moved.wait()
-
     def apply(self, index: int) -> None:
-        self.applier.applied = index
-        self._moved.set()
+        self.tree.rise(index)
+        self.tables.rise(index)
 
     def _next(self, asked: int) -> Verdict:
         self.asked.append(asked)
@@ -138,7 +135,7 @@ async def test_a_node_that_knows_no_leader_waits_for_one() -> None:
 async def test_nothing_is_answered_before_it_is_applied_here(verdict: Verdict) -> None:
     """A refusal may rest on an entry in flight: it waits for that just as well."""
     node = Node(verdict)
-    node.applier.applied = verdict.index - 1
+    node.apply(verdict.index - 1)
     asking = asyncio.ensure_future(node.forwarder.forward(b"command", receipt=True, timeout_s=PATIENCE_S))
     await asyncio.sleep(0.05)
     assert not asking.done()
@@ -159,7 +156,8 @@ def test_a_verdict_of_an_older_term_whose_entry_is_not_here_is_asked_for_again_a
     """It may never arrive: the new leader knows."""
     again = Verdict(6, 12)
     node = Node(RECORDED, again)
-    node.core.term, node.applier.applied = 6, 9
+    node.core.term = 6
+    node.apply(9)
     del node.terms[10]
 
     def catch_up() -> None:
@@ -178,7 +176,7 @@ def test_no_answer_in_time_is_said_to_be_unknown() -> None:
 
 def test_a_verdict_that_is_never_applied_is_unknown() -> None:
     node = Node(RECORDED)
-    node.applier.applied = 9
+    node.apply(9)
     with pytest.raises(Unavailable, match="no majority"):
         node.submit(timeout_s=0.1)
 
@@ -252,3 +250,16 @@ async def test_a_false_answer_is_no_verdict_and_leaves_nothing_waiting(answer: A
     with pytest.raises(Unavailable):
         await node.forwarder.forward(b"command", receipt=True, timeout_s=0.01)
     await asyncio.wait_for(asyncio.gather(*node.forwarder._tasks), 5)
+
+
+@pytest.mark.parametrize(
+    ("committed", "tables", "result"), [(10, False, Verdict), (10, True, Unavailable), (9, False, Unavailable)]
+)
+async def test_an_answer_always_waits_for_the_commit_and_for_the_tables_only_if_asked(
+    committed: int, tables: bool, result: type
+) -> None:
+    node = Node(RECORDED)
+    node.tree.index, node.tables.index = committed, 9
+    timeout_s = PATIENCE_S if result is Verdict else 0.05
+    [said] = await node.forwarder.forward_all([b"command"], receipt=True, timeout_s=timeout_s, tables=tables)
+    assert type(said) is result

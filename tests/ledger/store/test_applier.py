@@ -17,7 +17,7 @@ from ballot.ledger.store.applier import Applier
 from ballot.ledger.store.lane import Statement
 from ballot.ledger.store.table import LogTable, install_genesis
 from ballot.ledger.store.vault import Vault
-from tests.support.waiting import beside
+from tests.support.waiting import beside, until
 from tests.world.log import chain, notes
 
 pytestmark = pytest.mark.cluster
@@ -32,13 +32,14 @@ class Counter:
         self.seen: list[int] = []
         self.fail_at = 0
 
-    def apply(self, entries: Sequence[Entry]) -> Iterator[Statement]:
+    async def apply(self, entries: Sequence[Entry]) -> list[Statement]:
+        return list(self._statements(entries))
+
+    def _statements(self, entries: Sequence[Entry]) -> Iterator[Statement]:
         for entry in entries:
             yield "insert into commands (command, at) values ($1, $2)", (entry.hash, entry.index)
             if entry.index == self.fail_at:
                 yield "select 1 / 0", ()
-
-    async def expect(self, entries: Sequence[Entry]) -> None: ...
 
     def erased(self, entry: Entry) -> Sequence[Erased]:
         fields = entry.fields
@@ -129,11 +130,26 @@ async def test_tables_tree_and_position_move_together(dsn: str, batch: int) -> N
 async def test_a_batch_is_in_the_tree_before_it_is_in_the_tables(dsn: str) -> None:
     """So it can be signed meanwhile."""
     bench = await applied(dsn, await log(dsn, texts(30)), 31, batch=20)
-    assert bench.grown == [(20, 20, 0), (31, 31, 20)]
+    assert bench.grown == [(1, 1, 0), (20, 20, 1), (31, 31, 1)]
+
+
+@pytest.mark.parametrize("somebody_waits", [True, False])
+async def test_the_tables_rest_between_transactions_unless_somebody_waits(
+    dsn: str, monkeypatch: pytest.MonkeyPatch, somebody_waits: bool
+) -> None:
+    monkeypatch.setattr("ballot.ledger.store.applier.REST_S", 3600 if somebody_waits else 0.01)
+    async with applying(dsn, await log(dsn, texts(30))) as bench:
+        for last in (10, 20, 31):
+            bench.applier.advance(last)
+            await bench.applier.grown.reached(last)
+        if somebody_waits:
+            await bench.applier.reached(31)
+            assert bench.told == [1, 10, 31]
+        await until(lambda: bench.stored() == (31, 31, 0))
 
 
 async def test_a_long_run_of_entries_is_applied_in_short_batches(dsn: str) -> None:
-    assert (await applied(dsn, await log(dsn, texts(250)), 251)).told == [100, 200, 251]
+    assert (await applied(dsn, await log(dsn, texts(250)), 251)).told == [1, 201, 251]
 
 
 @pytest.mark.parametrize("size", [1, 255, 256, 257, 600])
@@ -153,6 +169,8 @@ async def test_a_batch_that_fails_leaves_nothing_and_ends_the_applier(dsn: str) 
         async with applying(dsn, entries, batch=10) as bench:
             bench.machine.fail_at = 15
             reached = [asyncio.ensure_future(bench.applier.reached(index)) for index in (10, 15)]
+            bench.applier.advance(10)
+            await reached[0]
             bench.applier.advance(31)
             await asyncio.wait([bench.running])
             await asyncio.sleep(0)
@@ -260,4 +278,4 @@ async def test_whoever_gives_up_waiting_leaves_nothing_behind(dsn: str) -> None:
                     await bench.applier.reached(index)
         bench.applier.advance(2)
         await soon
-        assert not bench.applier._waiting
+        assert not bench.applier._applied._waiting

@@ -19,7 +19,7 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, u32
 from ballot.ledger.node import Node
 from ballot.projections.jobs import tallying
-from ballot.projections.jobs.counting import BoardCounter, Primes
+from ballot.projections.jobs.counting import BoardCounter, OpenedPart, Part, Primes
 from ballot.projections.jobs.duty import Row
 from ballot.projections.jobs.tallying import Tallying
 from ballot.projections.rows import Connection
@@ -49,7 +49,13 @@ async def parts(*given: T) -> AsyncIterator[T]:
 
 
 async def seeds_found(counter: BoardCounter, log: ElectionLog) -> list[bytes]:
-    return [seed async for seed in counter.open(log.document, primes(), parts(log.board[:2], log.board[2:]))]
+    board = tallying._with([], parts(log.board[:2], log.board[2:]))
+    return [seed async for part in counter.open(log.document, primes(), board) for seed in part.seeds]
+
+
+async def document_of(counter: BoardCounter, log: ElectionLog, board: AsyncIterator[Part]) -> bytes:
+    counts = [part.counted async for part in counter.open(log.document, primes(), board)]
+    return await counter.document(log.document, counts)
 
 
 def counted(log: ElectionLog) -> tuple[list[bytes], bytes]:
@@ -70,7 +76,7 @@ async def test_a_board_is_opened_with_the_keys_and_counted_with_the_seeds(
 ) -> None:
     seeds = await seeds_found(counter, log)
     board = parts((log.board[:2], seeds[:2]), (log.board[2:], seeds[2:]))
-    assert (seeds, await counter.count(log.document, primes(), board)) == counted(log)
+    assert (seeds, await document_of(counter, log, board)) == counted(log)
     assert [bool(seed) for seed in seeds].count(False) == 1
 
 
@@ -85,7 +91,7 @@ async def test_whatever_seeds_the_leader_published_the_count_is_that_of_the_keys
         "for an invalid ballot": [seed or max(right) for seed in right],
     }[wrong]
     assert seeds != right
-    assert await counter.count(log.document, primes(), parts((log.board, seeds))) == document
+    assert await document_of(counter, log, parts((log.board, seeds))) == document
 
 
 async def test_a_process_that_was_ended_is_started_again(log: ElectionLog, counter: BoardCounter) -> None:
@@ -136,12 +142,12 @@ class Counting(Tallying):
         yield [bytes([number]) for number in range(min(3, self._total))]
         yield [bytes([number]) for number in range(3, self._total)]
 
-    async def open(
-        self, definition: bytes, keys: Primes, board: AsyncIterator[list[bytes]]
-    ) -> AsyncGenerator[bytes, None]:
-        async for ballots in board:
-            for ballot in ballots:
-                yield SEEDS[ballot[0]]
+    async def open(self, _: bytes, keys: Primes, board: AsyncIterator[Part]) -> AsyncGenerator[OpenedPart, None]:
+        async for ballots, _seeds in board:
+            yield OpenedPart([SEEDS[ballot[0]] for ballot in ballots], b"".join(ballots))
+
+    async def document(self, definition: bytes, counts: list[bytes]) -> bytes:
+        return b"".join(counts)
 
     async def _count(self, connection: Connection, election: Row, keys: Primes) -> bytes:
         return b"document"
@@ -175,6 +181,15 @@ def test_the_leader_publishes_seeds_in_chunks_and_goes_on_where_the_last_one_sto
         c.PublishSeeds(b"e" * 16, 2, True, SEEDS[4:]),
     ]
     assert publish(done) == (expected[done:] or [c.PublishTally(b"e" * 16, b"document")])
+
+
+@pytest.mark.parametrize(("done", "document"), [(0, bytes(range(5))), (2, b"document")])
+async def test_only_a_leader_that_opened_all_ballots_does_not_read_them_again(done: int, document: bytes) -> None:
+    duty = Counting(done, 5)
+    await duty.work(cast(Any, None), ROW | {"seed_chunks": done, "published": 5})
+    duty._done = 5
+    await duty.work(cast(Any, None), ROW | {"seed_chunks": 3, "published": 5})
+    assert duty.submitted[-1] == c.PublishTally(b"e" * 16, document)
 
 
 def test_a_board_without_ballots_has_no_seeds() -> None:

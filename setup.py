@@ -1,0 +1,32 @@
+"""With BALLOT_COMPILE=1 the modules that every entry passes are compiled with mypyc: see `make wheels`.
+
+Everything else about the package is in setup.cfg.
+"""
+
+import os
+
+from setuptools import Extension, setup
+
+# Not modules that define msgspec structs: mypyc keeps neither their options nor the types of their fields.
+# And not those whose tests use stand-ins: compiled code takes only the types that it names.
+COMPILED = {
+    "ledger": "clock",
+    "ledger/format": "base64url frame merkle proof unpack",
+    "ledger/raft": "core log progress quorum replication",
+    "ledger/store": "lane table vault watermark",
+    "projections": "facts kept projector",
+    "replay/audit": "chain logtree scratch table",
+    "voting": "keycheck",
+}
+
+
+def extensions() -> list[Extension]:
+    if os.environ.get("BALLOT_COMPILE") != "1":
+        return []
+    from mypyc.build import mypycify
+
+    paths = [f"ballot/{folder}/{name}.py" for folder, names in COMPILED.items() for name in names.split()]
+    return mypycify(paths, opt_level="2", debug_level="0", group_name="ballot.compiled")
+
+
+setup(ext_modules=extensions())
