@@ -15,6 +15,8 @@ TEST_FILES = $(BIN)/python -m pytest -n 3 --dist loadfile --no-loadscope-reorder
 WHEEL = $(BIN)/python -m pip wheel --quiet --no-build-isolation --no-deps --wheel-dir wheels
 IN_COPY = cd build/copy && PYTHONPATH=$$PWD $(abspath $(BIN))/python
 COMPILED_TESTS = byzantine cluster/test_failover.py fuzz ledger projections replay sim voting
+# These two change the source of functions while they run.
+WITHOUT_SOURCES = not test_traps and not planted_bug
 
 .DEFAULT_GOAL := help
 .PHONY: help venv demo up test unit cluster-test test-long wheels test-compiled fuzz-api mutations sim chaos load fuzz swarm-test \
@@ -74,7 +76,7 @@ wheels: $(STAMP) ## build two wheels into wheels/: a pure one, and one compiled 
 test-compiled: wheels ## run the tests of ledger, tables, audit, failover and dishonest nodes on the compiled wheel
 	$(BIN)/python -m zipfile --extract wheels/ballot_ledger-*-cp3*.whl build/copy
 	$(IN_COPY) -c 'from ballot.ledger.raft import core; assert core.__file__.endswith(".so")'
-	$(IN_COPY) -m pytest -n 3 --dist loadfile -m 'not long' $(addprefix tests/,$(COMPILED_TESTS))
+	$(IN_COPY) -m pytest -n 3 --dist loadfile -m 'not long' -k '$(WITHOUT_SOURCES)' $(addprefix tests/,$(COMPILED_TESTS))
 
 fuzz-api: $(STAMP) ## make up requests from the API's document and hold every answer against it (SECONDS=600 SEED=1)
 	$(BIN)/python -m tests.support.fuzz $(if $(SECONDS),--seconds $(SECONDS)) $(if $(SEED),--seed $(SEED))

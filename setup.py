@@ -13,8 +13,8 @@ COMPILED = {
     "ledger": "clock",
     "ledger/format": "base64url frame merkle proof unpack",
     "ledger/raft": "core log progress quorum replication",
-    "ledger/store": "lane table vault watermark",
-    "projections": "facts kept projector",
+    "ledger/store": "lane vault watermark",
+    "projections": "projector",
     "replay/audit": "chain logtree scratch table",
     "voting": "keycheck",
 }

@@ -163,6 +163,8 @@ class Log(Routes):
         (`ledger/format/succession.py`). So anybody can find out, from the genesis on, who signs today, without trusting
         this node. If there is a `next`, ask again from there.
         """
+        with suppress(Unavailable):
+            await self._services.deps.ledger.checkpoint()  # The tables follow to the receipt that the voter just got.
         async with self._reading() as connection:
             newest = await queries.applied(connection)
             found = await queries.membership_entries(connection, from_, MOST_LISTS)

@@ -72,7 +72,7 @@ class Roll(Routes):
             raise Refused("TooManyWeights", f"an election has at most {MOST_WEIGHTS} different weights")
         known, left = 0, iter(upload.voters.items())
         for start in range(0, len(upload.voters), CHUNK):
-            command = derive_id(req, user, str(start)) if check is UNSET else None
+            command = derive_id(req, user, f"{start}+{CHUNK}") if check is UNSET else None
             for address in await self._add(req, row, command, dict(islice(left, CHUNK))):
                 upload.refuse(*upload.lines[address], "the address is on the roll already")
                 known += 1

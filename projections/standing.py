@@ -66,6 +66,8 @@ class Standing(KeptRows):
             self.void += 1
             log.error("an entry breaks a rule", extra={"index": entry.index, "kind": entry.kind, "rule": problem})
             return []
+        if entry.kind == e.PrivateErased.__name__:
+            self._checked.clear()  # It has an order of voting.
         changes = fold(self._without_others(self._without_unsigned(entry)))
         for change in changes:
             self.change(entry.index, change)

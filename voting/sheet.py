@@ -15,6 +15,7 @@ from .looks import trimmed
 SEPARATORS = ",;\t|"
 MOST_TITLES = 20
 """So many lines may come before the headings."""
+_LINE = re.compile("([^\r\n]*)(?:\r\n|\n|\r)")
 _SAID = re.compile(r'"?sep=([,;|\t])"?', re.IGNORECASE)
 _MOST_LINES_OF_A_ROW = 4
 _MARKS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
@@ -83,7 +84,8 @@ def _known(charset: str) -> str:
 
 def read(text: str, is_header: Callable[[list[str]], bool]) -> Sheet:
     """The rows after the headings, which `is_header` recognises. If none of the first lines is a heading, all rows."""
-    lines = re.split("\r\n|\n|\r", text)
+    # Line by line: one call that splits megabytes would keep all other threads waiting.
+    lines = [found[1] for found in _LINE.finditer(text + "\r")]
     said = _SAID.fullmatch(trimmed(lines[0]))
     separators, start = (said[1], 1) if said else (SEPARATORS, 0)
     first = [at for at in range(start, min(len(lines), start + 2 * MOST_TITLES)) if trimmed(lines[at])]

@@ -1,8 +1,8 @@
 """Applies committed entries to the Merkle tree and the tables.
 
-An entry goes into the tree at once: a receipt needs no more. It goes into the tables at once if somebody waits for that
-on this node. Otherwise the entries of a moment share one transaction. The stored tree, the tables and the position
-always change together (rule R4 in docs/consensus.md).
+An entry goes into the tree first: a receipt needs no more. The tables follow at once if somebody waits for that on this
+node. Otherwise the entries of a moment share one transaction. The tree does not grow during a transaction, so the
+stored tree, the tables and the position always change together (rule R4 in docs/consensus.md).
 """
 
 import asyncio

@@ -9,8 +9,8 @@ from typing import Any
 import psycopg
 import pytest
 
-from ballot.projections import boards, mail_views, queries, rolls, trustees
-from ballot.projections.jobs import duties, mail_due, tallying
+from ballot.projections import boards, erasing, mail_views, personal, queries, rolls, trustees
+from ballot.projections.jobs import attesting, duties, mail_due, tallying
 from ballot.projections.jobs.mail_due import START, MailRound
 from tests.support.plans import Explained
 from tests.support.postgres import running_postgres
@@ -48,6 +48,7 @@ insert into board select id(2, 32), id(number, 32), number % 300, number / 300, 
 from generate_series(1, VOTERS) as number;
 insert into ledger_entry select number, 1, 'BallotCast', '', ''
 from generate_series(1, VOTERS) as number;
+insert into ledger_private select number, '' from generate_series(1, VOTERS) as number;
 insert into mail (election, kind, voter, claim, round, attempt, retry_us, state, reason, at)
 select id(1, 16), kind, id(number, 16), 'c', 1, 1, 0, 'sent', '', 1
 from generate_series(1, VOTERS / 2) as number, unnest(array['invitation', 'reminder', 'issued']) as kind;
@@ -85,6 +86,22 @@ async def publish(connection: Connection) -> None:
     await connection.execute(duties._BOARD, (TAGS[0], VOTERS + 1))
     await connection.execute(duties._BROKEN, (TAGS[0], TAGS[0], TAGS[0], VOTERS + 1, TAGS[1]))
     await connection.execute(duties._CASTS, (TAGS[0],))
+    await connection.execute(duties._COUNTED, (1, VOTERS))
+
+
+async def attest(connection: Connection) -> None:
+    await connection.execute(attesting._COMPLETE, (1, VOTERS, b"", 0))
+    await connection.execute(attesting._COMPARED, (TAGS[0], VOTERS + 1, TAGS[1], TAGS[1], TAGS[1]))
+    await connection.execute(tallying._SEEDS, (1, VOTERS))
+
+
+async def erase_a_person(connection: Connection) -> None:
+    for query in (erasing._ORGANISED, erasing._PART_IN, erasing._HOLDERS, erasing._NEEDED):
+        await connection.execute(query, [[TAGS[5][:16]]] * query.count("%b"))
+    parts = (personal._PEOPLE, personal._INVITED, personal._DRAFTS, personal._MAIL)
+    for query in (*parts, personal._ROLLS, personal._INVITATIONS, erasing._IDS):
+        await connection.execute(query, [TAGS[5]] * query.count("%b"))
+    await connection.execute(erasing._KEPT, (VOTERS, VOTERS))
 
 
 async def look_for_duties(connection: Connection) -> None:
@@ -130,6 +147,8 @@ QUESTIONS: dict[str, Callable[[Connection], Awaitable[object]]] = {
     "invitations": lambda line: mail_due.invitations(line, TAGS[0][:16], [tag[:16] for tag in TAGS]),
     "places": lambda line: mail_due.places(line, TAGS[0][:16], [tag[:16] for tag in TAGS]),
     "publishing": publish,
+    "attesting a board": attest,
+    "erasing a person": erase_a_person,
     "duties": look_for_duties,
 }
 FEW_ROWS = {

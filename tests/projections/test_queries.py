@@ -140,7 +140,11 @@ async def test_elections_are_listed_newest_first_and_drafts_for_their_organiser_
     assert await listed(connection, WIM) == [4, 3]
 
 
-async def test_trustees_come_by_number_with_the_release_that_makes_their_modulus(connection: Connection) -> None:
+async def test_trustees_come_by_number_with_the_release_that_makes_their_modulus(
+    connection: Connection, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert not any(one.released_at for one in (await trustees.of(connection, [OPEN]))[OPEN]), "it is no good key"
+    monkeypatch.setattr(trustees, "key_problem", lambda n, p, q: "")
     found = await trustees.of(connection, [OPEN, DRAFT, b"x" * 16])
     assert [(one.number, one.name, one.user, one.released_at) for one in found[OPEN]] == [
         (1, "one", b"di here", 8),

@@ -15,11 +15,12 @@ import textwrap
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from types import BuiltinFunctionType, GetSetDescriptorType, MethodDescriptorType, WrapperDescriptorType
 from typing import Any
 
 import psycopg
 import pytest
+
+from ballot.ledger.raft import core
 
 Edit = Callable[[str], str]
 """From a function's source to the source without the guard. Raises LookupError unless the guard is there once."""
@@ -113,9 +114,7 @@ class Guard:
     @property
     def is_compiled(self) -> bool:
         """Such a guard cannot be taken out: see `make test-compiled`."""
-        return isinstance(
-            self.function, BuiltinFunctionType | MethodDescriptorType | GetSetDescriptorType | WrapperDescriptorType
-        )
+        return not isinstance(self.function, str | property) and not inspect.isfunction(inspect.unwrap(self.function))
 
     def edit(self, source: str) -> str:
         for edit in self.edits:
@@ -176,7 +175,7 @@ def run_without_guards(test: pytest.Function, call: Callable[[], None]) -> None:
     """Runs a test that has just passed again for each of its guards."""
     for mark in test.iter_markers("fails_without"):
         [guard] = mark.args
-        if guard.is_compiled:
+        if core.__file__.endswith(".so") and guard.is_compiled:
             continue
         with _impatient(), guard.removed(lambda: test._request.getfixturevalue("superuser")):
             try:

@@ -238,3 +238,22 @@ async def test_every_screen_of_a_draft_is_without_flaws_narrow_and_in_the_dark(c
             await sue.page.wait_for_load_state("networkidle")
             found[screen] = await flaws(sue.page)
     assert found == {screen: [] for screen in DRAFT}
+
+
+@pytest.mark.parametrize("place", ["/manage/#{}/results", "/e/#{}"])
+async def test_a_long_count_shows_how_far_it_is(club: Club, place: str) -> None:
+    name = await club.draft("ada@example.org")
+    await club.town.organiser.open(unb64(name))
+    await club.town.caught_up()
+
+    async def counting(route: Route) -> None:
+        shown = await (await route.fetch()).json()
+        await route.fulfill(json=shown | {"status": "published", "published": 8000, "opened": 2000})
+
+    async with club.hands("/manage/") as sue:
+        await sue.page.route(f"**/api/elections/{name}", counting)
+        await sue.page.goto(club.url + place.format(name))
+        await sue.page.wait_for_selector("progress[value='0.25']")
+        assert await flaws(sue.page) == []
+        await sue.page.unroute_all(behavior="ignoreErrors")
+    await club.town.organiser.cancel(unb64(name))

@@ -2,7 +2,7 @@
 
 import { api, explain, isSignedOut } from "../ui/api.mjs";
 import { resultView, turnoutView } from "../ui/charts.mjs";
-import { notice, table } from "../ui/components.mjs";
+import { notice, progress, table } from "../ui/components.mjs";
 import { locale, moment, t } from "../ui/i18n.mjs";
 import { html, nothing, openPage } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
@@ -51,7 +51,7 @@ function electionView(election) {
     <header class="about">
       ${election.organised_by ? html`<p class="soft">${election.organised_by}</p>` : nothing}
       <h1><bdi>${election.title}</bdi></h1>
-      <p class="lead">${stateSentence(election)}</p>
+      ${lead(election)}
       ${mainButton(election)}
       ${lines(election.description)}
     </header>
@@ -63,6 +63,13 @@ function electionView(election) {
     </div>
     ${election.status === "tallied" ? accounting(state.results.accounting) : nothing} ${questions(election)}
   `;
+}
+
+/** Where the election stands. During the count, a bar shows how many ballots are opened. */
+function lead(election) {
+  const { status, opened, published } = election;
+  if (status !== "published" || !opened) return html`<p class="lead">${stateSentence(election)}</p>`;
+  return progress({ label: stateSentence(election), value: opened / published });
 }
 
 /** Paragraphs, as the organiser typed them. */

@@ -34,7 +34,7 @@ export class Screen {
         this.#results = await api.get(`${this.desk.path}/results`);
         if (this.#results.tally) events.close();
       });
-    for (const name of ["status", "keys"]) events.addEventListener(name, look);
+    for (const name of ["status", "keys", "counting"]) events.addEventListener(name, look);
     this.end = () => events.close();
   }
 
@@ -56,14 +56,14 @@ export class Screen {
   }
 
   #waiting() {
-    const { status, keys_missing: count } = this.desk.election;
+    const { status, keys_missing: count, opened, published } = this.desk.election;
     if (status === "cancelled") return notice({ text: t("next.cancelled") });
     if (count) {
       const text = html`<a href=${address(this.desk.election.id, "trustees")}>${t("results.keys")}</a>`;
       return notice({ kind: "warn", title: t("next.keys", { count }), text });
     }
     if (status === "open" || status === "scheduled") return notice({ text: t("results.early") });
-    return progress({ label: t("results.counting") });
+    return progress({ label: t("results.counting"), value: opened ? opened / published : undefined });
   }
 
   #files() {

@@ -144,7 +144,7 @@ async def test_the_tables_rest_between_transactions_unless_somebody_waits(
             await bench.applier.grown.reached(last)
         if somebody_waits:
             await bench.applier.reached(31)
-            assert bench.told == [1, 10, 31]
+            assert bench.told == [1, 31]
         await until(lambda: bench.stored() == (31, 31, 0))
 
 
