@@ -95,7 +95,7 @@ class ElectionMachine:
         return decision
 
     def decide_forwarded(self, command: bytes, now_us: int) -> Decision:
-        """What only the leader does by itself is refused, and so is a ballot that nobody signed."""
+        """What only the leader does by itself is refused, and so is a ballot, claim or credential not signed."""
         try:
             asked = self._decoded(command)
         except CommandError as error:

@@ -9,19 +9,22 @@ from functools import lru_cache
 import msgspec
 
 from ..ledger.decision import NewEvent, Refusal
-from ..ledger.format import rsa
 from ..ledger.format.entry import decode_map
 from ..ledger.format.frame import frame, u32, u64
 from ..ledger.format.members import Membership, MembershipError, membership_of
-from ..ledger.format.rsa import BadSignature, verify
+from ..ledger.format.rsa import BadSignature, verify, verify_once
 from . import commands as c
-from .ballot import Ballot, BallotError, verify_signature
+from .ballot import BallotError, verify_signature
+from .blind import check_blind_signature
 from .decisions.base import View
 from .definition import decode_definition
 from .envelope import envelope_size
-from .events import KINDS, BoardAttested, BoardRejected, CountAttested, TallyAttested
+from .events import KINDS, BoardAttested, BoardRejected, CountAttested, CredentialUnused, TallyAttested
 from .tables import IN_FORCE, Row
 from .tally import weight_of
+
+_BAD_SIGNATURE = Refusal("BadSignature", "the ballot key did not sign this")
+_BAD_CREDENTIAL = Refusal("BadCredential", "the registrar did not sign this ballot key")
 
 
 def attestation_message(eid: bytes, node: int, digest: bytes) -> bytes:
@@ -104,26 +107,50 @@ def tally_problem(view: View, election: Row, digest: bytes) -> str:
 
 def refuse_unsigned(view: View, command: c.Command) -> Refusal | None:
     """A refusal if a signature is missing, or a ballot does not fit. Only for commands that would be recorded."""
-    if not isinstance(command, c.CastBallot | c.ClaimUnused):
+    if not isinstance(command, c.CastBallot | c.ClaimUnused | c.IssueCredential):
         return None
     election = view.get("elections", command.election) or {}
+    if isinstance(command, c.CastBallot):
+        return _refuse_ballot(election, command)
+    if isinstance(command, c.IssueCredential):
+        return _refuse_issue(view, election, command)
+    problem, _ = judge_claim(election["definition"], command)
+    return {"BadCredential": _BAD_CREDENTIAL, "ClaimSignature": _BAD_SIGNATURE}.get(problem)
+
+
+def _refuse_ballot(election: Row, command: c.CastBallot) -> Refusal | None:
     registrars, envelope_bytes = _demands(election["definition"])
-    held: Ballot | c.ClaimUnused
     try:
-        if isinstance(command, c.CastBallot):
-            held = command.ballot
-            verify_signature(held)
-            if held.eid != election["eid"] or len(held.envelope) != envelope_bytes:
-                return Refusal("MalformedBallot", "the ballot is for another election, or has another size")
-        else:
-            held = command
-            said = frame("unused", held.eid, held.bpk, held.prefix, held.credential)
-            rsa.verify_once(held.bpk, held.signature, said)
-    except (BallotError, rsa.BadSignature):
-        return Refusal("BadSignature", "the ballot key did not sign this")
-    if weight_of(registrars, held.eid, held.bpk, held.prefix, held.credential) is None:
-        return Refusal("BadCredential", "the registrar did not sign this ballot key")
-    return None
+        ballot = command.ballot
+        verify_signature(ballot)
+    except BallotError:
+        return _BAD_SIGNATURE
+    if ballot.eid != election["eid"] or len(ballot.envelope) != envelope_bytes:
+        return Refusal("MalformedBallot", "the ballot is for another election, or has another size")
+    weight = weight_of(registrars, ballot.eid, ballot.bpk, ballot.prefix, ballot.credential)
+    return _BAD_CREDENTIAL if weight is None else None
+
+
+def _refuse_issue(view: View, election: Row, command: c.IssueCredential) -> Refusal | None:
+    """A wrong signature would use up the voter's right, and every audit would blame the leader for it."""
+    registrars, _ = _demands(election["definition"])
+    registrar = dict(registrars).get((view.get("roll", command.election, command.voter) or {})["weight"])
+    if registrar and check_blind_signature(registrar, command.blinded, command.blind_sig):
+        return None
+    return Refusal("MalformedCommand", "the registrar for the voter's weight did not sign the blinded message")
+
+
+def judge_claim(definition: bytes, claim: c.ClaimUnused | CredentialUnused) -> tuple[str, int]:
+    """Which signature of a claim is wrong, and 0. Or an empty text, and the weight of the credential."""
+    said = claim.eid, claim.bpk, claim.prefix, claim.credential
+    weight = weight_of(_demands(definition)[0], *said)
+    if weight is None:
+        return "BadCredential", 0
+    try:
+        verify_once(claim.bpk, claim.signature, frame("unused", *said))
+    except BadSignature:
+        return "ClaimSignature", 0
+    return "", weight
 
 
 @lru_cache(maxsize=64)

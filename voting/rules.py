@@ -12,10 +12,11 @@ from msgspec import UNSET
 
 from ..ledger.format.entry import Entry
 from . import events as e
-from .attestation import board_problem, board_stands, count_problem, rejection_problem, tally_problem
+from .attestation import board_problem, board_stands, count_problem, judge_claim, rejection_problem, tally_problem
 from .decisions.base import View
 from .decisions.elections import claims_until
 from .definition import DefinitionError, decode_definition, election_id
+from .envelope import ballot_id
 from .known_keys import key_hash
 from .tables import IN_FORCE, Key
 from .trustee import offer_problem, opening_problem, opening_reads
@@ -26,7 +27,7 @@ _DRAFT = ("ChangedAfterFreeze", "draft")
 _WHEN: Mapping[type[e.Event], tuple[str, str]] = {
     **dict.fromkeys((e.ElectionAmended, e.TrusteeInvited, e.TrusteeWithdrawn, e.TrusteeEnrolled, e.RollListed), _DRAFT),
     **dict.fromkeys((e.VotersAdded, e.VoterChanged), ("ChangedAfterFreeze", "draft scheduled open")),
-    e.RollFrozen: ("ChangedAfterFreeze", "draft frozen"),
+    e.RollFrozen: _DRAFT,
     e.ElectionOpened: ("OpenedWrongly", "frozen"),
     e.ElectionStarted: ("StartedWrongly", "scheduled"),
     e.ElectionCancelled: ("CancelledAfterClose", "draft frozen scheduled open"),
@@ -66,9 +67,9 @@ def check(view: View, entry: Entry) -> str:
         return "MalformedEvent" if entry.kind in e.KINDS else ""
     if type(event) in _WHEN and (problem := _untimely(view, event, entry.time_us)):
         return problem
-    rule = _RULES.get(type(event))
-    problem = "" if rule is None else rule(view, event)
-    return problem or (_claims_problem(view, event, entry.time_us) if isinstance(event, e.ElectionClosed) else "")
+    if rule := _RULES.get(type(event)):
+        return rule(view, event)
+    return _TIMED[type(event)](view, event, entry.time_us) if type(event) in _TIMED else ""
 
 
 def _event(entry: Entry) -> e.Event | None:
@@ -95,14 +96,21 @@ def _untimely(view: View, event: Any, time_us: int) -> str:
 
 
 def _opened(view: View, event: e.ElectionOpened) -> str:
-    """Checks that the id is of this election alone, and that nobody can open or count the ballots alone."""
+    """Checks that the id is of this election alone, the roll is the frozen one, and nobody opens or counts alone."""
     if event.eid != election_id(event.definition):
         return "WrongElection"
     try:
         definition = decode_definition(event.definition)
     except DefinitionError:
         return "MalformedDefinition"
-    return opening_problem(view, view.get("elections", event.election) or {}, definition)
+    election = view.get("elections", event.election) or {}
+    if bytes.fromhex(definition.roll.root) != election["roll_root"]:
+        return "RollRootDiffers"
+    return opening_problem(view, election, definition)
+
+
+def _started(view: View, event: e.ElectionStarted, time_us: int) -> str:
+    return "StartedTooEarly" if time_us < (view.get("elections", event.election) or {})["opens_us"] else ""
 
 
 def _published(view: View, event: e.BallotsPublished) -> str:
@@ -143,16 +151,33 @@ def _issued(view: View, event: e.CredentialIssued) -> str:
     return "" if view.get("credentials", event.eid, event.voter) is None else "IssuedTwice"
 
 
-def _closed(view: View, event: e.ElectionClosed | e.EpochEnded) -> str:
-    """Checks the number of ballots. With a wrong one, they could never be published."""
-    casts = (view.get("elections", event.election) or {}).get("cast_count") or 0
-    return "" if event.casts == casts else "CloseCountDiffers"
+def _has_all_casts(view: View, event: e.ElectionClosed | e.EpochEnded) -> bool:
+    """Whether the number of ballots is right. With a wrong one, they could never be published."""
+    return event.casts == ((view.get("elections", event.election) or {}).get("cast_count") or 0)
 
 
-def _claims_problem(view: View, event: e.ElectionClosed, time_us: int) -> str:
-    """Checks until when unused credentials can be claimed. Claims prove it if somebody made false credentials."""
-    definition = (view.get("elections", event.election) or {})["definition"]
-    return "" if event.claims_until_us == claims_until(definition, time_us) else "ClaimsEndDiffers"
+def _closed(view: View, event: e.ElectionClosed, time_us: int) -> str:
+    """Checks that only the organiser closes early, and until when unused credentials can be claimed. Claims prove it
+    if somebody made false credentials.
+    """
+    election = view.get("elections", event.election) or {}
+    if event.by != election["organiser"] and not 0 < election["closes_us"] <= time_us:
+        return "ClosedTooEarly"
+    if not _has_all_casts(view, event):
+        return "CloseCountDiffers"
+    return "" if event.claims_until_us == claims_until(election["definition"], time_us) else "ClaimsEndDiffers"
+
+
+def _claimed(view: View, event: e.CredentialUnused, time_us: int) -> str:
+    """Checks that a claim is the first one, in time, not for a published ballot, and signed."""
+    bid, window = ballot_id(event.bpk), view.get("claim_windows", event.eid)
+    if view.get("unused_claims", event.eid, bid) is not None:
+        return "ClaimedTwice"
+    if window is not None and window["until_us"] <= time_us:
+        return "ClaimedTooLate"
+    if view.get("spent", event.eid, bid) is not None:
+        return "ClaimedButCast"
+    return judge_claim((view.get("elections", event.election) or {})["definition"], event)[0]
 
 
 def _epoch_ended(view: View, event: e.EpochEnded) -> str:
@@ -161,7 +186,7 @@ def _epoch_ended(view: View, event: e.EpochEnded) -> str:
         return "EpochWrongly"
     if epochs.get("ended_at") or event.epoch != (epochs.get("number") or 0):
         return "EpochOutOfOrder"
-    return "EpochCountDiffers" if _closed(view, event) else ""
+    return "" if _has_all_casts(view, event) else "EpochCountDiffers"
 
 
 def _enrolled(view: View, event: e.TrusteeEnrolled) -> str:
@@ -222,6 +247,10 @@ _ASKS: Mapping[type[e.Event], Callable[[Any], list[Place]]] = {
         ("roll", (event.election, event.voter)),
         ("credentials", (event.eid, event.voter)),
     ],
+    e.CredentialUnused: lambda event: [
+        ("claim_windows", (event.eid,)),
+        *((table, (event.eid, ballot_id(event.bpk))) for table in ("unused_claims", "spent")),
+    ],
     **dict.fromkeys((e.EpochEnded, e.BallotsPublished), lambda event: [("epochs", (event.election,))]),
     e.PrivateErased: lambda event: [_MEMBERS, ("boards", (event.election,))],
     e.BoardRejected: lambda event: [_MEMBERS, ("boards", (event.election,))],
@@ -244,7 +273,6 @@ _RULES: Mapping[type[e.Event], Callable[[View, Any], str]] = {
     e.CredentialIssued: _issued,
     e.VotersAdded: _voters_added,
     e.VoterChanged: _voter_changed,
-    e.ElectionClosed: _closed,
     e.TrusteeEnrolled: _enrolled,
     e.TrusteeWithdrawn: _withdrawn,
     e.TrusteeKeyReleased: _released,
@@ -258,3 +286,10 @@ _RULES: Mapping[type[e.Event], Callable[[View, Any], str]] = {
     e.TallyAttested: count_problem,
 }
 """What else is checked of an event, after its time."""
+
+_TIMED: Mapping[type[e.Event], Callable[[View, Any, int], str]] = {
+    e.ElectionStarted: _started,
+    e.ElectionClosed: _closed,
+    e.CredentialUnused: _claimed,
+}
+"""In place of `_RULES`, for the events whose rule needs the time of the entry."""

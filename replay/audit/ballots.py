@@ -6,14 +6,14 @@ from msgspec import UNSET
 
 from ...ledger.format.frame import frame
 from ...voting import events as e
+from ...voting.attestation import judge_claim
 from ...voting.ballot import BallotError, parse_ballot
 from ...voting.definition import Epochs
 from ...voting.envelope import ballot_id
-from ...voting.tally import weight_of
 from .accounting import check_minted
 from .attested import require_board
 from .state import CLOSED, AuditedElection, AuditState, checks, checks_election
-from .verify import check_ballot, check_issue, check_pss, check_unused
+from .verify import check_ballot, check_issue, check_pss
 
 
 @checks_election(e.CredentialIssued, "IssuedOutsideElection", "open")
@@ -70,6 +70,7 @@ def _is_over(state: AuditState, election: AuditedElection) -> bool:
 def closed(state: AuditState, index: int, event: e.ElectionClosed, election: AuditedElection) -> None:
     if event.by != election.organiser and not _is_over(state, election):
         state.find("ClosedTooEarly", index, "the closing time had not come, nor did the organiser close it")
+        return
     if event.casts != election.casts:
         state.find("CloseCountDiffers", index, f"{event.casts} casts are stated, {election.casts} are in the log")
         return
@@ -191,30 +192,28 @@ def erased(state: AuditState, index: int, event: e.PrivateErased) -> None:
 @checks_election(e.CredentialUnused, "ClaimedTooEarly", *CLOSED)
 def unused(state: AuditState, index: int, event: e.CredentialUnused, election: AuditedElection) -> None:
     bid = ballot_id(event.bpk)
-    is_new = election.claim(bid, index)
-    if not is_new:
+    if bid in election.claimed:
         state.find("ClaimedTwice", index, "the credential was claimed already")
+        return
     if 0 < election.claims_until_us <= state.time_us:
         state.find("ClaimedTooLate", index, "the time for claims was over")
-    values = (event.bpk, event.prefix, event.credential, event.signature)
-    state.check(index, check_unused, election.document, election.eid, *values)
+        return
+    if bid in election.spent:
+        state.find("ClaimedButCast", index, "a ballot with the credential is on the board")
+        return
+    problem, weight = judge_claim(election.document, event)
+    if problem:
+        state.find(problem, index, "a claim needs the signatures of a registrar and of the ballot key")
+        return
+    election.claim(bid, index)
     election.span("CredentialUnused", index)
-    if is_new:
-        election.unspent += bid not in election.spent
-        _note_weight(election, event)
+    election.unspent += 1
+    election.claimed_weights[weight] += 1
     check_minted(state, index, election)
 
 
-def _note_weight(election: AuditedElection, event: e.CredentialUnused) -> None:
-    registrars = election.definition.registrars if election.definition else []
-    keys = [(registrar.weight, bytes.fromhex(registrar.n)) for registrar in registrars]
-    weight = weight_of(keys, event.eid, event.bpk, event.prefix, event.credential)
-    if weight is not None:
-        election.claimed_weights[weight] += 1
-
-
 def finish(state: AuditState, election: AuditedElection) -> None:
-    """At the end of the log: reports credentials that were both used and claimed as unused."""
+    """At the end of the log: reports credentials that were claimed as unused, and whose ballot was published later."""
     for bid, index in election.claimants():
         if bid in election.spent:
             state.find("ClaimedButCast", index, "a ballot with the credential is on the board")

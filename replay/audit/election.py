@@ -189,7 +189,9 @@ def opened(state: AuditState, index: int, event: e.ElectionOpened) -> None:
     except DefinitionError as error:
         state.find("MalformedDefinition", index, str(error))
         return
-    if not _check_holders(state, index, election, definition):
+    if not _is_as_prepared(state, index, election, definition) or not _check_holders(
+        state, index, election, definition
+    ):
         return
     if election.definition is None:
         _check_draft(state, index, election, event)
@@ -207,6 +209,7 @@ def opened(state: AuditState, index: int, event: e.ElectionOpened) -> None:
 def started(state: AuditState, index: int, event: e.ElectionStarted, election: AuditedElection) -> None:
     if election.definition is not None and state.time_us < election.definition.opens_us:
         state.find("StartedTooEarly", index, "the opening time had not come")
+        return
     election.status = "open"
 
 
@@ -220,6 +223,22 @@ def _check_draft(state: AuditState, index: int, election: AuditedElection, event
             return
     if differing := differences(election.draft, event.definition, whole=sealed):
         state.find("DraftDiffers", index, f"the definition says otherwise than its draft: {', '.join(differing)}")
+
+
+def _is_as_prepared(state: AuditState, index: int, election: AuditedElection, definition: ElectionDefinition) -> bool:
+    """Checks that the definition has the root of the frozen roll, and keys that were enrolled for this election."""
+    if bytes.fromhex(definition.roll.root) != election.roll_root:
+        state.find("RollRootDiffers", index, "the definition names another roll than the frozen one")
+        return False
+    if election.invited.keys() - election.trustees.keys():
+        state.find("TrusteeMissing", index, "somebody who is invited has not enrolled a key")
+    if definition.node_trustees is True or not election.trustees:
+        return True
+    enrolled_for = [state.holders.get(bytes.fromhex(trustee.n), (b"", b""))[0] for trustee in definition.trustees]
+    if enrolled_for != [election.election] * len(election.trustees):
+        state.find("TrusteesDiffer", index, "the definition has other keys than those enrolled")
+        return False
+    return True
 
 
 def _check_holders(state: AuditState, index: int, election: AuditedElection, definition: ElectionDefinition) -> bool:
@@ -251,11 +270,8 @@ def _check_threshold(state: AuditState, index: int, election: AuditedElection, d
 
 
 def _check_definition(state: AuditState, index: int, election: AuditedElection, definition: ElectionDefinition) -> None:
-    roll = definition.roll
-    if roll.size != len(election.roll) or bytes.fromhex(roll.root) != election.roll_root:
-        state.find("RollRootDiffers", index, "the definition names another roll than the frozen one")
-    if election.invited.keys() - election.trustees.keys():
-        state.find("TrusteeMissing", index, "somebody who is invited has not enrolled a key")
+    if definition.roll.size != len(election.roll):
+        state.find("RollRootDiffers", index, "the definition names another size than the frozen roll has")
     named = [(trustee.name, bytes.fromhex(trustee.n)) for trustee in definition.trustees]
     if election.trustees and named != list(election.trustees.values()):
         state.find("TrusteesDiffer", index, "the definition names other trustees than those enrolled")

@@ -148,12 +148,10 @@ class AuditedElection:
         for kept in (self.added, self.roll, self.issued, self.spent, self.board, self.seeds):
             kept.spill()
 
-    def claim(self, bid: bytes, index: int) -> bool:
-        """Notes a claim of an unused credential in entry `index`. False if the same was claimed before."""
-        is_new = self.claimed.add(bid)
-        if is_new:
-            self.claims.append(bid + index.to_bytes(PLACE_BYTES, "big"))
-        return is_new
+    def claim(self, bid: bytes, index: int) -> None:
+        """Notes a claim of an unused credential in entry `index`."""
+        self.claimed.add(bid)
+        self.claims.append(bid + index.to_bytes(PLACE_BYTES, "big"))
 
     def claimants(self) -> Iterator[tuple[bytes, int]]:
         """(ballot key id, entry) of all claims, in their order."""

@@ -91,15 +91,6 @@ def check_ballot(definition: bytes, eid: bytes, body: bytes) -> list[Flaw]:
     return flaws + _weak(ballot.bpk, BALLOT_BITS, "a ballot")
 
 
-def check_unused(
-    definition: bytes, eid: bytes, bpk: bytes, prefix: bytes, credential: bytes, signature: bytes
-) -> list[Flaw]:
-    """Checks a claim of an unused credential: the credential, and the ballot key's signature."""
-    ballot = Ballot(b"", b"", b"", eid, bpk, prefix, credential, b"")
-    message = frame("unused", eid, bpk, prefix, credential)
-    return _check_credential(_rules(definition, eid), ballot) + check_pss("ClaimSignature", bpk, signature, message)
-
-
 def _check_credential(rules: _Rules, ballot: Ballot) -> list[Flaw]:
     detail = "the election has no registrar key"
     for registrar in rules.registrars:

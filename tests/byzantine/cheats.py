@@ -152,6 +152,10 @@ COMMANDS: Mapping[str, tuple[str, Callable[[Target], c.Command | bytes]]] = {
     "offers a trustee's key that it does not hold": ("OfferSignature", unproven),
     "attests a board that is not there": ("AttestedTooEarly", attest_early),
     "claims that a cast credential was never used": ("AlreadyCast", claim),
+    "claims a credential that no registrar signed": (
+        "BadCredential",
+        lambda s: msgspec.structs.replace(claim(s), bpk=NEW * 16),
+    ),
     "takes over mail that nobody ordered": (
         "UnknownMail",
         lambda s: c.ClaimMail(NEW, s.open, "invitation", 7, [s.voter], True),
@@ -187,6 +191,15 @@ def in_counted(scene: Target) -> dict[str, Any]:
 
 def in_open(scene: Target) -> dict[str, Any]:
     return {"election": scene.open, "eid": scene.eid}
+
+
+def claimed(scene: Target, **changes: Any) -> e.Event:
+    return e.CredentialUnused(**msgspec.structs.asdict(claim(scene)) | changes)
+
+
+def closed(scene: Target, by: bytes) -> e.Event:
+    casts = [entry.said(e.BallotCast).election for entry in scene.entries if entry.kind == "BallotCast"]
+    return e.ElectionClosed(**in_open(scene), by=by, casts=casts.count(scene.open))
 
 
 def swapped(scene: Target) -> e.Event:
@@ -225,6 +238,10 @@ ENTRIES: Mapping[str, tuple[str, Callable[[Target], e.Event]]] = {
     ),
     "records a ballot after the close": ("CastOutsideElection", lambda s: e.BallotCast(**in_counted(s))),
     "closes a closed election again": ("ClosedWrongly", lambda s: again(s, e.ElectionClosed, s.counted)),
+    "closes an election before its time": ("ClosedTooEarly", lambda s: closed(s, b"")),
+    "closes an election in a voter's name": ("ClosedTooEarly", lambda s: closed(s, s.voter)),
+    "records a claim for a published ballot": ("ClaimedButCast", claimed),
+    "records a claim that no registrar signed": ("BadCredential", lambda s: claimed(s, bpk=NEW * 16)),
     "publishes the board of an open election": (
         "PublishedWrongly",
         lambda s: e.BallotsPublished(**in_open(s), chunk=0, last=True, ballots=[]),

@@ -17,6 +17,7 @@ from ballot.replay.rebuild.memory import PublicState
 from ballot.voting import commands as c
 from ballot.voting.blind import BlindError
 from ballot.voting.decisions.base import happens
+from ballot.voting.primitives import public_operation
 from ballot.voting.rules import check
 from tests.byzantine.cheats import ANSWERS, COMMANDS, ENTRIES, FRAMES, Target
 from tests.sim.node import Node, SimMachine
@@ -25,7 +26,7 @@ from tests.world.cluster import Scene
 from tests.world.courses import until_judged
 from tests.world.election import ELECTION
 from tests.world.keys import key, long_key
-from tests.world.life import VOTING_US, Ledger, Life
+from tests.world.life import VOTING_US, Ledger, Life, refused
 from tests.world.log import chain
 
 BAD = 2
@@ -58,6 +59,19 @@ def test_what_a_node_forwards_is_refused(name: str) -> None:
     encoded = command if isinstance(command, bytes) else c.encode_command(command)
     decision = SimMachine(flat(made.state)).decide_forwarded(encoded, VOTING_US)
     assert isinstance(decision, Refusal) and decision.name == refusal, decision
+
+
+def test_a_forwarded_credential_needs_the_signature_of_the_registrar() -> None:
+    life, signature = Life(), b"s" * 384
+    machine = SimMachine(flat(life.until("open").state))
+    signed = public_operation(life.registrar, int.from_bytes(signature, "big"))
+    for blinded, is_refused in ((signed, False), (signature, True), (b"", True)):
+        command = c.encode_command(life.issue(life.voters[0], blinded=blinded, blind_sig=signature))
+        assert isinstance(machine.decide_forwarded(command, VOTING_US), Refusal) == is_refused
+
+
+def test_a_leader_opens_no_election_whose_definition_names_another_roll() -> None:
+    refused(Life().until("draft"), Life().open(root=bytes(32)), "BadDefinition")
 
 
 @pytest.mark.parametrize("name", ENTRIES)

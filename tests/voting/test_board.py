@@ -3,7 +3,7 @@
 from ballot.ledger.decision import Known
 from ballot.ledger.format.entry import decode_map
 from ballot.voting import commands as c
-from tests.world.life import EPOCHS, OPENS_US, Ledger, Life, accepted, refused
+from tests.world.life import EPOCHS, Ledger, Life, accepted, refused
 
 LIFE, OTHER = Life(), Life("other")
 BODIES = LIFE.sorted_bodies(*LIFE.voters)
@@ -78,7 +78,7 @@ def test_an_epoch_takes_its_time_and_its_ballots() -> None:
     made = Ledger(EPOCHAL.draft(), *EPOCHAL.opening_alone(), *cast(*FIRST[:-1]))
     refused(made, EPOCHAL.end_epoch(), "EpochTooSmall")
     made.record_all(cast(FIRST[-1]))
-    refused(made, EPOCHAL.end_epoch(), "EpochTooEarly", OPENS_US - 1)
+    refused(made, EPOCHAL.end_epoch(), "EpochTooEarly", made.entries[-1].time_us)
     refused(made, EPOCHAL.end_epoch(1), "OutOfOrder")
     [ended] = accepted(made, EPOCHAL.end_epoch())
     assert decode_map(ended.public)["casts"] == 20

@@ -25,7 +25,7 @@ from tests.world.life import (
     stuff,
 )
 
-LIFE = Life()
+LIFE = Life(opens_us=OPENS_US)
 OTHER = Life("other")
 ALONE = Life("alone", trustees=0)
 WHOLE = LIFE.whole()

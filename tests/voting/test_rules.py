@@ -138,6 +138,7 @@ def test_no_election_is_opened_under_the_id_of_another() -> None:
     made.record([frozen])
     said = decode_map(opened.public)
     assert check(made.state, forged(made, "ElectionOpened", said)) == ""
+    made.row("elections", other.election)["roll_root"] = LIFE.open().root  # The leader can freeze any root.
     for definition in (said["definition"], LIFE.definition):
         theirs = said | {"eid": LIFE.eid, "definition": definition}
         assert check(made.state, forged(made, "ElectionOpened", theirs)) in ("WrongElection", "TrusteesDiffer")

@@ -8,7 +8,7 @@ from ballot.voting import commands as c
 from ballot.voting import events as e
 from ballot.voting.decisions.base import happens
 from tests.world.keys import long_key, offered
-from tests.world.life import EPOCHS, Ledger, Life, stuff
+from tests.world.life import EPOCHS, OPENS_US, Ledger, Life, stuff
 
 
 def everything() -> list[c.Command]:
@@ -24,7 +24,7 @@ def everything() -> list[c.Command]:
         c.PublishPages(bytes(16), bytes(32)),
     ]
     made = Ledger(*commands)
-    judged = until_judged(Life("judged", attested=True), made)
+    judged = until_judged(Life("judged", attested=True, opens_us=OPENS_US), made)
     made.record_all([offer := offered(1, long_key(4))])
     return [*commands, *judged, offer, other.erase_user("organiser", made.state)]
 

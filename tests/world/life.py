@@ -1,7 +1,7 @@
 """Every command in the life of an election, for tests of what decides and what folds.
 
 Keys and signatures are made up: who submits a command checks them, consensus does not. Only attestations are signed
-with real keys of nodes: those the leader checks.
+with real keys of nodes: those the leader checks. Every node checks claims, so they are signed too, with toy keys.
 """
 
 import hashlib
@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache
 from typing import Any
 
+import gmpy2
 from msgspec import UNSET, UnsetType
 from msgspec.structs import asdict
 
@@ -16,7 +17,8 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, u32
 from ballot.voting import commands as c
 from ballot.voting.attestation import board_message
-from ballot.voting.ballot import BALLOT_KEY_BYTES, CREDENTIAL_BYTES, cast_frame
+from ballot.voting.ballot import BALLOT_KEY_BYTES, CREDENTIAL_BYTES, cast_frame, credential_message
+from ballot.voting.blind import SALT_BYTES, blind
 from ballot.voting.definition import Epochs, ListedTrustee, Question, Registrar, Roll, election_id, encode_definition
 from ballot.voting.trustee import product
 from tests.world.election import define
@@ -39,6 +41,22 @@ def stuff(length: int, *parts: object) -> bytes:
 
 
 @cache
+def toy_key(length: int, *parts: object) -> bytes:
+    """A modulus that is made at once: a power of one prime of eight bytes."""
+    prime = gmpy2.next_prime(int.from_bytes(b"\xff" + stuff(7, *parts), "big"))
+    return int(prime ** (length // 8)).to_bytes(length, "big")
+
+
+@cache
+def toy_signature(modulus: bytes, message: bytes) -> bytes:
+    n = int.from_bytes(modulus, "big")
+    prime, _ = gmpy2.iroot(n, len(modulus) // 8)
+    padded = int.from_bytes(blind(modulus, message, salt=bytes(SALT_BYTES), r=1).message, "big")
+    exponent = gmpy2.invert(rsa.PUBLIC_EXPONENT, n - n // prime)
+    return int(gmpy2.powmod(padded, exponent, n)).to_bytes(len(modulus), "big")
+
+
+@cache
 def attestation(eid: bytes, node: int, digest: bytes, signer: int = 0) -> bytes:
     """Signed by the node, or by another; the same each time."""
     return rsa.sign(key(f"node{signer or node}"), frame("attest", eid, u32(node), digest))
@@ -57,12 +75,13 @@ class Life:
         epochs: Epochs | UnsetType = UNSET,
         late_voters: bool = False,
         attested: bool = False,
+        opens_us: int = 0,
     ) -> None:
         self.late_voters, self.attested = late_voters, attested
         self.label, self.closes_us, self.claims_s, self.epochs = label, closes_us, claims_s, epochs
-        # Early enough for the first epoch to end as soon as it has its ballots.
-        self.opens_us = OPENS_US if epochs is UNSET else OPENS_US - epochs.interval_us
+        self.opens_us = opens_us
         self.election = stuff(16, "election", label)
+        self.registrar = toy_key(CREDENTIAL_BYTES, label, "registrar")
         self.organiser = self.user("organiser")
         self.voters = [f"voter {number}" for number in range(voters)]
         self.trustees = list(range(1, trustees + 1))
@@ -187,7 +206,7 @@ class Life:
             closes_us=self.closes_us,
             k=len(trustees) // 2 + 1,
             trustees=trustees or [ListedTrustee("cluster", product(*self.factors(1)).hex())],
-            registrars=[Registrar(1, stuff(384, self.label, "registrar").hex())],
+            registrars=[Registrar(1, self.registrar.hex())],
             roll=Roll(len(self.leaves), stuff(32, self.label, "roll").hex()),
             claims_s=self.claims_s or UNSET,
             epochs=self.epochs,
@@ -219,8 +238,8 @@ class Life:
         return c.StartElection(self.election)
 
     def opening(self) -> list[c.Command]:
-        """Opened ahead of its time, as every entry here is sealed long before `OPENS_US`, and then started."""
-        return [self.open(), self.start()]
+        """With an opening time, it is opened ahead and then started."""
+        return [self.open(), self.start()] if self.opens_us else [self.open()]
 
     # -- mail
 
@@ -266,7 +285,7 @@ class Life:
         return c.IssueCredential(**(fields | changes))
 
     def bpk(self, who: str) -> bytes:
-        return stuff(BALLOT_KEY_BYTES, self.label, "bpk", who)
+        return toy_key(BALLOT_KEY_BYTES, self.label, "bpk", who)
 
     def prefix(self, who: str) -> bytes:
         return stuff(32, self.label, "prefix", who)
@@ -301,7 +320,7 @@ class Life:
         """Nobody registered: the casts of a crowd are all it takes."""
         add = self.add("one", "two", "three")
         opening = self.open(draft=b'{"title":"NewEvent"}', draft_changes=1)
-        return add, opening, self.start()
+        return add, opening, *self.opening()[1:]
 
     def crowd(self, start: int, count: int = 20) -> list[str]:
         return [f"{number} of the crowd" for number in range(start, start + count)]
@@ -346,8 +365,9 @@ class Life:
         return c.EraseUser(**(fields | changes))
 
     def claim(self, who: str, eid: bytes | None = None) -> c.ClaimUnused:
-        credential = self.bpk(who), self.prefix(who), self.credential(who)
-        return c.ClaimUnused(self.election, eid or self.eid, *credential, stuff(256, "claim"))
+        eid, bpk, prefix = eid or self.eid, self.bpk(who), self.prefix(who)
+        said = eid, bpk, prefix, toy_signature(self.registrar, prefix + credential_message(eid, bpk))
+        return c.ClaimUnused(self.election, *said, toy_signature(bpk, frame("unused", *said)))
 
     def release(self, number: int, size: int = 1_000_000) -> c.ReleaseTrusteeKey:
         p, q = self.factors(number)
@@ -389,7 +409,7 @@ class Life:
         ]
 
     def whole(self) -> list[c.Command]:
-        """Every kind of command but the cancelling, in an order in which each is accepted."""
+        """Every kind of command but the start and the cancelling, in an order in which each is accepted."""
         return [
             *self.people(),
             self.change_password("organiser"),

@@ -265,12 +265,12 @@ class Ledger(Log):
         received = c.decode_command(c.encode_command(command))
         decision = decide(OnlyWhatWasRead(self.state, reads(received)), received, now_us)
         if not isinstance(decision, Refusal | Known):
-            self.record(decision)
+            self.record(decision, now_us if isinstance(command, c.StartElection) else 0)
         return decision
 
-    def record(self, events: Iterable[NewEvent]) -> None:
+    def record(self, events: Iterable[NewEvent], time_us: int = 0) -> None:
         for event in events:
-            self.take(follow(self.entries[-1], event, self.term))
+            self.take(follow(self.entries[-1], event, self.term, time_us))
 
     def record_all(self, commands: Iterable[c.Command]) -> None:
         for command in commands:

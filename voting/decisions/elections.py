@@ -5,7 +5,7 @@ from msgspec import UNSET, UnsetType
 from ...ledger.decision import Decision, Known, NewEvent, Refusal
 from .. import commands as c
 from .. import events as e
-from ..definition import DefinitionError, decode_definition, election_id
+from ..definition import DefinitionError, Roll, decode_definition, election_id
 from ..known_keys import key_hash
 from ..tables import Key, Row
 from ..trustee import asked_threshold, opening_problem, opening_reads, threshold
@@ -100,7 +100,8 @@ def _refuse_opening(election: Row, cmd: c.OpenElection, now_us: int) -> Refusal 
         return Refusal("TrusteesChanged", "the definition has other trustees than those that enrolled")
     if enrolled and definition.k != (needed := threshold(asked_threshold(cmd.draft), enrolled)):
         return Refusal("BadDefinition", f"by the draft {needed} trustees are needed, not {definition.k}")
-    return None
+    is_same_roll = definition.roll == Roll(election["roll_size"], cmd.root.hex())
+    return None if is_same_roll else Refusal("BadDefinition", "the definition names another roll")
 
 
 def _is_other_draft(election: Row, cmd: c.OpenElection) -> bool:

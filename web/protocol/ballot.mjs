@@ -22,7 +22,7 @@ export function parseBallot(body) {
 }
 
 /** The weight of the registrar key that signed a credential; null when none did. */
-export async function credentialWeight(definition, eid, { bpk, prefix, credential }) {
+async function credentialWeight(definition, eid, { bpk, prefix, credential }) {
   const message = concat(prefix, frame("credential", eid, bpk));
   for (const { weight, n } of definition.registrars) {
     if (await verifyPss(unhex(n), credential, message)) return weight;
@@ -57,12 +57,14 @@ export async function ballotFlaws(definition, eid, body) {
 
 const badCredential = () => ["signatures", "BadCredential", "no registrar key signed this ballot key"];
 
-/** What is wrong with a claim that a credential was not used. */
-export async function claimFlaws(definition, eid, bpk, prefix, credential, signature) {
-  const weight = await credentialWeight(definition, eid, { bpk, prefix, credential });
-  const flaws = weight === null ? [badCredential()] : [];
-  const good = await verifyPss(bpk, signature, frame("unused", eid, bpk, prefix, credential));
-  return good ? flaws : [...flaws, ["signatures", "ClaimSignature", "the ballot key did not sign the claim"]];
+/** Which signature of a claim is wrong (empty when none is), and the weight of its credential. */
+export async function judgeClaim(definition, { eid, bpk, prefix, credential, signature }) {
+  const [weight, isSigned] = await Promise.all([
+    credentialWeight(definition, eid, { bpk, prefix, credential }),
+    verifyPss(bpk, signature, frame("unused", eid, bpk, prefix, credential)),
+  ]);
+  if (weight === null) return { flaw: "BadCredential", weight };
+  return { flaw: isSigned ? "" : "ClaimSignature", weight };
 }
 
 const openers = new WeakMap();

@@ -1,7 +1,7 @@
 // Who voted how often, and whether the board holds exactly what was cast.
 
 import { requireBoard } from "./attested.mjs";
-import { credentialWeight, parseBallot } from "./ballot.mjs";
+import { judgeClaim, parseBallot } from "./ballot.mjs";
 import { compare, equal, hex, unhex } from "./bytes.mjs";
 import { frame, keyHash } from "./frame.mjs";
 import { sha256 } from "./sha256.mjs";
@@ -62,8 +62,10 @@ function closed(state, index, event, election) {
     state.find("ballots", "ClosedWrongly", index, `the election is ${status}`);
     return;
   }
-  if (!equal(event.by, election.organiser) && !isOver(state, election))
+  if (!equal(event.by, election.organiser) && !isOver(state, election)) {
     state.find("ballots", "ClosedTooEarly", index, "not yet time, and the organiser did not close it");
+    return;
+  }
   if (event.casts !== casts) {
     state.find("ballots", "CloseCountDiffers", index, `${event.casts} stated, ${casts} in the log`);
     return;
@@ -155,25 +157,30 @@ function erased(state, index, event) {
   else state.find("ballots", "ErasedTooEarly", index, "they are not published");
 }
 
+/** Why this ballot key cannot be claimed now: [finding, detail], or null. */
+function claimProblem({ timeUs }, election, bid) {
+  const { claimed, claimsUntilUs, spent, status } = election;
+  if (!election.closed) return ["ClaimedTooEarly", `the election is ${status}`];
+  if (claimed.has(bid)) return ["ClaimedTwice", "it was claimed already"];
+  if (claimsUntilUs > 0n && claimsUntilUs <= timeUs) return ["ClaimedTooLate", "the time for claims was over"];
+  return spent.has(bid) ? ["ClaimedButCast", "a ballot with the credential is on the board"] : null;
+}
+
 async function unused(state, index, event, election) {
-  const { definition, eid } = election;
-  if (!election.closed) {
-    state.find("ballots", "ClaimedTooEarly", index, `the election is ${election.status}`);
+  const bid = hex(keyHash(event.bpk));
+  const problem = claimProblem(state, election, bid);
+  if (problem !== null) {
+    state.find("ballots", problem[0], index, problem[1]);
     return;
   }
-  const bid = hex(keyHash(event.bpk));
-  if (election.claimed.has(bid)) state.find("ballots", "ClaimedTwice", index, "it was claimed already");
-  if (election.claimsUntilUs > 0n && election.claimsUntilUs <= state.timeUs) {
-    state.find("ballots", "ClaimedTooLate", index, "the time for claims was over");
+  const { flaw, weight } = await judgeClaim(election.definition, event);
+  if (flaw) {
+    state.find("signatures", flaw, index, "a claim needs the signatures of a registrar and of the ballot key");
+    return;
   }
-  const { bpk, prefix, credential, signature } = event;
-  state.later(index, "claim", definition, eid, bpk, prefix, credential, signature);
-  if (!election.claimed.has(bid)) {
-    election.claimed.set(bid, index);
-    if (!election.spent.has(bid)) election.unspent += 1;
-    const weight = definition === null ? null : await credentialWeight(definition, eid, event);
-    if (weight !== null) election.claimedFor.set(weight, (election.claimedFor.get(weight) ?? 0) + 1);
-  }
+  election.claimed.set(bid, index);
+  election.unspent += 1;
+  election.claimedFor.set(weight, (election.claimedFor.get(weight) ?? 0) + 1);
   checkMinted(state, index, election);
 }
 

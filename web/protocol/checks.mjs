@@ -2,7 +2,7 @@
 //
 // A job is the name of a check and what it takes: [name, ...inputs], plain values that a worker can be sent.
 
-import { ballotFlaws, claimFlaws, openBallot } from "./ballot.mjs";
+import { ballotFlaws, openBallot } from "./ballot.mjs";
 import { worked } from "./groups.mjs";
 import { voters } from "./members.mjs";
 import { NoteError, verifyNote } from "./note.mjs";
@@ -24,7 +24,6 @@ const CHECKS = {
   blindSignature: isBlindSignature,
   note: noteFlaws,
   ballot: ballotFlaws,
-  claim: claimFlaws,
   opened: openBallot,
 };
 

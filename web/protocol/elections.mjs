@@ -241,7 +241,7 @@ function opened(state, index, event) {
     state.find("structure", "MalformedDefinition", index, error.message);
     return;
   }
-  if (!checkHolders(state, index, election, definition)) return;
+  if (!isAsPrepared(state, index, election, definition) || !checkHolders(state, index, election, definition)) return;
   if (election.definition === null) {
     checkDraft(state, index, election, event);
     if (!definition.node_trustees && definition.k !== needed(election.draft, definition.trustees.length)) {
@@ -253,6 +253,22 @@ function opened(state, index, event) {
   election.epochSinceUs = [state.timeUs, BigInt(definition.opensUs)].reduce((a, b) => (a > b ? a : b));
   election.status = state.timeUs < definition.opensUs ? "scheduled" : "open";
   checkDefinition(state, index, election, definition);
+}
+
+/** Whether the definition has the root of the frozen roll, and keys that were enrolled for this election. */
+function isAsPrepared(state, index, election, definition) {
+  if (definition.roll.root !== hex(election.rollRoot)) {
+    state.find("ballots", "RollRootDiffers", index, "the definition names another roll than the frozen one");
+    return false;
+  }
+  if ([...election.invited.keys()].some((user) => !election.trustees.has(user))) {
+    state.find("ballots", "TrusteeMissing", index, "somebody who is invited has not enrolled a key");
+  }
+  if (definition.node_trustees || !election.trustees.size) return true;
+  const areOurs = definition.trustees.every(({ n }) => state.trusteeKeys.get(n)?.startsWith(hex(election.election)));
+  if (areOurs && definition.trustees.length === election.trustees.size) return true;
+  state.find("ballots", "TrusteesDiffer", index, "other keys than those enrolled");
+  return false;
 }
 
 /** Whether nobody enrolled and all nodes hold the keys, or people do. Before the first offer the cluster had one key. */
@@ -279,16 +295,13 @@ function started(state, index, _event, election) {
     return;
   }
   if (state.timeUs < election.definition.opensUs) state.find("ballots", "StartedTooEarly", index, "not yet time");
-  election.status = "open";
+  else election.status = "open";
 }
 
 function checkDefinition(state, index, election, definition) {
   const { roll, trustees, registrars, origin, genesis, pages } = definition;
-  if (roll.size !== election.roll.size || roll.root !== hex(election.rollRoot)) {
-    state.find("ballots", "RollRootDiffers", index, "the definition names another roll than the frozen one");
-  }
-  if ([...election.invited.keys()].some((user) => !election.trustees.has(user))) {
-    state.find("ballots", "TrusteeMissing", index, "somebody who is invited has not enrolled a key");
+  if (roll.size !== election.roll.size) {
+    state.find("ballots", "RollRootDiffers", index, "the definition names another size than the frozen roll has");
   }
   const enrolled = [...election.trustees.values()];
   const same =

@@ -87,7 +87,6 @@ class Duty:
             c.AddVoters(LIFE.command("more"), LIFE.election, LIFE.organiser, voters[4:]),
             *LIFE.trusting(),
             LIFE.open(draft=DRAFT, draft_changes=1),
-            LIFE.start(),
         ]
         await self.node.record(*LIFE.people(), *opening)
 

@@ -19,7 +19,7 @@ from ballot.voting.decisions.base import happens
 from ballot.voting.events import BallotCast, BallotsPublished
 from tests.projections.jobs.leader import Leader
 from tests.support.views import store
-from tests.world.life import CLOSES_US, EPOCHS, OPENS_US, VOTING_US, Life
+from tests.world.life import CLOSES_US, EPOCHS, VOTING_US, Life
 
 pytestmark = pytest.mark.cluster
 
@@ -81,7 +81,7 @@ async def test_nothing_is_published_before_time_and_number_are_there(leader: Pub
     await leader.record(*map(LIFE.cast, FIRST[:-1]))
     assert await leader.look() == []
     await leader.record(LIFE.cast(FIRST[-1]))
-    leader.now_us = OPENS_US - 1
+    leader.now_us = leader.ledger.entries[-1].time_us
     assert await leader.look() == []
     leader.now_us = VOTING_US
     assert await leader.look() == ["EpochEnded"]
