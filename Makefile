@@ -69,7 +69,7 @@ test-long: $(STAMP) $(NODE_STAMP) ## run what make test leaves out: rare procedu
 wheels: $(STAMP) ## build two wheels into wheels/: a pure one, and one compiled with mypyc (needs a C compiler)
 	rm -rf build/copy wheels/ballot_ledger-*
 	mkdir -p build/copy
-	git ls-files -z --cached --others --exclude-standard | tar -c --null -T - | tar -x -C build/copy
+	git ls-files -z --cached --others --exclude-standard | tar -c --null -T - | tar -x -C build/copy --exclude=biome.json
 	BALLOT_COMPILE=0 $(WHEEL) build/copy
 	BALLOT_COMPILE=1 $(WHEEL) build/copy
 

@@ -302,6 +302,8 @@ class Node:
         self._keep_signed()
 
     def _on_applied(self, entries: Sequence[Entry]) -> None:
+        for entry in entries:
+            entry.forget_decoded()  # The core keeps it, for followers that are behind.
         self.core.apply_done(entries[-1].index)
         self.metrics.saw_void(self.machine.void)
         self.wake()

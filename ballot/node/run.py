@@ -21,7 +21,7 @@ from ..projections.jobs.mailing import Mailing
 from ..projections.jobs.tallying import Tallying
 from ..projections.jobs.trustee_keys import Offering, Releasing
 from ..projections.machine import ElectionMachine
-from .collector import relax_collector
+from .collector import collect_often, relax_collector
 from .config import Settings
 from .mail_sender import make_post
 
@@ -58,6 +58,7 @@ async def _run(settings: Settings) -> None:
     node.spawn(Offering(node, settings.dsn, settings.spare_keys).run())
     await rpc.start()
     relax_collector()
+    node.spawn(collect_often())
     if settings.held_ms:
         LoopWatch(settings.held_ms / 1000, threads=True).start()
     log.info("node is up", extra={"socket": str(settings.socket)})

@@ -11,7 +11,7 @@ from ballot.ledger.machine import Erased
 from ballot.ledger.node import Node
 from ballot.ledger.rpc import RpcServer
 from ballot.ledger.store.lane import Statement
-from ballot.node.collector import relax_collector
+from ballot.node.collector import collect_often, relax_collector
 from ballot.node.config import Settings, read_settings
 from ballot.node.logs import configure
 from ballot.node.run import prepare_database
@@ -55,6 +55,7 @@ async def run(settings: Settings) -> None:
     await node.start()
     await rpc.start()
     relax_collector()
+    node.spawn(collect_often())
     await node.failed
 
 

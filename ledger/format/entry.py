@@ -75,6 +75,10 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
             self.__dict__["_said"] = held
         return held
 
+    def forget_decoded(self) -> None:
+        """Frees what was decoded. It needs several times the entry's own memory, and keeps the collector busy."""
+        self.__dict__.clear()
+
     @property
     def conf(self) -> Conf | None:
         """The new list of voters, if this entry changes the members. Raises EntryError."""

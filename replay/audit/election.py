@@ -189,9 +189,7 @@ def opened(state: AuditState, index: int, event: e.ElectionOpened) -> None:
     except DefinitionError as error:
         state.find("MalformedDefinition", index, str(error))
         return
-    if not _is_as_prepared(state, index, election, definition) or not _check_holders(
-        state, index, election, definition
-    ):
+    if not all(check(state, index, election, definition) for check in (_is_as_prepared, _check_holders)):
         return
     if election.definition is None:
         _check_draft(state, index, election, event)

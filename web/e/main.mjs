@@ -69,7 +69,7 @@ function electionView(election) {
 function lead(election) {
   const { status, opened, published } = election;
   if (status !== "published" || !opened) return html`<p class="lead">${stateSentence(election)}</p>`;
-  return progress({ label: stateSentence(election), value: opened / published });
+  return progress({ label: t("state.counting"), value: opened / published });
 }
 
 /** Paragraphs, as the organiser typed them. */

@@ -3,7 +3,10 @@
 import hashlib
 
 import msgpack
+import msgspec
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from ballot.ledger.decision import NewEvent
@@ -12,6 +15,7 @@ from ballot.ledger.format.entry import (
     ZERO_HASH,
     Entry,
     EntryError,
+    _as_we_write,
     check_link,
     decode_map,
     encode_map,
@@ -22,6 +26,7 @@ from ballot.ledger.format.entry import (
 )
 from ballot.ledger.format.frame import frame, u64
 from ballot.ledger.raft.messages import Conf
+from ballot.voting.events import BallotCast
 from tests.world.log import SALT, chain, follow, genesis, node_record, notes
 
 PUBLIC = encode_map({"eid": b"e" * 32})
@@ -218,3 +223,13 @@ def test_an_entry_dated_far_ahead_of_the_own_clock_may_not_stand() -> None:
 def test_a_log_that_is_ahead_of_all_clocks_goes_on_by_the_least_steps() -> None:
     first, second = chain(notes(["a"]))
     check_link(first, replace(second, time_us=first.time_us + 1), latest_us=0)
+
+
+@given(st.integers(0, 70), st.integers(0, 3), st.binary(max_size=3))
+def test_the_quick_way_to_an_event_reads_nothing_otherwise_than_the_strict_one(at: int, cut: int, put: bytes) -> None:
+    usual = BallotCast(election=bytes(16), eid=bytes(32)).encode()
+    assert _as_we_write(usual, BallotCast) is not None
+    too_deep = b"\x83" + usual[1:] + b"\xa1x" + b"\x91" * 40 + b"\x00"
+    for payload in (usual[:at] + put + usual[at + cut :], too_deep):
+        if (quick := _as_we_write(payload, BallotCast)) is not None:
+            assert quick == msgspec.convert(decode_map(payload), BallotCast, builtin_types=(bytes,))
