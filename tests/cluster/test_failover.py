@@ -14,7 +14,7 @@ from ballot.local.ports import free_port
 from ballot.node.serve import node_command, stop_all
 from tests.chaos.machines import send, with_descendants
 from tests.support.town import PASSWORD, Town, sealed
-from tests.support.waiting import until
+from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.cluster
 
@@ -56,18 +56,24 @@ async def test_a_leader_killed_between_commit_and_answer_leaves_the_retry_the_sa
     leader = await town.leader()
     node = town.cluster.nodes[leader - 1]
     follower = next(other for other in (1, 2, 3) if other != leader)
-    before = (await town.status(follower))["commit"]
+    before = (await town.status(leader))["last"]
     casting = asyncio.ensure_future(town.ask("POST", "/api/votes", body=body, node=leader - 1))
-    while (await town.status(follower))["commit"] <= before:
-        pass
+    # Not any entry will do: the nodes offer new keys meanwhile.
+    query = "select from ledger_entry where kind = 'BallotCast' and index > %s and index <= %s"
+    with psycopg.connect(town.cluster.nodes[follower - 1].settings.dsn, autocommit=True) as connection:
+        async with asyncio.timeout(PATIENCE_S):
+            while not connection.execute(query, (before, (await town.status(follower))["commit"])).rowcount:
+                pass
     node.kill_ledger()
-    unheard = await casting
-    reply = await town.cast(voter, election, follower - 1)
+    try:
+        unheard = await casting
+        reply = await town.cast(voter, election, follower - 1)
+    finally:
+        node.start_ledger()
     assert reply.status == 200, "it was recorded already"
     await voter.accept(election, reply.json())
     if unheard.status == 201:  # The dead leader's worker had just heard.
         assert (unheard.json["index"], unheard.json["salt"]) == (reply.json()["index"], reply.json()["salt"])
-    node.start_ledger()
     await asyncio.to_thread(town.cluster.wait_ready)
     assert await town.cast_count(election.id) == 1
     assert await town.agrees()
