@@ -168,7 +168,7 @@ class Voters(Routes):
             await own_election(connection, election, user)
             page = await rolls.page(connection, election, (read_u64(place[:8]), place[8:]), limit + 1)
             shown = page[:limit]
-            places = {one.address_at for one in shown if one.address_at is not None}
+            places = {(one.address_at, one.voter) for one in shown if one.address_at is not None}
             found = await self._services.private.addresses(connection, places)
         addresses = {voter: address for (_, voter), (address, _) in found.items()}
         voters = [VoterView(B64(one.voter), addresses.get(one.voter), one.weight or 0, status_of(one)) for one in shown]
@@ -322,7 +322,8 @@ class Mailing(Routes):
             await own_election(connection, election, user)
             counts = await mail_views.counts(connection, election)
             page = await mail_views.page(connection, election, kind or None, state or None, after, limit + 1)
-            addresses = await self._services.private.addresses(connection, (mail.address_at for mail in page[:limit]))
+            places = {(mail.address_at, mail.voter) for mail in page[:limit]}
+            addresses = await self._services.private.addresses(connection, places)
         more = page[limit - 1] if len(page) > limit else None
         return MailList(
             _counts(counts),

@@ -66,16 +66,17 @@ _PAGE = (
     _ALL
     + """ select shown.voter, kind, state, reason, attempt,
        coalesce(known.address_at, invited.invited_at, 0) as address_at
-from shown
+from (select * from shown
+      where (%(kind)t::text is null or kind = %(kind)t) and (%(state)t::text is null or state = %(state)t)
+        and (voter, kind) > (%(voter)b, %(after)t::text)
+      order by voter, kind limit %(limit)b) as shown
 left join lateral (
     select address_at from roll_tags
     where roll_tags.election = %(election)b and roll_tags.voter = shown.voter offset 0) as known on true
 left join lateral (
     select invited_at from invited_trustees where invited_trustees.election = %(election)b
       and invited_trustees.user_id = shown.voter offset 0) as invited on shown.kind = 'release'
-where (%(kind)t::text is null or kind = %(kind)t) and (%(state)t::text is null or state = %(state)t)
-  and (shown.voter, kind) > (%(voter)b, %(after)t::text)
-order by shown.voter, kind limit %(limit)b"""
+order by shown.voter, kind"""
 )
 
 

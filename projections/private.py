@@ -1,6 +1,6 @@
 """Reads private parts of entries from this node's database."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Set
 
 from ..ledger.format.entry import SALT_BYTES, Entry, EntryError, decode_map, parse
 from ..ledger.format.frame import u64
@@ -9,6 +9,8 @@ from ..voting.events import P, PrivateAddress, PrivateAddresses, read_private
 from .rows import Connection, select
 
 _AT_ONCE = 500
+ROLLS_AT_ONCE = 5
+"""Each entry may have the addresses of some hundred voters, and reading it takes most of a millisecond."""
 _SEALED = """
 select index, header, public, sealed from ledger_entry join ledger_private using (index) where index = any(%s)"""
 
@@ -25,13 +27,16 @@ class PrivateReader:
         return None if entry is None else read_private(entry, shape)
 
     async def addresses(
-        self, connection: Connection, indexes: Iterable[int]
+        self, connection: Connection, wanted: Set[tuple[int, bytes]]
     ) -> dict[tuple[int, bytes], tuple[str, bytes]]:
-        """(address, salt) of each voter in these entries, by (entry, voter)."""
+        """(address, salt) of each (entry, voter), as far as the entries still have them."""
+        indexes = sorted({index for index, _ in wanted})
         return {
             (index, voter): (address, salt)
-            for index, entry in (await self.entries(connection, indexes)).items()
+            for start in range(0, len(indexes), ROLLS_AT_ONCE)
+            for index, entry in (await self.entries(connection, indexes[start : start + ROLLS_AT_ONCE])).items()
             for voter, _tag, address, salt in addresses_in(entry)
+            if (index, voter) in wanted
         }
 
     async def entries(self, connection: Connection, indexes: Iterable[int]) -> dict[int, Entry]:

@@ -13,15 +13,13 @@ from ...mail.letter import LANGUAGES, WORDS, Kind, Language, letter, signature
 from ...mail.message import BulkLetter, MailMessage
 from ...mail.transport import Delivery, Mailer
 from ...voting import document
-from ..private import addresses_in
+from ..private import ROLLS_AT_ONCE, addresses_in
 from ..rows import Connection
 from . import mail_due
 from .mail_due import MailRound
 
 PAGES = {"result": "e", mail_due.RELEASE: "trustee"}
 """The page that a mail links to, if it is not the voting page."""
-ENTRIES_AT_ONCE = 10
-"""Each entry may have the addresses of some hundred voters, and decrypting it takes most of a millisecond."""
 
 Messages = list[tuple[bytes, MailMessage | Delivery]]
 """Each voter with the message, or with the outcome if no message can be written."""
@@ -67,8 +65,8 @@ class Writer:
         places = await find(connection, due.election, voters)
         entries = sorted(set(places.values()))
         found: dict[bytes, str] = {}
-        for start in range(0, len(entries), ENTRIES_AT_ONCE):
-            for entry in await self._table.read_some(entries[start : start + ENTRIES_AT_ONCE]):
+        for start in range(0, len(entries), ROLLS_AT_ONCE):
+            for entry in await self._table.read_some(entries[start : start + ROLLS_AT_ONCE]):
                 for voter, _tag, address, _salt in addresses_in(entry):
                     if places.get(voter) == entry.index:
                         found[voter] = address
