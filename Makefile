@@ -133,7 +133,7 @@ bench: $(STAMP) ## measure the ledger beside etcd, casts over HTTP, audit, tally
 	$(BIN)/python -m bench.audit --check
 	$(BIN)/python -m bench.tally
 
-city: $(STAMP) ## hold the election of a whole city again, with 105,928 voters, which takes an hour (BALLOTS=1000)
+city: $(STAMP) ## hold the election of a whole city again, with 105,928 voters, in under an hour (BALLOTS=1000)
 	$(BIN)/python -m bench.city $(if $(BALLOTS),--ballots $(BALLOTS))
 
 golden: $(STAMP) ## keep an export for the tests, with what it leads to now (NAME=spring EXPORT=file)
