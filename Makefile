@@ -57,12 +57,12 @@ up: $(STAMP) ## start a three-node cluster on this machine, with its own Postgre
 test: lint unit cluster-test ## check style and types, then run every test
 
 unit: $(STAMP) $(NODE_STAMP) ## run the quick tests, which start no server, on all cores
-	$(BIN)/python -m pytest -n auto -m 'not cluster and not demo and not chaos'
+	$(BIN)/python -m pytest -n auto -m 'not cluster and not demo and not chaos and not long'
 
 cluster-test: $(STAMP) $(NODE_STAMP) ## run the tests that start real servers, those of the README's commands among them
 	$(TEST_FILES) -m '(cluster or chaos or demo) and not long'
 
-test-long: $(STAMP) $(NODE_STAMP) ## run what make test leaves out: rare procedures on clusters of their own
+test-long: $(STAMP) $(NODE_STAMP) ## run what make test leaves out: rare procedures, and all forged entries
 	$(TEST_FILES) -m long
 
 # In a copy, so that nothing of an earlier build gets into a wheel, and nothing compiled into this folder.

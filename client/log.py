@@ -4,11 +4,13 @@ from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 from typing import Any
 
-from ..ledger.format.base64url import unb64
+from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.checkpoint import Checkpoint, parse_body, read_note
 from ..ledger.format.entry import Entry, parse
 from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.succession import places
+from ..ledger.raft.quorum import has_majority
+from ..voting.attestation import confirmers
 from .api import NoAnswer, Public, Refused, Reply
 from .trust import Fork, ShownChange, Trust, UnconfirmedRecovery, Untrusted, doubting, note_of, number_in
 from .waiting import until
@@ -95,6 +97,25 @@ class Log:
         if entry.kind != kind or any(entry.fields.get(name) != value for name, value in fields.items()):
             raise Untrusted(f"entry {index} is not the {kind} that was spoken of")
         return entry
+
+    async def confirm_opening(self, election: bytes, eid: bytes) -> None:
+        """Checks that a majority of the nodes opened this election. An entry in the log is not enough: it may be void.
+
+        Raises Untrusted, NoAnswer, and Refused if the node that is asked knows no such opening.
+        """
+
+        def is_recent(reply: Reply) -> None:
+            if number_in(reply.json(), "members") < self.trust.succession.newest:
+                raise NoAnswer("this node does not know the newest members yet")
+
+        said = (await self.public.get(f"/api/ledger/openings/{b64(eid)}", check=is_recent)).json()
+        if said["members"] > self.trust.newest.size:
+            await self.checkpoint(said["members"])
+        with doubting("the confirmations do not parse"):
+            signatures = {one["node"]: unb64(one["signature"]) for one in said["confirmations"]}
+        members = self.trust.succession.members
+        if not has_majority(confirmers(members, election, eid, signatures), members.conf.voters):
+            raise Untrusted("no majority of the nodes confirms this opening")
 
     async def _newest(self) -> int:
         """Verifies a node's newest checkpoint. Returns the largest size seen so far."""

@@ -105,6 +105,7 @@ class Trustee:
         if not 0 < opened < closed < published:
             raise Untrusted("opening, close and board are not in this order")
         believed = vote.believe(self.log.trust, election, fields, await self.log.entry(opened))
+        await self.log.confirm_opening(election, believed.eid)
         named = {"election": election, "eid": believed.eid}
         casts = number_in((await self.log.told(closed, "ElectionClosed", named)).fields, "casts")
         await self.log.told(published, "BallotsPublished", named | {"last": True})

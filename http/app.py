@@ -16,6 +16,7 @@ from falcon.asgi import App, Request, Response
 
 from . import (
     auth,
+    confirmations,
     credentials,
     diag,
     elections,
@@ -50,7 +51,7 @@ ROUTES: tuple[type[Routes], ...] = (
     *(elections.Elections, roll.Roll, roll.Voters, roll.Mailing, trustees.Trustees, trustees.Keys),
     *(credentials.Credentials, credentials.Keepsakes, results.Results, results.Board, results.Turnout),
     *(events.ElectionEvents, votes.Votes, votes.Unused, pages.Nodes, ledger.Log, ledger.Export, ledger.StateDigest),
-    *(ledger.Witnesses, diag.Diagnosis, metrics.Metrics, diag.Drills, local.Local),
+    *(confirmations.Confirmations, ledger.Witnesses, diag.Diagnosis, metrics.Metrics, diag.Drills, local.Local),
 )
 
 

@@ -60,7 +60,7 @@ class NodeMetrics(Collector):
             self.duty_failures.labels(duty)
         self.disputes = Counter(
             "ballot_ledger_disputes",
-            "Boards and counts that are not what this node recorded and counted, and void entries.",
+            "Boards and counts that are not what this node recorded and counted, void entries, barred leaders.",
             ["of"],
             registry=self._registry,
         )

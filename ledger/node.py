@@ -96,7 +96,8 @@ class Node:
         self.reads = SafeReads(self.core, self.wake)
         confirm, every_s = self.reads.confirm_leading, self.settings.batch_ms / 1000
         self.queue = CommandQueue(self.core, decider, self.clock, self.wake, self.cosigner.want, confirm, every_s)
-        self.office = Office(self.core, self.clock, self.queue, self.wake)
+        alarm = self.metrics.disputes.labels("leader").inc
+        self.office = Office(self.core, self.clock, self.queue, lambda: self.transport, self.wake, alarm)
         self.forwarder = Forwarder(self.core, self.queue, self.applier, lambda: self.transport)
         self.answers["submit"] = self.forwarder.receive
         core = self.core
@@ -231,6 +232,7 @@ class Node:
         while True:
             due = max(due + interval, loop.time())
             await asyncio.sleep(due - loop.time())
+            self.office.keep_bar()
             self.core.tick()
             if self.core.leadership is not None:
                 self._tell_pace(self.core.leadership.pace.waits_for)
@@ -347,6 +349,8 @@ class Node:
             self.cosigner.on_signed(peer, size, root, line, self.applier.tree)
         elif topic == "note":
             self.cosigner.on_note(body)
+        elif topic == "doubt":
+            self.office.on_doubt(peer, body)
         elif topic == "removed":
             self.members.told_removed(peer)
 

@@ -1,10 +1,14 @@
-"""A leader hands over to another node when it should not lead any longer (rule R8 in docs/consensus.md)."""
+"""A leader hands over to another node when it should not lead any longer (rule R8 in docs/consensus.md). If it
+does not, the others can take the lead away from it.
+"""
 
 import logging
 from collections.abc import Callable
 
 from .clock import Clock
 from .commands.queue import CommandQueue
+from .confidence import Confidence
+from .peers.transport import Transport
 from .raft.core import RaftCore
 from .raft.messages import ConfRefused, NotLeader
 
@@ -14,10 +18,38 @@ HANGS_S = 1.0
 
 
 class Office:
-    """`wake()` tells the node that there is something to do."""
+    """`wake()` tells the node that there is something to do. `alarm()` is called when a leader is barred."""
 
-    def __init__(self, core: RaftCore, clock: Clock, queue: CommandQueue, wake: Callable[[], None]) -> None:
-        self._core, self._clock, self._queue, self._wake = core, clock, queue, wake
+    def __init__(
+        self,
+        core: RaftCore,
+        clock: Clock,
+        queue: CommandQueue,
+        peers: Callable[[], Transport],
+        wake: Callable[[], None],
+        alarm: Callable[[], None],
+    ) -> None:
+        self._core, self._clock, self._queue, self._peers = core, clock, queue, peers
+        self._wake, self._alarm = wake, alarm
+        self._confidence = Confidence()
+
+    def doubt(self, reason: str) -> None:
+        """This follower thinks that its leader is dishonest, and tells the others."""
+        leader = self._core.leader
+        log.warning(reason, extra={"leader": leader})
+        for peer in self._peers().peers:
+            self._peers().tell(peer, "doubt", leader)
+        self.on_doubt(self._core.node, leader)
+
+    def on_doubt(self, node: int, leader: int) -> None:
+        if self._confidence.doubts(node, leader, self._core.log.conf.voters):
+            log.error("a majority has no confidence in a node: it may not lead", extra={"peer": leader})
+            self._alarm()
+
+    def keep_bar(self) -> None:
+        """At every tick: tells the core who may not lead now."""
+        running = [self._core.node, *self._peers().connected()]
+        self._core.belief.barred = self._confidence.barred(running, self._core.log.conf.voters)
 
     def hand_over(self) -> int:
         """Starts to hand over to the voter with the most entries, and returns its id. Raises NotLeader, ConfRefused."""

@@ -178,7 +178,7 @@ class RpcServer:
         }
 
     async def _at(self, argument: Any) -> Any:
-        """Asks any node for its status, or for its part in a drill."""
+        """Asks any node one of its `answers`: for example its status, or its part in a drill."""
         number, topic, body = argument
         if number == self._node.core.node:
             return await self._node.answers[topic](body)

@@ -15,7 +15,7 @@ from ..ledger.store.vault import Vault
 from ..ledger.turns import in_turns
 from ..voting import commands as c
 from ..voting import events as e
-from ..voting.attestation import refuse_malformed, refuse_unsigned
+from ..voting.attestation import refuse_unsigned
 from ..voting.commands import CommandError, decode_command
 from ..voting.decide import decide, reads
 from ..voting.tables import Change, Put
@@ -95,7 +95,7 @@ class ElectionMachine:
         return decision
 
     def decide_forwarded(self, command: bytes, now_us: int) -> Decision:
-        """What only the leader does by itself is refused, and so is a ballot, claim or credential not signed."""
+        """What only the leader does by itself is refused, and so is a ballot or credential that is not signed."""
         try:
             asked = self._decoded(command)
         except CommandError as error:
@@ -105,7 +105,7 @@ class ElectionMachine:
         decision = self.decide(command, now_us)
         if isinstance(decision, Refusal | Known):
             return decision
-        return refuse_unsigned(self._facts, asked) or refuse_malformed(decision) or decision
+        return refuse_unsigned(self._facts, asked) or decision
 
     def checked(self, commands: Sequence[bytes]) -> None:
         for command in commands:

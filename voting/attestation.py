@@ -1,14 +1,13 @@
-"""What a node signs about a board or a count, when a majority agrees, and what the leader checks of others' ballots.
+"""What a node signs about an opening, a board or a count, and what the leader checks of others' ballots.
 
 The leader, every node and every auditor use these functions.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from functools import lru_cache
 
-import msgspec
-
-from ..ledger.decision import NewEvent, Refusal
+from ..ledger.decision import Refusal
 from ..ledger.format.entry import decode_map
 from ..ledger.format.frame import frame, u32, u64
 from ..ledger.format.members import Membership, MembershipError, membership_of
@@ -19,7 +18,7 @@ from .blind import check_blind_signature
 from .decisions.base import View
 from .definition import decode_definition
 from .envelope import envelope_size
-from .events import KINDS, BoardAttested, BoardRejected, CountAttested, CredentialUnused, TallyAttested
+from .events import BoardAttested, BoardRejected, CountAttested, CredentialUnused, TallyAttested
 from .tables import IN_FORCE, Row
 from .tally import weight_of
 
@@ -35,6 +34,21 @@ def attestation_message(eid: bytes, node: int, digest: bytes) -> bytes:
 def board_message(eid: bytes, node: int, board: int, digest: bytes, agrees: bool) -> bytes:
     """F(attest-board, eid, u32 node, u64 board, digest, u32 agrees), see `commands.AttestBoard`."""
     return frame("attest-board", eid, u32(node), u64(board), digest, u32(agrees))
+
+
+def opening_message(election: bytes, eid: bytes) -> bytes:
+    """F(opening, election, eid): on this node the election was opened with this definition."""
+    return frame("opening", election, eid)
+
+
+def confirmers(members: Membership, election: bytes, eid: bytes, signatures: Mapping[int, bytes]) -> set[int]:
+    """The members that signed `opening_message`. `signatures` are by node."""
+    found = set()
+    for node, signature in signatures.items():
+        with suppress(MembershipError, BadSignature):
+            verify(members.node(node).rsa, signature, opening_message(election, eid))
+            found.add(node)
+    return found
 
 
 def members(view: View) -> Membership:
@@ -107,15 +121,11 @@ def tally_problem(view: View, election: Row, digest: bytes) -> str:
 
 def refuse_unsigned(view: View, command: c.Command) -> Refusal | None:
     """A refusal if a signature is missing, or a ballot does not fit. Only for commands that would be recorded."""
-    if not isinstance(command, c.CastBallot | c.ClaimUnused | c.IssueCredential):
-        return None
-    election = view.get("elections", command.election) or {}
     if isinstance(command, c.CastBallot):
-        return _refuse_ballot(election, command)
+        return _refuse_ballot(view.get("elections", command.election) or {}, command)
     if isinstance(command, c.IssueCredential):
-        return _refuse_issue(view, election, command)
-    problem, _ = judge_claim(election["definition"], command)
-    return {"BadCredential": _BAD_CREDENTIAL, "ClaimSignature": _BAD_SIGNATURE}.get(problem)
+        return _refuse_issue(view, view.get("elections", command.election) or {}, command)
+    return None
 
 
 def _refuse_ballot(election: Row, command: c.CastBallot) -> Refusal | None:
@@ -140,7 +150,7 @@ def _refuse_issue(view: View, election: Row, command: c.IssueCredential) -> Refu
     return Refusal("MalformedCommand", "the registrar for the voter's weight did not sign the blinded message")
 
 
-def judge_claim(definition: bytes, claim: c.ClaimUnused | CredentialUnused) -> tuple[str, int]:
+def judge_claim(definition: bytes, claim: CredentialUnused) -> tuple[str, int]:
     """Which signature of a claim is wrong, and 0. Or an empty text, and the weight of the credential."""
     said = claim.eid, claim.bpk, claim.prefix, claim.credential
     weight = weight_of(_demands(definition)[0], *said)
@@ -159,13 +169,3 @@ def _demands(document: bytes) -> tuple[Sequence[tuple[int, bytes]], int]:
     definition = decode_definition(document)
     registrars = [(registrar.weight, bytes.fromhex(registrar.n)) for registrar in definition.registrars]
     return registrars, envelope_size(len(definition.trustees), definition.pad_len)
-
-
-def refuse_malformed(events: Sequence[NewEvent]) -> Refusal | None:
-    """Such an event would be void, and every audit would blame the leader for it."""
-    try:
-        for event in events:
-            msgspec.msgpack.decode(event.public, type=KINDS[event.kind])
-    except msgspec.ValidationError as error:
-        return Refusal("MalformedCommand", str(error))
-    return None

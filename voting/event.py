@@ -14,6 +14,7 @@ Count = Annotated[int, Meta(ge=0, lt=2**61)]
 Epoch = Annotated[int, Meta(ge=0, lt=2**32)]
 Node = Annotated[int, Meta(ge=1, lt=2**32)]
 Weight = Annotated[int, Meta(ge=1, lt=2**32)]
+Name = Annotated[str, Meta(max_length=384, pattern=r"^[^\x00]*$")]
 
 _ENCODER = msgspec.msgpack.Encoder()
 
@@ -82,7 +83,7 @@ class TrusteeKeyOffered(Event, frozen=True, kw_only=True):
 
 class MailOrdered(Event, frozen=True, kw_only=True):
     election: Id
-    kind: str
+    kind: Name
     round: Count
 
 
@@ -90,7 +91,7 @@ class MailClaimed(Event, frozen=True, kw_only=True):
     """`first` of the voters had no mail of this kind before. `last`: these are the last ones of this round."""
 
     election: Id
-    kind: str
+    kind: Name
     round: Count
     first: Count
     count: Count
@@ -106,7 +107,7 @@ class MailReported(Event, frozen=True, kw_only=True):
     """What became of the mails in a claim: how many were sent, came back, will be tried again, or may have arrived."""
 
     election: Id
-    kind: str
+    kind: Name
     claim: Id
     final: bool
     sent: Count
@@ -122,7 +123,7 @@ class MailReported(Event, frozen=True, kw_only=True):
 
 class MailBounced(Event, frozen=True, kw_only=True):
     election: Id
-    kind: str
+    kind: Name
 
     class Private(PrivatePart, frozen=True):
         voter: bytes

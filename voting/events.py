@@ -18,7 +18,7 @@ from msgspec import UNSET, Meta, UnsetType
 
 from ..ledger.format.entry import Entry, EntryError
 from ..ledger.format.members import ANNOUNCED, CONF_KINDS
-from .event import Count, Epoch, Hash, Id, Node, Prime, Rsa2048, Rsa3072, Weight
+from .event import Count, Epoch, Hash, Id, Name, Node, Prime, Rsa2048, Rsa3072, Weight
 from .event import Event as Event
 from .event import EventError as EventError
 from .event import MailBounced as MailBounced
@@ -61,13 +61,13 @@ class IdentityKeyEnrolled(Event, frozen=True, kw_only=True):
 
 class RoleGranted(Event, frozen=True, kw_only=True):
     user: Id
-    role: str
+    role: Name
     by: bytes
 
 
 class RoleWithdrawn(Event, frozen=True, kw_only=True):
     user: Id
-    role: str
+    role: Name
     by: bytes
 
 
@@ -149,7 +149,7 @@ class TrusteeInvited(Event, frozen=True, kw_only=True):
 
     election: Id
     user: Id
-    name: str
+    name: Name
 
 
 class TrusteeWithdrawn(Event, frozen=True, kw_only=True):
@@ -162,7 +162,7 @@ class TrusteeEnrolled(Event, frozen=True, kw_only=True):
     election: Id
     user: Id
     number: int
-    name: str
+    name: Name
     n: Rsa3072
     proof: Rsa3072
 
@@ -266,7 +266,7 @@ class PrivateErased(Event, frozen=True, kw_only=True):
 class TrusteeKeyReleased(Event, frozen=True, kw_only=True):
     election: Id
     eid: Hash
-    number: int
+    number: Count
     p: Prime
     q: Prime
     size: Count

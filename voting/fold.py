@@ -104,12 +104,13 @@ def _role_withdrawn(event: e.RoleWithdrawn, entry: Entry) -> list[Change]:
 @changes_of.register
 def _election_drafted(event: e.ElectionDrafted, entry: Entry) -> list[Change]:
     values = {"organiser": event.organiser, "status": "draft", "drafted_at": entry.index, "disputed": False}
-    return [_draft_changed(event, entry, values)]
+    sealed = {"digest": entry.private_digest, "drafted_at": entry.index}
+    return [_draft_changed(event, entry, values), Put("drafts", (event.election,), sealed)]
 
 
 @changes_of.register
 def _election_amended(event: e.ElectionAmended, entry: Entry) -> list[Change]:
-    return [_draft_changed(event, entry, {})]
+    return [_draft_changed(event, entry, {}), Put("drafts", (event.election,), {"digest": entry.private_digest})]
 
 
 def _draft_changed(event: e.ElectionDrafted | e.ElectionAmended, entry: Entry, more: dict[str, Any]) -> Put:
@@ -127,10 +128,8 @@ def _election_cancelled(event: e.ElectionCancelled, entry: Entry) -> list[Change
 @changes_of.register
 def _voters_added(event: e.VotersAdded, entry: Entry) -> list[Change]:
     election = event.election
-    # Whoever is on the roll keeps the weight.
     changes: list[Change] = [
-        Put("roll", (election, voter), {"weight": weight, "added_at": entry.index}, once=True)
-        for voter, weight in event.voters
+        Put("roll", (election, voter), {"weight": weight, "added_at": entry.index}) for voter, weight in event.voters
     ]
     changes.append(Put("elections", (election,), {"roll_listed": None}, {"roll_size": len(event.voters)}))
     return changes + _addresses(entry, election)
@@ -196,6 +195,7 @@ def _trustee_withdrawn(event: e.TrusteeWithdrawn, entry: Entry) -> list[Change]:
     fewer = {"trustee_changes": 1, "invited_count": -1, "trustee_count": -int(event.enrolled)}
     return [
         Put("invited_trustees", (event.election, event.user), gone),
+        Clear("enrolled_keys", "owner", event.election + event.user),
         Put("elections", (event.election,), add=fewer),
     ]
 
@@ -207,6 +207,7 @@ def _trustee_enrolled(event: e.TrusteeEnrolled, entry: Entry) -> list[Change]:
     return [
         Put("invited_trustees", (election, user), values),
         Put("trustee_keys", (key_hash(n),), {"election": election, "user_id": user}),
+        Put("enrolled_keys", (key_hash(n),), {"owner": election + user, "name": event.name}),
         known_key(n, "trustee", election + user),
         Put("elections", (election,), add={"trustee_changes": 1, "trustee_count": 1, "enrolments": 1}),
     ]

@@ -1,7 +1,7 @@
 """The rules that every node checks before an entry changes anything, whoever appended it.
 
-One leader decides on commands, and it may be dishonest. An entry that breaks a rule is void: it stays in the log and
-changes nothing. Only public tables are used, so it is void for every node, rebuild and auditor.
+An honest leader appends nothing that breaks them (`decide`). But the leader may be dishonest. An entry that breaks a
+rule is void: it stays in the log and changes nothing. Only what is public is used, so it is void for everybody.
 """
 
 from collections.abc import Callable, Mapping
@@ -11,15 +11,17 @@ from typing import Any
 from msgspec import UNSET
 
 from ..ledger.format.entry import Entry
+from ..ledger.format.rsa import BadSignature, verify
 from . import events as e
 from .attestation import board_problem, board_stands, count_problem, judge_claim, rejection_problem, tally_problem
-from .decisions.base import View
+from .decisions.base import View, verdict_reads
 from .decisions.elections import claims_until
-from .definition import DefinitionError, decode_definition, election_id
+from .definition import decode_definition
 from .envelope import ballot_id
 from .known_keys import key_hash
+from .opening import opening_problem, opening_reads
 from .tables import IN_FORCE, Key
-from .trustee import offer_problem, opening_problem, opening_reads
+from .trustee import enrolment_message, offer_problem, product
 
 Place = tuple[str, Key]
 
@@ -95,37 +97,39 @@ def _untimely(view: View, event: Any, time_us: int) -> str:
     return "" if election["status"] in states.split() and not is_late else problem
 
 
-def _opened(view: View, event: e.ElectionOpened) -> str:
-    """Checks that the id is of this election alone, the roll is the frozen one, and nobody opens or counts alone."""
-    if event.eid != election_id(event.definition):
-        return "WrongElection"
-    try:
-        definition = decode_definition(event.definition)
-    except DefinitionError:
-        return "MalformedDefinition"
-    election = view.get("elections", event.election) or {}
-    if bytes.fromhex(definition.roll.root) != election["roll_root"]:
-        return "RollRootDiffers"
-    return opening_problem(view, election, definition)
-
-
 def _started(view: View, event: e.ElectionStarted, time_us: int) -> str:
     return "StartedTooEarly" if time_us < (view.get("elections", event.election) or {})["opens_us"] else ""
 
 
 def _published(view: View, event: e.BallotsPublished) -> str:
-    """Checks that before the close only the ballots of a finished epoch are published, and never all of them. The last
-    ballots also end their epoch: otherwise nobody could publish them again after a rejection.
-    """
-    if event.last and event.end is False:
+    """Checks that chunks come in their order, and before the close only for an epoch that was held back."""
+    election, epochs = view.get("elections", event.election) or {}, view.get("epochs", event.election) or {}
+    of_epoch = epochs.get("ended_at") and (election["status"] == "open" or epochs.get("begun"))
+    is_due = not event.last if of_epoch else election["status"] == "closed"
+    if not is_due or not is_chunk(event, may_be_old=not (election.get("attested") or epochs.get("interval_us"))):
         return "PublishedWrongly"
-    if (view.get("elections", event.election) or {})["status"] == "closed":
-        return ""
-    ended = (view.get("epochs", event.election) or {}).get("ended_at")
-    return "" if ended and not event.last else "PublishedWrongly"
+    if (event.chunk, event.epoch or 0) != (election.get("chunks") or 0, epochs.get("number") or 0):
+        return "ChunkOutOfOrder"
+    is_soon = of_epoch and election["cast_count"] - epochs["casts"] < epochs["ballots"]
+    return "EpochNotHeldBack" if is_soon else ""
 
 
-def _voters_added(view: View, event: e.VotersAdded | e.VoterChanged) -> str:
+def is_chunk(event: e.BallotsPublished, *, may_be_old: bool) -> bool:
+    """Whether it names its epoch, as earlier versions did not. A last or empty chunk must end the epoch: otherwise
+    nobody could go on after it.
+    """
+    if event.epoch is UNSET or event.end is UNSET:
+        return may_be_old and event.epoch is UNSET and event.end is UNSET
+    return event.end or (bool(event.ballots) and not event.last)
+
+
+def _voters_added(view: View, event: e.VotersAdded) -> str:
+    """Checks that all of them are new. With a wrong number of voters the election could never open."""
+    new = {voter for voter, _ in event.voters if view.get("roll", event.election, voter) is None}
+    return _roll_fixed(view, event) or ("" if len(new) == len(event.voters) else "VoterTwiceOnRoll")
+
+
+def _roll_fixed(view: View, event: e.VotersAdded | e.VoterChanged) -> str:
     """Checks that the roll of a running election changes only if its definition allows that."""
     election = view.get("elections", event.election) or {}
     if election["status"] == "draft":
@@ -141,7 +145,7 @@ def _voter_changed(view: View, event: e.VoterChanged) -> str:
     is_wrong = (
         row is None or event.step != bool(event.weight) - bool(before) or (event.weight and before and not is_draft)
     )
-    return _voters_added(view, event) or ("VoterChangedWrongly" if is_wrong else "")
+    return _roll_fixed(view, event) or ("VoterChangedWrongly" if is_wrong else "")
 
 
 def _issued(view: View, event: e.CredentialIssued) -> str:
@@ -180,13 +184,23 @@ def _claimed(view: View, event: e.CredentialUnused, time_us: int) -> str:
     return judge_claim((view.get("elections", event.election) or {})["definition"], event)[0]
 
 
-def _epoch_ended(view: View, event: e.EpochEnded) -> str:
+def _epoch_ended(view: View, event: e.EpochEnded, time_us: int) -> str:
     epochs = view.get("epochs", event.election) or {}
     if not epochs.get("interval_us"):
         return "EpochWrongly"
     if epochs.get("ended_at") or event.epoch != (epochs.get("number") or 0):
         return "EpochOutOfOrder"
-    return "" if _has_all_casts(view, event) else "EpochCountDiffers"
+    if not _has_all_casts(view, event):
+        return "EpochCountDiffers"
+    if time_us < epochs["since_us"] + epochs["interval_us"]:
+        return "EpochTooEarly"
+    published = (view.get("elections", event.election) or {}).get("published") or 0
+    return "EpochTooSmall" if event.casts - published < epochs["ballots"] else ""
+
+
+def _invited(view: View, event: e.TrusteeInvited) -> str:
+    """Checks that the number of trustees stays right. Otherwise the election would wait for one for ever."""
+    return "InvitedTwice" if (view.get("invited_trustees", event.election, event.user) or {}).get("invited_at") else ""
 
 
 def _enrolled(view: View, event: e.TrusteeEnrolled) -> str:
@@ -199,6 +213,10 @@ def _enrolled(view: View, event: e.TrusteeEnrolled) -> str:
     enrolments = (view.get("elections", event.election) or {}).get("enrolments") or 0
     if invited.get("n") or event.number != enrolments + 1:
         return "TrusteeMisnumbered"
+    try:
+        verify(event.n, event.proof, enrolment_message(event.election, event.name, event.n))
+    except BadSignature:
+        return "TrusteeKeyProof"
     known = view.get("trustee_keys", key_hash(event.n))
     return "" if known is None or (known["election"], known["user_id"]) == (event.election, event.user) else "KeyReused"
 
@@ -211,12 +229,21 @@ def _withdrawn(view: View, event: e.TrusteeWithdrawn) -> str:
 
 
 def _released(view: View, event: e.TrusteeKeyReleased) -> str:
-    """Checks the order of the factors. In the other order they would replace a key that was released, and be no key."""
-    return "" if event.p > event.q else "BadTrusteeKey"
+    """Checks that the nodes confirmed the board, and that these are the trustee's factors. In the other order they
+    would replace a key that was released, and be no key.
+    """
+    trustee = view.get("trustees", event.election, event.number)
+    if trustee is None:
+        return "UnknownTrustee"
+    if not board_stands(view, view.get("elections", event.election) or {}):
+        return "BoardNotAttested"
+    return "" if event.p > event.q and product(event.p, event.q) == trustee["n"] else "BadTrusteeKey"
 
 
 def _tallied(view: View, event: e.TallyPublished) -> str:
     election = view.get("elections", event.election) or {}
+    if not board_stands(view, election):
+        return "BoardNotAttested"
     return tally_problem(view, election, sha256(event.document).digest())
 
 
@@ -235,8 +262,12 @@ _MEMBERS: Place = ("cluster_members", (IN_FORCE,))
 
 
 _ASKS: Mapping[type[e.Event], Callable[[Any], list[Place]]] = {
-    e.ElectionOpened: lambda event: opening_reads(event.definition),
-    e.TrusteeWithdrawn: lambda event: [("invited_trustees", (event.election, event.user))],
+    e.ElectionOpened: lambda event: opening_reads(event.election, event.definition),
+    **dict.fromkeys(
+        (e.TrusteeInvited, e.TrusteeWithdrawn), lambda event: [("invited_trustees", (event.election, event.user))]
+    ),
+    e.TrusteeKeyReleased: lambda event: [*verdict_reads(event), ("trustees", (event.election, event.number))],
+    e.VotersAdded: lambda event: [("roll", (event.election, voter)) for voter, _ in event.voters],
     e.TrusteeEnrolled: lambda event: [
         ("invited_trustees", (event.election, event.user)),
         ("trustee_keys", (key_hash(event.n),)),
@@ -252,8 +283,8 @@ _ASKS: Mapping[type[e.Event], Callable[[Any], list[Place]]] = {
         *((table, (event.eid, ballot_id(event.bpk))) for table in ("unused_claims", "spent")),
     ],
     **dict.fromkeys((e.EpochEnded, e.BallotsPublished), lambda event: [("epochs", (event.election,))]),
-    e.PrivateErased: lambda event: [_MEMBERS, ("boards", (event.election,))],
-    e.BoardRejected: lambda event: [_MEMBERS, ("boards", (event.election,))],
+    e.PrivateErased: verdict_reads,
+    e.BoardRejected: verdict_reads,
     e.BoardAttested: lambda event: [
         _MEMBERS,
         ("board_attestations", (event.election, event.board, event.node)),
@@ -262,21 +293,24 @@ _ASKS: Mapping[type[e.Event], Callable[[Any], list[Place]]] = {
         (e.CountAttested, e.TallyAttested),
         lambda event: [_MEMBERS, ("attestations", (event.election, event.node))],
     ),
-    e.TallyPublished: lambda event: [_MEMBERS, ("counts", (event.election, sha256(event.document).digest()))],
+    e.TallyPublished: lambda event: [
+        *verdict_reads(event),
+        ("counts", (event.election, sha256(event.document).digest())),
+    ],
 }
 """The other rows, besides the election, that the rule of an event needs."""
 
 _RULES: Mapping[type[e.Event], Callable[[View, Any], str]] = {
     e.ElectionDrafted: _drafted,
-    e.ElectionOpened: _opened,
+    e.ElectionOpened: opening_problem,
     e.TrusteeKeyOffered: offer_problem,
     e.CredentialIssued: _issued,
     e.VotersAdded: _voters_added,
     e.VoterChanged: _voter_changed,
+    e.TrusteeInvited: _invited,
     e.TrusteeEnrolled: _enrolled,
     e.TrusteeWithdrawn: _withdrawn,
     e.TrusteeKeyReleased: _released,
-    e.EpochEnded: _epoch_ended,
     e.PrivateErased: _erased,
     e.BallotsPublished: _published,
     e.TallyPublished: _tallied,
@@ -289,6 +323,7 @@ _RULES: Mapping[type[e.Event], Callable[[View, Any], str]] = {
 
 _TIMED: Mapping[type[e.Event], Callable[[View, Any, int], str]] = {
     e.ElectionStarted: _started,
+    e.EpochEnded: _epoch_ended,
     e.ElectionClosed: _closed,
     e.CredentialUnused: _claimed,
 }

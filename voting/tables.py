@@ -132,12 +132,17 @@ _ALL = (
     _table("known_keys", "key", "key bytea, purpose text, owner bytea", public=False),
     # The newest list of members, and how many trustee's keys nodes have offered so far.
     _table("cluster_members", "which", "which text, listed bytea, offers bigint", public=False),
+    # The hash of the newest sealed draft, and the keys of the trustees who have not withdrawn.
+    _table("drafts", "election", "election bytea, digest bytea, drafted_at bigint", public=False),
+    _table("enrolled_keys", "key", "key bytea, owner bytea, name text", public=False),
     # The id of an address (found by its tag) in an election, and the entry whose private part has the address.
     _table("roll_tags", "election tag", "election bytea, tag bytea, voter bytea, address_at bigint", public=False),
     _table("trustee_tags", "election tag", "election bytea, tag bytea, user_id bytea", public=False),
     _table("casts", "eid bid", "eid bytea, bid bytea, name bytea, cast_at bigint", public=False),
 )
 TABLES: Mapping[str, Table] = MappingProxyType({table.name: table for table in _ALL})
+ONLY_FOR_RULES = ("cluster_members", "drafts", "enrolled_keys")
+"""These follow from public parts, too. They came later, and are left out of the digest, so that old digests stay."""
 _KEY_TYPES = {table.name: [table.types[column] for column in table.key] for table in _ALL}
 
 

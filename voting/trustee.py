@@ -9,7 +9,6 @@ from functools import lru_cache
 
 import gmpy2
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
-from msgspec import UNSET
 
 from ..ledger.format.frame import frame, u32, u64
 from ..ledger.format.members import NodeRecord
@@ -17,10 +16,9 @@ from ..ledger.format.rsa import PUBLIC_EXPONENT, BadSignature, verify
 from . import document
 from .attestation import members, signature_problem
 from .decisions.base import View
-from .definition import DefinitionError, ElectionDefinition, decode_definition
+from .definition import ElectionDefinition
 from .event import TrusteeKeyOffered
 from .known_keys import key_hash
-from .tables import IN_FORCE, Key, Row
 
 PRIME_BYTES = 192
 
@@ -120,51 +118,3 @@ def are_the_nodes(definition: ElectionDefinition, nodes: Sequence[NodeRecord], o
     held = [(trustee.name, offered(bytes.fromhex(trustee.n))) for trustee in definition.trustees]
     wanted = [(node_name(node.id), (node.id, key_hash(node.rsa))) for node in voters]
     return held == wanted and definition.k == len(voters) // 2 + 1
-
-
-def _are_enrolled(view: View, election: Row, definition: ElectionDefinition) -> bool:
-    """Whether these are exactly the keys that were enrolled for this election."""
-    known = [view.get("trustee_keys", key_hash(bytes.fromhex(trustee.n))) for trustee in definition.trustees]
-    is_ours = all(row is not None and row["election"] == election["election"] for row in known)
-    return is_ours and len(known) == election["trustee_count"]
-
-
-def opening_reads(definition: bytes) -> list[tuple[str, Key]]:
-    """The rows that `opening_problem` needs. None if the definition cannot be read."""
-    try:
-        trustees = decode_definition(definition).trustees
-    except DefinitionError:
-        return []
-    keys = [(key_hash(bytes.fromhex(trustee.n)),) for trustee in trustees]
-    rows = [(table, key) for table in ("offered_keys", "trustee_keys") for key in keys]
-    return [("cluster_members", (IN_FORCE,)), *rows]
-
-
-def opening_problem(view: View, election: Row, definition: ElectionDefinition) -> str:
-    """Why an election may not open with this definition. Since the nodes offer keys, they must also confirm ballots and
-    count: otherwise whoever leads could publish others.
-    """
-    if problem := trustees_problem(view, election, definition):
-        return problem
-    has_offers = (view.get("cluster_members", IN_FORCE) or {}).get("offers")
-    return "NotAttested" if has_offers and definition.attested is not True else ""
-
-
-def trustees_problem(view: View, election: Row, definition: ElectionDefinition) -> str:
-    """Why an election may not open with these trustees. They must be those who enrolled or, if nobody is invited, all
-    nodes.
-
-    In logs of earlier versions, before the first offer, the cluster had one key that every node knew.
-    """
-    if definition.node_trustees is UNSET and election.get("trustee_count"):
-        return "" if _are_enrolled(view, election, definition) else "TrusteesDiffer"
-    if definition.node_trustees is UNSET:
-        needs_nodes = (view.get("cluster_members", IN_FORCE) or {}).get("offers")
-        return "KeysNotOffered" if needs_nodes else ""
-
-    def offered(n: bytes) -> tuple[int, bytes] | None:
-        row = view.get("offered_keys", key_hash(n))
-        return None if row is None or row.get("election") else (row["node"], row["signer"])
-
-    is_right = not election.get("trustee_count") and are_the_nodes(definition, members(view).nodes, offered)
-    return "" if is_right else "KeysNotOffered"

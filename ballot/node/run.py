@@ -16,6 +16,7 @@ from ..ledger.store.migrate import migrate, require_migrated
 from ..ledger.store.table import install_genesis
 from ..loop_watch import LoopWatch
 from ..projections.jobs.attesting import Attesting
+from ..projections.jobs.confirming import Confirming
 from ..projections.jobs.duties import Erasing, Publishing, Schedule
 from ..projections.jobs.mailing import Mailing
 from ..projections.jobs.tallying import Tallying
@@ -50,6 +51,7 @@ async def _run(settings: Settings) -> None:
     node_settings = settings.node_settings()
     node = Node(node_settings, ElectionMachine(settings.dsn, node_settings.vault))
     rpc = RpcServer(node)
+    await Confirming.start(node, settings.dsn)
     await node.start()
     mailing = Mailing(node, settings.dsn, make_post(settings))
     for duty in (Schedule, Publishing, Attesting, Erasing, Releasing, Tallying):

@@ -94,7 +94,7 @@ def decode_tell(topic: Any, body: Any) -> tuple[str, Any]:
     CodecError.
     """
     match topic, body:
-        case "sign", _:
+        case (("sign" | "doubt"), _):
             _read(Size, body)
         case "signed", [size, bytes() as root, str() as line] if len(root) == HASH_SIZE and len(line) <= MAX_LINE:
             _read(Size, size)

@@ -7,7 +7,17 @@ notice a lie do not follow that member any more.
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from .messages import Append, Committed, Heartbeat, Message
+from .messages import (
+    Append,
+    AppendReply,
+    AskRead,
+    Committed,
+    Heartbeat,
+    HeartbeatReply,
+    Message,
+    PreVoteReply,
+    VoteReply,
+)
 
 MAX_TERM_STEP = 1 << 20
 """How much higher than the known term a new one may be: with one election a second, that is twelve days."""
@@ -21,6 +31,8 @@ class Belief:
     def __init__(self) -> None:
         self.highest_term: Callable[[], int] = lambda: 1 << 53
         """A node sets a limit that grows with its clock, faster than anybody can hold elections."""
+        self.barred = 0
+        """A node that may only follow, see `ledger.confidence`."""
         self._refused = (0, 0)
 
     @contextmanager
@@ -58,6 +70,9 @@ class Belief:
         the others ahead step by step.
         """
         step = message.term - term
+        if message.sender == self.barred:
+            follows = isinstance(message, AppendReply | HeartbeatReply | VoteReply | AskRead)
+            return (follows and step <= 0) or (isinstance(message, PreVoteReply) and message.granted)
         if (leader and step > MAX_TERM_STEP) or (step > 0 and message.term > self.highest_term()):
             raise Lie(f"node {message.sender} names term {message.term}, far beyond {term}")
         leads = isinstance(message, Append | Heartbeat | Committed)

@@ -87,5 +87,5 @@ class Attesting(Duty):
             return
         wrong = await column(connection, _WRONG, (election["election"], majority(core.log.conf.voters)))
         if any(core.log.term(board) == core.term for board in wrong):
-            log.error("the leader published unrecorded ballots", extra={"leader": core.leader})
+            self._node.office.doubt("the leader published unrecorded ballots")
             core.belief.refuse(core.leader, core.term)

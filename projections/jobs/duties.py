@@ -4,6 +4,7 @@ parts.
 `tallying` counts them.
 """
 
+from collections import Counter
 from collections.abc import AsyncGenerator, AsyncIterator, Sequence
 from contextlib import aclosing, asynccontextmanager
 from secrets import token_hex
@@ -13,13 +14,16 @@ from typing import Any, LiteralString
 from psycopg import AsyncServerCursor
 
 from ...ledger.node import Node
+from ...ledger.raft.core import LEADER
 from ...ledger.raft.quorum import majority
 from ...ledger.store.table import LogTable
 from ...voting import commands as c
 from ..rows import Connection, column
-from .duty import Duty, Row
+from .duty import POLL_S, Duty, Row
 
 CHUNK_BYTES = 700_000
+OVERDUE_S = 10.0
+"""So long one leader may take to open or to close an election."""
 LAST_NODE_S = 5.0
 """So long the erasure waits for a running node that has not compared the board. Afterwards it could not."""
 ERASED_AT_ONCE = 500
@@ -130,20 +134,33 @@ where erased_at is null and (status = 'cancelled' and cast_count > 0 or status i
 
 
 class Schedule(Duty):
-    """Opens and closes elections when the time has come."""
+    """The leader opens and closes elections when the time has come. The others watch that it does: it could go on
+    taking votes, and write an earlier time into their entries.
+    """
 
     name = "schedule"
     at_once = 1000
 
+    def __init__(self, node: Node, dsn: str) -> None:
+        super().__init__(node, dsn)
+        self._looks: Counter[tuple[bytes, int]] = Counter()
+
     def due(self) -> tuple[LiteralString, Sequence[Any]]:
-        now_us = self._node.clock.now_us()
+        # A follower's correction comes from the leader, so it uses its own clock.
+        clock = self._node.clock
+        now_us = clock.now_us() if self._node.core.role == LEADER else clock.raw_us()
         return _SCHEDULED, (now_us, now_us)
 
     async def work(self, connection: Connection, election: Row) -> None:
+        name, core = election["election"], self._node.core
         if self.leads(election):
-            name = election["election"]
             starts = election["status"] == "scheduled"
             await self.record(c.StartElection(name) if starts else c.CloseElection(name, b""))
+        elif core.role != LEADER and core.leader:
+            self._looks[name, core.leader] += 1
+            if self._looks[name, core.leader] * POLL_S >= OVERDUE_S:
+                del self._looks[name, core.leader]
+                self._node.office.doubt("the leader does not open or close an election on time")
 
 
 class Publishing(Duty):

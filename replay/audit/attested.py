@@ -9,7 +9,6 @@ from ...voting.attestation import attestation_message, board_message
 from ...voting.known_keys import key_hash
 from ...voting.trustee import node_name, offer_message
 from .state import AuditedElection, AuditState, checks, checks_election
-from .verify import check_pss
 
 
 def check_word(state: AuditState, index: int, node: int, signature: bytes, message: bytes) -> bool:
@@ -23,10 +22,7 @@ def check_word(state: AuditState, index: int, node: int, signature: bytes, messa
     except MembershipError as error:
         state.find("UnknownNode", index, str(error))
         return False
-    flaws = check_pss("AttestationSignature", modulus, signature, message) if state.deep else []
-    for flaw in flaws:
-        state.findings.report(index, flaw)
-    return not flaws
+    return state.is_signed(index, "AttestationSignature", modulus, signature, message)
 
 
 def take_count(
@@ -47,11 +43,13 @@ def is_majority(state: AuditState, nodes: Collection[int]) -> bool:
     return state.membership is not None and len(nodes) > len(state.membership.conf.voters) // 2
 
 
-def require_board(state: AuditState, index: int, election: AuditedElection) -> None:
-    """Reports it if no majority of the nodes has confirmed the published ballots."""
+def require_board(state: AuditState, index: int, election: AuditedElection) -> bool:
+    """Whether a majority of the nodes has confirmed the published ballots, if they must. If not, it is reported."""
     agreeing = [node for node, agrees in election.board_said.items() if agrees]
     if election.is_attested and election.published_at and not is_majority(state, agreeing):
         state.find("BoardNotAttested", index, f"only nodes {agreeing} have attested the board so far")
+        return False
+    return True
 
 
 def is_found(state: AuditState, index: int, election: AuditedElection, document: bytes) -> bool:
@@ -108,9 +106,13 @@ def trustee_key_offered(state: AuditState, index: int, event: e.TrusteeKeyOffere
     if event.signer != key_hash(state.membership.node(event.node).rsa):
         state.find("OfferSignature", index, f"node {event.node} has another key than the one named")
         return
-    state.check(index, check_pss, "OfferSignature", event.n, event.proof, message)
+    if not state.is_signed(index, "OfferSignature", event.n, event.proof, message):
+        return
+    if event.n in state.offered:
+        state.find("KeyReused", index, "this key was offered before")
+        return
     state.own(index, event.n, node_name(event.node))
-    state.offered.setdefault(event.n, (event.node, event.signer))
+    state.offered[event.n] = event.node, event.signer
 
 
 @checks(e.TermOpened)

@@ -10,6 +10,7 @@ from ...voting.attestation import judge_claim
 from ...voting.ballot import BallotError, parse_ballot
 from ...voting.definition import Epochs
 from ...voting.envelope import ballot_id
+from ...voting.rules import is_chunk
 from .accounting import check_minted
 from .attested import require_board
 from .state import CLOSED, AuditedElection, AuditState, checks, checks_election
@@ -101,8 +102,8 @@ def epoch_ended(state: AuditState, index: int, event: e.EpochEnded, election: Au
     if event.casts != election.casts:
         state.find("EpochCountDiffers", index, f"{event.casts} casts are stated, {election.casts} are in the log")
         return
-    _check_pace(state, index, election)
-    election.epoch_at, election.epoch_casts, election.epoch_since_us = index, election.casts, state.time_us
+    if _keeps_pace(state, index, election):
+        election.epoch_at, election.epoch_casts, election.epoch_since_us = index, election.casts, state.time_us
 
 
 def _rules(election: AuditedElection) -> Epochs | None:
@@ -110,12 +111,15 @@ def _rules(election: AuditedElection) -> Epochs | None:
     return None if epochs is UNSET else epochs
 
 
-def _check_pace(state: AuditState, index: int, election: AuditedElection) -> None:
+def _keeps_pace(state: AuditState, index: int, election: AuditedElection) -> bool:
     rules, size = _rules(election), election.casts - election.board.count
     if rules is not None and state.time_us < election.epoch_since_us + rules.interval_us:
         state.find("EpochTooEarly", index, "the epoch before, or the opening, is not long enough ago")
+        return False
     if rules is not None and size < rules.ballots:
         state.find("EpochTooSmall", index, f"the epoch has {size} ballots, {rules.ballots} are needed")
+        return False
+    return True
 
 
 @checks_election(e.BallotsPublished)
@@ -124,14 +128,15 @@ def published(state: AuditState, index: int, event: e.BallotsPublished, election
     of_epoch = bool(election.epoch_at) and (election.status == "open" or election.epoch_begun)
     if not of_epoch and not state.is_any(index, election, "PublishedWrongly", "closed"):
         return
-    if event.last and (of_epoch or event.end is False):
-        state.find("PublishedWrongly", index, "the last ballots end an epoch, after the close")
+    if (event.last and of_epoch) or not is_chunk(event, may_be_old=not (election.is_attested or _rules(election))):
+        state.find("PublishedWrongly", index, "the chunk does not name or end its epoch as it must")
         return
     if event.chunk != election.chunks or (event.epoch or 0) != election.epoch:
         detail = f"chunk {election.chunks}, of epoch {election.epoch}, comes next"
         state.find("ChunkOutOfOrder", index, f"chunk {event.chunk} of epoch {event.epoch or 0}: {detail}")
-    if of_epoch and not election.epoch_begun:
-        _check_held_back(state, index, election)
+        return
+    if of_epoch and not _is_held_back(state, index, election):
+        return
     election.chunks += 1
     election.span("BallotsPublished", index)
     for body in event.ballots:
@@ -145,10 +150,12 @@ def published(state: AuditState, index: int, event: e.BallotsPublished, election
         check_minted(state, index, election)
 
 
-def _check_held_back(state: AuditState, index: int, election: AuditedElection) -> None:
+def _is_held_back(state: AuditState, index: int, election: AuditedElection) -> bool:
     rules, behind = _rules(election), election.casts - election.epoch_casts
     if rules is not None and behind < rules.ballots:
         state.find("EpochNotHeldBack", index, f"{behind} ballots came after it, {rules.ballots} must")
+        return False
+    return True
 
 
 def _end_batch(state: AuditState, index: int, election: AuditedElection, casts: int) -> None:
@@ -181,8 +188,10 @@ def _put_on_board(state: AuditState, index: int, election: AuditedElection, body
 @checks(e.PrivateErased)
 def erased(state: AuditState, index: int, event: e.PrivateErased) -> None:
     if event.election is UNSET:
+        if event.eid is not UNSET:
+            state.find("MalformedEvent", index, "it has an eid, and names no election")
         return
-    election = state.election(index, event.election)
+    election = state.election(index, event.election, event.eid or b"")
     if election is not None and not election.published_at and election.status != "cancelled":
         state.find("ErasedTooEarly", index, "casts are erased that were neither published nor cancelled")
     elif election is not None and election.status != "cancelled":

@@ -29,7 +29,7 @@ Progress = Callable[[str, int, int], None]
 """`progress(what, done, total)`; `total` is 0 while it is not known."""
 
 
-@checks_election(e.TrusteeKeyReleased)
+@checks_election(e.TrusteeKeyReleased, "ReleasedTooEarly", "published", "tallied")
 def released(state: AuditState, index: int, event: e.TrusteeKeyReleased, election: AuditedElection) -> None:
     """Checks a released key. A wrong one counts as missing."""
     if election.definition is None:
@@ -38,11 +38,12 @@ def released(state: AuditState, index: int, event: e.TrusteeKeyReleased, electio
     if not 1 <= event.number <= len(trustees):
         state.find("UnknownTrustee", index, f"there is no trustee {event.number}")
         return
+    if not require_board(state, index, election):
+        return
     modulus = bytes.fromhex(trustees[event.number - 1].n)
     message = release_message(event.eid, event.size, event.root)
     state.check(index, check_pss, "ReleaseSignature", modulus, event.signature, message)
     _check_release_point(state, index, election, event)
-    require_board(state, index, election)
     if problem := key_problem(modulus, event.p, event.q):
         state.find("BadTrusteeKey", index, f"trustee {event.number}: {problem}")
     else:
@@ -51,7 +52,7 @@ def released(state: AuditState, index: int, event: e.TrusteeKeyReleased, electio
 
 def _check_release_point(state: AuditState, index: int, election: AuditedElection, event: e.TrusteeKeyReleased) -> None:
     """Checks that the trustee saw this log, with all published ballots."""
-    if not election.published_at or event.size < election.published_at:
+    if event.size < election.published_at:
         state.find("ReleasedTooEarly", index, "the checkpoint does not cover the whole board")
     try:
         agrees = state.tree.root(event.size) == event.root
@@ -61,10 +62,8 @@ def _check_release_point(state: AuditState, index: int, election: AuditedElectio
         state.find("ReleaseRootDiffers", index, "the trustee saw another log than this one")
 
 
-@checks_election(e.TallySeeds)
+@checks_election(e.TallySeeds, "SeedsOutOfOrder", "published")
 def seeds_published(state: AuditState, index: int, event: e.TallySeeds, election: AuditedElection) -> None:
-    if not election.published_at or election.tally_at:
-        state.find("SeedsOutOfOrder", index, "seeds come between board and count")
     if event.chunk != election.seed_chunks:
         state.find("SeedsOutOfOrder", index, f"chunk {election.seed_chunks} comes next")
     election.seed_chunks = event.chunk + 1
@@ -76,15 +75,12 @@ def seeds_published(state: AuditState, index: int, event: e.TallySeeds, election
         state.find("SeedCountDiffers", index, f"{election.seeds.count} seeds for {election.board.count} ballots")
 
 
-@checks_election(e.TallyPublished)
+@checks_election(e.TallyPublished, "TalliedTooEarly", "published", "tallied")
 def tallied(state: AuditState, index: int, event: e.TallyPublished, election: AuditedElection) -> None:
-    if not election.published_at:
-        state.find("TalliedTooEarly", index, "the count comes before the board")
     if election.tally_at:
         state.find("TalliedTwice", index, f"entry {election.tally_at} has a count already")
         return
-    require_board(state, index, election)
-    if not is_found(state, index, election, event.document):
+    if not require_board(state, index, election) or not is_found(state, index, election, event.document):
         return
     if election.seeds.count < election.board.count and election.seed_chunks and not election.seeds_ended:
         state.find("SeedsOutOfOrder", index, "the count comes before the last seeds")

@@ -1,6 +1,6 @@
 """Checks who may vote, and on what: rolls, trustees, definitions, and voters' keys of earlier versions."""
 
-from msgspec import UNSET, UnsetType
+from msgspec import UNSET
 
 from ...ledger.format.entry import private_digest
 from ...ledger.format.frame import FrameError, parse_frame, read_u32
@@ -9,9 +9,10 @@ from ...voting.definition import DefinitionError, ElectionDefinition, decode_def
 from ...voting.drafting import differences
 from ...voting.trustee import are_the_nodes, asked_threshold, enrolment_message, threshold
 from .chain import check_key
+from .report import Flaw
 from .state import CLOSED, AuditedElection, AuditState, Listed, checks, checks_election
 from .table import HashTable
-from .verify import check_identity_key, check_pss
+from .verify import check_identity_key
 
 
 @checks(e.IdentityKeyEnrolled)
@@ -51,10 +52,14 @@ def cancelled(state: AuditState, index: int, event: e.ElectionCancelled, electio
 @checks(e.VotersAdded)
 def voters_added(state: AuditState, index: int, event: e.VotersAdded) -> None:
     election, roll = _changing_roll(state, index, event.election)
-    if election is not None:
-        for voter, weight in event.voters:
-            if voter not in roll:
-                roll.put(voter, weight)
+    if election is None:
+        return
+    new = {voter for voter, _ in event.voters if voter not in roll and voter not in election.before_freeze}
+    if len(new) < len(event.voters):
+        state.find("VoterTwiceOnRoll", index, "a voter is added a second time")
+        return
+    for voter, weight in event.voters:
+        roll.put(voter, weight)
 
 
 @checks(e.VoterChanged)
@@ -62,17 +67,17 @@ def voter_changed(state: AuditState, index: int, event: e.VoterChanged) -> None:
     election, roll = _changing_roll(state, index, event.election)
     if election is None:
         return
-    before = roll.get(event.voter)
-    if before is None and event.voter in election.left:
-        # Taken off before the roll was frozen, and put back while the election runs.
-        before, election.off = 0, election.off + 1
-    fixed = election.status != "draft" and ((event.weight and before) or event.voter in election.issued)
+    # A voter who was taken off before the roll was frozen may be put back while the election runs.
+    is_back = event.voter not in roll and event.voter in election.before_freeze
+    before = 0 if is_back else roll.get(event.voter)
+    fixed = election.status != "draft" and event.weight and before
     if before is None or fixed or event.step != bool(event.weight) - bool(before):
         state.find("VoterChangedWrongly", index, f"voter {event.voter.hex()}")
         return
+    if event.voter in election.issued:
+        state.find("VoterChangedWrongly", index, f"voter {event.voter.hex()} has a credential")
     roll.put(event.voter, event.weight)
-    election.left.add(event.voter)
-    election.off -= event.step
+    election.off += is_back - event.step
 
 
 def _changing_roll(state: AuditState, index: int, name: bytes) -> tuple[AuditedElection | None, HashTable]:
@@ -87,9 +92,8 @@ def _changing_roll(state: AuditState, index: int, name: bytes) -> tuple[AuditedE
 
 @checks_election(e.VotersKept)
 def voters_kept(state: AuditState, index: int, event: e.VotersKept, election: AuditedElection) -> None:
-    # After the roll is frozen, the draft's roll is no longer needed.
     known = election.added if len(election.added) else election.roll
-    are_known = all(voter in known or voter in election.left for voter in (*event.voters, event.without))
+    are_known = all(voter in known or voter in election.before_freeze for voter in (*event.voters, event.without))
     if not are_known or election.status not in ("tallied", "cancelled"):
         state.find("KeptWrongly", index, "a voter was never added to the roll, or the election is not over")
 
@@ -120,7 +124,7 @@ def roll_frozen(state: AuditState, index: int, event: e.RollFrozen, election: Au
         state.find("RollRootDiffers", index, "root and size are not those of the leaves")
     if not listed.known == listed.tree.size == len(election.added) - election.off == len(election.roll):
         state.find("RollDiffers", index, "the frozen roll is not made of the voters that were added")
-    election.added, election.off = HashTable(state.scratch), 0
+    election.before_freeze, election.added, election.off = election.added, HashTable(state.scratch), 0
     election.roll_root = event.root
     election.status = "frozen"
 
@@ -142,7 +146,10 @@ def _put_on_roll(state: AuditState, index: int, election: AuditedElection, leaf:
 
 @checks_election(e.TrusteeInvited, "ChangedAfterFreeze", "draft")
 def trustee_invited(state: AuditState, index: int, event: e.TrusteeInvited, election: AuditedElection) -> None:
-    election.invited[event.user] = event.name
+    if event.user in election.invited:
+        state.find("InvitedTwice", index, f"user {event.user.hex()} is invited already")
+    else:
+        election.invited[event.user] = event.name
 
 
 @checks_election(e.TrusteeWithdrawn, "ChangedAfterFreeze", "draft")
@@ -162,14 +169,15 @@ def trustee_enrolled(state: AuditState, index: int, event: e.TrusteeEnrolled, el
     if event.number != election.enrolments + 1 or event.user in election.trustees:
         state.find("TrusteeMisnumbered", index, f"enrolment {election.enrolments + 1} comes next")
         return
+    message = enrolment_message(event.election, event.name, event.n)
+    if not state.is_signed(index, "TrusteeKeyProof", event.n, event.proof, message):
+        return
     if (holder := state.holders.setdefault(event.n, (event.election, event.user))) != (event.election, event.user):
         detail = f"the key of trustee {event.name} is that of a trustee of election {holder[0].hex()}"
         state.find("KeyReused", index, detail)
         return
     election.enrolments += 1
     election.trustees[event.user] = event.name, event.n
-    message = enrolment_message(event.election, event.name, event.n)
-    state.check(index, check_pss, "TrusteeKeyProof", event.n, event.proof, message)
     state.own(index, event.n, f"a trustee of election {event.election.hex()}")
 
 
@@ -189,11 +197,14 @@ def opened(state: AuditState, index: int, event: e.ElectionOpened) -> None:
     except DefinitionError as error:
         state.find("MalformedDefinition", index, str(error))
         return
-    if not all(check(state, index, election, definition) for check in (_is_as_prepared, _check_holders)):
+    if flaw := _preparation_flaw(election, definition) or _holders_flaw(state, election, definition):
+        state.findings.report(index, flaw)
         return
-    if election.definition is None:
-        _check_draft(state, index, election, event)
-        _check_threshold(state, index, election, definition)
+    if flaw := _draft_flaw(election, event, definition):
+        state.findings.report(index, flaw)
+        return
+    if definition.node_trustees is True:
+        state.offered |= dict.fromkeys(bytes.fromhex(trustee.n) for trustee in definition.trustees)
     election.definition, election.document = definition, event.definition
     # If a weight has two keys, the first one counts.
     election.registrars = {one.weight: bytes.fromhex(one.n) for one in reversed(definition.registrars)}
@@ -211,36 +222,20 @@ def started(state: AuditState, index: int, event: e.ElectionStarted, election: A
     election.status = "open"
 
 
-def _check_draft(state: AuditState, index: int, election: AuditedElection, event: e.ElectionOpened) -> None:
-    """Checks that the draft which is shown now is the one that was recorded, and that the definition says the same."""
-    sealed = isinstance(election.draft, UnsetType)
-    if isinstance(election.draft, UnsetType):
-        election.draft = event.draft or b""
-        if private_digest(election.draft, event.draft_salt or b"") != election.draft_digest:
-            state.find("DraftDiffers", index, "the draft shown is not the one that was sealed")
-            return
-    if differing := differences(election.draft, event.definition, whole=sealed):
-        state.find("DraftDiffers", index, f"the definition says otherwise than its draft: {', '.join(differing)}")
-
-
-def _is_as_prepared(state: AuditState, index: int, election: AuditedElection, definition: ElectionDefinition) -> bool:
-    """Checks that the definition has the root of the frozen roll, and keys that were enrolled for this election."""
+def _preparation_flaw(election: AuditedElection, definition: ElectionDefinition) -> Flaw | None:
+    """The definition must have the root of the frozen roll, and the trustees who enrolled."""
     if bytes.fromhex(definition.roll.root) != election.roll_root:
-        state.find("RollRootDiffers", index, "the definition names another roll than the frozen one")
-        return False
+        return Flaw("RollRootDiffers", "the definition names another roll than the frozen one")
     if election.invited.keys() - election.trustees.keys():
-        state.find("TrusteeMissing", index, "somebody who is invited has not enrolled a key")
-    if definition.node_trustees is True or not election.trustees:
-        return True
-    enrolled_for = [state.holders.get(bytes.fromhex(trustee.n), (b"", b""))[0] for trustee in definition.trustees]
-    if enrolled_for != [election.election] * len(election.trustees):
-        state.find("TrusteesDiffer", index, "the definition has other keys than those enrolled")
-        return False
-    return True
+        return Flaw("TrusteeMissing", "somebody who is invited has not enrolled a key")
+    named = [(trustee.name, bytes.fromhex(trustee.n)) for trustee in definition.trustees]
+    if election.trustees and definition.node_trustees is UNSET and named != list(election.trustees.values()):
+        return Flaw("TrusteesDiffer", "the definition names other trustees than those enrolled")
+    return None
 
 
-def _check_holders(state: AuditState, index: int, election: AuditedElection, definition: ElectionDefinition) -> bool:
-    """Checks that the invited trustees, or all nodes, have the keys. Before the first offer the cluster had one key."""
+def _holders_flaw(state: AuditState, election: AuditedElection, definition: ElectionDefinition) -> Flaw | None:
+    """The invited trustees, or all nodes, must have the keys. Before the first offer the cluster had one key."""
     nodes = () if state.membership is None else state.membership.nodes
     if definition.node_trustees is UNSET:
         is_right = bool(election.trustees) or not state.offered
@@ -248,31 +243,29 @@ def _check_holders(state: AuditState, index: int, election: AuditedElection, def
         is_right = not election.trustees and are_the_nodes(definition, nodes, state.offered.get)
     if not is_right:
         detail = "the trustees are not all nodes, each with a key that it offered and more than half needed"
-        state.find("KeysNotOffered", index, detail)
-    elif state.offered and definition.attested is not True:
-        state.find("NotAttested", index, "the nodes would not confirm the ballots and the count")
-        return False
-    elif definition.node_trustees is True:
-        state.offered |= dict.fromkeys(bytes.fromhex(trustee.n) for trustee in definition.trustees)
-    return is_right
+        return Flaw("KeysNotOffered", detail)
+    if state.offered and definition.attested is not True:
+        return Flaw("NotAttested", "the nodes would not confirm the ballots and the count")
+    return None
 
 
-def _check_threshold(state: AuditState, index: int, election: AuditedElection, definition: ElectionDefinition) -> None:
-    """Checks how many trustees are needed: only the organiser decides that. Of nodes it is always more than half."""
-    if definition.node_trustees is True:
-        return
-    needed = threshold(asked_threshold(election.draft or b""), len(definition.trustees))
-    if definition.k != needed:
-        detail = f"{definition.k} trustees open the ballots, by the draft it takes {needed}"
-        state.find("ThresholdDiffers", index, detail)
+def _draft_flaw(election: AuditedElection, event: e.ElectionOpened, definition: ElectionDefinition) -> Flaw | None:
+    """The draft that is shown now must be the one that was recorded, and the definition must say the same."""
+    is_sealed = election.draft is UNSET
+    draft = (event.draft if is_sealed else election.draft) or b""
+    if is_sealed and private_digest(draft, event.draft_salt or b"") != election.draft_digest:
+        return Flaw("DraftDiffers", "the draft shown is not the one that was sealed")
+    if differing := differences(draft, event.definition, whole=is_sealed):
+        return Flaw("DraftDiffers", f"the definition says otherwise than its draft: {', '.join(differing)}")
+    needed = threshold(asked_threshold(draft), len(definition.trustees))
+    if definition.node_trustees is UNSET and definition.k != needed:
+        return Flaw("ThresholdDiffers", f"{definition.k} trustees open the ballots, by the draft it takes {needed}")
+    return None
 
 
 def _check_definition(state: AuditState, index: int, election: AuditedElection, definition: ElectionDefinition) -> None:
     if definition.roll.size != len(election.roll):
         state.find("RollRootDiffers", index, "the definition names another size than the frozen roll has")
-    named = [(trustee.name, bytes.fromhex(trustee.n)) for trustee in definition.trustees]
-    if election.trustees and named != list(election.trustees.values()):
-        state.find("TrusteesDiffer", index, "the definition names other trustees than those enrolled")
     origin = None if state.membership is None else state.membership.origin
     if definition.origin != origin or bytes.fromhex(definition.genesis) != state.genesis:
         state.find("WrongLedger", index, "the definition is for another ledger")

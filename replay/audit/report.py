@@ -43,7 +43,7 @@ _NAMES = {
         CloseCountDiffers PublishedWrongly ChunkOutOfOrder BoardDisputed BoardNotAttested RejectedWrongly BallotRepeated
         BoardUnsorted MalformedBallot BallotKeyReused BadEnvelope BoardCountDiffers ErasedTooEarly ClaimsEndDiffers
         EpochWrongly EpochOutOfOrder EpochCountDiffers EpochTooEarly EpochTooSmall EpochNotHeldBack ClaimedTooEarly
-        ClaimedTooLate ClaimedTwice ClaimedButCast CredentialsMinted""",
+        ClaimedTooLate ClaimedTwice ClaimedButCast CredentialsMinted InvitedTwice""",
     Level.COUNT: """
         UnknownTrustee ReleasedTooEarly ReleaseRootDiffers BadTrusteeKey SeedsOutOfOrder SeedCountDiffers
         TalliedTooEarly TalliedTwice CannotRecount BadSeed SeedKeptBack KeysMissing TallyDiffers CountNotAttested

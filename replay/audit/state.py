@@ -19,6 +19,7 @@ from .report import Findings, Minting, RecoveryReport
 from .scratch import Scratch, Spool
 from .series import Series
 from .table import HashTable
+from .verify import check_pss
 
 HASH_BYTES, PLACE_BYTES = 32, 8
 CLOSED = ("closed", "published", "tallied")
@@ -40,7 +41,7 @@ class AuditedElection:
     - `draft`: the newest draft. While it is secret, it is UNSET, and `draft_digest` is its hash. `document`: the
       definition
     - `added`, `roll`: the weight of each voter, before and after the roll is frozen. 0 for removed voters: `off` is
-      their number, and `left` has them
+      their number. `before_freeze`: what `added` had when the roll was frozen
     - `registrars`: from weight to modulus. `issued_for`: how many credentials were issued for each weight
     - `invited`: each trustee's name, by user. `trustees`: (name, modulus) of those who enrolled, in order
     - `spent`: the ids of ballot keys of published ballots. `claimed`: those of credentials that were claimed as unused
@@ -68,7 +69,7 @@ class AuditedElection:
     added: HashTable = field(init=False)
     roll: HashTable = field(init=False)
     off: int = 0
-    left: HashTable = field(init=False)
+    before_freeze: HashTable = field(init=False)
     listed: Listed = field(default_factory=Listed)
     roll_root: bytes = b""
     invited: dict[bytes, str] = field(default_factory=dict)
@@ -110,7 +111,8 @@ class AuditedElection:
     series: Series = field(default_factory=Series)
 
     def __post_init__(self, scratch: Scratch) -> None:
-        self.added, self.roll, self.issued, self.spent, self.claimed, self.left = (HashTable(scratch) for _ in range(6))
+        self.added, self.roll, self.issued, self.spent, self.claimed = (HashTable(scratch) for _ in range(5))
+        self.before_freeze = HashTable(scratch)
         self.board, self.seeds, self.claims = (Spool(scratch) for _ in range(3))
 
     @property
@@ -145,7 +147,7 @@ class AuditedElection:
 
     def spill(self) -> None:
         """Frees memory, because little more can happen."""
-        for kept in (self.added, self.roll, self.issued, self.spent, self.board, self.seeds):
+        for kept in (self.added, self.before_freeze, self.roll, self.issued, self.spent, self.board, self.seeds):
             kept.spill()
 
     def claim(self, bid: bytes, index: int) -> None:
@@ -202,6 +204,13 @@ class AuditState:
         """Makes a slow check, now or later, if the audit includes its level."""
         if self.deep:
             self.pool.submit(index, check, *arguments)
+
+    def is_signed(self, index: int, finding: str, modulus: bytes, signature: bytes, message: bytes) -> bool:
+        """Checks a signature at once, because the entry is void without it. A wrong one is reported."""
+        flaws = check_pss(finding, modulus, signature, message)
+        for flaw in flaws:
+            self.findings.report(index, flaw)
+        return not flaws
 
     def election(self, index: int, election: bytes, eid: bytes | None = None) -> AuditedElection | None:
         """The election that an event names. None, and reported, if there is none or its eid is another one."""

@@ -9,7 +9,7 @@ from ...ledger.format.entry import Entry, check_link, parse
 from ...projections.digest import PUBLIC_TABLES, RowValues, digest_rows, row_order
 from ...voting.fold import fold
 from ...voting.rules import check
-from ...voting.tables import Clear, Key, Row, Table, merge
+from ...voting.tables import ONLY_FOR_RULES, Clear, Key, Row, Table, merge
 from ..export.answer import SourceError, node_digest, read_entries
 from ..export.records import EntryRecord, Record
 
@@ -25,7 +25,7 @@ class PublicState:
     def __init__(self) -> None:
         self.index = 0
         self._last: Entry | None = None
-        names = [*(table.name for table in PUBLIC_TABLES), "cluster_members"]
+        names = [*(table.name for table in PUBLIC_TABLES), *ONLY_FOR_RULES]
         self._tables: dict[str, dict[Key, Row]] = {name: {} for name in names}
 
     def apply(self, entry: Entry) -> None:

@@ -153,7 +153,7 @@ COMMANDS: Mapping[str, tuple[str, Callable[[Target], c.Command | bytes]]] = {
     "attests a board that is not there": ("AttestedTooEarly", attest_early),
     "claims that a cast credential was never used": ("AlreadyCast", claim),
     "claims a credential that no registrar signed": (
-        "BadCredential",
+        "MalformedCommand",
         lambda s: msgspec.structs.replace(claim(s), bpk=NEW * 16),
     ),
     "takes over mail that nobody ordered": (
@@ -304,6 +304,14 @@ ENTRIES: Mapping[str, tuple[str, Callable[[Target], e.Event]]] = {
     "throws away the board of another election": (
         "WrongElection",
         lambda s: e.BoardRejected(election=s.counted, eid=s.eid, board=1),
+    ),
+    "releases a key of a trustee who is none": (
+        "UnknownTrustee",
+        lambda s: again(s, e.TrusteeKeyReleased, s.counted, number=9),
+    ),
+    "erases casts under another election's id": (
+        "WrongElection",
+        lambda s: again(s, e.PrivateErased, s.counted, eid=s.eid),
     ),
     "replaces a released key by its factors in the other order": ("BadTrusteeKey", swapped),
     "records a ballot under another election's id": (

@@ -14,12 +14,14 @@ from typing import Any
 import msgspec
 from psycopg import AsyncConnection
 
+from ballot.ledger.clock import Clock
 from ballot.ledger.decision import Decision, Known, NewEvent, Refusal
 from ballot.ledger.format import rsa
 from ballot.ledger.format.entry import Entry, decode_map, encode_map, to_wire
 from ballot.ledger.format.frame import frame
 from ballot.ledger.members.changes import Members
 from ballot.ledger.peers import codec, transport
+from ballot.ledger.raft.core import RaftCore
 from ballot.ledger.raft.messages import Append, Message
 from ballot.ledger.store.table import LogTable
 from ballot.projections.jobs import attesting, duties
@@ -34,7 +36,7 @@ from ballot.voting.events import Event
 
 REPLACED = 2
 honest, honestly = duties.publication, ElectionMachine.decide
-APPEND, SPOIL, KEEP = b"append", b"spoil", b"keep"
+APPEND, SPOIL, KEEP, CLING = b"append", b"spoil", b"keep", b"cling"
 to_spoil: list[int] = []
 to_keep: list[int] = []
 
@@ -95,7 +97,25 @@ def encode(message: Message) -> list[Any]:
     return codec.encode(send_append(message) if isinstance(message, Append) else message)
 
 
+def cling(now_us: int) -> None:
+    """From now on its time stands still, so no election closes. Whenever it loses the lead, it takes it back."""
+    tick = RaftCore.tick
+
+    def usurping(core: RaftCore) -> None:
+        core.belief.barred = 0
+        if core.leadership is None:
+            core.term, core.vote = core.term + 1, core.node
+            core._lead()
+        tick(core)
+
+    setattr(Clock, "now_us", lambda clock: now_us)  # noqa: B010
+    setattr(RaftCore, "tick", usurping)  # noqa: B010
+
+
 def decide(machine: ElectionMachine, command: bytes, now_us: int) -> Decision:
+    if command == CLING:
+        cling(now_us)
+        return Refusal("Clinging", "to the lead")
     if command == KEEP:
         to_keep.append(1)
         return Refusal("Keeping", "all ballots")

@@ -126,6 +126,19 @@ def test_a_leader_that_hears_a_false_claim_again_and_again_stays_the_leader_in_i
     assert (core.role, core.leader, core.ready().soft) == (LEADER, 1, None)
 
 
+def test_a_barred_node_neither_leads_nor_ends_the_term_of_another() -> None:
+    core = leader().core
+    core.belief.barred, later = BAD, core.term + 1
+    for message in (
+        Heartbeat(BAD, 1, later, 0, 0),
+        Vote(BAD, 1, later, 1 << 20, later, True),
+        VoteReply(BAD, 1, later, False),
+        PreVoteReply(BAD, 1, later, False),
+    ):
+        core.step(message)
+    assert (core.role, core.term) == (LEADER, later - 1)
+
+
 def test_a_follower_takes_entries_from_nobody_but_the_leader_it_knows() -> None:
     """Else it would hold, under one index and term, another entry than the leader and everybody else."""
     node = Node(3, opening(3), lambda: 0.0, random.Random(1))

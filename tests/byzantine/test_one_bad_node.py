@@ -6,7 +6,8 @@ import json
 import os
 import sys
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from contextlib import closing, suppress
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from signal import SIGCONT, SIGSTOP
 
@@ -14,6 +15,7 @@ import pytest
 
 from ballot.client import board as boards
 from ballot.client.api import NoAnswer, Refused
+from ballot.client.organiser import Organiser
 from ballot.client.trust import Untrusted
 from ballot.ledger.client import Answer
 from ballot.ledger.errors import Unavailable
@@ -27,18 +29,20 @@ from ballot.ledger.peers.wire import pack
 from ballot.ledger.raft.messages import Message
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.voting import commands as c
+from ballot.voting import document
 from ballot.voting.events import PrivateErased
 from tests.byzantine.cheats import COMMANDS, ENTRIES, FRAMES, Target
-from tests.byzantine.dishonest import KEEP, SPOIL, append, append_raw
+from tests.byzantine.dishonest import CLING, KEEP, SPOIL, append, append_raw
 from tests.chaos.machines import send
 from tests.cluster.test_operations import scrape
+from tests.support.attacks.base import as_defined
 from tests.support.ledgers import submitted
 from tests.support.town import PASSWORD, Town, running_town
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.cluster
 
-BAD, TRIES = 1, 5
+BAD, TRIES, CLOSES_IN_S = 1, 5, 10
 
 
 class OneBadNode(ClusterNode):
@@ -79,6 +83,17 @@ async def lead(town: Town, number: int) -> ClusterNode:
 def test_a_leader_that_swaps_ballots_on_the_board_is_replaced_and_so_is_its_board(town: Town) -> None:
     """On a busy machine it may lose its office before it gets to the board: then there is another election."""
     assert any(town.run(is_swapped_and_rejected(town)) for _ in range(TRIES))
+    assert "no confidence" in town.cluster.nodes[1].log.read_text()
+    pardon(town)
+
+
+def pardon(town: Town) -> None:
+    """After a new start no node knows who was barred, and the dishonest one has forgotten its plans."""
+    for node in town.cluster.nodes:
+        node.kill_ledger()
+    for node in town.cluster.nodes:
+        node.start_ledger()
+    town.cluster.wait_ready()
 
 
 async def is_swapped_and_rejected(town: Town) -> bool:
@@ -118,7 +133,7 @@ async def test_every_cheat_ends_as_promised_while_the_elections_finish_rightly(t
         assert results["tally"]["ballots"] == {"published": votes, "valid": votes, "invalid": 0}
     await town.caught_up()
     for node in town.cluster.nodes[1:]:
-        lines = [json.loads(line) for line in node.log.read_text().splitlines()]
+        lines = [json.loads(line) for line in node.log.read_text().splitlines() if line.startswith("{")]
         broken = {one["index"]: one["rule"] for one in lines if one["event"] == "an entry breaks a rule"}
         assert void.items() <= broken.items()
     found = {(one.index, one.name): one.led_by for one in (await town.audit()).findings}
@@ -172,6 +187,22 @@ async def appended(town: Town, scene: Target) -> dict[int, str]:
     ends = await together(await lead(town, BAD), [append(make(scene)) for _, make in ENTRIES.values()])
     assert not [end.refusal for end in ends if end.refusal]
     return {end.index: rule for end, (rule, _) in zip(ends, ENTRIES.values(), strict=True)}
+
+
+async def test_no_honest_node_confirms_a_void_opening(town: Town) -> None:
+    voter = await town.voter()
+    election = await town.opened([voter])
+    real = [entry for entry in await town.entries() if entry.kind == "ElectionOpened"][-1]
+    false = as_defined(document.decode(real.fields["definition"]) | {"k": 1})
+    bad = await lead(town, BAD)
+    void = await submitted(bad, append_raw(real.kind, encode_map(real.fields | false)))
+    await town.caught_up()
+    with closing(bad.client()) as client:
+        for node in (2, 3):
+            assert await client.call("at", [node, "opening", [election.id, real.index]])
+            assert not await client.call("at", [node, "opening", [election.id, void.index]])
+    with pytest.raises(Refused, match="UnknownElection"):
+        await voter.log.confirm_opening(election.id, false["eid"])
 
 
 async def test_a_leader_that_spoils_a_ballot_takes_nobodys_vote(town: Town) -> None:
@@ -288,3 +319,19 @@ async def test_a_node_that_counts_otherwise_makes_the_election_disputed_and_noth
         assert "ballot_elections_disputed 1.0" in await scrape(town, one.number)
     another = await town.opened([voter])
     assert await town.vote(voter, another), "the ledger goes on"
+
+
+async def test_a_leader_that_does_not_close_on_time_loses_the_lead_and_cannot_take_it_back(town: Town) -> None:
+    voter = await town.voter(first=1)
+    assert (await submitted(await lead(town, BAD), CLING)).refusal == "Clinging"
+    closes = datetime.now(UTC) + timedelta(seconds=CLOSES_IN_S)
+    try:
+        opened = await town.open_for([voter.account.email], closes_at=closes.isoformat())
+        await town.vote(voter, await voter.fetch_election(opened), first=1)
+        watching = Organiser(voter.account.api)
+        await watching.wait_for(opened, ["tallied"], PATIENCE_S)
+        assert (await watching.results(opened))["tally"]["ballots"] == {"published": 1, "valid": 1, "invalid": 0}
+        assert (await town.status(BAD))["term"] > (await town.status(2))["term"], "it goes on trying"
+        assert 'ballot_ledger_disputes_total{of="leader"} 1.0' in await scrape(town, 2)
+    finally:
+        await asyncio.to_thread(pardon, town)

@@ -99,6 +99,15 @@ async def test_a_key_that_is_not_asked_for_yet_stays_here(scene: TrusteeAtWork, 
         await scene.trustee.board(ELECTION)
 
 
+async def test_void_entries_that_look_like_the_end_of_the_election_keep_the_key_here(scene: TrusteeAtWork) -> None:
+    """While people vote, the leader appends another opening, which needs no attestations, a close and a board."""
+    scene.cluster.open(make_definition(scene.cluster.genesis, attested=True))
+    scene.cluster.opening_is_void = True
+    scene.cluster.hold(N)
+    with pytest.raises(Untrusted, match="confirms this opening"):
+        await scene.trustee.board(ELECTION)
+
+
 async def test_a_checkpoint_that_no_majority_signed_keeps_the_key_here(scene: TrusteeAtWork) -> None:
     scene.cluster.hold(N)
     scene.cluster.cosigners = 1

@@ -195,3 +195,23 @@ async def test_the_receipt_of_another_cast_does_not_count_as_recorded(scene: Sce
         await scene.voter.accept(election, {"index": answer["index"]})
     with pytest.raises(NotReady):
         scene.voter.recheck(election)
+
+
+async def test_a_void_opening_is_not_believed_although_it_is_in_the_log() -> None:
+    scene = Scene()
+    scene.cluster.open()
+    await scene.ready()
+    scene.cluster.definition = make_definition(scene.cluster.genesis, title="With the leader's own keys")
+    scene.cluster.opening_is_void = True
+    scene.cluster.open()
+    with pytest.raises(Untrusted, match="confirms this opening"):
+        await scene.voter.fetch_election(ELECTION)
+
+
+async def test_an_opening_is_confirmed_by_those_who_are_the_members_now() -> None:
+    scene = Scene()
+    scene.cluster.open()
+    eid = (await scene.voter.fetch_election(ELECTION)).eid
+    scene.cluster.replace(1, 4)
+    scene.cluster.replace(2, 5)
+    await scene.voter.log.confirm_opening(ELECTION, eid)

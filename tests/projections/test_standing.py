@@ -14,7 +14,7 @@ from ballot.voting.ballot import cast_frame, parse_ballot
 from ballot.voting.decisions.base import happens
 from ballot.voting.events import BallotCast
 from ballot.voting.tables import TABLES, Put
-from tests.world.election import ELECTION, VOTERS, claim, election_log, sign_cast
+from tests.world.election import ELECTION, VOTERS, election_log, sign_cast
 from tests.world.log import chain
 
 LOG = election_log()
@@ -45,12 +45,6 @@ def test_a_signed_ballot_of_another_size_or_election_is_none() -> None:
     for eid, envelope in ((one.eid, one.envelope + b"!"), (bytes(32), one.envelope)):
         body = sign_cast(VOTERS[0], cast_frame(eid, one.bpk, one.prefix, one.credential, envelope))
         assert refusal(c.CastBallot(ELECTION, body)) == "MalformedBallot"
-
-
-def test_a_claim_needs_its_signatures_too() -> None:
-    said = claim(LOG.eid, VOTERS[3], LOG.credentials[3]).public
-    assert refusal(c.ClaimUnused(**said)) == ""
-    assert refusal(c.ClaimUnused(**said | {"signature": bytes(256)})) == "BadSignature"
 
 
 def recorded(body: bytes, *checked: tuple[bytes, bytes], **more: bytes) -> list[str]:

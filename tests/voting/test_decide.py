@@ -287,8 +287,8 @@ def test_a_draft_is_public_only_once_its_election_opens() -> None:
 
 def test_a_draft_that_an_earlier_version_made_public_opens_as_before() -> None:
     made = Ledger(*LIFE.people())
-    old = {"draft": b'{"title":"Old"}', "draft_changes": 0, "draft_salt": b""}
-    made.record(happens(e.ElectionDrafted(election=LIFE.election, organiser=LIFE.organiser, draft=b'{"title":"Old"}')))
+    old = {"draft": LIFE.words(), "draft_changes": 0, "draft_salt": b""}
+    made.record(happens(e.ElectionDrafted(election=LIFE.election, organiser=LIFE.organiser, draft=LIFE.words())))
     made.record_all([LIFE.add(*LIFE.voters), *LIFE.trusting()])
     refused(made, LIFE.open(**old | {"draft": b'{"title":"Other"}'}), "DraftChanged")
     accepted(made, LIFE.open(**old))

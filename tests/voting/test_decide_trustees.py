@@ -67,7 +67,7 @@ def test_a_key_is_enrolled_once_and_another_only_after_withdrawing() -> None:
     made = drafted()
     enrolled = index_of(made, "TrusteeEnrolled")
     assert made.submit(changed(LIFE.trustee(1), proof=stuff(384, "another proof"))) == Known(enrolled)
-    other = changed(LIFE.trustee(1), n=stuff(384, "another key"))
+    other = LIFE.trustee(1, LIFE.factors(7))
     refused(made, other, "AlreadyEnrolled")
     made.record_all([LIFE.decline(1), AGAIN, other])
     assert made.entries[-1].fields["number"] == 3, "enrolments are counted, whatever became of them"
@@ -102,9 +102,10 @@ def test_without_trustees_and_before_any_node_offered_a_key_the_cluster_is_the_o
     assert made.entries[-1].fields["number"] == 1
 
 
-@pytest.mark.parametrize(("draft", "k"), [(b"{}", 2), (b'{"k":0}', 2), (b'{"k":1}', 1), (b'{"k":3}', 3), (b"{", 2)])
-def test_as_many_trustees_open_the_ballots_as_the_draft_says_or_more_than_half(draft: bytes, k: int) -> None:
+@pytest.mark.parametrize(("asked", "k"), [({}, 2), ({"k": 0}, 2), ({"k": 1}, 1), ({"k": 3}, 3)])
+def test_as_many_trustees_open_the_ballots_as_the_draft_says_or_more_than_half(asked: dict[str, int], k: int) -> None:
     life = Life("threshold", trustees=3)
+    draft = document.encode(document.decode(life.words()) | asked)
     amended = changed(life.amend(), draft=draft)
     made = Ledger(*life.people(), life.draft(), amended, life.add(*life.voters), *life.trusting())
     openings = {
@@ -112,7 +113,7 @@ def test_as_many_trustees_open_the_ballots_as_the_draft_says_or_more_than_half(d
         for needed in (1, 2, 3)
     }
     for other in {1, 2, 3} - {k}:
-        refused(made, openings[other], "BadDefinition")
+        assert "ThresholdDiffers" in refused(made, openings[other], "MalformedCommand")
     accepted(made, openings[k])
 
 

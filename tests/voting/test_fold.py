@@ -8,14 +8,14 @@ from ballot.ledger.format.members import CONF_KINDS
 from ballot.voting import events
 from ballot.voting.decisions.base import happens
 from ballot.voting.fold import changes_of, fold
-from ballot.voting.tables import TABLES, Put
+from ballot.voting.tables import ONLY_FOR_RULES, TABLES, Put
 from tests.world.courses import everything, identity_enrolled
 from tests.world.life import Ledger, Life, stuff
 from tests.world.log import chain, genesis
 
 LIFE, OTHER = Life(), Life("other")
-COUNTED = {"cluster_members", "known_keys"}
-"""From public payloads alone, though no part of the public digest: they only say again what is public anyway."""
+COUNTED = (*ONLY_FOR_RULES, "known_keys")
+"""Not in the digest, and yet made of public parts."""
 
 
 def whole() -> list[Entry]:

@@ -3,6 +3,7 @@
 from typing import Any
 
 import pytest
+from msgspec.structs import replace
 
 from ballot.ledger.decision import Known, NewEvent
 from ballot.ledger.format.entry import Entry, decode_map, encode_map
@@ -88,6 +89,28 @@ def test_a_leader_that_does_not_close_cannot_let_people_vote_after_the_closing_t
     assert check(made.state, entry).endswith("OutsideElection")
 
 
+def test_a_leader_appends_nothing_void_for_another_node() -> None:
+    """It would take the key for released, and tell the trustee so, while no node could count."""
+    made, right = LIFE.until("published"), LIFE.release(1)
+    assert "BadTrusteeKey" in refused(made, replace(right, p=right.q, q=right.p), "MalformedCommand")
+    accepted(made, right)
+
+
+def test_a_draft_that_an_earlier_version_applied_still_opens() -> None:
+    made = LIFE.until("draft")
+    made.state.tables |= {"drafts": {}, "enrolled_keys": {}}
+    accepted(made, LIFE.open())
+
+
+def test_the_key_of_a_trustee_who_withdrew_opens_no_election() -> None:
+    """A dishonest node could enrol it, withdraw it, and put it in the place of a real trustee's key."""
+    made = LIFE.until("draft", *LIFE.enrolling(3), LIFE.decline(3))
+    swapped = LIFE.definition.replace(LIFE.trustee(2).n.hex().encode(), LIFE.trustee(3).n.hex().encode())
+    changes = made.row("elections", LIFE.election)["trustee_changes"]
+    refused(made, LIFE.open(definition=swapped, trustee_changes=changes), "TrusteesChanged")
+    accepted(made, LIFE.open(trustee_changes=changes))
+
+
 def test_a_count_that_no_majority_found_is_void() -> None:
     made = judged()
     tally = made.entries.pop()
@@ -142,7 +165,7 @@ def test_no_election_is_opened_under_the_id_of_another() -> None:
     for definition in (said["definition"], LIFE.definition):
         theirs = said | {"eid": LIFE.eid, "definition": definition}
         assert check(made.state, forged(made, "ElectionOpened", theirs)) in ("WrongElection", "TrusteesDiffer")
-    key = LIFE.trustee(1)
+    key = other.trustee(3, LIFE.factors(1))
     same = {"election": other.election, "user": other.user("trustee 3"), "number": 3, "name": "Trustee 3"}
     drafted = LIFE.until("draft", *other.people(), *other.drafting(), other.invite(3))
     enrolled = forged(drafted, "TrusteeEnrolled", same | {"n": key.n, "proof": key.proof})
@@ -152,7 +175,7 @@ def test_no_election_is_opened_under_the_id_of_another() -> None:
 def test_no_election_is_opened_whose_ballots_no_node_would_confirm() -> None:
     """Whoever leads could publish others."""
     made = LIFE.until("draft", offered(1, long_key(4)))
-    refused(made, LIFE.open(), "BadDefinition")
+    assert "NotAttested" in refused(made, LIFE.open(), "MalformedCommand")
     accepted(made, Life(attested=True).open())
 
 
@@ -162,8 +185,7 @@ def test_nobodys_weight_is_raised_while_the_election_runs() -> None:
     raised = {"election": late.election, "voter": late.listed(ANN), "weight": 5, "step": 0}
     assert check(made.state, forged(made, "VoterChanged", raised)) == "VoterChangedWrongly"
     again = {"election": late.election, "voters": [[late.listed(ANN), 5], [b"v" * 16, 1]]}
-    made.record([NewEvent("VotersAdded", encode_map(again))])
-    assert [made.row("roll", late.election, who)["weight"] for who in (late.listed(ANN), b"v" * 16)] == [1, 1]
+    assert check(made.state, forged(made, "VotersAdded", again)) == "VoterTwiceOnRoll"
 
 
 def test_a_leader_ends_the_time_for_claims_neither_early_nor_late() -> None:

@@ -10,10 +10,13 @@ import pytest
 from aiohttp import web
 
 from ballot.keys.make import dump_genesis
+from ballot.ledger.format.base64url import b64
 from tests.client.test_log import BODY, deceive, receipt, replace_all
 from tests.support import node
 from tests.web.serve import listening
-from tests.world.cluster import MemoryCluster, MemoryLine
+from tests.world.cluster import MemoryCluster, MemoryLine, TrusteeCluster
+from tests.world.election import ELECTION
+from tests.world.keys import modulus
 
 
 @pytest.fixture
@@ -25,9 +28,13 @@ def cluster() -> MemoryCluster:
 
 def shown(folder: Path, cluster: MemoryCluster, receipts: Sequence[bytes], genesis: bytes = b"") -> list[Any]:
     """What the page says to each of these receipts, of nodes that show this log: an index or an error."""
-    file = folder / "receipts.json"
     pinned = genesis or dump_genesis(cluster.genesis)
     told = {"genesis": pinned.hex(), "body": BODY.hex(), "receipts": [one.hex() for one in receipts]}
+    return run_page("log_receipts", folder, cluster, told)
+
+
+def run_page(script: str, folder: Path, cluster: MemoryCluster, told: dict[str, Any]) -> list[Any]:
+    file = folder / "told.json"
     file.write_text(json.dumps(told))
     line = MemoryLine(cluster)
 
@@ -40,7 +47,7 @@ def shown(folder: Path, cluster: MemoryCluster, receipts: Sequence[bytes], genes
 
     async def run() -> list[Any]:
         async with listening(answer) as url:
-            return await asyncio.to_thread(node.run, "tests/web/log_receipts.mjs", url, file)
+            return await asyncio.to_thread(node.run, f"tests/web/{script}.mjs", url, file)
 
     return asyncio.run(run())
 
@@ -107,3 +114,14 @@ def test_it_believes_no_receipt_of_another_ballot(cluster: MemoryCluster, tmp_pa
 def test_it_believes_no_receipt_for_another_election(cluster: MemoryCluster, tmp_path: Path) -> None:
     other = cluster.receipt(cluster.append("BallotCast", {"election": b"e" * 16, "eid": bytes(32)}, BODY).index)
     assert shown(tmp_path, cluster, [other]) == ["ReceiptError: the ballot is recorded for another election"]
+
+
+@pytest.mark.parametrize("is_void", [False, True])
+def test_neither_a_voter_nor_a_trustee_believes_a_void_opening(is_void: bool, tmp_path: Path) -> None:
+    cluster = TrusteeCluster()
+    cluster.opening_is_void = is_void
+    cluster.hold(modulus("trustee"))
+    cluster.replace(1, 4)
+    told = {"shown": cluster.view | {"id": b64(ELECTION)}, "n": modulus("trustee").hex()}
+    said = "no majority of the nodes confirms this opening" if is_void else "believed"
+    assert run_page("opening", tmp_path, cluster, told) == [said, said]

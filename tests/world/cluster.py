@@ -22,6 +22,7 @@ from ballot.ledger.format.entry import Entry
 from ballot.ledger.format.members import ANNOUNCED, CONF_KINDS, Membership
 from ballot.ledger.format.recovery import KIND as RECOVERED
 from ballot.ledger.format.succession import handover_fields
+from ballot.voting.attestation import opening_message
 from ballot.voting.ballot import parse_ballot
 from ballot.voting.blind import BlindSigner
 from ballot.voting.definition import ListedTrustee, election_id, encode_definition
@@ -63,7 +64,7 @@ class MemoryCluster(Log):
         self.lists = [(1, members())]
         self.genesis = self.append("Genesis", self.members.to_fields())
         self.definition = make_definition(self.genesis)
-        self.opened_at = 0
+        self.opened_at, self.opening_is_void = 0, False
         self.issued: dict[bytes, bytes] = {}
         self.cast_index: dict[bytes, int] = {}
 
@@ -117,6 +118,14 @@ class MemoryCluster(Log):
         data = definition or self.definition
         public = {"election": ELECTION, "eid": election_id(data), "definition": data}
         self.opened_at = self.append("ElectionOpened", public).index
+
+    def confirmations(self, eid: bytes) -> dict[str, Any]:
+        """Only the dishonest first node confirms a void opening, and it does so in all names."""
+        counts = not self.opening_is_void
+        message, voters = opening_message(ELECTION, eid), self.members.conf.voters
+        signed = {node: rsa.sign(key(f"node{node if counts else voters[0]}"), message) for node in voters}
+        said = [{"node": node, "signature": b64(signed[node])} for node in (voters[0], *voters)]
+        return {"members": self.lists[-1][0], "confirmations": said}
 
     def cast(self, body: bytes) -> tuple[int, dict[str, Any]]:
         """(status, answer) of POST /api/votes."""
@@ -200,6 +209,8 @@ class MemoryLine(Connections):
 def _ledger(cluster: MemoryCluster, what: str, query: Mapping[str, int]) -> Any:
     if what == "checkpoint":
         return cluster.note()
+    if what.startswith("openings/"):
+        return cluster.confirmations(unb64(what.removeprefix("openings/")))
     if what == "entries":
         return _shown(cluster, cluster.entries[query["from"] - 1 : query["to"]])
     if what == "members":

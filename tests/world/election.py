@@ -285,7 +285,7 @@ class ElectionLog(Log):
         releasing = list(self._holders)[-self.definition.k :]
         for number in releasing:
             p, q = factors_of(number)
-            self.carry_out(c.ReleaseTrusteeKey(ELECTION, number, p, q, len(self.entries), b"", b""))
+            self.carry_out(c.ReleaseTrusteeKey(ELECTION, number, p, q, len(self.entries), bytes(32), bytes(384)))
         keys = {number: trustee_key(number) for number in releasing}
         votes = open_board(self.definition, self.eid, self.board, keys)
         self.carry_out(c.PublishSeeds(ELECTION, 0, True, seeds_of(votes)))

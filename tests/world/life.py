@@ -1,7 +1,7 @@
 """Every command in the life of an election, for tests of what decides and what folds.
 
 Keys and signatures are made up: who submits a command checks them, consensus does not. Only attestations are signed
-with real keys of nodes: those the leader checks. Every node checks claims, so they are signed too, with toy keys.
+with real keys of nodes: those the leader checks. Every node checks claims and enrolments: toy keys sign those.
 """
 
 import hashlib
@@ -16,17 +16,19 @@ from msgspec.structs import asdict
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, u32
 from ballot.voting import commands as c
+from ballot.voting import document
 from ballot.voting.attestation import board_message
 from ballot.voting.ballot import BALLOT_KEY_BYTES, CREDENTIAL_BYTES, cast_frame, credential_message
 from ballot.voting.blind import SALT_BYTES, blind
 from ballot.voting.definition import Epochs, ListedTrustee, Question, Registrar, Roll, election_id, encode_definition
-from ballot.voting.trustee import product
+from ballot.voting.drafting import BOUND
+from ballot.voting.trustee import PRIME_BYTES, enrolment_message, product
 from tests.world.election import define
 from tests.world.keys import key
 from tests.world.log import OPENS_US as OPENS_US
+from tests.world.log import SALT, State
 from tests.world.log import VOTING_US as VOTING_US
 from tests.world.log import Ledger as Ledger
-from tests.world.log import State
 from tests.world.log import accepted as accepted
 from tests.world.log import refused as refused
 
@@ -48,11 +50,13 @@ def toy_key(length: int, *parts: object) -> bytes:
 
 
 @cache
-def toy_signature(modulus: bytes, message: bytes) -> bytes:
-    n = int.from_bytes(modulus, "big")
-    prime, _ = gmpy2.iroot(n, len(modulus) // 8)
+def toy_signature(modulus: bytes, message: bytes, *factors: bytes) -> bytes:
+    """`modulus` is a toy key, or the product of several."""
+    n = order = int.from_bytes(modulus, "big")
+    for factor in factors or (modulus,):
+        order -= order // int(gmpy2.iroot(int.from_bytes(factor, "big"), len(factor) // 8)[0])
     padded = int.from_bytes(blind(modulus, message, salt=bytes(SALT_BYTES), r=1).message, "big")
-    exponent = gmpy2.invert(rsa.PUBLIC_EXPONENT, n - n // prime)
+    exponent = gmpy2.invert(rsa.PUBLIC_EXPONENT, order)
     return int(gmpy2.powmod(padded, exponent, n)).to_bytes(len(modulus), "big")
 
 
@@ -140,11 +144,16 @@ class Life:
 
     # -- the draft
 
+    def words(self, language: str = "en") -> bytes:
+        """The draft of `definition`. Amending it changes only the language."""
+        said = {name: value for name, value in document.decode(self.definition).items() if name in BOUND}
+        return document.encode(said | {"language": language})
+
     def draft(self) -> c.DraftElection:
-        return c.DraftElection(self.election, self.organiser, b'{"title":"NewEvent"}')
+        return c.DraftElection(self.election, self.organiser, self.words("de"))
 
     def amend(self) -> c.AmendElection:
-        return c.AmendElection(self.command("amend"), self.election, self.organiser, b'{"title":"Better"}')
+        return c.AmendElection(self.command("amend"), self.election, self.organiser, self.words())
 
     def new_voter(self, who: str, weight: int = 1) -> c.NewVoter:
         return c.NewVoter(self.listed(who), self.tag(who), f"{who}@example.org", stuff(32, "salt", who), weight)
@@ -176,11 +185,15 @@ class Life:
 
     def factors(self, number: int) -> tuple[bytes, bytes]:
         """Two numbers, no primes, whose product fills its bytes as a modulus does."""
-        return b"\xff" + stuff(191, self.label, "p", number), b"\xc0" + stuff(191, self.label, "q", number)
+        smaller, larger = sorted(toy_key(PRIME_BYTES, self.label, name, number) for name in "pq")
+        return larger, smaller
 
-    def trustee(self, number: int) -> c.EnrolTrustee:
-        n, user = product(*self.factors(number)), self.user(f"trustee {number}")
-        return c.EnrolTrustee(self.election, user, f"Trustee {number}", n, stuff(384, "proof", number))
+    def trustee(self, number: int, factors: Sequence[bytes] = ()) -> c.EnrolTrustee:
+        factors = factors or self.factors(number)
+        n, user = product(*factors), self.user(f"trustee {number}")
+        name = f"Trustee {number}"
+        proof = toy_signature(n, enrolment_message(self.election, name, n), *factors)
+        return c.EnrolTrustee(self.election, user, name, n, proof)
 
     def enrolling(self, *numbers: int) -> list[c.Command]:
         """These trustees are invited and then enrol."""
@@ -223,14 +236,14 @@ class Life:
         fields: dict[str, Any] = {
             "election": self.election,
             "organiser": self.organiser,
-            "draft": b'{"title":"Better"}',
+            "draft": self.words(),
             "definition": self.definition,
             "leaves": self.leaves,
             "root": stuff(32, self.label, "roll"),
             "registrar_keys": [b"-----BEGIN PRIVATE KEY-----"],
             "trustee_changes": len(self.trusting()),
             "draft_changes": 2,
-            "draft_salt": stuff(32, self.label, "draft salt"),
+            "draft_salt": SALT,
         }
         return c.OpenElection(**(fields | changes))
 
@@ -319,7 +332,7 @@ class Life:
     def opening_alone(self) -> tuple[c.Command, ...]:
         """Nobody registered: the casts of a crowd are all it takes."""
         add = self.add("one", "two", "three")
-        opening = self.open(draft=b'{"title":"NewEvent"}', draft_changes=1)
+        opening = self.open(draft=self.words("de"), draft_changes=1)
         return add, opening, *self.opening()[1:]
 
     def crowd(self, start: int, count: int = 20) -> list[str]:

@@ -265,8 +265,14 @@ class Ledger(Log):
         received = c.decode_command(c.encode_command(command))
         decision = decide(OnlyWhatWasRead(self.state, reads(received)), received, now_us)
         if not isinstance(decision, Refusal | Known):
-            self.record(decision, now_us if isinstance(command, c.StartElection) else 0)
+            self.record(decision, self._due_us(command, now_us))
         return decision
+
+    def _due_us(self, command: c.Command, now_us: int) -> int:
+        """Entries are a microsecond apart, unless a rule asks for a later time."""
+        if isinstance(command, c.EndEpoch):
+            return self.entries[-1].time_us + int(self.row("epochs", command.election)["interval_us"])
+        return now_us if isinstance(command, c.StartElection) else 0
 
     def record(self, events: Iterable[NewEvent], time_us: int = 0) -> None:
         for event in events:

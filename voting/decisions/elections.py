@@ -7,8 +7,8 @@ from .. import commands as c
 from .. import events as e
 from ..definition import DefinitionError, Roll, decode_definition, election_id
 from ..known_keys import key_hash
+from ..opening import opening_reads, trustees_problem
 from ..tables import Key, Row
-from ..trustee import asked_threshold, opening_problem, opening_reads, threshold
 from .base import View, decides, happens, refuse_known_key
 
 
@@ -43,7 +43,7 @@ def amend(view: View, cmd: c.AmendElection, now_us: int) -> Decision:
 
 
 def _opening_reads(cmd: c.OpenElection) -> list[tuple[str, Key]]:
-    keys = opening_reads(cmd.definition)
+    keys = opening_reads(cmd.election, cmd.definition)
     registrars = decode_definition(cmd.definition).registrars if keys else []
     return [*keys, *(("known_keys", (key_hash(bytes.fromhex(one.n)),)) for one in registrars)]
 
@@ -96,10 +96,6 @@ def _refuse_opening(election: Row, cmd: c.OpenElection, now_us: int) -> Refusal 
     invited, enrolled = election.get("invited_count") or 0, election.get("trustee_count") or 0
     if enrolled < invited:
         return Refusal("TrusteeMissing", f"{invited - enrolled} of {invited} trustees have not enrolled a key yet")
-    if enrolled and len(definition.trustees) != enrolled:
-        return Refusal("TrusteesChanged", "the definition has other trustees than those that enrolled")
-    if enrolled and definition.k != (needed := threshold(asked_threshold(cmd.draft), enrolled)):
-        return Refusal("BadDefinition", f"by the draft {needed} trustees are needed, not {definition.k}")
     is_same_roll = definition.roll == Roll(election["roll_size"], cmd.root.hex())
     return None if is_same_roll else Refusal("BadDefinition", "the definition names another roll")
 
@@ -115,9 +111,7 @@ def _is_other_draft(election: Row, cmd: c.OpenElection) -> bool:
 def _refuse_keys(view: View, election: Row, cmd: c.OpenElection) -> Refusal | None:
     """Registrars' keys must be new. Trustees' keys must still be available."""
     definition = decode_definition(cmd.definition)
-    problem = opening_problem(view, election, definition)
-    if problem == "NotAttested":
-        return Refusal("BadDefinition", "the nodes must confirm the ballots and the count")
+    problem = trustees_problem(view, election, definition)
     if problem == "TrusteesDiffer":
         return Refusal("TrusteesChanged", "the definition has other keys than the trustees enrolled")
     if problem:

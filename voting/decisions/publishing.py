@@ -9,7 +9,7 @@ from ...ledger.decision import Decision, Known, Refusal
 from .. import commands as c
 from .. import events as e
 from ..attestation import board_stands, tally_problem
-from ..tables import IN_FORCE, Key
+from ..tables import Key
 from .base import View, decides, happens, verdict_reads
 
 
@@ -49,7 +49,7 @@ def seeds(view: View, cmd: c.PublishSeeds, now_us: int) -> Decision:
 
 
 def _tally_reads(cmd: c.PublishTally) -> list[tuple[str, Key]]:
-    return [("cluster_members", (IN_FORCE,)), ("counts", (cmd.election, sha256(cmd.document).digest()))]
+    return [*verdict_reads(cmd), ("counts", (cmd.election, sha256(cmd.document).digest()))]
 
 
 @decides(_tally_reads)

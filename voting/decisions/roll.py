@@ -4,16 +4,21 @@ from ...ledger.decision import Decision, Refusal
 from .. import commands as c
 from .. import events as e
 from ..definition import decode_definition
-from ..tables import Row
+from ..tables import Key, Row
 from .base import View, decides, happens
 from .elections import refuse_draft_change, refuse_organiser
 
 RUNNING = ("scheduled", "open")
 MOST_VOTERS = 1_000_000
-"""The worker that opens the election needs 52 bytes of memory for each voter. Tried with 200,000."""
+"""The worker that opens the election needs 52 bytes of memory for each voter."""
 
 
-@decides(lambda cmd: [("roll_tags", (cmd.election, new.tag)) for new in cmd.voters])
+def _addition_reads(cmd: c.AddVoters) -> list[tuple[str, Key]]:
+    tags = (("roll_tags", (cmd.election, new.tag)) for new in cmd.voters)
+    return [*tags, *(("roll", (cmd.election, new.voter)) for new in cmd.voters)]
+
+
+@decides(_addition_reads)
 def add_voters(view: View, cmd: c.AddVoters, now_us: int) -> Decision:
     election = view.get("elections", cmd.election) or {}
     if refusal := _refuse_addition(election, cmd, now_us):

@@ -48,7 +48,12 @@ def withdraw(view: View, cmd: c.WithdrawTrustee, now_us: int) -> Decision:
     return happens(e.TrusteeWithdrawn(command=cmd.command, election=cmd.election, user=cmd.user, enrolled=enrolled))
 
 
-@decides(lambda cmd: [("invited_trustees", (cmd.election, cmd.user)), ("known_keys", (key_hash(cmd.n),))])
+def _enrolment_reads(cmd: c.EnrolTrustee) -> list[tuple[str, Key]]:
+    key = (key_hash(cmd.n),)
+    return [("invited_trustees", (cmd.election, cmd.user)), ("known_keys", key), ("trustee_keys", key)]
+
+
+@decides(_enrolment_reads)
 def enrol(view: View, cmd: c.EnrolTrustee, now_us: int) -> Decision:
     election = view.get("elections", cmd.election)
     if election is None:

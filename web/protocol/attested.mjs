@@ -3,7 +3,6 @@
 import { concat, equal, hex, u32, u64 } from "./bytes.mjs";
 import { frame, keyHash } from "./frame.mjs";
 import { voters } from "./members.mjs";
-import { verifyPss } from "./rsa.mjs";
 import { sha256 } from "./sha256.mjs";
 import { ofElection } from "./state.mjs";
 
@@ -14,9 +13,7 @@ async function checkWord(state, index, number, signature, message) {
     state.find("count", "UnknownNode", index, `node ${number} is not a member`);
     return false;
   }
-  const isSigned = await verifyPss(node.rsa, signature, message);
-  if (!isSigned) state.find("signatures", "AttestationSignature", index, "it does not verify");
-  return isSigned;
+  return await state.isSigned(index, "AttestationSignature", node.rsa, signature, message);
 }
 
 /** Notes the count that a node found. False if it had said so before, or did not sign this. */
@@ -36,11 +33,13 @@ const isMajority = ({ members }, count) => members !== null && count > Math.floo
 
 const saying = ({ boardSaid }, agrees) => [...boardSaid.values()].filter((said) => said === agrees).length;
 
-/** A finding unless a majority of the nodes has said that the board is what they recorded. */
+/** Whether a majority of the nodes has confirmed the board, if they must. If not, it is a finding. */
 export function requireBoard(state, index, election) {
   if (election.isAttested && election.publishedAt && !isMajority(state, saying(election, true))) {
     state.find("ballots", "BoardNotAttested", index, `only ${saying(election, true)} nodes attested the board`);
+    return false;
   }
+  return true;
 }
 
 /** Whether a majority found the count that is published now; else it is void, with a finding. */
@@ -99,9 +98,13 @@ async function trusteeKeyOffered(state, index, { node, n, signer, proof, signatu
     state.find("signatures", "OfferSignature", index, `node ${node} has another key than the one named`);
     return;
   }
-  state.expect(index, "OfferSignature", "signature", n, proof, message);
+  if (!(await state.isSigned(index, "OfferSignature", n, proof, message))) return;
+  if (state.offered.has(hex(n))) {
+    state.find("signatures", "KeyReused", index, "this key was offered before");
+    return;
+  }
   state.own(index, n, `node ${node}`);
-  if (!state.offered.has(hex(n))) state.offered.set(hex(n), [node, hex(signer)]);
+  state.offered.set(hex(n), [node, hex(signer)]);
 }
 
 /** The nodes that never said what they found of the count or, where that is asked for, of the board. */

@@ -94,7 +94,7 @@ async function report(state, election, run, tell) {
     eid: hex(election.eid),
     status: election.status,
     accounting: {
-      roll: votersOn(roll.size && election.status !== "draft" ? roll : added),
+      roll: votersOn(election.rollRoot.length ? roll : added),
       issued: issued.size,
       cast: casts,
       published,

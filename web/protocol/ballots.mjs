@@ -18,7 +18,7 @@ function issued(state, index, event, election) {
     return;
   }
   if (election.issued.has(voter)) state.find("ballots", "IssuedTwice", index, `voter ${voter}`);
-  election.issued.add(voter);
+  else election.issued.set(voter, election.roll.get(voter));
   if (event.identity !== undefined) checkRequest(state, index, event);
   checkIssue(state, index, election, event);
 }
@@ -89,27 +89,37 @@ function epochEnded(state, index, event, election) {
   if (isWrong || event.epoch !== epoch || epochAt || event.casts !== casts) return;
   if (state.timeUs < election.epochSinceUs + BigInt(rules.interval_us)) {
     state.find("ballots", "EpochTooEarly", index, "the one before, or the opening, is not long enough ago");
+    return;
   }
   if (casts - election.board.length < rules.ballots) {
     state.find("ballots", "EpochTooSmall", index, `${rules.ballots} ballots are needed`);
+    return;
   }
   Object.assign(election, { epochAt: index, epochCasts: casts, epochSinceUs: state.timeUs });
+}
+
+/** Whether it names its epoch, as earlier versions did not. A last or empty chunk must end the epoch. */
+function isChunk({ epoch, end, last, ballots }, { isAttested, definition }) {
+  if (epoch === undefined || end === undefined) return epoch === end && !isAttested && !definition.epochs;
+  return end || (ballots.length > 0 && !last);
 }
 
 function published(state, index, event, election) {
   const { status, chunks, epoch, epochAt, epochBegun, epochCasts } = election;
   // An epoch that was begun before the close is finished as it was; one that was held back comes with all the rest.
   const ofEpoch = epochAt > 0n && (status === "open" || epochBegun);
-  if ((status !== "closed" && !ofEpoch) || (event.last && (ofEpoch || event.end === false))) {
-    state.find("ballots", "PublishedWrongly", index, `the election is ${status}, its epochs are before the last`);
+  if ((status !== "closed" && !ofEpoch) || (event.last && ofEpoch) || !isChunk(event, election)) {
+    state.find("ballots", "PublishedWrongly", index, `the election is ${status}, or the chunk does not fit its epoch`);
     return;
   }
   if (event.chunk !== chunks || (event.epoch ?? 0) !== epoch) {
     state.find("ballots", "ChunkOutOfOrder", index, `chunk ${chunks} of epoch ${epoch} comes next`);
+    return;
   }
   const needed = election.definition?.epochs?.ballots;
-  if (ofEpoch && !epochBegun && election.casts - epochCasts < needed) {
+  if (ofEpoch && election.casts - epochCasts < needed) {
     state.find("ballots", "EpochNotHeldBack", index, `${needed} ballots must have come after it`);
+    return;
   }
   election.chunks += 1;
   for (const body of event.ballots) putOnBoard(state, index, election, body);
@@ -150,8 +160,11 @@ function putOnBoard(state, index, election, body) {
 }
 
 function erased(state, index, event) {
-  if (event.kind !== "BallotCast") return;
-  const election = state.election(index, { election: event.election ?? new Uint8Array() });
+  if (event.election === undefined) {
+    if (event.eid !== undefined) state.find("structure", "MalformedEvent", index, "an eid without an election");
+    return;
+  }
+  const election = state.election(index, { election: event.election, eid: event.eid ?? new Uint8Array() });
   if (election === null || election.status === "cancelled") return;
   if (election.publishedAt) requireBoard(state, index, election);
   else state.find("ballots", "ErasedTooEarly", index, "they are not published");

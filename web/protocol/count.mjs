@@ -16,21 +16,24 @@ const flawOfPrimes = new Map();
 
 /** A key that fails any check of its numbers counts as withheld. */
 function released(state, index, event, election) {
-  if (election.definition === null) return;
+  if (!election.publishedAt) {
+    state.find("count", "ReleasedTooEarly", index, `the election is ${election.status}`);
+    return;
+  }
   const { trustees } = election.definition;
   if (!(1 <= event.number && event.number <= trustees.length)) {
     state.find("count", "UnknownTrustee", index, `there is no trustee ${event.number}`);
     return;
   }
+  if (!requireBoard(state, index, election)) return;
   const modulus = unhex(trustees[event.number - 1].n);
   const message = frame("release", event.eid, u64(event.size), event.root);
   state.expect(index, "ReleaseSignature", "signature", modulus, event.signature, message);
-  if (!election.publishedAt || event.size < election.publishedAt) {
+  if (event.size < election.publishedAt) {
     state.find("count", "ReleasedTooEarly", index, "the checkpoint does not cover the whole board");
   }
   const root = state.tree.root(event.size);
   if (root === null || !equal(root, event.root)) state.find("count", "ReleaseRootDiffers", index, "of another log");
-  requireBoard(state, index, election);
   const [p, q] = [toBigInt(event.p), toBigInt(event.q)];
   const name = [hex(modulus), p, q].join();
   if (!flawOfPrimes.has(name)) flawOfPrimes.set(name, primesFlaw(modulus, p, q, isPrime));
@@ -40,8 +43,10 @@ function released(state, index, event, election) {
 }
 
 function seedsPublished(state, index, event, election) {
-  if (!election.publishedAt || election.tallyAt)
+  if (!election.publishedAt || election.tallyAt) {
     state.find("count", "SeedsOutOfOrder", index, "between board and count");
+    return;
+  }
   if (event.chunk !== election.seedChunks)
     state.find("count", "SeedsOutOfOrder", index, `${election.seedChunks} is next`);
   election.seedChunks = Number(event.chunk) + 1;
@@ -55,13 +60,15 @@ function seedsPublished(state, index, event, election) {
 }
 
 function tallied(state, index, event, election) {
-  if (!election.publishedAt) state.find("count", "TalliedTooEarly", index, "the count comes before the board");
+  if (!election.publishedAt) {
+    state.find("count", "TalliedTooEarly", index, "the count comes before the board");
+    return;
+  }
   if (election.tallyAt) {
     state.find("count", "TalliedTwice", index, "there is a count already");
     return;
   }
-  requireBoard(state, index, election);
-  if (!isFound(state, index, election, event.document)) return;
+  if (!requireBoard(state, index, election) || !isFound(state, index, election, event.document)) return;
   const { seeds, board, seedChunks, seedsEnded } = election;
   if (seeds.length < board.length && seedChunks && !seedsEnded) {
     state.find("count", "SeedsOutOfOrder", index, "the count comes before the last seeds");
@@ -124,10 +131,10 @@ export function countDocument(definition, eid, votes, published) {
 
 /** Of no weight more ballots may count than credentials were issued for it. */
 function checkWeights(state, election, weights) {
-  const { issued, roll, publishedAt, claimedFor } = election;
+  const { issued, publishedAt, claimedFor } = election;
   const counted = Object.entries(weights);
   for (const [weight, ballots] of counted) {
-    const credentials = [...issued].filter((voter) => (roll.get(voter) ?? 0) === Number(weight)).length;
+    const credentials = [...issued.values()].filter((issuedFor) => issuedFor === Number(weight)).length;
     const used = ballots + (claimedFor.get(Number(weight)) ?? 0);
     if (used > credentials && counted.length > 1) {
       findMinted(state, publishedAt, election, `${used} of weight ${weight}, ${credentials} issued`);

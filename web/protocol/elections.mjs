@@ -46,22 +46,20 @@ function amended(state, _index, { draft }, election) {
 }
 
 /** What was sealed is shown now, and the definition says what its draft said (section 7). */
-function checkDraft(state, index, election, event) {
+function draftFlaw(election, event, definition) {
   const sealed = election.draft === undefined;
-  if (sealed) {
-    const { draft = new Uint8Array(), draft_salt: salt = new Uint8Array() } = event;
-    election.draft = draft;
-    if (!equal(frameHash("private", salt, draft), election.draftDigest)) {
-      state.find("ballots", "DraftDiffers", index, "the draft shown is not the one that was sealed");
-      return;
-    }
+  const draft = election.draft ?? event.draft ?? new Uint8Array();
+  if (sealed && !equal(frameHash("private", event.draft_salt ?? new Uint8Array(), draft), election.draftDigest)) {
+    return ["DraftDiffers", "the draft shown is not the one that was sealed"];
   }
-  const [asked, made] = [members(election.draft), decode(event.definition)];
+  const [asked, made] = [members(draft), decode(event.definition)];
   const leftOut = (value) => value === undefined || value === false || value === "";
   const written = (value, name) => (leftOut(value[name]) ? "" : hex(encode(value[name])));
   const bound = BOUND.filter((name) => sealed || Object.hasOwn(asked, name));
   const differing = bound.filter((name) => written(asked, name) !== written(made, name));
-  if (differing.length) state.find("ballots", "DraftDiffers", index, `the definition has another ${differing.join()}`);
+  if (differing.length) return ["DraftDiffers", `the definition has another ${differing.join()}`];
+  const isRight = definition.node_trustees || definition.k === needed(draft, definition.trustees.length);
+  return isRight ? null : ["ThresholdDiffers", "the draft asks for another number of trustees"];
 }
 
 /** The members of a draft; none where it is no document. */
@@ -101,8 +99,13 @@ function changingRoll(state, index, event) {
 function votersAdded(state, index, event) {
   const changing = changingRoll(state, index, event);
   if (changing === null) return;
+  const isNew = (voter) => !changing.roll.has(voter) && !changing.election.named.has(voter);
+  if (new Set(event.voters.map(([voter]) => hex(voter)).filter(isNew)).size < event.voters.length) {
+    state.find("ballots", "VoterTwiceOnRoll", index, "a voter is added a second time");
+    return;
+  }
   for (const [voter, weight] of event.voters) {
-    if (!changing.roll.has(hex(voter))) changing.roll.set(hex(voter), weight);
+    changing.roll.set(hex(voter), weight);
     changing.election.named.add(hex(voter));
   }
 }
@@ -114,10 +117,13 @@ function voterChanged(state, index, event) {
   const voter = hex(event.voter);
   // Off the roll before it was frozen, a voter may come back while the election runs.
   const before = roll.get(voter) ?? (election.named.has(voter) ? 0 : undefined);
-  const fixed = election.status !== "draft" && ((event.weight > 0 && before > 0) || election.issued.has(voter));
+  const fixed = election.status !== "draft" && event.weight > 0 && before > 0;
   if (before === undefined || fixed || event.step !== Number(event.weight > 0) - Number(before > 0)) {
     state.find("ballots", "VoterChangedWrongly", index, `voter ${voter}`);
-  } else roll.set(voter, event.weight);
+    return;
+  }
+  if (election.issued.has(voter)) state.find("ballots", "VoterChangedWrongly", index, `${voter} has a credential`);
+  roll.set(voter, event.weight);
 }
 
 /** How many of a roll are on it: who was taken off again has a weight of 0. */
@@ -183,8 +189,9 @@ function putOnRoll(state, index, election, leaf) {
   return election.added.get(hex(voter)) === Number(`0x${hex(weight)}`);
 }
 
-function trusteeInvited(_scene, _index, event, election) {
-  election.invited.set(hex(event.user), event.name);
+function trusteeInvited(state, index, event, election) {
+  if (election.invited.has(hex(event.user))) state.find("ballots", "InvitedTwice", index, hex(event.user));
+  else election.invited.set(hex(event.user), event.name);
 }
 
 function trusteeWithdrawn(state, index, event, election) {
@@ -197,7 +204,7 @@ function trusteeWithdrawn(state, index, event, election) {
   election.trustees.delete(user);
 }
 
-function trusteeEnrolled(state, index, event, election) {
+async function trusteeEnrolled(state, index, event, election) {
   const { name, n, number, proof } = event;
   const user = hex(event.user);
   const { invited, trustees } = election;
@@ -209,6 +216,8 @@ function trusteeEnrolled(state, index, event, election) {
     state.find("ballots", "TrusteeMisnumbered", index, `enrolment ${election.enrolments + 1} comes next`);
     return;
   }
+  const message = frame("trustee-key", event.election, utf8(name), n);
+  if (!(await state.isSigned(index, "TrusteeKeyProof", n, proof, message))) return;
   const holder = `${hex(event.election)} ${user}`;
   if ((state.trusteeKeys.get(hex(n)) ?? holder) !== holder) {
     state.find("signatures", "KeyReused", index, "another trustee's");
@@ -217,8 +226,6 @@ function trusteeEnrolled(state, index, event, election) {
   state.trusteeKeys.set(hex(n), holder);
   election.enrolments += 1;
   trustees.set(user, [name, hex(n)]);
-  const message = frame("trustee-key", event.election, utf8(name), n);
-  state.expect(index, "TrusteeKeyProof", "signature", n, proof, message);
   state.own(index, n, `a trustee of election ${hex(event.election)}`);
 }
 
@@ -241,13 +248,15 @@ function opened(state, index, event) {
     state.find("structure", "MalformedDefinition", index, error.message);
     return;
   }
-  if (!isAsPrepared(state, index, election, definition) || !checkHolders(state, index, election, definition)) return;
-  if (election.definition === null) {
-    checkDraft(state, index, election, event);
-    if (!definition.node_trustees && definition.k !== needed(election.draft, definition.trustees.length)) {
-      state.find("ballots", "ThresholdDiffers", index, "the draft asks for another number of trustees");
-    }
+  const flaw =
+    preparationFlaw(election, definition) ??
+    holdersFlaw(state, election, definition) ??
+    draftFlaw(election, event, definition);
+  if (flaw !== null) {
+    state.find("ballots", flaw[0], index, flaw[1]);
+    return;
   }
+  if (definition.node_trustees) for (const { n } of definition.trustees) state.offered.set(n, null);
   election.definition = definition;
   election.eid = event.eid;
   election.epochSinceUs = [state.timeUs, BigInt(definition.opensUs)].reduce((a, b) => (a > b ? a : b));
@@ -255,37 +264,25 @@ function opened(state, index, event) {
   checkDefinition(state, index, election, definition);
 }
 
-/** Whether the definition has the root of the frozen roll, and keys that were enrolled for this election. */
-function isAsPrepared(state, index, election, definition) {
-  if (definition.roll.root !== hex(election.rollRoot)) {
-    state.find("ballots", "RollRootDiffers", index, "the definition names another roll than the frozen one");
-    return false;
-  }
-  if ([...election.invited.keys()].some((user) => !election.trustees.has(user))) {
-    state.find("ballots", "TrusteeMissing", index, "somebody who is invited has not enrolled a key");
-  }
-  if (definition.node_trustees || !election.trustees.size) return true;
-  const areOurs = definition.trustees.every(({ n }) => state.trusteeKeys.get(n)?.startsWith(hex(election.election)));
-  if (areOurs && definition.trustees.length === election.trustees.size) return true;
-  state.find("ballots", "TrusteesDiffer", index, "other keys than those enrolled");
-  return false;
+/** The definition must have the root of the frozen roll, and the trustees who enrolled: [finding, detail], or null. */
+function preparationFlaw({ rollRoot, invited, trustees }, definition) {
+  if (definition.roll.root !== hex(rollRoot)) return ["RollRootDiffers", "it names another roll than the frozen one"];
+  if (invited.size > trustees.size) return ["TrusteeMissing", "somebody who is invited has not enrolled a key"];
+  if (definition.node_trustees || !trustees.size) return null;
+  const named = definition.trustees.map(({ name, n }) => [name, n]);
+  const areSame = JSON.stringify(named) === JSON.stringify([...trustees.values()]);
+  return areSame ? null : ["TrusteesDiffer", "other trustees than those enrolled"];
 }
 
-/** Whether nobody enrolled and all nodes hold the keys, or people do. Before the first offer the cluster had one key. */
-function checkHolders(state, index, election, definition) {
+/** People must hold the keys or, if nobody enrolled, all nodes. Before the first offer the cluster had one key. */
+function holdersFlaw(state, election, definition) {
   const byPeople = election.trustees.size > 0;
   const isRight = definition.node_trustees
     ? !byPeople && areTheNodes(state, definition)
     : byPeople || !state.offered.size;
-  if (!isRight) {
-    state.find("ballots", "KeysNotOffered", index, "the trustees are not all nodes, each with a key that it offered");
-  } else if (state.offered.size && !definition.attested) {
-    state.find("ballots", "NotAttested", index, "the nodes would not confirm the ballots and the count");
-    return false;
-  } else if (definition.node_trustees) {
-    for (const { n } of definition.trustees) state.offered.set(n, null);
-  }
-  return isRight;
+  if (!isRight) return ["KeysNotOffered", "the trustees are not all nodes, each with a key that it offered"];
+  const isConfirmed = definition.attested || !state.offered.size;
+  return isConfirmed ? null : ["NotAttested", "the nodes would not confirm the ballots and the count"];
 }
 
 function started(state, index, _event, election) {
@@ -303,11 +300,6 @@ function checkDefinition(state, index, election, definition) {
   if (roll.size !== election.roll.size) {
     state.find("ballots", "RollRootDiffers", index, "the definition names another size than the frozen roll has");
   }
-  const enrolled = [...election.trustees.values()];
-  const same =
-    enrolled.length === trustees.length &&
-    trustees.every(({ name, n }, at) => enrolled[at].join() === [name, n].join());
-  if (enrolled.length && !same) state.find("ballots", "TrusteesDiffer", index, "other trustees than those enrolled");
   if (origin !== state.members?.origin || genesis !== hex(state.genesis)) {
     state.find("ballots", "WrongLedger", index, "the definition is for another ledger");
   }

@@ -8,11 +8,12 @@ export class UnknownKind extends Error {}
 const bytes = (size) => (value) => value instanceof Uint8Array && (size === undefined || value.length === size);
 const [id, hash, prime, rsa2048, rsa3072, blob] = [16, 32, 192, 256, 384, undefined].map(bytes);
 const int = (value) => Number.isInteger(value) || typeof value === "bigint";
-const count = (value) => int(value) && value >= 0;
+const count = (value) => int(value) && value >= 0 && value < 2 ** 61;
 const positive = (value) => int(value) && value >= 1 && value < 2 ** 32;
 const epoch = (value) => count(value) && value < 2 ** 32;
 const step = (value) => int(value) && value >= -1 && value <= 1;
 const text = (value) => typeof value === "string";
+const label = (value) => text(value) && !value.includes("\0") && [...value].length <= 384;
 const truth = (value) => typeof value === "boolean";
 const list = (item) => (value) => Array.isArray(value) && value.every(item);
 const voter = (value) => Array.isArray(value) && value.length === 2 && id(value[0]) && positive(value[1]);
@@ -34,8 +35,8 @@ export const KINDS = {
   UserRegistered: { user: id },
   PasswordChanged: { user: id },
   IdentityKeyEnrolled: { user: id, n: rsa3072, signature: rsa3072 },
-  RoleGranted: { user: id, role: text, by: blob },
-  RoleWithdrawn: { user: id, role: text, by: blob },
+  RoleGranted: { user: id, role: label, by: blob },
+  RoleWithdrawn: { user: id, role: label, by: blob },
   PagesPublished: { digest: hash },
   ElectionDrafted: { election: id, organiser: id, draft: optional(blob) },
   ElectionAmended: { election: id, draft: optional(blob) },
@@ -46,9 +47,9 @@ export const KINDS = {
   AddressesKept: {},
   RollListed: { election: id, first: count, leaves: list(blob) },
   RollFrozen: { election: id, leaves: list(blob), root: hash, size: count },
-  TrusteeInvited: { election: id, user: id, name: text },
+  TrusteeInvited: { election: id, user: id, name: label },
   TrusteeWithdrawn: { election: id, user: id, enrolled: truth },
-  TrusteeEnrolled: { election: id, user: id, number: int, name: text, n: rsa3072, proof: rsa3072 },
+  TrusteeEnrolled: { election: id, user: id, number: int, name: label, n: rsa3072, proof: rsa3072 },
   TrusteeKeyOffered: { node: positive, n: rsa3072, signer: hash, proof: rsa3072, signature: rsa3072 },
   ElectionOpened: { ...named, definition: blob, draft: optional(blob), draft_salt: optional(blob) },
   ElectionStarted: named,
@@ -76,11 +77,15 @@ export const KINDS = {
     reason: text,
     first: count,
     last: count,
-    election: optional(blob),
-    user: optional(blob),
+    election: optional(id),
+    eid: optional(hash),
+    user: optional(id),
+    by: optional(blob),
+    final: optional(truth),
+    elections: optional(list(id)),
     parts: optional(list(part)),
   },
-  TrusteeKeyReleased: { ...named, number: int, p: prime, q: prime, size: count, root: hash, signature: rsa3072 },
+  TrusteeKeyReleased: { ...named, number: count, p: prime, q: prime, size: count, root: hash, signature: rsa3072 },
   CredentialUnused: { ...named, bpk: rsa2048, prefix: hash, credential: rsa3072, signature: rsa2048 },
   TallySeeds: { ...named, chunk: count, last: truth, seeds: list(blob) },
   TallyPublished: { ...named, document: blob },
@@ -88,10 +93,19 @@ export const KINDS = {
   BoardAttested: { ...named, board: count, node: positive, agrees: truth, digest: hash, signature: rsa3072 },
   BoardRejected: { ...named, board: count },
   CountAttested: { ...named, node: positive, digest: hash, signature: rsa3072 },
-  MailOrdered: { election: id, kind: text, round: count },
-  MailClaimed: { election: id, kind: text, round: count, count },
-  MailReported: { election: id, kind: text, claim: id, sent: count, bounced: count, deferred: count, unknown: count },
-  MailBounced: { election: id, kind: text },
+  MailOrdered: { election: id, kind: label, round: count },
+  MailClaimed: { election: id, kind: label, round: count, first: count, count, last: truth },
+  MailReported: {
+    election: id,
+    kind: label,
+    claim: id,
+    final: truth,
+    sent: count,
+    bounced: count,
+    deferred: count,
+    unknown: count,
+  },
+  MailBounced: { election: id, kind: label },
 };
 
 /** The fields of an entry's payload as an object. Throws EventError, UnknownKind. */

@@ -1,11 +1,14 @@
 // What a page believes of the log: nothing but what a majority of the nodes signed, from the pinned genesis on.
 
+import { unbase64url } from "./bytes.mjs";
 import { changesOf } from "./changes.mjs";
-import { parseFrame } from "./frame.mjs";
+import { frame, parseFrame } from "./frame.mjs";
 import { voters } from "./members.mjs";
+import { NoAnswer } from "./nodes.mjs";
 import { readNote, verifyNote } from "./note.mjs";
 import { demand, Reader } from "./reader.mjs";
 import { checkReceipt, checkRecordedFor, foundersOf, noteOf } from "./receipt.mjs";
+import { verifyPss } from "./rsa.mjs";
 import { sha256 } from "./sha256.mjs";
 import { isConsistent, isIncluded, leafHash } from "./tree.mjs";
 
@@ -68,6 +71,19 @@ export class Log {
     const [checkpoint, entry] = [this.#newest, await this.reader.entry(index)];
     await this.#included(entry, checkpoint);
     return entry;
+  }
+
+  /** A majority of the nodes must have opened this election. An entry in the log is not enough: it may be void. */
+  async confirmOpening(election, eid) {
+    const { members, confirmations } = await this.reader.opening(eid);
+    if (members < this.#lists.at(-1)[0]) throw new NoAnswer("the node does not know the newest members yet");
+    if (members > this.#newest.size) await this.checkpoint(members);
+    const hasSigned = ({ id, rsa }) => {
+      const said = confirmations.find(({ node }) => node === Number(id));
+      return said && verifyPss(rsa, unbase64url(said.signature), frame("opening", election, eid));
+    };
+    const signed = await Promise.all(voters(this.members).map(hasSigned));
+    demand(signed.filter(Boolean).length > signed.length / 2, "no majority of the nodes confirms this opening");
   }
 
   /** The newest checkpoint, which covers entry `index`. Throws as `entry`. */

@@ -1,6 +1,6 @@
 // What the nodes show of the public log, and what they claim to prove it with: whoever asks has to check.
 
-import { unbase64url } from "./bytes.mjs";
+import { base64url, unbase64url } from "./bytes.mjs";
 import { readEntry } from "./entry.mjs";
 import { frame } from "./frame.mjs";
 import { NoAnswer, send } from "./nodes.mjs";
@@ -68,6 +68,11 @@ export class Reader {
     const { entries } = await this.#get("entries?from=1&to=1");
     demand(entries.length === 1, "the first entry is not shown");
     return frame("genesis-file", unbase64url(entries[0].header), unbase64url(entries[0].public));
+  }
+
+  /** { members, confirmations }: who says that the election with this eid was opened. */
+  opening(eid) {
+    return this.#get(`openings/${base64url(eid)}`);
   }
 
   async inclusion(index, size) {

@@ -2,6 +2,7 @@
 
 import { equal, hex } from "./bytes.mjs";
 import { keyHash } from "./frame.mjs";
+import { verifyPss } from "./rsa.mjs";
 import { Tree } from "./tree.mjs";
 
 export const LEVELS = ["structure", "chain", "signatures", "ballots", "count"];
@@ -58,7 +59,8 @@ export class Election {
     this.invited = new Map();
     this.enrolments = 0;
     this.trustees = new Map();
-    this.issued = new Set();
+    /** The weight of each voter's credential. */
+    this.issued = new Map();
     this.casts = 0;
     this.chunks = 0;
     this.lastName = new Uint8Array();
@@ -139,6 +141,13 @@ export class AuditState {
   /** The same for a signature, which verifies or not: `name` is the finding when it does not. */
   expect(index, name, ...job) {
     this.waiting.push({ index, job, name });
+  }
+
+  /** Checks a signature at once, because the entry is void without it. A wrong one is reported as `name`. */
+  async isSigned(index, name, modulus, signature, message) {
+    const isRight = await verifyPss(modulus, signature, message);
+    if (!isRight) this.find("signatures", name, index, "it does not verify");
+    return isRight;
   }
 
   /** Makes the later checks; `tell` hears how many of them are done. */

@@ -45,6 +45,7 @@ export async function wholeBoard(log, shown, key, account) {
   const data = unbase64url(shown.definition);
   const eid = frameHash("election", data);
   await find(log, opened, "ElectionOpened", { election, eid, definition: data });
+  await log.confirmOpening(election, eid);
   const end = await find(log, closed, "ElectionClosed", { election, eid });
   const board = await find(log, published, "BallotsPublished", { election, eid });
   demand(board.get("last") === true, "the board is not complete");

@@ -78,6 +78,8 @@ export class Voter {
     const definition = readDefinition(data);
     const { origin, genesis, registrars } = definition;
     demand(origin === this.log.origin && genesis === hex(this.log.genesis), "the election is another log's");
+    const kept = await this.secrets(id);
+    if (!kept || !equal(kept.eid, eid)) await this.log.confirmOpening(unbase64url(id), eid);
     const [first, ...others] = registrars;
     const registrar = others.length ? registrars.find(({ weight }) => weight === shown.weight) : first;
     demand(registrar !== undefined, "no key for the weight of this voter");

@@ -221,12 +221,17 @@ def test_only_what_was_lost_is_asked_again() -> None:
 async def test_one_that_gave_up_is_not_asked_for_again_and_holds_nobody_up() -> None:
     node = Node(NotLeader(0), RECORDED)
     node.said.insert(0, NotLeader(0))
-    hasty, patient = await asyncio.gather(
-        node.forwarder.forward(b"hasty", receipt=True, timeout_s=0.001),
-        node.forwarder.forward(b"patient", receipt=True, timeout_s=PATIENCE_S),
-        return_exceptions=True,
-    )
-    assert isinstance(hasty, Unavailable)
+    asking = [
+        asyncio.ensure_future(node.forwarder.forward(command, receipt=True, timeout_s=PATIENCE_S))
+        for command in (b"hasty", b"patient")
+    ]
+
+    def give_up() -> None:
+        asking[0].cancel()
+
+    node.on_asked = give_up
+    hasty, patient = await asyncio.gather(*asking, return_exceptions=True)
+    assert isinstance(hasty, asyncio.CancelledError)
     assert patient == RECORDED
     assert node.batches == [[b"hasty", b"patient"], [b"patient"]]
 

@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Callable
+from itertools import product
 from typing import Any
 
 import pytest
@@ -427,3 +428,20 @@ def test_a_size_whose_root_is_no_longer_in_memory_is_not_signed() -> None:
     grown._cache.clear()
     cluster.nodes[2].on_sign(1, 7, grown)
     assert (cluster.told, cluster.nodes[2].signed_size) == ([], 0)
+
+
+@pytest.mark.parametrize(("voters", "logs"), [(3, 2), (4, 1), (5, 2)])
+def test_a_leader_that_splits_the_log_gets_two_checkpoints_of_three_nodes_but_not_of_four(
+    voters: int, logs: int
+) -> None:
+    """It gives each follower one of two logs, and signs both itself."""
+
+    def is_signed(ours: bytes, given: tuple[bytes, ...]) -> bool:
+        cluster = Cluster(voters)
+        cluster.trees = {number: tree(5, salt) for number, salt in enumerate((ours, *given), 1)}
+        cluster.want(5)
+        cluster.deliver()
+        return bool(cluster.notes[1])
+
+    splits = product((b"a", b"b"), repeat=voters - 1)
+    assert max(is_signed(b"a", given) + is_signed(b"b", given) for given in splits) == logs

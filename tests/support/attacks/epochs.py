@@ -99,7 +99,7 @@ def exchanged(kind: str, **fields: Any) -> Make:
     def make(_: ElectionLog) -> list[Record]:
         place, drafts = epoch_log().find(kind), amended(epoch_log().drafts, kind, **fields)
         drafts[place - 1], drafts[place] = drafts[place], drafts[place - 1]
-        return sealed(drafts)
+        return sealed(drafts, epoch_log().jump - 1)
 
     return make
 

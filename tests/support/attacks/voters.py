@@ -132,6 +132,11 @@ def among_trustees(name: str, make: Sealed, at: str = "") -> Attack:
     return Attack(name, lambda log: make(trustee_election_log()), at)
 
 
+def proof_of_the_first(log: ElectionLog) -> bytes:
+    """The first trustee's key signs for the second one's name."""
+    return rsa.sign(key("trustee"), frame("trustee-key", ELECTION, b"Trustee 2", modulus("trustee")))
+
+
 def withdrawn(enrolled: bool) -> Sealed:
     """The first trustee's invitation is taken back."""
     fields = {"election": ELECTION, "enrolled": enrolled}
@@ -147,7 +152,7 @@ def withdrawn(enrolled: bool) -> Sealed:
 def second_definition(log: ElectionLog, registrar: str = "registrar9") -> dict[str, bytes]:
     """What the opening of another election of the same voters says."""
     trustees, registrars = trustee_of(modulus("trustee9")), [{"weight": 1, "n": modulus(registrar).hex()}]
-    changes = {"title": "Second election", "trustees": trustees, "registrars": registrars}
+    changes = {"trustees": trustees, "registrars": registrars}
     return as_defined(document.decode(log.document) | changes)
 
 
@@ -238,6 +243,8 @@ VOTER_ATTACKS: dict[str, Attack] = {
         "VoterChangedWrongly", insert("VotersAdded", NEVER_THERE)
     ),
     "the trustees are exchanged": Attack("TrusteesDiffer", insert("VotersAdded", INVITED, other_trustee())),
+    "a trustee is invited twice": Attack("InvitedTwice", insert("VotersAdded", INVITED, INVITED)),
+    "voters are added twice": Attack("VoterTwiceOnRoll", insert("VotersAdded", again("VotersAdded")), "VotersAdded"),
     "a trustee is skipped": Attack("TrusteeMisnumbered", insert("VotersAdded", INVITED, other_trustee(2))),
     "a trustee's key is enrolled without its holder": Attack(
         "TrusteeKeyProof", insert("VotersAdded", INVITED, other_trustee(proof=bytes(384)))
@@ -263,7 +270,7 @@ VOTER_ATTACKS: dict[str, Attack] = {
     "another draft is shown than was sealed": Attack("DraftDiffers", edit(OPENED, draft=b"{}")),
     "a sealed draft is never shown": Attack("DraftDiffers", edit(OPENED, draft_salt=bytes(32))),
     "one key is enrolled for two trustees": among_trustees(
-        "KeyReused", edit("TrusteeEnrolled", 1, n=modulus("trustee")), "TrusteeEnrolled"
+        "KeyReused", edit("TrusteeEnrolled", 1, n=modulus("trustee"), proof=proof_of_the_first), "TrusteeEnrolled"
     ),
     "an election is drafted twice": Attack("DraftedTwice", insert("ElectionDrafted", again("ElectionDrafted"))),
     "an election is opened twice": Attack("OpenedWrongly", insert(OPENED, again(OPENED))),

@@ -29,6 +29,7 @@ EXAMPLES: dict[str, list[bytes]] = {
     "kdf-payload": [],
     "kdf-shamir": [],
     "lot": [H32, u32(0), u32(4)],
+    "opening": [ID, H32],
     "private": [H32, b"private bytes"],
     "receipt": [b"header", H32],
     "release": [H32, u64(1000), H32[::-1]],

@@ -1,0 +1,48 @@
+"""A node confirms that the opening of an election counts.
+
+A checkpoint proves only that an entry is in the log, and a dishonest leader can put a void one there. So voters and
+trustees also ask for this word of a majority (docs/adr/0105).
+"""
+
+import asyncio
+from functools import lru_cache
+from typing import Any
+
+import msgspec
+from psycopg import AsyncConnection
+
+from ...ledger.format import rsa
+from ...ledger.node import Node
+from ...voting.attestation import opening_message
+from ...voting.event import Count, Id
+from ..rows import Connection, column
+
+TOPIC = "opening"
+BEHIND_S = 1.5
+"""So long a node waits for the opening, if it is behind."""
+
+
+class Confirming:
+    def __init__(self, node: Node, connection: Connection) -> None:
+        self._node, self._connection = node, connection
+        self._signed = lru_cache(maxsize=512)(self._sign)
+
+    @classmethod
+    async def start(cls, node: Node, dsn: str) -> None:
+        """From now on this node answers its HTTP workers and the other nodes."""
+        node.answers[TOPIC] = cls(node, await AsyncConnection.connect(dsn, autocommit=True)).answer
+
+    async def answer(self, asked: Any) -> bytes:
+        """For (election, entry): this node's signature, or nothing if that entry did not open the election here."""
+        election, index = msgspec.convert(asked, tuple[Id, Count])
+        try:
+            await asyncio.wait_for(self._node.applier.reached(index), BEHIND_S)
+        except TimeoutError:
+            return b""
+        query = "select eid from elections where election = %b and opened_at = %b"
+        found = await column(self._connection, query, (election, index))
+        return self._signed(election, found[0], rsa.modulus(self._node.cosigner.keys.rsa)) if found else b""
+
+    def _sign(self, election: bytes, eid: bytes, _modulus: bytes) -> bytes:
+        """The modulus is for the cache: the node's key may be replaced."""
+        return rsa.sign(self._node.cosigner.keys.rsa, opening_message(election, eid))
