@@ -109,9 +109,11 @@ def seal_ballot(election: TrustedElection, ballot_key: RSAPrivateKey, secrets: S
 
 
 def check_recorded_for(election: TrustedElection, receipt: bytes) -> None:
-    """Raises Untrusted unless the entry in a verified receipt names this election. Any other would not count."""
+    """Raises Untrusted unless the entry in a verified receipt names this election, in its time. Others are void."""
     with doubting("the ballot is recorded for another election"):
-        parse(receipts.parse(receipt).header, encode_map({"election": election.id, "eid": election.eid}))
+        entry = parse(receipts.parse(receipt).header, encode_map({"election": election.id, "eid": election.eid}))
+    if entry.time_us < election.definition.opens_us or 0 < election.definition.closes_us <= entry.time_us:
+        raise Untrusted("the ballot is recorded outside the time of the election")
 
 
 def sign_claim(ballot_key: RSAPrivateKey, secrets: Secrets) -> bytes:

@@ -62,8 +62,7 @@ class Voter:
         if fields["definition"] is None or fields["opened_at"] is None:
             raise NotReady("the election has not opened")
         believed = vote.believe(self.log.trust, election, fields, await self.log.entry(int(fields["opened_at"])))
-        if self.secrets(believed) is None:  # Else it was confirmed before.
-            await self.log.confirm_opening(election, believed.eid)
+        await self.log.confirm_opening(election, believed.eid)
         return believed
 
     async def ask_credential(self, election: vote.TrustedElection) -> None:

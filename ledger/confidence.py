@@ -22,16 +22,22 @@ class Confidence:
         self._doubts: dict[int, tuple[int, float]] = {}
         self._barred, self._until = 0, 0.0
 
-    def doubts(self, node: int, leader: int, voters: Collection[int]) -> bool:
-        """Notes that `node` doubts `leader`. Returns whether this bars it."""
+    def doubts(self, node: int, leader: int, voters: Collection[int]) -> int:
+        """Notes that `node` doubts `leader`. Returns the node that this bars, or 0.
+
+        A node without a leader (0) joins the doubt of any other. Else a leader would simply not speak to it.
+        """
         now = self._now()
+        if node == self._barred and now < self._until:
+            return 0
         self._doubts[node] = leader, now + DOUBT_S
-        doubting = {one for one, (whom, until) in self._doubts.items() if whom == leader and now < until}
-        if not has_majority(doubting, voters):
-            return False
-        self._doubts.clear()
-        self._barred, self._until = leader, now + BARRED_S
-        return True
+        fresh = {one: whom for one, (whom, until) in self._doubts.items() if now < until}
+        for doubted in set(fresh.values()) & set(voters):
+            if has_majority({one for one, whom in fresh.items() if whom in (doubted, 0)} - {doubted}, voters):
+                self._doubts.clear()
+                self._barred, self._until = doubted, now + BARRED_S
+                return doubted
+        return 0
 
     def barred(self, running: Collection[int], voters: Collection[int]) -> int:
         """The node that may not lead now, or 0. Nobody is barred while the others are too few to go on alone."""

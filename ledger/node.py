@@ -125,8 +125,8 @@ class Node:
         self.answers["private"] = self.parts.answer
 
     async def _open_views(self) -> None:
+        await self.applier.open()  # From here on no older process changes the tables.
         await self.machine.open()
-        await self.applier.open()
         await self.notes.open()
         entries = await self.table.read_some(self.core.log.conf_indexes)
         self.genesis = entries[0]

@@ -34,7 +34,7 @@ class Office:
         self._confidence = Confidence()
 
     def doubt(self, reason: str) -> None:
-        """This follower thinks that its leader is dishonest, and tells the others."""
+        """This follower thinks that its leader, or whoever leads without it, is dishonest, and tells the others."""
         leader = self._core.leader
         log.warning(reason, extra={"leader": leader})
         for peer in self._peers().peers:
@@ -42,8 +42,8 @@ class Office:
         self.on_doubt(self._core.node, leader)
 
     def on_doubt(self, node: int, leader: int) -> None:
-        if self._confidence.doubts(node, leader, self._core.log.conf.voters):
-            log.error("a majority has no confidence in a node: it may not lead", extra={"peer": leader})
+        if barred := self._confidence.doubts(node, leader, self._core.log.conf.voters):
+            log.error("a majority has no confidence in a node: it may not lead", extra={"peer": barred})
             self._alarm()
 
     def keep_bar(self) -> None:

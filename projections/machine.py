@@ -56,6 +56,7 @@ class ElectionMachine:
 
     async def open(self) -> None:
         self._reader = await AsyncConnection.connect(self._dsn, autocommit=True, options=BY_KEY)
+        await self._reader.execute("call fill_opening_tables()")
         self._lane = Lane(await AsyncConnection.connect(self._dsn, autocommit=True, options=BY_KEY))
 
     async def close(self) -> None:

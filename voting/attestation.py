@@ -66,6 +66,8 @@ def board_stands(view: View, election: Row) -> bool:
     """Whether all ballots are published and, if the election asks for it, a majority of the nodes agrees."""
     if not election.get("published_at"):
         return False
+    if election.get("erased_at"):
+        return True  # A majority had agreed. Nodes that joined since cannot compare.
     verdict = view.get("boards", election["election"]) if election.get("attested") else None
     return not election.get("attested") or (verdict is not None and is_majority(view, verdict.get("agree")))
 

@@ -104,8 +104,7 @@ def _role_withdrawn(event: e.RoleWithdrawn, entry: Entry) -> list[Change]:
 @changes_of.register
 def _election_drafted(event: e.ElectionDrafted, entry: Entry) -> list[Change]:
     values = {"organiser": event.organiser, "status": "draft", "drafted_at": entry.index, "disputed": False}
-    sealed = {"digest": entry.private_digest, "drafted_at": entry.index}
-    return [_draft_changed(event, entry, values), Put("drafts", (event.election,), sealed)]
+    return [_draft_changed(event, entry, values), Put("drafts", (event.election,), {"digest": entry.private_digest})]
 
 
 @changes_of.register

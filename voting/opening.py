@@ -20,7 +20,7 @@ def opening_reads(election: bytes, definition: bytes) -> list[tuple[str, Key]]:
     except DefinitionError:
         return []
     keys = [(key_hash(bytes.fromhex(trustee.n)),) for trustee in trustees]
-    rows = [(table, key) for table in ("offered_keys", "trustee_keys", "enrolled_keys") for key in keys]
+    rows = [(table, key) for table in ("offered_keys", "enrolled_keys") for key in keys]
     return [("cluster_members", (IN_FORCE,)), ("drafts", (election,)), *rows]
 
 
@@ -69,22 +69,18 @@ def _has_offers(view: View) -> bool:
 def _are_enrolled(view: View, election: Row, definition: ElectionDefinition) -> bool:
     """Whether these are the names and keys of those who are enrolled now, in their order."""
     keys = [key_hash(bytes.fromhex(trustee.n)) for trustee in definition.trustees]
-    enrolled_for = [(view.get("trustee_keys", key) or {}).get("election") for key in keys]
-    if enrolled_for != [election["election"]] * election["trustee_count"]:
-        return False
-    if not (view.get("drafts", election["election"]) or {}).get("drafted_at"):
-        return True  # An earlier version applied the draft on this node, and kept no `enrolled_keys`.
     rows = sorted(filter(None, (view.get("enrolled_keys", key) for key in keys)), key=lambda row: row["at"])
+    enrolled = [(row["key"], row["name"]) for row in rows if row["owner"].startswith(election["election"])]
     named = [(key, trustee.name) for key, trustee in zip(keys, definition.trustees, strict=True)]
-    return named == [(row["key"], row["name"]) for row in rows]
+    return named == enrolled and len(named) == election["trustee_count"]
 
 
 def _draft_problem(view: View, election: Row, event: ElectionOpened, definition: ElectionDefinition) -> str:
     """The draft that is shown now must be the one that was sealed, and the definition must say the same."""
     is_sealed = election.get("draft") is None
     draft = (event.draft or b"") if is_sealed else election["draft"]
-    sealed = view.get("drafts", event.election) if is_sealed else None
-    if sealed is not None and sealed["digest"] != private_digest(draft, event.draft_salt or b""):
+    sealed = view.get("drafts", event.election) or {}
+    if is_sealed and sealed.get("digest") != private_digest(draft, event.draft_salt or b""):
         return "DraftDiffers"
     if differences(draft, event.definition, whole=is_sealed):
         return "DraftDiffers"

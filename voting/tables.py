@@ -133,7 +133,7 @@ _ALL = (
     # The newest list of members, and how many trustee's keys nodes have offered so far.
     _table("cluster_members", "which", "which text, listed bytea, offers bigint", public=False),
     # The hash of the newest sealed draft, and the keys of the trustees who have not withdrawn.
-    _table("drafts", "election", "election bytea, digest bytea, drafted_at bigint", public=False),
+    _table("drafts", "election", "election bytea, digest bytea", public=False),
     _table("enrolled_keys", "key", "key bytea, owner bytea, name text", public=False),
     # The id of an address (found by its tag) in an election, and the entry whose private part has the address.
     _table("roll_tags", "election tag", "election bytea, tag bytea, voter bytea, address_at bigint", public=False),

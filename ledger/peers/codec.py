@@ -94,8 +94,10 @@ def decode_tell(topic: Any, body: Any) -> tuple[str, Any]:
     CodecError.
     """
     match topic, body:
-        case (("sign" | "doubt"), _):
+        case "sign", _:
             _read(Size, body)
+        case "doubt", _:
+            _read(Number, body)
         case "signed", [size, bytes() as root, str() as line] if len(root) == HASH_SIZE and len(line) <= MAX_LINE:
             _read(Size, size)
         case "note", bytes() if len(body) <= MAX_NOTE_BYTES:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
+from .belief import Belief
 from .config import Config
 from .log import RaftLog
 from .messages import (
@@ -33,6 +34,7 @@ class Core(Protocol):
     node: int
     config: Config
     log: RaftLog
+    belief: Belief
     seal: Callable[[Record, int, object], Record]
     term: int
     commit: int
@@ -322,8 +324,8 @@ class Leadership:
             core.out.send.append(TimeoutNow(core.node, peer, core.term))
 
     def furthest(self) -> int:
-        """The other voter with the longest log. 0 if there is none."""
-        voters = [peer for peer in self.peers if peer in self.core.log.conf.voters]
+        """The other voter with the longest log that may lead. 0 if there is none."""
+        voters = [peer for peer in self.peers if peer in self.core.log.conf.voters and peer != self.core.belief.barred]
         return max(voters, key=lambda peer: self.peers[peer].match, default=0)
 
     def _tick_transfer(self) -> None:

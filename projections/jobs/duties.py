@@ -143,7 +143,7 @@ class Schedule(Duty):
 
     def __init__(self, node: Node, dsn: str) -> None:
         super().__init__(node, dsn)
-        self._looks: Counter[tuple[bytes, int]] = Counter()
+        self._looks: Counter[tuple[bytes, str, int]] = Counter()
 
     def due(self) -> tuple[LiteralString, Sequence[Any]]:
         # A follower's correction comes from the leader, so it uses its own clock.
@@ -156,10 +156,11 @@ class Schedule(Duty):
         if self.leads(election):
             starts = election["status"] == "scheduled"
             await self.record(c.StartElection(name) if starts else c.CloseElection(name, b""))
-        elif core.role != LEADER and core.leader:
-            self._looks[name, core.leader] += 1
-            if self._looks[name, core.leader] * POLL_S >= OVERDUE_S:
-                del self._looks[name, core.leader]
+        elif core.role != LEADER:
+            waiting = name, election["status"], core.leader
+            self._looks[waiting] += 1
+            if self._looks[waiting] * POLL_S >= OVERDUE_S:
+                del self._looks[waiting]
                 self._node.office.doubt("the leader does not open or close an election on time")
 
 

@@ -46,7 +46,7 @@ def is_majority(state: AuditState, nodes: Collection[int]) -> bool:
 def require_board(state: AuditState, index: int, election: AuditedElection) -> bool:
     """Whether a majority of the nodes has confirmed the published ballots, if they must. If not, it is reported."""
     agreeing = [node for node, agrees in election.board_said.items() if agrees]
-    if election.is_attested and election.published_at and not is_majority(state, agreeing):
+    if election.is_attested and not election.erased and not is_majority(state, agreeing):
         state.find("BoardNotAttested", index, f"only nodes {agreeing} have attested the board so far")
         return False
     return True
@@ -64,8 +64,8 @@ def is_found(state: AuditState, index: int, election: AuditedElection, document:
 
 @checks_election(e.BoardAttested)
 def board_attested(state: AuditState, index: int, event: e.BoardAttested, election: AuditedElection) -> None:
-    if not election.published_at or event.board != election.published_at:
-        state.find("AttestedTooEarly", index, "this is not the board that stands")
+    if not election.published_at or event.board != election.published_at or election.erased:
+        state.find("AttestedTooEarly", index, "this is not the board that stands, or its casts are erased")
         return
     if event.node in election.board_said:
         state.find("AttestedTwice", index, f"node {event.node} attested already")

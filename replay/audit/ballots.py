@@ -194,8 +194,8 @@ def erased(state: AuditState, index: int, event: e.PrivateErased) -> None:
     election = state.election(index, event.election, event.eid or b"")
     if election is not None and not election.published_at and election.status != "cancelled":
         state.find("ErasedTooEarly", index, "casts are erased that were neither published nor cancelled")
-    elif election is not None and election.status != "cancelled":
-        require_board(state, index, election)
+    elif election is not None and election.status != "cancelled" and require_board(state, index, election):
+        election.erased |= event.final is True
 
 
 @checks_election(e.CredentialUnused, "ClaimedTooEarly", *CLOSED)

@@ -42,8 +42,8 @@ def amended(state: AuditState, index: int, event: e.ElectionAmended, election: A
 
 @checks_election(e.ElectionCancelled)
 def cancelled(state: AuditState, index: int, event: e.ElectionCancelled, election: AuditedElection) -> None:
-    if election.status in CLOSED:
-        state.find("CancelledAfterClose", index, "ballots exist that would never be counted")
+    if election.status in (*CLOSED, "cancelled"):
+        state.find("CancelledAfterClose", index, f"the election is {election.status}")
         return
     election.status = "cancelled"
     election.spill()

@@ -52,6 +52,7 @@ class AuditedElection:
     - `stated`: the valid and invalid ballots of the published count. `attested`: from node to digest. `attested_at`:
       from node to entry
     - `names`: the hash of the published ballots' names. `board_said`: whether each node recorded the same ones
+    - `erased`: all casts are erased, so no node can compare the board any more
     - `judges`: the members when the count was published
     - `spans`: for a kind of entry, (first index, last index, number)
     """
@@ -105,6 +106,7 @@ class AuditedElection:
     attested_at: dict[int, int] = field(default_factory=dict)
     names: Any = field(default_factory=sha256)
     board_said: dict[int, bool] = field(default_factory=dict)
+    erased: bool = False
     judges: tuple[int, ...] = ()
     spans: dict[str, tuple[int, int, int]] = field(default_factory=dict)
     minting: Minting | None = None

@@ -36,7 +36,7 @@ from ballot.voting.events import Event
 
 REPLACED = 2
 honest, honestly = duties.publication, ElectionMachine.decide
-APPEND, SPOIL, KEEP, CLING = b"append", b"spoil", b"keep", b"cling"
+APPEND, SPOIL, KEEP, CLING, IGNORE = b"append", b"spoil", b"keep", b"cling", b"ignore"
 to_spoil: list[int] = []
 to_keep: list[int] = []
 
@@ -116,6 +116,10 @@ def decide(machine: ElectionMachine, command: bytes, now_us: int) -> Decision:
     if command == CLING:
         cling(now_us)
         return Refusal("Clinging", "to the lead")
+    if command == IGNORE:
+        send = transport.Transport.send
+        setattr(transport.Transport, "send", lambda own, message: message.to == 3 or send(own, message))  # noqa: B010
+        return Refusal("Ignoring", "node 3")
     if command == KEEP:
         to_keep.append(1)
         return Refusal("Keeping", "all ballots")

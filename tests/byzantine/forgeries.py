@@ -16,7 +16,7 @@ from tests.replay.test_elections import mended_log
 from tests.support.attacks import epochs
 from tests.support.attacks.attested import attested_log
 from tests.support.attacks.base import as_defined, flipped
-from tests.world.election import ElectionLog
+from tests.world.election import ELECTION, ORGANISER, ElectionLog
 from tests.world.keys import key, modulus
 from tests.world.log import Draft, Log
 
@@ -100,6 +100,12 @@ def _forged(name: str, honest: list[Draft], kinds: str = "") -> Iterator[Forgery
 
 def forgeries() -> Iterator[Forgery]:
     yield from _forged("nodes", attested_log().drafts)
+    silent = [one for one in attested_log().drafts if one.kind != "BoardAttested" or one.public["node"] != 3]
+    late = attested_log().drafts[attested_log().find("BoardAttested", -1)]
+    yield from (Forgery(f"the third node attests at {at + 1}", silent, at, late) for at in range(2, len(silent)))
+    cancelling = Draft("ElectionCancelled", {"election": ELECTION, "by": ORGANISER})
+    cancelled = [*attested_log().drafts[: attested_log().find("ElectionClosed")], cancelling]
+    yield from _forged("cancelled", cancelled, "ElectionCancelled")
     people = ElectionLog(trustees=2, attested=True).drafts
     yield from _forged("trustees", people, "TrusteeInvited TrusteeEnrolled ElectionOpened")
     yield from _forged("late voters", mended_log().drafts, "VotersAdded VoterChanged TallyAttested")

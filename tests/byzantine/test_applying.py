@@ -146,3 +146,14 @@ async def test_the_count_reads_no_void_seeds_and_no_more_than_a_chunk_may_have(d
         await store(connection, entries)
         found = Tallying(cast(Any, node), dsn)._seeds(connection, named | {"published_at": 1})
         assert [len(seeds) async for seeds in found] == [SEEDS_A_CHUNK]
+
+
+async def test_a_node_knows_the_drafts_and_trustees_that_the_version_before_applied(dsn: str) -> None:
+    """Else it would judge an opening otherwise than the other nodes."""
+    made = DRAFT.until("draft", *DRAFT.enrolling(3), DRAFT.decline(3))
+    await apply(dsn, made.entries)
+    async with await connect(dsn) as connection:
+        await connection.execute("update drafts set digest = '', at = 1")
+        await connection.execute("update enrolled_keys set key = sha256(key)")
+        await apply(dsn, made.entries)
+        assert await rows(connection) == made.state.rows()

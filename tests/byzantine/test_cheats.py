@@ -137,6 +137,7 @@ def test_a_barred_node_neither_leads_nor_ends_the_term_of_another() -> None:
     ):
         core.step(message)
     assert (core.role, core.term) == (LEADER, later - 1)
+    assert core.leadership and core.leadership.furthest() == 3, "and nobody hands over to it"
 
 
 def test_a_follower_takes_entries_from_nobody_but_the_leader_it_knows() -> None:

@@ -32,7 +32,7 @@ from ballot.voting import commands as c
 from ballot.voting import document
 from ballot.voting.events import PrivateErased
 from tests.byzantine.cheats import COMMANDS, ENTRIES, FRAMES, Target
-from tests.byzantine.dishonest import CLING, KEEP, SPOIL, append, append_raw
+from tests.byzantine.dishonest import CLING, IGNORE, KEEP, SPOIL, append, append_raw
 from tests.chaos.machines import send
 from tests.cluster.test_operations import scrape
 from tests.support.attacks.base import as_defined
@@ -322,12 +322,14 @@ async def test_a_node_that_counts_otherwise_makes_the_election_disputed_and_noth
 
 
 async def test_a_leader_that_does_not_close_on_time_loses_the_lead_and_cannot_take_it_back(town: Town) -> None:
+    """It also stops speaking to one follower, so that only the other one knows who leads."""
     voter = await town.voter(first=1)
     assert (await submitted(await lead(town, BAD), CLING)).refusal == "Clinging"
     closes = datetime.now(UTC) + timedelta(seconds=CLOSES_IN_S)
     try:
         opened = await town.open_for([voter.account.email], closes_at=closes.isoformat())
         await town.vote(voter, await voter.fetch_election(opened), first=1)
+        assert (await submitted(town.cluster.nodes[BAD - 1], IGNORE)).refusal == "Ignoring"
         watching = Organiser(voter.account.api)
         await watching.wait_for(opened, ["tallied"], PATIENCE_S)
         assert (await watching.results(opened))["tally"]["ballots"] == {"published": 1, "valid": 1, "invalid": 0}

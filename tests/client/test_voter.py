@@ -215,3 +215,14 @@ async def test_an_opening_is_confirmed_by_those_who_are_the_members_now() -> Non
     scene.cluster.replace(1, 4)
     scene.cluster.replace(2, 5)
     await scene.voter.log.confirm_opening(ELECTION, eid)
+
+
+@pytest.mark.parametrize("times", [{"closes_us": 2}, {"opens_us": 2 * 10**15}])
+async def test_a_ballot_that_is_dated_outside_the_election_does_not_count_as_recorded(times: dict[str, int]) -> None:
+    scene = Scene()
+    scene.cluster.definition = make_definition(scene.cluster.genesis, **times)
+    scene.cluster.open()
+    election = await scene.ready()
+    scene.voter.fill_in(election, ANSWERS)
+    with pytest.raises(Untrusted, match="outside the time"):
+        await scene.voter.accept(election, await scene.cast(election))

@@ -22,7 +22,17 @@ def test_doubts_add_up_only_about_the_same_node_at_the_same_time() -> None:
 def test_a_majority_bars_a_node_for_a_time_unless_it_is_needed() -> None:
     now = 0.0
     confidence = Confidence(lambda: now)
-    assert [confidence.doubts(node, 1, ALL) for node in (2, 3)] == [False, True]
+    assert [confidence.doubts(node, 1, ALL) for node in (2, 3)] == [0, 1]
     assert (confidence.barred(ALL, ALL), confidence.barred((1, 2), ALL)) == (1, 0)
     now = BARRED_S
     assert confidence.barred(ALL, ALL) == 0
+
+
+def test_a_node_without_a_leader_joins_a_doubt_but_not_against_itself() -> None:
+    confidence = Confidence()
+    assert [confidence.doubts(node, leader, ALL) for node, leader in ((3, 0), (1, 3), (2, 1))] == [0, 0, 1]
+
+
+def test_a_barred_node_cannot_pass_the_bar_on() -> None:
+    confidence = Confidence()
+    assert [confidence.doubts(node, leader, ALL) for node, leader in ((2, 1), (3, 1), (1, 2), (3, 2))] == [0, 1, 0, 0]

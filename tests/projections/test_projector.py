@@ -1,6 +1,7 @@
 """The projector: PostgreSQL holds what the fold says, however the log was cut into batches."""
 
 import asyncio
+import os
 import random
 from collections.abc import Sequence
 
@@ -15,7 +16,7 @@ from ballot.voting import commands as c
 from ballot.voting import events as e
 from ballot.voting.decisions.base import happens
 from ballot.voting.definition import ListedTrustee, decode_definition, election_id, encode_definition
-from ballot.voting.events import RoleGranted
+from ballot.voting.events import UserRegistered
 from ballot.voting.tables import TABLES, Key, Row
 from tests.support.views import connect, project, rows
 from tests.world.courses import identity_enrolled, in_epochs, random_ledger, until_judged
@@ -89,7 +90,10 @@ def test_every_table_has_rows_in_these_logs_so_that_all_columns_are_compared(dsn
 async def test_a_batch_that_fails_leaves_nothing(dsn: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(fold_module, "fits", lambda change: True)
     made = random_ledger(8)
-    broken = chain(happens(RoleGranted(user=bytes(16), role="a text with \0", by=b"")), after=made.entries[-1])
+    broken = chain(
+        happens(UserRegistered(user=bytes(16)), UserRegistered.Private(os.urandom(9000), "", b"")),
+        after=made.entries[-1],
+    )
     connection = await connect(dsn)
     async with connection:
         await project(connection, made.entries[:30])

@@ -15,7 +15,7 @@ from ballot.voting.tables import Put, key_fits
 from tests.world.courses import everything, until_judged
 from tests.world.keys import long_key, offered
 from tests.world.life import Ledger, Life, accepted, refused
-from tests.world.log import chain
+from tests.world.log import chain, members
 
 LIFE = Life()
 ANN, BOB, CY = LIFE.voters
@@ -96,10 +96,12 @@ def test_a_leader_appends_nothing_void_for_another_node() -> None:
     accepted(made, right)
 
 
-def test_a_draft_that_an_earlier_version_applied_still_opens() -> None:
-    made = LIFE.until("draft")
-    made.state.tables |= {"drafts": {}, "enrolled_keys": {}}
-    accepted(made, LIFE.open())
+def test_a_board_stays_confirmed_when_more_nodes_join_after_its_casts_were_erased() -> None:
+    """Nobody can attest it any more, so the election would wait for ever."""
+    made = judged()
+    made.rewind(next(entry.index for entry in made.entries if entry.kind == "PrivateErased"))
+    made.record([NewEvent("NodeAdded", encode_map(members(6).to_fields()))])
+    accepted(made, JUDGED.release(1))
 
 
 def test_the_key_of_a_trustee_who_withdrew_opens_no_election() -> None:

@@ -15,7 +15,12 @@ const store = { load: async (name) => records.get(name), save: async (name, reco
 for (const receipt of receipts) {
   const log = await Log.open([node], unhex(genesis), store);
   const told = await log
-    .receipt(unhex(receipt), unhex(body), { election: new Uint8Array(16), eid: new Uint8Array(32) })
+    .receipt(unhex(receipt), unhex(body), {
+      election: new Uint8Array(16),
+      eid: new Uint8Array(32),
+      opensUs: 0,
+      closesUs: 2e15,
+    })
     .then(({ index }) => index)
     .catch((error) => `${error.constructor.name}: ${error.message}`);
   console.log(JSON.stringify(told));

@@ -116,6 +116,12 @@ def test_it_believes_no_receipt_for_another_election(cluster: MemoryCluster, tmp
     assert shown(tmp_path, cluster, [other]) == ["ReceiptError: the ballot is recorded for another election"]
 
 
+def test_it_believes_no_receipt_that_is_dated_after_the_closing_time(cluster: MemoryCluster, tmp_path: Path) -> None:
+    cluster.late_us = 10**15
+    [error] = shown(tmp_path, cluster, [receipt(cluster)])
+    assert error == "ReceiptError: the ballot is recorded outside the time of the election"
+
+
 @pytest.mark.parametrize("is_void", [False, True])
 def test_neither_a_voter_nor_a_trustee_believes_a_void_opening(is_void: bool, tmp_path: Path) -> None:
     cluster = TrusteeCluster()

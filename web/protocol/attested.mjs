@@ -35,7 +35,7 @@ const saying = ({ boardSaid }, agrees) => [...boardSaid.values()].filter((said) 
 
 /** Whether a majority of the nodes has confirmed the board, if they must. If not, it is a finding. */
 export function requireBoard(state, index, election) {
-  if (election.isAttested && election.publishedAt && !isMajority(state, saying(election, true))) {
+  if (election.isAttested && !election.erased && !isMajority(state, saying(election, true))) {
     state.find("ballots", "BoardNotAttested", index, `only ${saying(election, true)} nodes attested the board`);
     return false;
   }
@@ -52,7 +52,7 @@ export function isFound(state, index, election, document) {
 }
 
 async function boardAttested(state, index, event, election) {
-  if (!election.publishedAt || BigInt(event.board) !== BigInt(election.publishedAt)) {
+  if (!election.publishedAt || election.erased || BigInt(event.board) !== BigInt(election.publishedAt)) {
     state.find("count", "AttestedTooEarly", index, "this is not the board that stands");
     return;
   }

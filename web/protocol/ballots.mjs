@@ -166,8 +166,8 @@ function erased(state, index, event) {
   }
   const election = state.election(index, { election: event.election, eid: event.eid ?? new Uint8Array() });
   if (election === null || election.status === "cancelled") return;
-  if (election.publishedAt) requireBoard(state, index, election);
-  else state.find("ballots", "ErasedTooEarly", index, "they are not published");
+  if (!election.publishedAt) state.find("ballots", "ErasedTooEarly", index, "they are not published");
+  else if (requireBoard(state, index, election) && event.final) election.erased = true;
 }
 
 /** Why this ballot key cannot be claimed now: [finding, detail], or null. */

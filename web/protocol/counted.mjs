@@ -6,6 +6,7 @@ import { equal, unbase64url } from "./bytes.mjs";
 import { readChoice, readDefinition } from "./definition.mjs";
 import { openWithSeed } from "./envelope.mjs";
 import { unpack } from "./msgpack.mjs";
+import { demand } from "./reader.mjs";
 
 /**
  * The answers of one's own ballot, one list a question, as the published count opens them; null where it opens none.
@@ -19,11 +20,11 @@ export async function countedAnswers(log, id, { body, eid, definition }, from) {
   const read = readDefinition(definition);
   const ballot = parseBallot(body);
   const context = contextOf(read, eid, ballot.bid);
-  for await (const { index, seeds } of seedsOf(log.reader, unbase64url(id), from)) {
+  for await (const { index, leaf, seeds } of seedsOf(log.reader, unbase64url(id), from)) {
     for (const seed of seeds) {
       const choice = seed.length ? await openWithSeed(context, ballot.envelope, seed) : null;
       if (choice === null) continue;
-      await log.entry(Number(index)); // What one node shows is believed only once a majority signed for it.
+      demand(equal((await log.entry(Number(index))).leaf, leaf), "these seeds are not in the log");
       return readChoice(read.questions, choice);
     }
   }
@@ -31,11 +32,11 @@ export async function countedAnswers(log, id, { body, eid, definition }, from) {
 }
 
 async function* seedsOf(reader, election, from) {
-  for await (const { kind, index, publicPart } of reader.entries(from)) {
+  for await (const { kind, index, leaf, publicPart } of reader.entries(from)) {
     if (kind !== "TallySeeds" && kind !== "TallyPublished") continue;
     const fields = unpack(publicPart, { textKeys: true });
     if (!equal(fields.get("election"), election)) continue;
     if (kind === "TallyPublished") return;
-    yield { index, seeds: fields.get("seeds") };
+    yield { index, leaf, seeds: fields.get("seeds") };
   }
 }

@@ -80,8 +80,8 @@ function needed(draft, trustees) {
 }
 
 function cancelled(state, index, _event, election) {
-  if (election.closed) {
-    state.find("ballots", "CancelledAfterClose", index, "ballots would never be counted");
+  if (election.closed || election.status === "cancelled") {
+    state.find("ballots", "CancelledAfterClose", index, `the election is ${election.status}`);
     return;
   }
   election.status = "cancelled";

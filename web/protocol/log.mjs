@@ -94,7 +94,7 @@ export class Log {
 
   /**
    * The index at which a receipt proves exactly this ballot to be recorded, and how many of the `servers` are `signers`
-   * of that. `named` has the `election` and its `eid`. Throws as `entry`, and ReceiptError.
+   * of that. `named` has `election`, `eid`, `opensUs` and `closesUs`. Throws as `entry`, and ReceiptError.
    */
   async receipt(text, body, named) {
     const members = await this.#follow(noteOf(text));

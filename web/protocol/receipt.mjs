@@ -38,12 +38,14 @@ function parse(data) {
 /** The note in a receipt, none of its signatures verified. Throws ReceiptError, FrameError. */
 export const noteOf = (data) => parse(data).note;
 
-/** Throws ReceiptError unless the entry in a verified receipt names this election. Any other would not count. */
-export function checkRecordedFor(data, { election, eid }) {
+/** Throws ReceiptError unless the entry in a verified receipt names this election, in its time. Others are void. */
+export function checkRecordedFor(data, { election, eid, opensUs, closesUs }) {
   const field = (name, value) => concat([0xa0 + name.length], utf8(name), [0xc4, value.length], value);
   const payload = concat([0x82], field("election", election), field("eid", eid));
-  const [, , , , hash] = parseFrame("entry", parse(data).header, 7);
+  const [, , time, , hash] = parseFrame("entry", parse(data).header, 7);
   demand(equal(sha256(payload), hash), "the ballot is recorded for another election");
+  const isInTime = opensUs <= toBigInt(time) && !(closesUs > 0 && closesUs <= toBigInt(time));
+  demand(isInTime, "the ballot is recorded outside the time of the election");
 }
 
 /**

@@ -88,6 +88,7 @@ export class Election {
     this.judges = [];
     this.attested = new Map();
     this.attestedAt = new Map();
+    this.erased = false;
     this.names = [];
     this.boardSaid = new Map();
   }

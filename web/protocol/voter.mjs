@@ -163,9 +163,12 @@ export class Voter {
     const body = /** @type {Uint8Array<ArrayBuffer>} */ (secrets.body);
     const headers = { "Content-Type": "application/octet-stream" };
     const answer = await (await send(this.casting, "/api/votes", { method: "POST", headers, body })).json();
+    const { opensUs, closesUs } = readDefinition(secrets.definition);
     const recorded = await this.log.receipt(utf8(answer.receipt), body, {
       election: unbase64url(id),
       eid: secrets.eid,
+      opensUs,
+      closesUs,
     });
     demand(recorded.index === answer.index, "the receipt is for another place than the answer says");
     await this.#keep(id, { receipt: answer.receipt, recorded });

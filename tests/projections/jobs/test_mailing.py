@@ -30,7 +30,7 @@ from tests.world.log import START_US
 pytestmark = pytest.mark.cluster
 
 LIFE = Life(voters=7)
-DRAFT = b'{"closes_us":1800003600000000,"language":"de","opens_us":0,"questions":[],"title":"Budget"}'
+DRAFT = LIFE.words("de")
 
 
 class Box:
@@ -129,7 +129,7 @@ async def test_everybody_on_the_roll_is_invited_once_in_batches(duty: Duty) -> N
     assert await duty.counts() == {("invitation", "sent"): 7}
     assert duty.node.kinds.count("MailClaimed") == duty.node.kinds.count("MailReported") == 3
     message = duty.box.sent[0]
-    assert message["Subject"] == "Sie können abstimmen: Budget"
+    assert message["Subject"] == "Sie können abstimmen: Election one"
     assert "https://vote.example" in message.get_content() and "2027-01-15 09:00 UTC" in message.get_content()
 
 
