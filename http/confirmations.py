@@ -10,8 +10,7 @@ from ..ledger.format.entry import decode_map
 from ..ledger.format.members import Membership, membership_of
 from ..ledger.raft.quorum import has_majority
 from ..projections import queries
-from ..projections.jobs.confirming import TOPIC
-from ..voting.attestation import confirmers
+from ..voting.attestation import OPENING, confirmers
 from .describe import route
 from .parse import B64
 from .services import KEPT, OpenedElection, Routes, Services
@@ -40,7 +39,8 @@ class Confirmations(Routes):
     async def confirmed_opening(self, eid: bytes) -> ConfirmedOpening:
         """Signatures of a majority of the nodes that the election with this eid was opened."""
         opened = await self._services.opened.by_eid(eid)
-        listed_at = await self._ask(queries.newest_members, await self._ask(queries.applied))
+        async with self._reading() as connection:
+            listed_at = await queries.newest_members(connection, await queries.applied(connection))
         if (eid, listed_at) not in self._kept:
             [listed] = await self._ask(queries.membership_entries, listed_at, 1)
             with self._services.gate:
@@ -56,7 +56,7 @@ class Confirmations(Routes):
 
         async def ask(node: int) -> None:
             with suppress(Unavailable):
-                said = await self._services.deps.ledger.call("at", [node, TOPIC, [opened.election, opened.opened_at]])
+                said = await self._services.deps.ledger.ask(node, OPENING, [opened.election, opened.opened_at])
                 if isinstance(said, bytes) and confirmers(members, opened.election, opened.eid, {node: said}):
                     signed[node] = said
 

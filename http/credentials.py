@@ -1,6 +1,5 @@
 """/api/elections/{id}/credential: signs one credential for each voter, without seeing it (a blind signature)."""
 
-import asyncio
 from time import time
 from typing import Annotated
 
@@ -9,6 +8,7 @@ from falcon.asgi import Response
 
 from ..ledger.format.base64url import b64
 from ..ledger.format.entry import decode_map
+from ..ledger.turns import take_turn
 from ..projections import queries
 from ..voting import commands as c
 from .describe import ELECTION, route
@@ -49,11 +49,8 @@ class Credentials(Routes):
                 raise Refused("NotOnRoll", "the voter is not on the roll of this election")
             async with services.mutex.hold(f"credential:{b64(opened.eid)}:{b64(elector.voter)}"):
                 signer = await services.opened.signer(opened, elector.weight)
-                # One signature in each turn of the loop: it takes three milliseconds. A thread would not help, because
-                # it holds the interpreter's lock.
-                async with services.signing:
-                    await asyncio.sleep(0)
-                    signature = signer.sign(blinded)
+                await take_turn()  # It takes 3 ms. A thread would not help, because it holds the interpreter's lock.
+                signature = signer.sign(blinded)
                 command = c.IssueCredential(opened.election, opened.eid, elector.voter, blinded, signature)
                 issued = await self._record(command)
         # The leader sees the entry and mails a note to the voter. We answer with the signature from the log, not with

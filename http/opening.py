@@ -22,6 +22,7 @@ from ..voting.definition import ListedTrustee, Registrar, Roll, encode_definitio
 from ..voting.draft import ElectionDraft, decode_draft, define
 from ..voting.trustee import node_name
 from .problems import Refused
+from .roll_file import MOST_WEIGHTS
 from .services import Services
 
 PART = 5000
@@ -87,8 +88,6 @@ log = logging.getLogger("ballot.elections")
 
 KEY_BITS = 3072
 PATIENCE_S, AGAIN_S = 10.0, 0.25
-# Each weight has its own key, and so a ballot shows its weight.
-MOST_WEIGHTS = 64
 
 
 async def open_election(services: Services, row: queries.ElectionRow) -> None:

@@ -2,18 +2,19 @@
 
 import asyncio
 import secrets
-from itertools import islice
+from functools import partial
 from typing import Annotated, Literal, cast, get_args
 
 import msgspec
 from falcon.asgi import Request, Response
 from msgspec import UNSET, UnsetType
 
+from ..ledger.child import in_child
 from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.entry import decode_map
 from ..ledger.format.frame import read_u64, u64
 from ..ledger.store.vault import Vault
-from ..ledger.turns import in_turns
+from ..ledger.turns import in_turns, take_turn
 from ..mail.address import normal_address
 from ..projections import mail_views, queries, rolls
 from ..voting import commands as c
@@ -21,13 +22,13 @@ from ..voting.decisions.roll import MOST_VOTERS
 from .describe import ELECTION, route
 from .elections import own_election
 from .limits import Limit
-from .opening import MOST_WEIGHTS
-from .parse import B64, CSV, JSON, Input, PageSize, Text, b64_pattern, charset, matching, media_type, read_body
+from .parse import B64, CSV, JSON, Input, PageSize, Text, b64_pattern, charset, encode, matching, media_type, read_body
 from .problems import Refused
-from .roll_file import RefusedLine, RollBody, read_upload
-from .services import Routes, derive_id
+from .roll_file import PackedUpload, RefusedLine, RollBody, check_weights, read_packed
+from .services import Routes, Services, derive_id
 
-CHUNK = 250
+LARGE_BYTES = 128 << 10
+"""A larger roll is read by another process. A thread would keep the interpreter's lock for too long."""
 
 
 class RollAnswer(msgspec.Struct, frozen=True):
@@ -44,6 +45,10 @@ class RollAnswer(msgspec.Struct, frozen=True):
 
 
 class Roll(Routes):
+    def __init__(self, services: Services) -> None:
+        super().__init__(services)
+        self._one_process = asyncio.Lock()
+
     @route(
         f"POST {ELECTION}/roll",
         "organiser",
@@ -63,22 +68,28 @@ class Roll(Routes):
         elections with `late_voters`, and the log shows each new voter.
         """
         row = await self._ask(own_election, election, user)
-        body = await read_body(req, self._settings.max_roll)
-        upload = await asyncio.to_thread(read_upload, media_type(req), body, charset(req))
-        if row.eid is None and row.roll_size + len(upload.voters) > MOST_VOTERS:
+        upload = await self._read(req)
+        if row.eid is None and row.roll_size + upload.size > MOST_VOTERS:
             raise Refused("RollTooLarge", f"an election opens with at most {MOST_VOTERS} voters")
-        weights = await self._ask(rolls.weights, election)
-        if len(weights | set(upload.voters.values())) > MOST_WEIGHTS:
-            raise Refused("TooManyWeights", f"an election has at most {MOST_WEIGHTS} different weights")
-        known, left = 0, iter(upload.voters.items())
-        for start in range(0, len(upload.voters), CHUNK):
-            command = derive_id(req, user, f"{start}+{CHUNK}") if check is UNSET else None
-            for address in await self._add(req, row, command, dict(islice(left, CHUNK))):
-                upload.refuse(*upload.lines[address], "the address is on the roll already")
+        check_weights(upload.weights | await self._ask(rolls.weights, election))
+        known, refused = 0, list[RefusedLine]()
+        for number, part in enumerate(upload.parts()):
+            await take_turn()
+            command = derive_id(req, user, f"part {number}") if check is UNSET else None
+            for address in await self._add(req, row, command, part.voters) if part.voters else ():
+                part.refuse(*part.lines[address], "the address is on the roll already")
                 known += 1
-        upload.refused.sort(key=lambda refused: refused.line)
+            refused += _encoded(part.refused)
         row = await self._ask(own_election, election, user)
-        return RollAnswer(len(upload.voters) - known, known, upload.refused, row.roll_size, upload.unread)
+        return RollAnswer(upload.size - known, known, refused, row.roll_size, upload.unread)
+
+    async def _read(self, req: Request) -> PackedUpload:
+        body = await read_body(req, self._settings.max_roll)
+        read = partial(read_packed, media_type(req), body, charset(req))
+        if len(body) <= LARGE_BYTES:
+            return await asyncio.to_thread(read)
+        async with self._one_process:
+            return await asyncio.to_thread(in_child, read)
 
     async def _restore(self, req: Request, row: queries.ElectionRow, weights: dict[bytes, int]) -> None:
         """Puts voters back who were taken off the roll before."""
@@ -102,6 +113,12 @@ class Roll(Routes):
             added = (await self._record(c.AddVoters(command, row.election, row.organiser, new))).index
         places = await self._ask(rolls.places, row.election, list(tags))
         return [tags[tag] for tag, place in places.items() if place != added and tag not in gone]
+
+
+def _encoded(lines: list[RefusedLine]) -> list[RefusedLine]:
+    """The lines in their order, as a piece of the answer's JSON. A whole roll would take too long at once."""
+    items = encode(sorted(lines, key=lambda refused: refused.line))[1:-1]
+    return [cast(RefusedLine, msgspec.Raw(items))] if lines else []
 
 
 SALT_BYTES, VOTER_BYTES = 32, 16

@@ -1,6 +1,8 @@
 """Reads an uploaded roll: which voters are accepted, and which lines are refused, and why."""
 
 import re
+import zlib
+from collections.abc import Iterator
 from dataclasses import dataclass
 
 import msgspec
@@ -12,6 +14,9 @@ from .parse import CSV, JSON, Input, decode
 from .problems import Refused
 
 MOST_WEIGHT = 2**32 - 1
+MOST_WEIGHTS = 64
+"""Each weight has its own key, and so a ballot shows its weight."""
+PART_LINES = 250
 _SHOWN = 200
 _LONGEST_HEADING = 60
 
@@ -44,14 +49,13 @@ class RefusedLine(msgspec.Struct, frozen=True):
     reason: str
 
 
-class Upload:
+class Upload(msgspec.Struct):
     """The result of reading a roll: accepted addresses with weights, refused lines, and headings that were ignored."""
 
-    def __init__(self) -> None:
-        self.voters: dict[str, int] = {}
-        self.lines: dict[str, tuple[int, str]] = {}
-        self.refused: list[RefusedLine] = []
-        self.unread: list[str] = []
+    voters: dict[str, int] = {}
+    lines: dict[str, tuple[int, str]] = {}
+    refused: list[RefusedLine] = []
+    unread: list[str] = []
 
     def take(self, line: int, email: str, weight: str | int) -> None:
         try:
@@ -97,6 +101,46 @@ def read_upload(media: str, data: bytes, charset: str = "") -> Upload:
     else:
         raise Refused("WrongContentType", f"send {JSON} or {CSV}")
     return upload
+
+
+@dataclass(frozen=True)
+class PackedUpload:
+    """An `Upload` with `size` voters in a few objects. Only to free the many objects would hold an event loop."""
+
+    size: int
+    weights: set[int]
+    unread: list[str]
+    packed: list[bytes]
+
+    def parts(self) -> Iterator[Upload]:
+        return (msgspec.msgpack.decode(zlib.decompress(part), type=Upload) for part in self.packed)
+
+
+def read_packed(media: str, data: bytes, charset: str = "") -> PackedUpload:
+    """As `read_upload`, in parts of `PART_LINES`. Also raises Refused(TooManyWeights)."""
+    upload = read_upload(media, data, charset)
+    check_weights(weights := set(upload.voters.values()))
+    lines: dict[int, str | RefusedLine] = {line: address for address, (line, _) in upload.lines.items()}
+    lines |= {refused.line: refused for refused in upload.refused}
+    ordered = [lines[number] for number in sorted(lines)]
+    packed = [_pack(upload, ordered[at : at + PART_LINES]) for at in range(0, len(ordered), PART_LINES)]
+    return PackedUpload(len(upload.voters), weights, upload.unread, packed)
+
+
+def _pack(upload: Upload, lines: list[str | RefusedLine]) -> bytes:
+    part = Upload()
+    for line in lines:
+        if isinstance(line, RefusedLine):
+            part.refused.append(line)
+        else:
+            part.voters[line], part.lines[line] = upload.voters[line], upload.lines[line]
+    return zlib.compress(msgspec.msgpack.encode(part), 1)
+
+
+def check_weights(weights: set[int]) -> None:
+    """Raises Refused(TooManyWeights)."""
+    if len(weights) > MOST_WEIGHTS:
+        raise Refused("TooManyWeights", f"an election has at most {MOST_WEIGHTS} different weights")
 
 
 def _read_sheet(upload: Upload, table: sheet.Sheet) -> None:

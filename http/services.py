@@ -17,6 +17,7 @@ from falcon.asgi import Request
 from ..ledger.client import Answer
 from ..ledger.format import rsa
 from ..ledger.format.frame import frame
+from ..ledger.turns import take_turn
 from ..mail.outbox import Outbox
 from ..projections import queries
 from ..projections.private import PrivateReader
@@ -71,7 +72,6 @@ class Services:
         self.casts = Bucket(settings.votes_per_second)
         self.gate = Gate(settings.at_once)
         self.large = Gate(LARGE_AT_ONCE)
-        self.signing = asyncio.Lock()
         self.listeners = Listeners()
         self.turns = Turns(ACCOUNTS_AT_ONCE, ACCOUNTS_WAITING)
         self.passwords = Passwords(settings.bcrypt_cost)
@@ -115,6 +115,7 @@ class Services:
         A receipt is made from the log alone, so it does not wait for the tables.
         """
         answer = await self.deps.ledger.submit(encode_command(command), receipt=receipt, tables=not receipt)
+        await take_turn()  # The answers to a whole batch come at once.
         if not receipt:
             self.position.note(answer.index)
         if answer.refusal:

@@ -10,6 +10,7 @@ from ..ledger.format import receipt as receipts
 from ..ledger.format import rsa
 from ..ledger.format.base64url import b64
 from ..ledger.format.frame import frame
+from ..ledger.turns import take_turn
 from ..projections import queries
 from ..voting import commands as c
 from ..voting.ballot import (
@@ -133,6 +134,7 @@ class Votes(Routes):
     async def _check_and_record(self, body: bytes) -> Answer:
         ballot = parse_ballot(body)
         opened = await self._services.opened.by_eid(ballot.eid)
+        await take_turn()
         check_ballot(opened, ballot)
         async with self._services.mutex.hold(f"cast:{b64(ballot.eid)}:{b64(ballot.bid)}"):
             return await self._record(c.CastBallot(opened.election, body), receipt=True)
@@ -192,5 +194,6 @@ class Unused(Routes):
         *claim, signature = fields
         eid, bpk, prefix, credential = claim
         opened = await self._services.opened.by_eid(eid)
+        await take_turn()
         check_claim(opened, bpk, prefix, credential, signature)
         return c.ClaimUnused(opened.election, eid, bpk, prefix, credential, signature)

@@ -1,8 +1,22 @@
 """For worker processes that another process starts."""
 
 import os
-from multiprocessing import parent_process
+from collections.abc import Callable
+from concurrent.futures import ProcessPoolExecutor
+from multiprocessing import get_context, parent_process
 from threading import Thread
+from typing import TypeVar
+
+T = TypeVar("T")
+
+
+def in_child(work: Callable[[], T]) -> T:
+    """Does the work in a new process, and waits for it. Work and result are pickled.
+
+    Raises what the work raises, and BrokenExecutor if the process was ended from outside.
+    """
+    with ProcessPoolExecutor(1, get_context("spawn"), end_with_parent) as pool:
+        return pool.submit(work).result()
 
 
 def end_with_parent() -> None:

@@ -157,7 +157,11 @@ class LedgerClient:
 
     async def status_of(self, node: int) -> dict[str, Any]:
         """The status of any node, asked through this one. Raises Unavailable."""
-        return cast(dict[str, Any], await self.call("at", [node, "status", None]))
+        return cast(dict[str, Any], await self.ask(node, "status"))
+
+    async def ask(self, node: int, topic: str, body: Any = None) -> Any:
+        """Asks any node, through this one, for one of its `Node.answers`. Raises Unavailable."""
+        return await self.call("at", [node, topic, body])
 
     async def drill(self, node: int, action: str, argument: int = 0) -> int:
         """For drills: makes a node `end` like in a crash, `hand-over` leadership, or `skew` its clock by `argument`
@@ -165,7 +169,7 @@ class LedgerClient:
 
         Returns the id of its ledger process. Raises Unavailable, also if drills are not allowed.
         """
-        return cast(int, await self.call("at", [node, "drill", [action, argument]]))
+        return cast(int, await self.ask(node, "drill", [action, argument]))
 
     async def metrics(self) -> bytes:
         """The metrics of the ledger process, in Prometheus' text format."""

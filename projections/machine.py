@@ -12,7 +12,7 @@ from ..ledger.format.entry import Entry
 from ..ledger.machine import Erased
 from ..ledger.store.lane import Lane, Statement
 from ..ledger.store.vault import Vault
-from ..ledger.turns import in_turns
+from ..ledger.turns import in_turns, take_turn
 from ..voting import commands as c
 from ..voting import events as e
 from ..voting.attestation import refuse_unsigned
@@ -70,6 +70,7 @@ class ElectionMachine:
         self._prepared.clear()
         self._taking_others.clear()
         for data in commands:
+            await take_turn()
             try:
                 command = self._prepared[data] = decode_command(data)
                 places += reads(command)
@@ -132,6 +133,7 @@ class ElectionMachine:
         await self._standing.load(self._reader, entries)
         await self._erasures.look(self._reader, entries)
         self._folded = await in_turns(lambda entry: (entry.index, self._fold(entry)), entries)
+        await take_turn()
         return statements(self._folded)
 
     def _fold(self, entry: Entry) -> list[Change]:

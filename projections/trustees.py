@@ -1,9 +1,9 @@
 """The trustees of elections, and their released keys."""
 
+import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from ..ledger.turns import in_turns
 from ..voting.trustee import key_problem
 from .rows import Connection, column, fetch, select
 
@@ -58,13 +58,15 @@ async def of(connection: Connection, elections: Sequence[bytes]) -> dict[bytes, 
     """The trustees of each of these elections, by their numbers. Those who have not enrolled yet come last."""
     found: dict[bytes, list[TrusteeRow]] = {election: [] for election in elections}
     rows = await fetch(connection, TrusteeRow, _ALL, (list(elections), list(elections)))
-    for trustee in await in_turns(_without_wrong_key, rows):
+    if any(trustee.p for trustee in rows):
+        rows = await asyncio.to_thread(list[TrusteeRow], map(_without_wrong_key, rows))
+    for trustee in rows:
         found[trustee.election].append(trustee)
     return found
 
 
 def _without_wrong_key(trustee: TrusteeRow) -> TrusteeRow:
-    """A wrong key counts as missing, as in the count. The first check of a key takes about 10 ms."""
+    """A wrong key counts as missing, as in the count. The first check of a key takes 10 ms for each factor."""
     if trustee.n and trustee.p and trustee.q and key_problem(trustee.n, trustee.p, trustee.q):
         return replace(trustee, p=None, q=None, released_at=None)
     return trustee

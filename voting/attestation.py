@@ -36,6 +36,10 @@ def board_message(eid: bytes, node: int, board: int, digest: bytes, agrees: bool
     return frame("attest-board", eid, u32(node), u64(board), digest, u32(agrees))
 
 
+OPENING = "opening"
+"""The topic under which a node is asked to confirm an opening."""
+
+
 def opening_message(election: bytes, eid: bytes) -> bytes:
     """F(opening, election, eid): on this node the election was opened with this definition."""
     return frame("opening", election, eid)

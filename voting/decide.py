@@ -45,11 +45,11 @@ def decide(view: View, command: c.Command, now_us: int) -> Decision:
     is_part = isinstance(command, c.EraseCasts) and not command.final
     if done is not None and (is_part or not isinstance(command, c.KNOWN_BY_CONTENT)):
         return Known(done["at"])
+    # Anybody can compute a key from the content. If the command is not carried out yet, a dishonest node gave its key
+    # to something else.
     decision = DECISIONS[type(command)][0](view, command, now_us)
     if not isinstance(decision, Refusal | Known):
         return _refuse_void(view, decision, now_us) or decision
-    # Anybody can compute a key from the content. If the command is not carried out yet, a dishonest node gave its key
-    # to something else.
     return decision if done is None else Known(done["at"])
 
 

@@ -2,15 +2,14 @@
 
 from msgspec import UNSET
 
-from ..ledger.format.entry import private_digest
 from .attestation import members
 from .decisions.base import View
 from .definition import DefinitionError, ElectionDefinition, decode_definition, election_id
-from .drafting import differences
+from .drafting import draft_problem
 from .events import ElectionOpened
 from .known_keys import key_hash
 from .tables import IN_FORCE, Key, Row
-from .trustee import are_the_nodes, asked_threshold, threshold
+from .trustee import are_the_nodes
 
 
 def opening_reads(election: bytes, definition: bytes) -> list[tuple[str, Key]]:
@@ -41,7 +40,9 @@ def opening_problem(view: View, event: ElectionOpened) -> str:
         return problem
     if _has_offers(view) and definition.attested is not True:
         return "NotAttested"  # Whoever leads could publish other ballots.
-    return _draft_problem(view, election, event, definition)
+    sealed = view.get("drafts", event.election) or {}
+    found = draft_problem(election.get("draft"), sealed.get("digest"), event, definition)
+    return found[0] if found else ""
 
 
 def trustees_problem(view: View, election: Row, definition: ElectionDefinition) -> str:
@@ -73,16 +74,3 @@ def _are_enrolled(view: View, election: Row, definition: ElectionDefinition) -> 
     enrolled = [(row["key"], row["name"]) for row in rows if row["owner"].startswith(election["election"])]
     named = [(key, trustee.name) for key, trustee in zip(keys, definition.trustees, strict=True)]
     return named == enrolled and len(named) == election["trustee_count"]
-
-
-def _draft_problem(view: View, election: Row, event: ElectionOpened, definition: ElectionDefinition) -> str:
-    """The draft that is shown now must be the one that was sealed, and the definition must say the same."""
-    is_sealed = election.get("draft") is None
-    draft = (event.draft or b"") if is_sealed else election["draft"]
-    sealed = view.get("drafts", event.election) or {}
-    if is_sealed and sealed.get("digest") != private_digest(draft, event.draft_salt or b""):
-        return "DraftDiffers"
-    if differences(draft, event.definition, whole=is_sealed):
-        return "DraftDiffers"
-    needed = threshold(asked_threshold(draft), len(definition.trustees))
-    return "" if definition.node_trustees is True or definition.k == needed else "ThresholdDiffers"

@@ -9,7 +9,7 @@ write to the disk.
 import asyncio
 import logging
 import time
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple, Protocol, cast
@@ -22,13 +22,15 @@ from ..format.entry import MAX_PAYLOAD_BYTES, Entry
 from ..raft.belief import Lie
 from ..raft.core import LEADER, RaftCore
 from ..raft.messages import ConfRefused, NotLeader, Overloaded, Ticket
-from ..turns import TURN_S
+from ..turns import in_turns
 
 log = logging.getLogger("ballot.queue")
 
 MAX_BATCH = 1000
 MAX_WAITING = 4 * MAX_BATCH
 PACE_S = 0.01
+FULL_BYTES = 16 << 10
+"""A command of this size is a batch by itself, like a part of a roll. To wait for others would save nothing."""
 
 
 class Verdict(msgspec.Struct, frozen=True):
@@ -84,7 +86,7 @@ class Decider(Protocol):
 class CommandQueue:
     """`wake()` tells the node that there is something to do. `want(index)` asks for a checkpoint. `confirm()` returns
     when a majority has confirmed that this node still leads, and raises NotLeader. A batch begins at least `every_s`
-    seconds after the one before.
+    seconds after the one before, unless its first command is large.
 
     `now_us` is the time of the last decision. Its entries get the same time: a second clock reading could fall after
     the close of an election.
@@ -106,8 +108,8 @@ class CommandQueue:
         self.now_us = 0
         self.refusals: Counter[str] = Counter()
         self._waiting: list[tuple[_Batch, Request]] = []
-        self._batch: Sequence[tuple[_Batch, Request]] = ()
-        self._since = 0.0
+        self._batch: deque[tuple[_Batch, Request]] = deque()
+        self._since = self._next_at = 0.0
         self._more = asyncio.Event()
 
     async def decide_all(self, requests: Sequence[Request]) -> list[Outcome]:
@@ -155,7 +157,8 @@ class CommandQueue:
             await self._more.wait()
             self._more.clear()
             while self._waiting:
-                if (left_s := self._since + self._every_s - time.monotonic()) > 0:
+                left_s = self._next_at - time.monotonic()
+                if left_s > 0 and len(self._waiting[0][1].command) < FULL_BYTES:
                     await asyncio.sleep(left_s)
                 most = min(MAX_BATCH, self._core.room)
                 batch, self._waiting = self._waiting[:most], self._waiting[most:]
@@ -168,31 +171,25 @@ class CommandQueue:
 
     def abandon(self) -> None:
         """Leadership began or ended: everybody who waits must ask the new leader."""
-        waiting, self._waiting, self._batch = (*self._batch, *self._waiting), [], ()
+        waiting, self._waiting, self._batch = (*self._batch, *self._waiting), [], deque()
         for together, _ in waiting:
             together.add(self._not_leading())
 
     async def _decide(self, batch: Sequence[tuple[_Batch, Request]]) -> None:
         # Leaves out requests that nobody waits for any more.
-        self._batch, self._since = [one for one in batch if not one[0].answer.done()], time.monotonic()
+        self._batch, self._since = deque(one for one in batch if not one[0].answer.done()), time.monotonic()
+        self._next_at = self._since + self._every_s
         await self._machine.prepare([request.command for _, request in self._batch])
-        self._decide_some()
-        while self._batch:
-            self._since = time.monotonic()
-            await asyncio.sleep(0)
-            self._decide_some()
+        await in_turns(self._decide_next, range(len(self._batch)))
         self._wake()
 
-    def _decide_some(self) -> None:
-        """Decides for one turn of the event loop. Within a turn this node cannot stop leading."""
-        no = None if self._may_decide() else self._not_leading()
-        until, left = time.monotonic() + TURN_S, iter(self._batch)
-        for together, request in left:
-            if not together.answer.done():
-                together.add(no or self._outcome(request))
-            if time.monotonic() >= until:
-                break
-        self._batch = list(left)
+    def _decide_next(self, _: int) -> None:
+        if not self._batch:
+            return  # It was abandoned between two turns.
+        together, request = self._batch.popleft()
+        self._since = time.monotonic()
+        if not together.answer.done():
+            together.add(self._outcome(request) if self._may_decide() else self._not_leading())
 
     def _outcome(self, request: Request) -> Outcome:
         try:

@@ -21,8 +21,8 @@ class Config:
     incarnation: int = 0
     election_ticks: int = 10
     heartbeat_ticks: int = 2
-    max_append_bytes: int = 1 << 20
-    max_write_bytes: int = 4 << 20
+    max_append_bytes: int = 256 << 10
+    max_write_bytes: int = 512 << 10
     max_write_entries: int = 1000
     max_inflight: int = 2
     max_uncommitted_bytes: int = 32 << 20

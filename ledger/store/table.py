@@ -16,6 +16,7 @@ from ..format.frame import u64
 from ..format.members import ANNOUNCED, CONF_KINDS
 from ..raft.log import Durable
 from ..raft.messages import Conf, HardState, Record, Write
+from ..turns import in_turns
 from .lane import Lane, Statement, array
 from .statefile import UNKNOWN, StateFile
 from .takeover import WRITER_LOCK, take_over
@@ -24,7 +25,7 @@ from .vault import Vault
 log = logging.getLogger("ballot.table")
 
 REQUIRED_SETTINGS = {"fsync": "on", "full_page_writes": "on", "synchronous_commit": "on"}
-MAX_READ_ENTRIES, MAX_READ_BYTES = 2000, 4 << 20
+MAX_READ_ENTRIES, MAX_READ_BYTES = 1000, 1 << 20
 
 _WRITE = "select ledger_write($1,$2,$3,$4,$5,$6,$7,$8,$9,$10,$11,$12,$13)"
 _TERMS = """
@@ -157,17 +158,17 @@ class LogTable:
         """
         values = (first, min(last, first + limit - 1), max_bytes, first)
         rows = await self._all(self._reader, _READ, values)
-        return [self._open(header, public, sealed) for header, public, sealed in rows]
+        return await in_turns(self._open, rows)
 
     async def read_some(self, indexes: Sequence[int]) -> list[Entry]:
         """The entries at `indexes`, sorted, as `read` returns them."""
         rows = await self._all(self._reader, _READ_SOME, (list(indexes),))
-        return [self._open(header, public, sealed) for header, public, sealed in rows]
+        return await in_turns(self._open, rows)
 
     async def read_private(self, indexes: Sequence[int]) -> list[Entry]:
         """Those of the entries that still have a private part, sorted."""
         rows = await self._all(self._reader, _READ_PRIVATE, (list(indexes),))
-        return [self._open(header, public, sealed) for header, public, sealed in rows]
+        return await in_turns(self._open, rows)
 
     async def keep_private(self, entries: Sequence[Entry]) -> None:
         """Stores the private parts of committed entries that came without them."""
@@ -181,7 +182,8 @@ class LogTable:
     def _seal(self, entry: Entry) -> bytes:
         return self._vault.seal(entry.salt + (entry.private or b""), u64(entry.index) + entry.private_digest)
 
-    def _open(self, header: bytes, public: bytes, sealed: bytes | None) -> Entry:
+    def _open(self, row: tuple[bytes, bytes, bytes | None]) -> Entry:
+        header, public, sealed = row
         entry = parse(header, public)
         if sealed is None:
             return entry

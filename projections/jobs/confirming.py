@@ -13,11 +13,10 @@ from psycopg import AsyncConnection
 
 from ...ledger.format import rsa
 from ...ledger.node import Node
-from ...voting.attestation import opening_message
+from ...voting.attestation import OPENING, opening_message
 from ...voting.event import Count, Id
 from ..rows import Connection, column
 
-TOPIC = "opening"
 BEHIND_S = 1.5
 """So long a node waits for the opening, if it is behind."""
 
@@ -30,7 +29,7 @@ class Confirming:
     @classmethod
     async def start(cls, node: Node, dsn: str) -> None:
         """From now on this node answers its HTTP workers and the other nodes."""
-        node.answers[TOPIC] = cls(node, await AsyncConnection.connect(dsn, autocommit=True)).answer
+        node.answers[OPENING] = cls(node, await AsyncConnection.connect(dsn, autocommit=True)).answer
 
     async def answer(self, asked: Any) -> bytes:
         """For (election, entry): this node's signature, or nothing if that entry did not open the election here."""

@@ -23,6 +23,7 @@ from ...voting.tally import BadSeed, Count, Opener, seeds_of
 
 CORES = len(os.sched_getaffinity(0))
 OPEN_AT_ONCE = 100
+KEPT_PARTS = 200
 NICE = 10
 """A low priority: the ledger's own processes come first."""
 
@@ -52,6 +53,13 @@ class BoardCounter:
         Raises BrokenExecutor if a process was ended: begin again.
         """
         return self._each(open_part, ((definition, keys, *part) async for part in board))
+
+    async def added(self, counts: Sequence[bytes], part: OpenedPart) -> list[bytes]:
+        """The counts with that of one more part. Many are merged into one, to save memory. Raises BrokenExecutor."""
+        together = [*counts, part.counted]
+        if len(together) < KEPT_PARTS:
+            return together
+        return [merged async for merged in self._each(merge, _one((together,)))]
 
     async def document(self, definition: bytes, counts: Sequence[bytes]) -> bytes:
         """The count document, from the counts of all parts. Raises BrokenExecutor."""
@@ -109,12 +117,20 @@ def open_part(definition: bytes, keys: Primes, ballots: Sequence[bytes], seeds: 
     return OpenedPart(seeds_of(votes), pickle.dumps(count))
 
 
+def merge(counted: Sequence[bytes]) -> bytes:
+    """One count from several."""
+    return pickle.dumps(_with_parts(pickle.loads(counted[0]), counted[1:]))
+
+
 def finish(definition: bytes, counted: Sequence[bytes]) -> bytes:
     """The count document from all parts."""
-    whole = Count(_definition(definition), election_id(definition))
+    return _with_parts(Count(_definition(definition), election_id(definition)), counted).document()
+
+
+def _with_parts(whole: Count, counted: Sequence[bytes]) -> Count:
     for part in counted:
         whole.merge(pickle.loads(part))
-    return whole.document()
+    return whole
 
 
 @lru_cache(maxsize=8)

@@ -21,7 +21,8 @@ from ...voting import commands as c
 from ..rows import Connection, column
 from .duty import POLL_S, Duty, Row
 
-CHUNK_BYTES = 700_000
+CHUNK_BYTES = 200_000
+"""About a hundred ballots. The leader decides on a chunk in one step, which takes 60 µs a ballot."""
 OVERDUE_S = 10.0
 """So long one leader may take to open or to close an election."""
 LAST_NODE_S = 5.0
@@ -144,6 +145,13 @@ class Schedule(Duty):
     def __init__(self, node: Node, dsn: str) -> None:
         super().__init__(node, dsn)
         self._looks: Counter[tuple[bytes, str, int]] = Counter()
+
+    async def look(self, connection: Connection) -> Sequence[Row]:
+        is_quiet = not self._served
+        found = await super().look(connection)
+        if is_quiet and not found:
+            self._looks.clear()
+        return found
 
     def due(self) -> tuple[LiteralString, Sequence[Any]]:
         # A follower's correction comes from the leader, so it uses its own clock.

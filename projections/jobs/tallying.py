@@ -100,7 +100,7 @@ class Tallying(Duty):
     async def _keys(self, connection: Connection, election: Row) -> Primes | None:
         """The keys of k trustees. It does not matter which k. None if fewer were released."""
         released = await trustees.released(connection, election["election"])
-        # Checking one key takes about 10 ms.
+        # Checking one key takes about 20 ms.
         keys, k = await asyncio.to_thread(usable, released), decode_definition(election["definition"]).k
         return None if len(keys) < k else dict(sorted(keys.items())[:k])
 
@@ -109,10 +109,10 @@ class Tallying(Duty):
         total, number = election["published"] or 0, election["seed_chunks"] or 0
         done = before = sum([len(seeds) async for seeds in self._seeds(connection, election)])
         chunk, counts = list[bytes](), list[bytes]()
-        board = _with([], _from(done, self._board(connection, election)))
+        board = _with(None, _from(done, self._board(connection, election)))
         async with aclosing(self._counter.open(election["definition"], keys, board)) as opened:
             async for part in opened:
-                counts.append(part.counted)
+                counts = await self._counter.added(counts, part)
                 for seed in part.seeds:
                     chunk.append(seed)
                     done += 1
@@ -124,9 +124,11 @@ class Tallying(Duty):
 
     async def _count(self, connection: Connection, election: Row, keys: Primes) -> bytes:
         """The count document, from the seeds in the log."""
-        seeds = [seed async for part in self._seeds(connection, election) for seed in part]
-        opened = self._counter.open(election["definition"], keys, _with(seeds, self._board(connection, election)))
-        return await self._counter.document(election["definition"], [part.counted async for part in opened])
+        board, counts = _with(self._seeds(connection, election), self._board(connection, election)), list[bytes]()
+        async with aclosing(self._counter.open(election["definition"], keys, board)) as opened:
+            async for part in opened:
+                counts = await self._counter.added(counts, part)
+        return await self._counter.document(election["definition"], counts)
 
     async def _board(self, connection: Connection, election: Row) -> AsyncIterator[list[bytes]]:
         """The published ballots, in order and in small parts."""
@@ -161,10 +163,11 @@ async def _from(first: int, board: AsyncIterator[list[bytes]]) -> AsyncIterator[
         first = max(0, first - len(ballots))
 
 
-async def _with(seeds: Sequence[bytes], board: AsyncIterator[list[bytes]]) -> AsyncIterator[Part]:
+async def _with(seeds: AsyncIterator[list[bytes]] | None, board: AsyncIterator[list[bytes]]) -> AsyncIterator[Part]:
     """The ballots with their seeds. A ballot without a seed must be opened with the keys."""
-    at = 0
+    ready: list[bytes] = []
     async for ballots in board:
-        part = seeds[at : at + len(ballots)]
+        while seeds and len(ready) < len(ballots) and (more := await anext(seeds, None)) is not None:
+            ready += more
+        part, ready = ready[: len(ballots)], ready[len(ballots) :]
         yield ballots, [*part, *[b""] * (len(ballots) - len(part))]
-        at += len(ballots)

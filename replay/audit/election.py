@@ -2,12 +2,11 @@
 
 from msgspec import UNSET
 
-from ...ledger.format.entry import private_digest
 from ...ledger.format.frame import FrameError, parse_frame, read_u32
 from ...voting import events as e
 from ...voting.definition import DefinitionError, ElectionDefinition, decode_definition, election_id
-from ...voting.drafting import differences
-from ...voting.trustee import are_the_nodes, asked_threshold, enrolment_message, threshold
+from ...voting.drafting import draft_problem
+from ...voting.trustee import are_the_nodes, enrolment_message
 from .chain import check_key
 from .report import Flaw
 from .state import CLOSED, AuditedElection, AuditState, Listed, checks, checks_election
@@ -250,17 +249,8 @@ def _holders_flaw(state: AuditState, election: AuditedElection, definition: Elec
 
 
 def _draft_flaw(election: AuditedElection, event: e.ElectionOpened, definition: ElectionDefinition) -> Flaw | None:
-    """The draft that is shown now must be the one that was recorded, and the definition must say the same."""
-    is_sealed = election.draft is UNSET
-    draft = (event.draft if is_sealed else election.draft) or b""
-    if is_sealed and private_digest(draft, event.draft_salt or b"") != election.draft_digest:
-        return Flaw("DraftDiffers", "the draft shown is not the one that was sealed")
-    if differing := differences(draft, event.definition, whole=is_sealed):
-        return Flaw("DraftDiffers", f"the definition says otherwise than its draft: {', '.join(differing)}")
-    needed = threshold(asked_threshold(draft), len(definition.trustees))
-    if definition.node_trustees is UNSET and definition.k != needed:
-        return Flaw("ThresholdDiffers", f"{definition.k} trustees open the ballots, by the draft it takes {needed}")
-    return None
+    found = draft_problem(None if election.draft is UNSET else election.draft, election.draft_digest, event, definition)
+    return Flaw(*found) if found else None
 
 
 def _check_definition(state: AuditState, index: int, election: AuditedElection, definition: ElectionDefinition) -> None:

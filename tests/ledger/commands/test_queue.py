@@ -8,6 +8,7 @@ from typing import Any, TypeVar, cast
 
 import pytest
 
+from ballot.ledger import turns
 from ballot.ledger.clock import Clock
 from ballot.ledger.commands import queue as queue
 from ballot.ledger.commands.queue import MAX_BATCH, CommandQueue, Outcome, Request, Verdict
@@ -158,7 +159,7 @@ async def test_a_command_becomes_an_entry_at_its_ticket() -> None:
 
 
 async def test_a_long_batch_lets_others_in_and_ends_with_the_leadership(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(queue, "TURN_S", 0)
+    monkeypatch.setattr(turns, "TURN_S", 0)
     bench = leading()
     async with bench.deciding():
         asked = asyncio.ensure_future(bench.submit(b"ada:vote", b"bo:vote", b"cy:other", b"di:more"))

@@ -18,7 +18,7 @@ from prometheus_client import Counter
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, u32
 from ballot.ledger.node import Node
-from ballot.projections.jobs import tallying
+from ballot.projections.jobs import counting, tallying
 from ballot.projections.jobs.counting import BoardCounter, OpenedPart, Part, Primes
 from ballot.projections.jobs.duty import Row
 from ballot.projections.jobs.tallying import Tallying
@@ -49,12 +49,15 @@ async def parts(*given: T) -> AsyncIterator[T]:
 
 
 async def seeds_found(counter: BoardCounter, log: ElectionLog) -> list[bytes]:
-    board = tallying._with([], parts(log.board[:2], log.board[2:]))
+    board = tallying._with(None, parts(log.board[:2], log.board[2:]))
     return [seed async for part in counter.open(log.document, primes(), board) for seed in part.seeds]
 
 
 async def document_of(counter: BoardCounter, log: ElectionLog, board: AsyncIterator[Part]) -> bytes:
-    counts = [part.counted async for part in counter.open(log.document, primes(), board)]
+    counts: list[bytes] = []
+    async for part in counter.open(log.document, primes(), board):
+        counts = await counter.added(counts, part)
+        assert len(counts) < counting.KEPT_PARTS
     return await counter.document(log.document, counts)
 
 
@@ -78,6 +81,20 @@ async def test_a_board_is_opened_with_the_keys_and_counted_with_the_seeds(
     board = parts((log.board[:2], seeds[:2]), (log.board[2:], seeds[2:]))
     assert (seeds, await document_of(counter, log, board)) == counted(log)
     assert [bool(seed) for seed in seeds].count(False) == 1
+
+
+async def test_the_counts_of_many_parts_are_merged_on_the_way(
+    log: ElectionLog, counter: BoardCounter, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(counting, "KEPT_PARTS", 2)
+    board = tallying._with(None, parts(*([ballot] for ballot in log.board)))
+    assert await document_of(counter, log, board) == counted(log)[1]
+
+
+async def test_seeds_find_their_ballots_however_both_are_divided() -> None:
+    seeds, board = parts([b"1"], [], [b"2", b"3"]), parts([b"a", b"b"], [b"c", b"d"], [b"e"])
+    found = [part async for part in tallying._with(seeds, board)]
+    assert found == [([b"a", b"b"], [b"1", b"2"]), ([b"c", b"d"], [b"3", b""]), ([b"e"], [b""])]
 
 
 @pytest.mark.parametrize("wrong", ["none", "swapped", "for an invalid ballot"])
@@ -145,6 +162,8 @@ class Counting(Tallying):
     async def open(self, _: bytes, keys: Primes, board: AsyncIterator[Part]) -> AsyncGenerator[OpenedPart, None]:
         async for ballots, _seeds in board:
             yield OpenedPart([SEEDS[ballot[0]] for ballot in ballots], b"".join(ballots))
+
+    added = BoardCounter.added
 
     async def document(self, definition: bytes, counts: list[bytes]) -> bytes:
         return b"".join(counts)
