@@ -36,8 +36,8 @@ class _Turn:
 
     def _has_time(self) -> bool:
         if self._until is not None:
-            return time.monotonic() < self._until
-        self._until = time.monotonic() + TURN_S
+            return time.thread_time() < self._until
+        self._until = time.thread_time() + TURN_S
         asyncio.get_running_loop().call_soon(self._end)
         return True
 

@@ -85,3 +85,9 @@ def test_what_a_node_logs_about_its_loop_is_found_by_the_tests_of_clusters(tmp_p
         for name in ("ballot.loop", "ballot.node"):
             JsonLines(file).emit(logging.makeLogRecord({"name": name, "msg": "ballot.loop", "ms": 70}))
     assert [line["ms"] for line in logged([tmp_path / "log"], log="ballot.loop")] == [70]
+
+
+def test_half_a_line_of_a_killed_process_hides_no_other(tmp_path: Path) -> None:
+    half, whole = '{"at":"1","event":"role","le', '{"at":"2","event":"role"}\n'
+    (tmp_path / "log").write_text(f"{half}a warning of Python\n{half}{whole}{whole}")
+    assert [line["at"] for line in logged([tmp_path / "log"], event="role")] == ["2", "2"]

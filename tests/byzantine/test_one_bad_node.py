@@ -2,7 +2,6 @@
 
 import asyncio
 import hashlib
-import json
 import os
 import sys
 from collections.abc import Iterable, Iterator
@@ -36,6 +35,7 @@ from tests.byzantine.dishonest import CLING, IGNORE, KEEP, SPOIL, append, append
 from tests.chaos.machines import send
 from tests.cluster.test_operations import scrape
 from tests.support.attacks.base import as_defined
+from tests.support.held import logged
 from tests.support.ledgers import submitted
 from tests.support.town import PASSWORD, Town, running_town
 from tests.support.waiting import PATIENCE_S, until
@@ -133,8 +133,7 @@ async def test_every_cheat_ends_as_promised_while_the_elections_finish_rightly(t
         assert results["tally"]["ballots"] == {"published": votes, "valid": votes, "invalid": 0}
     await town.caught_up()
     for node in town.cluster.nodes[1:]:
-        lines = [json.loads(line) for line in node.log.read_text().splitlines() if line.startswith("{")]
-        broken = {one["index"]: one["rule"] for one in lines if one["event"] == "an entry breaks a rule"}
+        broken = {one["index"]: one["rule"] for one in logged([node.log], event="an entry breaks a rule")}
         assert void.items() <= broken.items()
     found = {(one.index, one.name): one.led_by for one in (await town.audit()).findings}
     assert {place: found.get(place) for place in void.items()} == dict.fromkeys(void.items(), BAD)

@@ -1,8 +1,10 @@
 """What the logs of a cluster tell: what held its event loops (see `ballot.loop_watch`), and how many leaders it had."""
 
 import json
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -39,9 +41,16 @@ def logged(files: Iterable[Path], **wanted: str) -> Iterator[dict[str, Any]]:
     for file in files:
         with file.open(errors="replace") as lines:
             for line in lines:
-                may_be = line.startswith("{") and line.endswith("}\n") and all(text in line for text in wanted.values())
-                if may_be and wanted.items() <= (fields := json.loads(line)).items():
+                if all(text in line for text in wanted.values()) and wanted.items() <= (fields := _read(line)).items():
                     yield fields
+
+
+def _read(line: str) -> dict[str, Any]:
+    """Empty if it is not ours. A process that is killed may leave half a line, and the next one follows directly."""
+    for start in re.finditer(r'\{"at": ?"', line):
+        with suppress(ValueError):
+            return dict(json.loads(line[start.start() :]))
+    return {}
 
 
 def leaders(cluster: Cluster) -> int:

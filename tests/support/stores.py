@@ -121,7 +121,7 @@ class PostgresStore:
             "select header, public, sealed from ledger_entry left join ledger_private using (index) order by index",
         )
         opener = LogTable("", VAULT)
-        return Contents(epoch, HardState(*hard), [opener._open(*row) for row in rows])
+        return Contents(epoch, HardState(*hard), list(map(opener._open, rows)))
 
     def fail(self, process: str, fault: str) -> None:
         relay = self._relays[process]
