@@ -16,7 +16,8 @@ from types import FrameType
 
 log = logging.getLogger("ballot.loop")
 
-LOOK_S = 0.01
+LOOK_S, BUSY_LOOK_S = 0.01, 0.001
+"""A step is reported together with the short ones since the last look. So a busy loop is looked at more often."""
 _SHOWN_FRAMES = 6
 
 
@@ -32,7 +33,7 @@ class LoopWatch:
         self._thread, self._clock = threading.get_ident(), time.pthread_getcpuclockid(threading.get_ident())
         self._delays = [_open_delay()]
         self._used_s, self._where, self._threads_too = self._loop_s(), "", threads
-        self._waited_s = _delay_s(self._delays[0])
+        self._waited_s, self._look_s = _delay_s(self._delays[0]), LOOK_S
 
     def start(self) -> None:
         self._beat()
@@ -48,7 +49,9 @@ class LoopWatch:
         if took_s > self._limit_s:
             self._tell("a step held the event loop", took_s, self._where)
         self._used_s, self._where, self._waited_s = self._loop_s(), "", _delay_s(self._delays[0])
-        self._loop.call_later(LOOK_S, self._beat)
+        is_busy = took_s > self._look_s / 4
+        self._look_s = BUSY_LOOK_S if is_busy else LOOK_S
+        self._loop.call_later(self._look_s, self._beat)
 
     def _tell(self, what: str, took_s: float, where: str) -> None:
         """`waited_ms`: how long the thread had no processor. Much work has collected after that."""
@@ -67,7 +70,7 @@ class LoopWatch:
                 late_s -= self._delayed_s() - delayed
                 if (held_s := min(late_s, self._others_s() - others)) > self._limit_s:
                     self._tell("a thread held the interpreter", held_s, where)
-            if not self._where and self._loop_s() - self._used_s > self._limit_s:
+            if not self._where and self._loop_s() - self._used_s > self._limit_s / 2:
                 self._where = _place(sys._current_frames().get(self._thread))
 
     def _others_s(self) -> float:

@@ -1,12 +1,17 @@
 """An account: register, confirm the e-mailed code, log in."""
 
+import asyncio
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from typing import Any
 
 import msgspec
 
 from ..ledger.format.base64url import unb64
-from .api import Api, Refused, Reply
+from .api import Api, NoAnswer, Refused, Reply
+
+RENEW_S = 300.0
+"""An access token is good for a quarter of an hour."""
 
 # Gives the next code e-mailed to an address that it has not given before.
 Codes = Callable[[str], Awaitable[str]]
@@ -72,6 +77,14 @@ class Account:
         fields = {"old_password": self._password, "new_password": new}
         self._take((await self.api.ask("POST", "/api/auth/password/change", fields)).json())
         self._password = new
+
+    async def stay(self, renewed: Callable[[], None] = lambda: None) -> None:
+        """Renews the login now and then, until it is cancelled. Run it beside work that outlasts an access token."""
+        while True:
+            await asyncio.sleep(RENEW_S)
+            with suppress(NoAnswer, Refused):  # The work itself notices when the login has ended.
+                await self.refresh()
+                renewed()
 
     async def erase(self) -> None:
         """Erases the account and all private data about the person. Raises NoAnswer, Refused."""

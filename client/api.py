@@ -101,7 +101,6 @@ class Connections:
         return aiohttp.ClientSession(
             connector=aiohttp.TCPConnector(limit=0, force_close=force_close, ssl=self._tls or True),
             cookie_jar=aiohttp.DummyCookieJar(),
-            timeout=aiohttp.ClientTimeout(total=self._timeout_s),
         )
 
     async def send(
@@ -113,11 +112,13 @@ class Connections:
         headers: Mapping[str, str] | None = None,
         body: bytes | None = None,
         fresh: bool = False,
+        long_s: float = 0.0,
     ) -> Reply:
-        """One request to one node. Raises Refused, NoAnswer."""
-        session = self._fresh if fresh else self._kept
+        """One request to one node. With `long_s` it may take longer than usual. Raises Refused, NoAnswer."""
+        session, url = self._fresh if fresh else self._kept, self.urls[node] + path
+        limit = aiohttp.ClientTimeout(total=max(self._timeout_s, long_s), sock_connect=self._timeout_s)
         try:
-            async with session.request(method, self.urls[node] + path, data=body, headers=headers) as response:
+            async with session.request(method, url, data=body, headers=headers, timeout=limit) as response:
                 content = await response.read()
                 status, answer = response.status, response.headers
         except (aiohttp.ClientError, TimeoutError, OSError) as error:
@@ -165,7 +166,14 @@ class Api:
         self.index = 0
 
     async def ask(
-        self, method: str, path: str, fields: Any = None, *, body: bytes | None = None, media: str = "application/json"
+        self,
+        method: str,
+        path: str,
+        fields: Any = None,
+        *,
+        body: bytes | None = None,
+        media: str = "application/json",
+        long_s: float = 0.0,
     ) -> Reply:
         """Sends `fields` as JSON, or `body` as it is. A repeated POST is carried out once. Raises Refused, NoAnswer."""
         content = body if fields is None else json.dumps(fields).encode()
@@ -177,7 +185,8 @@ class Api:
         if self.index:
             headers["Ledger-Index"] = str(self.index)
         reply = await self._connections.persist(
-            lambda node: self._connections.send(node, method, path, headers=headers, body=content), self._first
+            lambda node: self._connections.send(node, method, path, headers=headers, body=content, long_s=long_s),
+            self._first,
         )
         self.index = max(self.index, reply.index)
         return reply

@@ -1,6 +1,7 @@
 """The organiser: draft, roll, trustees, open, close, results."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from itertools import islice
 from typing import Any
 
 import msgspec
@@ -9,6 +10,11 @@ from ..ledger.format.base64url import b64, unb64
 from ..voting.question import Question
 from .api import Api
 from .waiting import until
+
+ROLL_PIECE = 2000
+"""So many voters go into one request, which then takes a second or two."""
+OPENING_S = 300.0
+"""A million voters take about a minute. To ask another node meanwhile would begin it all again."""
 
 
 class Organiser:
@@ -27,14 +33,32 @@ class Organiser:
         """Changes the given fields of a draft. Returns the election."""
         return await self._ask("PATCH", election, "", dict(fields))
 
-    async def upload_roll(self, election: bytes, voters: Iterable[str] | Mapping[str, int]) -> dict[str, Any]:
-        """Adds voters by address, with their weights or with 1 each. Answers with a RollAnswer."""
-        weights = voters.items() if isinstance(voters, Mapping) else ((address, 1) for address in voters)
-        lines = "".join(["email,weight\n", *(f"{address},{weight}\n" for address, weight in weights)])
-        return await self.upload_csv(election, lines.encode())
+    async def upload_roll(
+        self,
+        election: bytes,
+        voters: Iterable[str] | Mapping[str, int],
+        told: Callable[[int], None] = lambda sent: None,
+    ) -> dict[str, Any]:
+        """Adds any number of voters by address, with their weights or with 1 each. `told` hears how many were sent.
+
+        Returns {accepted, already, refused: [{line, value, reason}], roll_size}; `line` counts the voters from 1. After
+        an error the first voters may be on the roll. To send them again does no harm.
+        """
+        left = iter(voters.items() if isinstance(voters, Mapping) else ((address, 1) for address in voters))
+        whole: dict[str, Any] = {"accepted": 0, "already": 0, "refused": []}
+        sent = 0
+        while (piece := list(islice(left, ROLL_PIECE))) or "roll_size" not in whole:
+            listed = [{"email": address, "weight": weight} for address, weight in piece]
+            answer = await self._ask("POST", election, "/roll", {"voters": listed})
+            whole["accepted"] += answer["accepted"]
+            whole["already"] += answer["already"]
+            whole["refused"] += [one | {"line": sent + one["line"]} for one in answer["refused"]]
+            whole["roll_size"] = answer["roll_size"]
+            told(sent := sent + len(piece))
+        return whole
 
     async def upload_csv(self, election: bytes, lines: bytes) -> dict[str, Any]:
-        """As `upload_roll`, with the lines of a file: an address, and perhaps a weight."""
+        """Sends a short file as it is, in one request. Answers with a RollAnswer."""
         return await self._ask("POST", election, "/roll", body=lines, media="text/csv")
 
     async def mail(self, election: bytes, kind: str) -> dict[str, Any]:
@@ -59,7 +83,7 @@ class Organiser:
 
     async def open(self, election: bytes) -> dict[str, Any]:
         """Freezes the roll and the questions, and starts the voting. Returns the election."""
-        return await self._ask("POST", election, "/open", {})
+        return await self._ask("POST", election, "/open", {}, long_s=OPENING_S)
 
     async def close(self, election: bytes) -> dict[str, Any]:
         """Ends the voting. Returns the election."""

@@ -12,6 +12,8 @@ from ..ledger.format import rsa
 from ..ledger.format.entry import Entry, parse
 from ..ledger.format.frame import frame_hash, read_u32, u32
 from ..ledger.format.proof import CompactRange
+from ..ledger.turns import take_turn
+from ..mail.roll import MOST_WEIGHTS
 from ..projections import node_keys, queries, rolls
 from ..projections.private import PrivateReader
 from ..projections.rows import Connection
@@ -22,7 +24,6 @@ from ..voting.definition import ListedTrustee, Registrar, Roll, encode_definitio
 from ..voting.draft import ElectionDraft, decode_draft, define
 from ..voting.trustee import node_name
 from .problems import Refused
-from .roll_file import MOST_WEIGHTS
 from .services import Services
 
 PART = 5000
@@ -60,6 +61,7 @@ async def read_leaves(private: PrivateReader, connection: Connection, election: 
     leaves = Leaves()
     async for voters in rolls.everybody(connection, election):
         addresses = await private.addresses(connection, {(added_at, voter) for voter, _, added_at in voters})
+        await take_turn()
         for voter, weight, added_at in voters:
             address, salt = addresses[added_at, voter]
             leaves.add(voter, weight, salt, address)

@@ -185,7 +185,7 @@ def _time_of(header: bytes) -> datetime | None:
 
 
 NDJSON = "application/x-ndjson"
-NAMES_AT_ONCE = 2000
+NAMES_AT_ONCE = 1000
 Prefix = Annotated[str, matching("^[01]{0,64}$", "bits, each 0 or 1")]
 """Asks only for ballots whose names begin with these bits. At most as many bits as the election's `bucket_bits` are
 allowed. So voters find their own ballot among some hundred others, and the node does not learn which one it is.

@@ -16,6 +16,7 @@ from ..ledger.format.frame import read_u64, u64
 from ..ledger.store.vault import Vault
 from ..ledger.turns import in_turns, take_turn
 from ..mail.address import normal_address
+from ..mail.roll import RefusedLine
 from ..projections import mail_views, queries, rolls
 from ..voting import commands as c
 from ..voting.decisions.roll import MOST_VOTERS
@@ -24,7 +25,7 @@ from .elections import own_election
 from .limits import Limit
 from .parse import B64, CSV, JSON, Input, PageSize, Text, b64_pattern, charset, encode, matching, media_type, read_body
 from .problems import Refused
-from .roll_file import PackedUpload, RefusedLine, RollBody, check_weights, read_packed
+from .roll_file import PackedUpload, RollBody, check_weights, read_packed
 from .services import Routes, Services, derive_id
 
 LARGE_BYTES = 128 << 10
@@ -71,7 +72,9 @@ class Roll(Routes):
         upload = await self._read(req)
         if row.eid is None and row.roll_size + upload.size > MOST_VOTERS:
             raise Refused("RollTooLarge", f"an election opens with at most {MOST_VOTERS} voters")
-        check_weights(upload.weights | await self._ask(rolls.weights, election))
+        # A long list comes in many requests. Most of them bring no new weight, and need not read the whole roll.
+        if not upload.weights <= await self._ask(rolls.weights, election, rolls.READ_AT_ONCE):
+            check_weights(upload.weights | await self._ask(rolls.weights, election))
         known, refused = 0, list[RefusedLine]()
         for number, part in enumerate(upload.parts()):
             await take_turn()

@@ -15,7 +15,7 @@ from ..voting.fold import fold
 from ..voting.tables import TABLES, Change, Clear, Key, Put, Row, merge
 from .kept import KeptRows, Place, query
 
-KEEP_ROWS = 10_000
+KEEP_ROWS = 2000
 
 
 class Facts(KeptRows):

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Set
 from ..ledger.format.entry import SALT_BYTES, Entry, EntryError, decode_map, parse
 from ..ledger.format.frame import u64
 from ..ledger.store.vault import Vault
+from ..ledger.turns import take_turn
 from ..voting.events import P, PrivateAddress, PrivateAddresses, read_private
 from .rows import Connection, select
 
@@ -31,13 +32,14 @@ class PrivateReader:
     ) -> dict[tuple[int, bytes], tuple[str, bytes]]:
         """(address, salt) of each (entry, voter), as far as the entries still have them."""
         indexes = sorted({index for index, _ in wanted})
-        return {
-            (index, voter): (address, salt)
-            for start in range(0, len(indexes), ROLLS_AT_ONCE)
-            for index, entry in (await self.entries(connection, indexes[start : start + ROLLS_AT_ONCE])).items()
-            for voter, _tag, address, salt in addresses_in(entry)
-            if (index, voter) in wanted
-        }
+        found = {}
+        for start in range(0, len(indexes), ROLLS_AT_ONCE):
+            for index, entry in (await self.entries(connection, indexes[start : start + ROLLS_AT_ONCE])).items():
+                await take_turn()
+                for voter, _tag, address, salt in addresses_in(entry):
+                    if (index, voter) in wanted:
+                        found[index, voter] = address, salt
+        return found
 
     async def entries(self, connection: Connection, indexes: Iterable[int]) -> dict[int, Entry]:
         """Those of the entries that have a private part, with it. Raises EntryError, VaultError."""

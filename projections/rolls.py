@@ -8,7 +8,7 @@ from psycopg.rows import tuple_row
 
 from .rows import Connection, column, fetch, first, select
 
-READ_AT_ONCE = 1000
+READ_AT_ONCE = 500
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,10 +73,11 @@ async def taken_off(connection: Connection, election: bytes, tags: Sequence[byte
     return {tag: voter for tag, voter, weight, _ in await _tagged(connection, election, tags) if weight is None}
 
 
-async def weights(connection: Connection, election: bytes) -> set[int]:
-    """The weights that occur on the roll."""
-    query = "select distinct weight from roll where election = %b and weight is not null"
-    return set(await column(connection, query, (election,)))
+async def weights(connection: Connection, election: bytes, most: int | None = None) -> set[int]:
+    """The weights that occur on the roll. With `most` it looks only at so many voters."""
+    query = """select distinct weight
+               from (select weight from roll where election = %b and weight is not null limit %b::bigint) as looked"""
+    return set(await column(connection, query, (election, most)))
 
 
 async def issued_weights(connection: Connection, election: bytes) -> dict[int, int]:

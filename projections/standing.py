@@ -22,7 +22,7 @@ from .rows import Connection
 
 log = logging.getLogger("ballot.rules")
 
-KEEP_ROWS = 10_000
+KEEP_ROWS = 2000
 KEEP_CHECKED = 4000
 
 

@@ -70,6 +70,18 @@ def test_many_short_steps_and_waiting_are_nothing(caplog: pytest.LogCaptureFixtu
     assert held(caplog, work) == []
 
 
+def test_short_steps_before_a_step_do_not_make_it_a_long_one(caplog: pytest.LogCaptureFixture) -> None:
+    async def work() -> None:
+        for _ in range(5):
+            for _ in range(14):
+                compute(0.002)
+                await asyncio.sleep(0)
+            compute(LIMIT_S - 0.007)
+            await asyncio.sleep(0)
+
+    assert held(caplog, work) == []
+
+
 def told(ms: int = 90, waited_ms: int = 0, where: str = "tally.py:7 count < jobs.py:9 run") -> dict[str, Any]:
     return {"ms": ms, "waited_ms": waited_ms, "where": where}
 

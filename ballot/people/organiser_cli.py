@@ -1,8 +1,10 @@
 """`ballot organiser`: holds an election from the command line."""
 
+import asyncio
 import ssl
-from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager
+import sys
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
+from contextlib import asynccontextmanager, contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -10,9 +12,10 @@ import click
 
 from ..client.account import Account
 from ..client.api import Api, Connections, Refused
-from ..client.organiser import Organiser
+from ..client.organiser import ROLL_PIECE, Organiser
 from ..client.voter import NotReady
 from ..ledger.format.base64url import unb64
+from ..mail.roll import MOST_WEIGHTS, read_roll
 from ..replay.options import as_json
 from .election_file import EXAMPLE, read_election, result_sheet, winners
 from .prompts import (
@@ -47,7 +50,11 @@ async def organising(
             account = Account(Api(connections), email, "", ask_code)
             await _sign_in(account, wallet, password_file)
             wallet.keep(nodes=nodes, ca=ca, email=email, login=account.kept)
-            yield Organiser(account.api)
+            staying = asyncio.create_task(account.stay(lambda: wallet.keep(login=account.kept)))
+            try:
+                yield Organiser(account.api)
+            finally:
+                staying.cancel()
 
 
 async def _sign_in(account: Account, wallet: Wallet, password_file: Path | None) -> None:
@@ -146,16 +153,31 @@ def roll(election: bytes, file: Path, **options: Any) -> None:
 
     FILE has one address on each line. If somebody has more than one vote, write a comma and the number after the
     address. `-` reads standard input. Refused lines are printed with the reason; correct them and run the command
-    again. Divide a file of more than 8 MiB, and run the command for each part.
+    again. A hundred thousand voters take about a minute. If it is interrupted, run it again: nobody is added twice.
     """
 
     async def work(at: Organiser) -> dict[str, Any]:
-        answer = await at.upload_csv(election, _bytes(file))
-        for line in answer["refused"]:
-            tell(f"line {line['line']}: {line['reason']}: {line['value']}")
-        return {"accepted": answer["accepted"], "refused": len(answer["refused"]), "roll": answer["roll_size"]}
+        upload = read_roll(_bytes(file))
+        if len(set(upload.voters.values())) > MOST_WEIGHTS:  # A server would notice it only half way.
+            raise NotReady(f"nobody was added: an election has at most {MOST_WEIGHTS} different weights")
+        with _progress(len(upload.voters)) as told:
+            answer = await at.upload_roll(election, upload.voters, told)
+        lines = list(upload.lines.values())
+        for one in answer["refused"]:
+            upload.refuse(*lines[int(one["line"]) - 1], one["reason"])
+        for refused in sorted(upload.refused, key=lambda refused: refused.line):
+            tell(f"line {refused.line}: {refused.reason}: {refused.value}")
+        return {"accepted": answer["accepted"], "refused": len(upload.refused), "roll": answer["roll_size"]}
 
     run(organising, work, options)
+
+
+@contextmanager
+def _progress(voters: int) -> Iterator[Callable[[int], None]]:
+    """Shows how many were sent, if that takes a while and somebody looks."""
+    is_hidden = voters <= ROLL_PIECE or not sys.stderr.isatty()
+    with click.progressbar(length=voters, label="sending", show_pos=True, file=sys.stderr, hidden=is_hidden) as bar:
+        yield lambda sent: bar.update(sent - bar.pos)
 
 
 @organiser.command("open", cls=ElectionCommand)

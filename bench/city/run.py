@@ -42,10 +42,6 @@ BATCH_MS = 100
 """Three nodes on a few cores: what they do once for many ballots leaves time for the voters."""
 ELECTION_MS = 600
 """The voters compute on the same cores, and a virtual machine may stand still for a moment."""
-MOST_AT_ONCE = 200_000
-"""Voters in one upload: a request has at most 8 MiB."""
-REFRESH_S = 300.0
-"""An access token is good for a quarter of an hour, and the organiser is needed all day."""
 
 _CODE = re.compile(rb"^Your code: (\d+)\r$", re.MULTILINE)
 
@@ -150,12 +146,12 @@ class Town:
         urls = [node.url for node in self.cluster.nodes]
         async with (
             await smtp.serve(self._post, self._mail_port),
-            Connections(urls, timeout_s=600.0, patience_s=900.0) as line,
+            Connections(urls) as line,  # With the time limits that people's own programs have.
         ):
             account = Account(Api(line), ORGANISER, PASSWORD, lambda _: self._codes.get())
             await account.register()
             await self.cluster.grant(ORGANISER, "organiser")
-            staying = asyncio.create_task(_stay(account))
+            staying = asyncio.create_task(account.stay())
             yield line, account.api
             staying.cancel()
 
@@ -180,9 +176,7 @@ class Town:
     async def _open(self, organiser: Organiser) -> bytes:
         with self._part("the roll uploaded"):
             election = await organiser.draft(self._sample.title, [self._sample.question])
-            for first in range(0, len(self._answers), MOST_AT_ONCE):
-                numbers = range(first, min(first + MOST_AT_ONCE, len(self._answers)))
-                await organiser.upload_roll(election, map(address_of, numbers))
+            await organiser.upload_roll(election, map(address_of, range(len(self._answers))))
         with self._part("opened: the roll frozen, keys made"):
             await organiser.open(election)
         return election
@@ -306,12 +300,6 @@ async def _until(come: Callable[[], Awaitable[bool]]) -> None:
         if time.monotonic() > deadline:
             raise TimeoutError("an hour was not enough")
         await asyncio.sleep(POLL_S)
-
-
-async def _stay(account: Account) -> None:
-    while True:
-        await asyncio.sleep(REFRESH_S)
-        await account.refresh()
 
 
 async def _mailed(organiser: Organiser, election: bytes) -> int:

@@ -29,7 +29,7 @@ log = logging.getLogger("ballot.queue")
 MAX_BATCH = 1000
 MAX_WAITING = 4 * MAX_BATCH
 PACE_S = 0.01
-FULL_BYTES = 16 << 10
+FULL_BYTES = 8 << 10
 """A command of this size is a batch by itself, like a part of a roll. To wait for others would save nothing."""
 
 

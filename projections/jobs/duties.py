@@ -21,8 +21,8 @@ from ...voting import commands as c
 from ..rows import Connection, column
 from .duty import POLL_S, Duty, Row
 
-CHUNK_BYTES = 200_000
-"""About a hundred ballots. The leader decides on a chunk in one step, which takes 60 µs a ballot."""
+CHUNK_BYTES = 100_000
+"""About fifty ballots. The leader decides on a chunk in one step."""
 OVERDUE_S = 10.0
 """So long one leader may take to open or to close an election."""
 LAST_NODE_S = 5.0

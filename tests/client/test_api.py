@@ -1,5 +1,6 @@
 """The HTTP client against a small real server: what is sent, what comes back as which exception."""
 
+import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack, asynccontextmanager
 from typing import Any
@@ -7,14 +8,15 @@ from typing import Any
 import pytest
 from aiohttp import web
 
-from ballot.client.api import Api, Connections, NoAnswer, Public, Refused
+from ballot.client.api import TIMEOUT_S, Api, Connections, NoAnswer, Public, Refused
+from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import unb64
 
 Handler = Callable[[web.Request], Awaitable[web.StreamResponse]]
 
 
 @asynccontextmanager
-async def to(*handlers: Handler, patience_s: float = 2.0) -> AsyncIterator[Connections]:
+async def to(*handlers: Handler, patience_s: float = 2.0, timeout_s: float = TIMEOUT_S) -> AsyncIterator[Connections]:
     """A line to one server a handler."""
     async with AsyncExitStack() as stack:
         urls = []
@@ -26,7 +28,7 @@ async def to(*handlers: Handler, patience_s: float = 2.0) -> AsyncIterator[Conne
             stack.push_async_callback(runner.cleanup)
             await web.TCPSite(runner, "127.0.0.1", 0).start()
             urls.append(f"http://127.0.0.1:{runner.addresses[0][1]}/")
-        yield await stack.enter_async_context(Connections(urls, patience_s=patience_s))
+        yield await stack.enter_async_context(Connections(urls, timeout_s=timeout_s, patience_s=patience_s))
 
 
 async def fine(request: web.Request) -> web.Response:
@@ -152,3 +154,15 @@ async def test_a_cast_goes_over_a_fresh_connection_and_says_nothing_of_its_sende
 def test_other_spellings_of_binary_values_are_refused(text: str) -> None:
     with pytest.raises(ValueError, match="base64url"):
         unb64(text)
+
+
+async def test_only_the_opening_of_an_election_may_take_longer_than_the_time_limit() -> None:
+    async def slow(request: web.Request) -> web.Response:
+        await asyncio.sleep(0.5)
+        return await fine(request)
+
+    async with to(slow, patience_s=0, timeout_s=0.2) as line:
+        organiser = Organiser(Api(line))
+        assert (await organiser.open(bytes(16)))["path"].endswith("/open")
+        with pytest.raises(NoAnswer, match="Timeout"):
+            await organiser.close(bytes(16))

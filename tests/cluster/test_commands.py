@@ -73,6 +73,10 @@ async def opened(town: Town, olga: Shell, voter: str, folder: Path) -> str:
     voters.write_text(f"{voter}\nrubbish\n")
     out, err = await olga.run("roll", name, str(voters), "--json")
     assert json.loads(out) == {"accepted": 1, "refused": 1, "roll": 1} and "line 2" in err
+    voters.write_text(f"Members\n\nE-Mail\nrubbish\n{voter}\n")
+    assert "line 5: the address is on the roll already" in (await olga.run("roll", name, str(voters)))[1]
+    voters.write_text("".join(f"w{weight}@example.org,{weight}\n" for weight in range(1, 66)))
+    assert "nobody was added" in (await olga.run("roll", name, str(voters), status=1))[1]
     assert await olga.json("open", name, "--yes") == {"status": "open", "invited": 1}
     assert (await olga.json("remind", name))["reminded"] == 1
     again = (await olga.run("remind", name, status=1))[1]

@@ -1,11 +1,16 @@
 """A roll of two thousand over HTTP, and every line that was refused."""
 
+import asyncio
 from typing import Any
 
 import pytest
 
+from ballot.client import account, organiser
+from ballot.client.api import Refused
+from ballot.http.roll import LARGE_BYTES
 from ballot.ledger.format.base64url import b64
 from tests.support.town import FRUIT, Town, refusal
+from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.cluster
 
@@ -65,3 +70,32 @@ async def test_a_roll_is_mended_voter_by_voter_and_grows_late_where_its_rules_sa
     await town.log().checkpoint(api.index)
     await town.organiser.upload_roll(election, ["late@mended.example", "gone@mended.example"])
     assert set(await listed()) == {f"{name}@mended.example" for name in ("ada", "bob", "gone", "late")}
+
+
+async def test_a_large_file_is_read_by_another_process_with_the_same_answers(town: Town) -> None:
+    election, name = await town.draft([]), "n" * (LARGE_BYTES // 100)
+    rows = "".join(f"{name},large{number}@example.org\n" for number in range(120))
+    answer = await town.organiser.upload_csv(election, f"name,email\n{rows}Bo,nobody\n".encode())
+    assert (answer["accepted"], answer["unread"], answer["refused"][0]["line"]) == (120, ["name"], 122)
+    with pytest.raises(Refused, match="both look like the email") as caught:
+        await town.organiser.upload_csv(election, f"e-mail,email\n{rows}".encode())
+    assert caught.value.refusal == "MalformedBody"
+
+
+async def test_a_long_list_is_sent_in_pieces_and_gets_one_answer(town: Town, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(organiser, "ROLL_PIECE", 2)
+    election, told = await town.draft([]), list[int]()
+    voters = ["a@pieces.example", "b@pieces.example", "nobody", "c@pieces.example", "A@pieces.example"]
+    answer = await town.organiser.upload_roll(election, voters, told.append)
+    assert (answer["accepted"], answer["already"], answer["roll_size"], told) == (3, 1, 3, [2, 4, 5])
+    assert [(one["line"], one["value"]) for one in answer["refused"]] == [(3, "nobody"), (5, "A@pieces.example")]
+
+
+async def test_a_login_is_renewed_during_long_work(town: Town, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(account, "RENEW_S", 0.01)
+    olga = await town.account("patient@example.org")
+    first, renewed = olga.refresh_token, asyncio.Event()
+    staying = asyncio.create_task(olga.stay(renewed.set))
+    await asyncio.wait_for(renewed.wait(), PATIENCE_S)
+    staying.cancel()
+    assert olga.refresh_token != first and (await olga.me())["email"] == olga.email

@@ -7,6 +7,9 @@ import { html, nothing } from "../ui/page.mjs";
 import { missing } from "./next.mjs";
 import { address } from "./route.mjs";
 
+/** A million voters take about a minute. To ask another node meanwhile would begin it all again. */
+const OPENING_MS = 300_000;
+
 const plain = (text) => text.trim().toLowerCase().replace(/\s+/g, " ");
 
 export class Screen {
@@ -103,7 +106,8 @@ export class Screen {
     const { desk } = this;
     if (plain(this.#typed) !== plain(desk.election.title)) return desk.refuse("typed", t("open.type.wrong"));
     const done = await desk.try(async () => {
-      desk.take(await api.post(`${desk.path}/open`, {}));
+      const patiently = { signal: AbortSignal.timeout?.(OPENING_MS) };
+      desk.take(await (await api.ask("POST", `${desk.path}/open`, {}, {}, patiently)).json());
       if (this.#invites) await api.post(`${desk.path}/mail`, { kind: "invitation" });
     });
     if (done || desk.election.status !== "draft") desk.go("live");
