@@ -86,7 +86,7 @@ def run_precinct(orders: Orders, line: Connection) -> None:
 
 async def _run(orders: Orders, told: Connection) -> Polled:
     codes = Codes(told)
-    async with Connections(orders.urls, timeout_s=60.0, patience_s=300.0) as line:
+    async with Connections(orders.urls) as line:
         precinct = Precinct(orders, line, codes, told)
         await precinct.open()
         waiting = iter(orders.voters[1:])
