@@ -36,6 +36,7 @@ class Hands:
         self.page = page
 
     async def reach(self, selector: str) -> None:
+        await self.page.wait_for_selector(selector, state="attached")  # The page may still be working.
         for _ in range(MOST_TABS):
             if await self.page.evaluate(WITHIN, selector):
                 return
