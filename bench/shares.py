@@ -14,7 +14,7 @@ from psycopg import AsyncConnection
 from ballot.ledger.format import rsa
 from ballot.lists.members import RollMember
 from ballot.local.cluster import Cluster
-from ballot.projections.blind.registrar_keys import BITS, RegistrarKey, store
+from ballot.schemes.blind.projections.registrar_keys import BITS, RegistrarKey, store
 from bench.report import show
 from tests.support.town import Town
 from tests.world.keys import quick_key

@@ -17,7 +17,7 @@ from playwright.async_api import Page
 
 from ballot.demo.crowd import each
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.voting.mixnet.definition import MixnetElection
+from ballot.schemes.mixnet.voting.definition import MixnetElection
 from bench.mixnet.ballots import quick_ballot
 from bench.processes import cpu_s
 from tests.stories.stage import Stage

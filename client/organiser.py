@@ -332,7 +332,7 @@ class Organiser:
         return await self._ask("GET", election, "/registrars")
 
     async def mixnet(self, election: bytes) -> dict[str, Any]:
-        """How far the trustees of a mix-net are. `client.mixnet.key` computes their fingerprints from it."""
+        """How far the trustees of a mix-net are. The scheme's `client.key` computes their fingerprints from it."""
         return await self._ask("GET", election, "/mixnet?consistency=linearizable")
 
     async def quorum(self, election: bytes) -> dict[str, Any]:

@@ -1,10 +1,9 @@
-"""What a ballot scheme gives a voter's program. Each has a folder here, whose `voting.py` has a `VOTING`."""
+"""What a ballot scheme gives a voter's program. It is the `SCHEME` of the scheme's `client`."""
 
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from functools import cache
-from importlib import import_module
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from ..ledger.format.base64url import b64
@@ -12,6 +11,7 @@ from ..voting.counting import Choice
 from ..voting.cryptography.ed25519 import SigningKey
 from ..voting.definitions.definition import Definition
 from ..voting.election.messages import Event
+from ..voting.scheme import scheme_part
 from .api import Api, Refused, Reply
 from .wallet import Secrets
 
@@ -105,6 +105,5 @@ def _record(election: TrustedElection, ballot: bytes) -> Secrets:
 
 @cache
 def voting_named(scheme: str) -> SchemeVoting:
-    """A scheme is imported on demand, because it builds on the modules that ask for it."""
-    voting: SchemeVoting = import_module(f".{scheme}.voting", __package__).VOTING
+    voting: SchemeVoting = scheme_part(scheme, "client")
     return voting

@@ -11,7 +11,7 @@ from ..client.api import Refused
 from ..ledger.format import rsa
 from ..ledger.format.base64url import b64
 from ..ledger.format.frame import frame
-from ..voting.blind.ballot import Ballot, cast_frame, parse_ballot
+from ..schemes.blind.voting.ballot import Ballot, cast_frame, parse_ballot
 from .cluster import QUESTION, TITLE, DrillCluster
 from .record import Recorder, Step, expect
 

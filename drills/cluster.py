@@ -10,8 +10,6 @@ from redis.asyncio import Redis
 
 from ..client.account import Account
 from ..client.api import Api, Connections, NoAnswer, Public, Refused, Reply
-from ..client.blind import board
-from ..client.blind.ballot import begin, seal_ballot
 from ..client.log import Log
 from ..client.organiser import Organiser
 from ..client.trust import Trust
@@ -23,6 +21,8 @@ from ..ledger.client import LedgerClient
 from ..ledger.format import rsa
 from ..ledger.format.base64url import b64
 from ..ledger.format.entry import Entry
+from ..schemes.blind.client import board
+from ..schemes.blind.client.ballot import begin, seal_ballot
 from ..voting import commands as c
 from ..voting.definitions.question import Question
 from .mailbox import DOMAIN, DrillMailbox

@@ -17,7 +17,7 @@ from ..client.waiting import same_entry, until
 from ..ledger.errors import Unavailable
 from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.entry import parse
-from ..voting.blind.ballot import parse_ballot
+from ..schemes.blind.voting.ballot import parse_ballot
 from .cluster import PATIENCE_S, QUESTION, TITLE, DrillCluster
 from .record import Failed, Recorder, expect
 

@@ -14,6 +14,7 @@ from typing import Any, cast
 import msgspec
 from falcon.asgi import App, Request, Response
 
+from ..voting.scheme import SCHEME_NAMES, import_from_scheme
 from .deps import Deps
 from .pages import static
 from .plumbing import metrics, middleware, openapi, problems
@@ -25,7 +26,6 @@ from .routes import (
     agenda,
     attachments,
     attendance,
-    blind,
     branding,
     codes,
     committee,
@@ -45,7 +45,6 @@ from .routes import (
     mail,
     meetings,
     minutes,
-    mixnet,
     opening,
     own_proxies,
     pages,
@@ -58,7 +57,6 @@ from .routes import (
     trustees,
     voters,
 )
-from .routes.open import ROUTES as NAMED_ROUTES
 from .services import Routes, Services
 from .signin import auth, organisation, personal_link, roles, users, voting_code
 
@@ -72,9 +70,7 @@ ROUTES: tuple[type[Routes], ...] = (
     *(committee.Committees, voting_code.VotingCodeAuth, personal_link.PersonalLinkAuth, codes.VotingCodes),
     *(elections.Elections, attachments.Attachments, opening.OpeningAndClosing),
     *(roll.Roll, voters.Voters, mail.Mailing, letters.Letters, trustees.Trustees),
-    *blind.ROUTES,
-    *mixnet.ROUTES,
-    *NAMED_ROUTES,
+    *(routes for name in SCHEME_NAMES for routes in import_from_scheme(name, "routes").ROUTES),
     *(corrections.Corrections, count.Count, reminders.Reminders),
     *(results.Results, results.Turnout),
     *(events.ElectionEvents, pages.Nodes, ledger.Log, ledger.Export, ledger.StateDigest),

@@ -1,13 +1,12 @@
-"""What a ballot scheme does on a node, beside its rules. Each has a folder here, whose `scheme.py` has a `SCHEME`."""
+"""What a ballot scheme does on a node, beside its rules. It is the `SCHEME` of the scheme's `projections`."""
 
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from functools import cache
-from importlib import import_module
-from typing import TYPE_CHECKING, Any, ClassVar, LiteralString, Protocol, get_args
+from typing import TYPE_CHECKING, Any, ClassVar, LiteralString, Protocol
 
-from ..voting.scheme import DEFAULT_SCHEME, SchemeName
+from ..voting.scheme import DEFAULT_SCHEME, SCHEME_NAMES, scheme_part
 from .rows import Connection, column
 
 if TYPE_CHECKING:
@@ -74,13 +73,12 @@ class NodeScheme(ABC):
 
 @cache
 def node_scheme(name: str) -> NodeScheme:
-    """A scheme is imported on demand, because it builds on the modules that ask for it."""
-    scheme: NodeScheme = import_module(f".{name}.scheme", __package__).SCHEME
+    scheme: NodeScheme = scheme_part(name, "projections")
     return scheme
 
 
 def node_schemes() -> list[NodeScheme]:
-    return [node_scheme(name) for name in get_args(SchemeName)]
+    return [node_scheme(name) for name in SCHEME_NAMES]
 
 
 async def node_scheme_of(connection: Connection, election: bytes) -> NodeScheme:

@@ -4,8 +4,8 @@ import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from ..voting.blind.trustee import key_problem
-from ..voting.mixnet.ceremony import ENROLMENT_BYTES
+from ..schemes.blind.voting.trustee import key_problem
+from ..schemes.mixnet.voting.ceremony import ENROLMENT_BYTES
 from ..voting.scheme import DEFAULT_SCHEME, SchemeName
 from .rows import Connection, column, fetch
 

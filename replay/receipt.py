@@ -18,6 +18,7 @@ from ..ledger.format.receipt import Receipt, ReceiptError, verify
 from ..ledger.format.receipt import parse as parse_receipt
 from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.succession import CHANGES, Succession, SuccessionError, UnsignedRecovery
+from ..schemes.mixnet.audit.receipt import InputTrail
 from ..voting.events import (
     BallotCast,
     BallotsPublished,
@@ -28,7 +29,6 @@ from ..voting.events import (
 )
 from .audit.chain import read_header
 from .audit.logtree import LogTree
-from .audit.mixnet.receipt import InputTrail
 from .audit.scratch import Scratch
 from .audit.succession import Follower
 from .consistency import Older, RootAt, check_older, refused_as

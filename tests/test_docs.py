@@ -41,7 +41,8 @@ def test_the_map_has_every_folder_above_those_that_it_imports() -> None:
     for indent, name in re.findall(r"^( *)(\w+)/  ", (ROOT / "docs" / "architecture.md").read_text(), re.MULTILINE):
         path = [*path[: len(indent) // 2], name]
         drawn.append("/".join(path))
-    assert set(drawn) == {"web", *(path.parent.relative_to(ROOT).as_posix() for path in product_code())}
+    folders = {path.parent.relative_to(ROOT).parts for path in product_code()}
+    assert set(drawn) == {"web", *("/".join(parts[:2] if parts[0] == "schemes" else parts) for parts in folders)}
     [layers, *_] = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["importlinter"]["contracts"]
     depths = {name: depth for depth, line in enumerate(layers["layers"]) for name in re.findall(r"\w+", line)}
     in_the_map = [depths[name] for folder in drawn if (name := folder.removeprefix("ballot/")) in depths]

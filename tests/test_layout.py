@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parents[1]
-FOLDERS = ["client", "drills", "http", "ledger", "lists", "mail", "projections", "replay", "voting"]
+FOLDERS = ["client", "drills", "http", "ledger", "lists", "mail", "projections", "replay", "schemes", "voting"]
 PACKED = sorted([*FOLDERS, "web"])
 """What an installed package has too: `web` holds no Python, but the pages that every node serves."""
 
@@ -26,7 +26,11 @@ EFFECTS = {
     *("socket", "ssl", "subprocess", "sys", "tempfile", "threading", "time", "urllib", "uvloop"),
 }
 CHANCE = {"os", "secrets"}
-MAY_DRAW_RANDOM_BYTES = {"ballot.voting.blind.signatures", "ballot.voting.blind.envelope", "ballot.voting.mixnet.group"}
+MAY_DRAW_RANDOM_BYTES = {
+    "ballot.schemes.blind.voting.signatures",
+    "ballot.schemes.blind.voting.envelope",
+    "ballot.schemes.mixnet.voting.group",
+}
 IMPURE_CALLS = {
     *("open", "print", "input", "uuid.uuid1", "uuid1", "uuid.uuid4", "uuid4"),
     *("datetime.now", "datetime.utcnow", "datetime.today", "date.today"),
@@ -159,13 +163,16 @@ def test_raft_is_pure(path: Path) -> None:
     assert effects(path, EFFECTS | CHANCE) == []
 
 
-@pytest.mark.parametrize("path", sources("voting"), ids=module_name)
+RULES = sources("voting") + sorted(ROOT.glob("schemes/*/voting/*.py"))
+
+
+@pytest.mark.parametrize("path", RULES, ids=module_name)
 def test_voting_is_pure(path: Path) -> None:
     assert effects(path, EFFECTS) == []
 
 
 def test_chance_enters_voting_only_where_cryptography_needs_it() -> None:
-    drawing = {module_name(path) for path in sources("voting") if imported(path) & CHANCE}
+    drawing = {module_name(path) for path in RULES if imported(path) & CHANCE}
     assert drawing <= MAY_DRAW_RANDOM_BYTES
 
 
@@ -182,8 +189,9 @@ def setup_cfg() -> configparser.ConfigParser:
 
 
 def package_folders() -> dict[str, str]:
-    """Import name to folder of every package on disk, nested ones included."""
-    folders = {path.parent for folder in FOLDERS for path in sources(folder)} | {ROOT / name for name in PACKED}
+    """Import name to folder of every package on disk, nested ones included. `schemes` is packed whole."""
+    folders = {path.parent for folder in FOLDERS if folder != "schemes" for path in sources(folder)}
+    folders |= {ROOT / name for name in PACKED}
     relative = sorted(folder.relative_to(ROOT) for folder in folders)
     return {".".join(("ballot", *folder.parts)): folder.as_posix() for folder in relative}
 

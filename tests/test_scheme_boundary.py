@@ -6,7 +6,7 @@ from functools import cache
 from typing import get_args
 
 from ballot.voting import commands, events
-from ballot.voting.scheme import SchemeName
+from ballot.voting.scheme import SchemeName, scheme_part
 from ballot.voting.state import TABLES
 from tests.test_layout import ROOT, imported, product_code, tree
 
@@ -15,7 +15,7 @@ FOR_ONE_SCHEME = ("ballot/aliases/", "ballot/demo/", "drills/", "web/protocol/")
 """Earlier names, and programs that hold an election of a scheme that they choose."""
 MAY_KNOW_A_SCHEME = {
     # They list the schemes.
-    *("voting/commands.py", "voting/events.py", "http/app.py", "replay/audit/preparation.py"),
+    *("voting/commands.py", "voting/events.py"),
     *(f"web/lib/scheme/{name}.mjs" for name in ("audit", "definition", "voter")),
     "web/trustee/schemes.mjs",
     # Commands and screens for a scheme's trustees and keys.
@@ -30,7 +30,7 @@ MAY_KNOW_A_SCHEME = {
     *(f"http/views/{name}.py" for name in ("election_status", "elections", "ledger", "named_votes", "results")),
     *("http/plumbing/problems.py", "projections/queries.py", "projections/trustees.py"),
     "http/signin/users.py",  # An account's voting files go with it.
-    "http/actions/mixnet/trustees.py",  # It drops a key that was enrolled while the draft had another scheme.
+    "schemes/mixnet/actions/trustees.py",  # It drops a key that was enrolled while the draft had another scheme.
     "replay/receipt.py",  # A receipt comes without its election's definition.
     *("replay/audit/earlier.py", "web/lib/audit/earlier.mjs"),  # Earlier logs and programs had only one scheme.
     *("web/check/worker.mjs", "web/lib/audit/state.mjs"),  # The mix-net's workers.
@@ -88,15 +88,13 @@ def test_only_the_listed_files_know_a_scheme_from_outside_its_folder():
     assert sorted(trespassers() - MAY_KNOW_A_SCHEME) == []
 
 
-def test_every_scheme_has_the_modules_that_are_imported_by_its_name():
-    modules = ["voting/{}/scheme", "voting/{}/tables", "voting/{}/life_cycle", "projections/{}/scheme"]
-    modules += ["http/actions/{}/scheme", "client/{}/voting"]
-    wanted = [f"{module.format(scheme)}.py" for scheme in SCHEMES for module in modules]
-    assert [path for path in wanted if not (ROOT / path).exists()] == []
+def test_every_scheme_has_the_parts_that_are_imported_by_its_name():
+    layers = ("voting", "projections", "actions", "audit", "client")
+    assert all(scheme_part(scheme, layer) for scheme in SCHEMES for layer in layers)
 
 
 def test_an_import_an_event_and_a_table_of_a_scheme_are_all_noticed():
-    assert known_to_python(ROOT / "replay/audit/preparation.py") == set(SCHEMES)
+    assert known_to_python(ROOT / "voting/events.py") == set(SCHEMES)
     assert known_to_python(ROOT / "replay/audit/earlier.py") == {"blind"}
     assert known_to_python(ROOT / "projections/queries.py") == {"blind", "mixnet"}
     assert known_to_javascript(ROOT / "web/lib/scheme/voter.mjs") == set(SCHEMES)

@@ -8,12 +8,19 @@ from operator import or_
 
 import msgspec
 
-from .blind.board import AttestBoard, EndEpoch, PublishBallots, RejectBoard
-from .blind.casting import CastBallot, ClaimUnused, IssueCredential
-from .blind.erasing import EraseCasts
-from .blind.lost_keys import LoseTrusteeKey
-from .blind.release import PublishSeeds, ReleaseTrusteeKey
-from .blind.trustee_keys import EnrolTrustee, OfferTrusteeKey
+from ..schemes.blind.voting.board import AttestBoard, EndEpoch, PublishBallots, RejectBoard
+from ..schemes.blind.voting.casting import CastBallot, ClaimUnused, IssueCredential
+from ..schemes.blind.voting.erasing import EraseCasts
+from ..schemes.blind.voting.lost_keys import LoseTrusteeKey
+from ..schemes.blind.voting.release import PublishSeeds, ReleaseTrusteeKey
+from ..schemes.blind.voting.trustee_keys import EnrolTrustee, OfferTrusteeKey
+from ..schemes.mixnet.voting.casting import CastMixBallot
+from ..schemes.mixnet.voting.counting import AttestMixStep, SendMixPart, StartMix
+from ..schemes.mixnet.voting.ending import CancelInterrupted, EraseServersKey, LoseMixKey
+from ..schemes.mixnet.voting.enrolling import DropMixKey, EnrolMixTrustee
+from ..schemes.mixnet.voting.key_making import ConfirmKey, DealKey, DisputeDeal, StartCeremony
+from ..schemes.open.voting.casting import CastNamedBallot
+from ..schemes.open.voting.publishing import EraseNamedBallots, PublishNamedBallots
 from .election.accounts import ChangePassword, GrantRole, RegisterUser, WithdrawRole
 from .election.agenda import WriteAgenda
 from .election.annulment import AnnulVote
@@ -49,13 +56,6 @@ from .election.trustees import InviteTrustee, WithdrawTrustee
 from .election.vote_opening import CallRoll, OpenMeetingVote
 from .election.voting_codes import GiveCodes
 from .election.withdrawals import WithdrawCandidate
-from .mixnet.casting import CastMixBallot
-from .mixnet.counting import AttestMixStep, SendMixPart, StartMix
-from .mixnet.ending import CancelInterrupted, EraseServersKey, LoseMixKey
-from .mixnet.enrolling import DropMixKey, EnrolMixTrustee
-from .mixnet.key_making import ConfirmKey, DealKey, DisputeDeal, StartCeremony
-from .open.casting import CastNamedBallot
-from .open.publishing import EraseNamedBallots, PublishNamedBallots
 
 _decoder = msgspec.msgpack.Decoder(reduce(or_, Command.__subclasses__()))
 

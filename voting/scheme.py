@@ -1,6 +1,6 @@
 """What a ballot scheme does. A scheme is the way from a voter's choice to a plain ballot.
 
-Each scheme is a folder beside this module, and an election's definition names the one that it uses. A scheme has:
+Each scheme is a folder in `schemes/`, and an election's definition names the one that it uses. Its `voting` has:
 
 - **Its part of the definition**, such as keys: a subclass of `Definition`.
 - **Its own topics in the rule book**, which check a ballot and a trustee's part. Their events name the scheme in
@@ -20,6 +20,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable
 from functools import cache
 from importlib import import_module
+from types import ModuleType
 from typing import TYPE_CHECKING, Any, Generic, Literal, TypeVar, get_args
 
 from msgspec import UNSET, UnsetType
@@ -33,7 +34,8 @@ if TYPE_CHECKING:
     from .state import Change, Place, View
 
 SchemeName = Literal["blind", "mixnet", "open"]
-"""Each is also the name of a folder, whose `scheme.py` has a `SCHEME`."""
+"""Each is also the name of a folder in `schemes/`."""
+SCHEME_NAMES: tuple[SchemeName, ...] = get_args(SchemeName)
 DEFAULT_SCHEME: SchemeName = "blind"
 """Drafts, definitions and tables leave this one out."""
 
@@ -99,22 +101,33 @@ class Scheme(ABC, Generic[D]):
         """The ballots cannot be opened, so giving the election up hides no result."""
 
 
+def import_from_scheme(name: str, module: str) -> ModuleType:
+    """Raises LookupError. A scheme is imported on demand, because it builds on the modules that ask for it."""
+    if name not in SCHEME_NAMES:
+        raise LookupError(f"the ballot scheme {name!r} is not known")
+    return import_module(f"..schemes.{name}.{module}", __package__)
+
+
 def import_from_schemes(module: str) -> None:
     """Imports this module of every scheme, so that it adds its part to a common table."""
-    for name in get_args(SchemeName):
-        import_module(f".{name}.{module}", __package__)
+    for name in SCHEME_NAMES:
+        import_from_scheme(name, f"voting.{module}")
+
+
+def scheme_part(name: str, layer: str) -> Any:
+    """The `SCHEME` with which a scheme serves a layer. It is in the module `layer`, or in that package's `scheme`."""
+    module = import_from_scheme(name, layer)
+    return (import_from_scheme(name, f"{layer}.scheme") if hasattr(module, "__path__") else module).SCHEME
 
 
 @cache
 def scheme_named(name: str) -> Scheme[Any]:
-    """Raises LookupError. A scheme is imported on demand, because it builds on the modules that ask for it."""
-    if name not in get_args(SchemeName):
-        raise LookupError(f"the ballot scheme {name!r} is not known")
-    scheme: Scheme[Any] = import_module(f".{name}.scheme", __package__).SCHEME
+    """Raises LookupError."""
+    scheme: Scheme[Any] = scheme_part(name, "voting")
     return scheme
 
 
 def vote_kinds() -> frozenset[str]:
     """The kinds of all entries with which voters vote, in any scheme."""
-    schemes = map(scheme_named, get_args(SchemeName))
+    schemes = map(scheme_named, SCHEME_NAMES)
     return frozenset(kind for scheme in schemes for kind in (*scheme.reserving_kinds, scheme.cast_kind))

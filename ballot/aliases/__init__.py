@@ -18,11 +18,12 @@ MODULES = {
     "ballot.voting.sheet": "ballot.lists.sheet",
     "ballot.voting.command": "ballot.voting.commands",
     "ballot.voting.event": "ballot.voting.events",
-    "ballot.voting.envelope": "ballot.voting.blind.envelope",
+    "ballot.voting.blind": "ballot.schemes.blind.voting.signatures",
+    "ballot.voting.envelope": "ballot.schemes.blind.voting.envelope",
     "ballot.voting.keycheck": "ballot.voting.cryptography.keycheck",
-    "ballot.voting.oaep": "ballot.voting.blind.oaep",
-    "ballot.voting.primitives": "ballot.voting.blind.primitives",
-    "ballot.voting.shamir": "ballot.voting.blind.shamir",
+    "ballot.voting.oaep": "ballot.schemes.blind.voting.oaep",
+    "ballot.voting.primitives": "ballot.schemes.blind.voting.primitives",
+    "ballot.voting.shamir": "ballot.schemes.blind.voting.shamir",
     "ballot.voting.definition": "ballot.voting.definitions.definition",
     "ballot.voting.document": "ballot.voting.definitions.document",
     "ballot.voting.draft": "ballot.voting.definitions.draft",
@@ -31,15 +32,15 @@ MODULES = {
     "ballot.voting.looks": "ballot.voting.definitions.looks",
     "ballot.voting.moment": "ballot.voting.definitions.moment",
     "ballot.voting.question": "ballot.voting.definitions.question",
-    "ballot.voting.cryptography.blind": "ballot.voting.blind.signatures",
-    "ballot.voting.cryptography.envelope": "ballot.voting.blind.envelope",
-    "ballot.voting.cryptography.oaep": "ballot.voting.blind.oaep",
-    "ballot.voting.cryptography.shamir": "ballot.voting.blind.shamir",
-    "ballot.voting.cryptography.primitives": "ballot.voting.blind.primitives",
-    "ballot.voting.ballot": "ballot.voting.blind.ballot",
-    "ballot.voting.registrars": "ballot.voting.blind.registrars",
-    "ballot.client.board": "ballot.client.blind.board",
-    "ballot.client.meeting_trustee": "ballot.client.blind.meeting_trustee",
+    "ballot.voting.cryptography.blind": "ballot.schemes.blind.voting.signatures",
+    "ballot.voting.cryptography.envelope": "ballot.schemes.blind.voting.envelope",
+    "ballot.voting.cryptography.oaep": "ballot.schemes.blind.voting.oaep",
+    "ballot.voting.cryptography.shamir": "ballot.schemes.blind.voting.shamir",
+    "ballot.voting.cryptography.primitives": "ballot.schemes.blind.voting.primitives",
+    "ballot.voting.ballot": "ballot.schemes.blind.voting.ballot",
+    "ballot.voting.registrars": "ballot.schemes.blind.voting.registrars",
+    "ballot.client.board": "ballot.schemes.blind.client.board",
+    "ballot.client.meeting_trustee": "ballot.schemes.blind.client.meeting_trustee",
     "ballot.client.earlier": "ballot.aliases.client",
     "ballot.client.claims": "ballot.aliases.client",
     "ballot.ledger.checkpoint": "ballot.ledger.format.checkpoint",
@@ -69,11 +70,7 @@ def _moved(home: str, names: str) -> dict[str, str]:
 
 
 NAMES = {
-    "ballot.voting.blind": {
-        **_moved("ballot.voting.blind.signatures", "PREFIX_BYTES SALT_BYTES BlindError SigningFault Blinded"),
-        **_moved("ballot.voting.blind.signatures", "prepare blind finalize check_blind_signature BlindSigner"),
-    },
-    "ballot.voting.blind.ballot": _moved("ballot.voting.roll_leaf", "roll_leaf voter_in"),
+    "ballot.schemes.blind.voting.ballot": _moved("ballot.voting.roll_leaf", "roll_leaf voter_in"),
     "ballot.client.api": {
         "Line": "ballot.client.api:Connections",
         "b64": "ballot.ledger.format.base64url:b64",
@@ -83,12 +80,14 @@ NAMES = {
     "ballot.client.organiser": {"POLL_S": "ballot.client.waiting:POLL_S"},
     "ballot.client.trust": {"Recovered": "ballot.client.trust:UnconfirmedRecovery"},
     "ballot.client.trustee": {
-        "Board": "ballot.client.blind.trustee:ProvenBoard",
-        **_moved("ballot.client.blind.trustee", "ATTESTED_S Invitation ProvenBoard Released Trustee factors"),
+        "Board": "ballot.schemes.blind.client.trustee:ProvenBoard",
+        **_moved("ballot.schemes.blind.client.trustee", "ATTESTED_S Invitation ProvenBoard Released Trustee factors"),
     },
     "ballot.client.vote": {
         "Election": "ballot.client.vote:TrustedElection",
-        **_moved("ballot.client.blind.ballot", "begin check_published claim_fields seal_ballot sign_claim unblind"),
+        **_moved(
+            "ballot.schemes.blind.client.ballot", "begin check_published claim_fields seal_ballot sign_claim unblind"
+        ),
     },
     "ballot.client.voter": _moved("ballot.aliases.client", "KeyMaker OwnKeys claim_unused"),
     "ballot.ledger.format.succession": {"Recovered": "ballot.ledger.format.succession:UnsignedRecovery"},
@@ -103,8 +102,10 @@ NAMES = {
         **{name: f"ballot.aliases.rules:{name}" for name in ("refuse_unsigned", "signature_problem", "tally_problem")},
     },
     "ballot.voting.trustee": {
-        **_moved("ballot.voting.blind.trustee", "PRIME_BYTES Factors factors product key_problem usable node_name"),
-        **_moved("ballot.voting.blind.trustee", "enrolment_message offer_message release_message"),
+        **_moved(
+            "ballot.schemes.blind.voting.trustee", "PRIME_BYTES Factors factors product key_problem usable node_name"
+        ),
+        **_moved("ballot.schemes.blind.voting.trustee", "enrolment_message offer_message release_message"),
         "Offered": "ballot.aliases.rules:Offered",
         "are_the_nodes": "ballot.aliases.rules:are_the_nodes",
         "offer_problem": "ballot.aliases.rules:event_problem",
@@ -114,28 +115,30 @@ NAMES = {
         **{name: f"ballot.voting.counting.conditions:{name}" for name in ("check_quorum", "needs_roll")},
         "decide": "ballot.voting.counting.verdict:decide",
     },
-    "ballot.voting.blind.envelope": {"Opened": "ballot.voting.blind.envelope:OpenedEnvelope"},
+    "ballot.schemes.blind.voting.envelope": {"Opened": "ballot.schemes.blind.voting.envelope:OpenedEnvelope"},
     "ballot.voting.definitions.definition": {
-        "ElectionDefinition": "ballot.voting.blind.definition:BlindDefinition",
-        "Trustee": "ballot.voting.blind.definition:ListedTrustee",
-        **_moved("ballot.voting.blind.definition", "ListedTrustee Registrar MAX_CLAIMS_S MAX_TRUSTEES MODULUS_BYTES"),
-        **_moved("ballot.voting.blind.definition", "LENGTH_PREFIX MAX_PAD_LEN PAD_STEP pad_length"),
+        "ElectionDefinition": "ballot.schemes.blind.voting.definition:BlindDefinition",
+        "Trustee": "ballot.schemes.blind.voting.definition:ListedTrustee",
+        **_moved(
+            "ballot.schemes.blind.voting.definition", "ListedTrustee Registrar MAX_CLAIMS_S MAX_TRUSTEES MODULUS_BYTES"
+        ),
+        **_moved("ballot.schemes.blind.voting.definition", "LENGTH_PREFIX MAX_PAD_LEN PAD_STEP pad_length"),
         **_moved("ballot.voting.definitions.draft", "Epochs LEAST_EPOCH_BALLOTS LEAST_EPOCH_US"),
     },
     "ballot.voting.definitions.draft": {
         "define": "ballot.aliases.definitions:define",
-        **_moved("ballot.voting.blind.definition", "MOST_TRIED is_numbered"),
+        **_moved("ballot.schemes.blind.voting.definition", "MOST_TRIED is_numbered"),
     },
     "ballot.voting.tally": {
         "Vote": "ballot.voting.tally:OpenedBallot",
-        **_moved("ballot.voting.blind.opener", "SEEDS_A_CHUNK BadSeed KeysMissing Opener seeds_of weight_of"),
+        **_moved("ballot.schemes.blind.voting.opener", "SEEDS_A_CHUNK BadSeed KeysMissing Opener seeds_of weight_of"),
     },
 }
 """For each of today's modules, the earlier names in it: where that thing is today."""
 
 
 def _blind_ballot() -> ModuleType:
-    return import_module("ballot.client.blind.ballot")
+    return import_module("ballot.schemes.blind.client.ballot")
 
 
 MEMBERS = {

@@ -5,10 +5,10 @@ from typing import Protocol
 
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
-from ..client.blind.ballot import claim_fields, sign_claim
-from ..client.blind.voting import claim_unused
 from ..client.voter import NotReady
 from ..ledger.format import rsa
+from ..schemes.blind.client.ballot import claim_fields, sign_claim
+from ..schemes.blind.client.scheme import claim_unused
 
 __all__ = ["KeyMaker", "NotClaimable", "OwnKeys", "claim_fields", "claim_unused", "sign_claim"]
 

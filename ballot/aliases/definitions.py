@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from ..voting.blind.definition import BlindDefinition, ListedTrustee, Registrar, with_keys
+from ..schemes.blind.voting.definition import BlindDefinition, ListedTrustee, Registrar, with_keys
 from ..voting.definitions.definition import Roll, check_definition
 from ..voting.definitions.draft import ElectionDraft, common_definition
 from ..voting.definitions.looks import check_looks

@@ -9,11 +9,11 @@ from typing import Any, cast
 from ..ledger.decision import Refusal
 from ..ledger.format.entry import decode_map
 from ..ledger.format.members import Membership, NodeRecord, membership_of
+from ..schemes.blind.voting import board, casting
+from ..schemes.blind.voting.definition import BlindDefinition
+from ..schemes.blind.voting.trustee import node_name
 from ..voting import events as e
 from ..voting import tables as t
-from ..voting.blind import board, casting
-from ..voting.blind.definition import BlindDefinition
-from ..voting.blind.trustee import node_name
 from ..voting.commands import Command
 from ..voting.election import book, count, nodes
 from ..voting.known_keys import key_hash

@@ -20,7 +20,7 @@ from ..replay.audit.report import Report
 from ..replay.audit.run import audit
 from ..replay.count.show import print_count
 from ..replay.export.records import read_export
-from ..voting.blind.ballot import parse_ballot
+from ..schemes.blind.voting.ballot import parse_ballot
 from ..voting.definitions.question import Question
 from .casting import Casting
 

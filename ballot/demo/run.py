@@ -11,14 +11,14 @@ from typing import Any
 
 from ..client.account import Account
 from ..client.api import Connections
-from ..client.blind import board
-from ..client.mixnet.reader import input_names
-from ..client.mixnet.trustee import MixTrustee
 from ..client.organiser import Organiser
 from ..client.vote import TrustedElection
 from ..client.voter import Voter
 from ..client.waiting import same_entry, until
 from ..local.cluster import Cluster
+from ..schemes.blind.client import board
+from ..schemes.mixnet.client.reader import input_names
+from ..schemes.mixnet.client.trustee import MixTrustee
 from ..voting.counting import count_election
 from .casting import Casting
 from .checks import DemoFindings, Show, audit_export, check_board, check_input, conclude

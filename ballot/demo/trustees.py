@@ -3,8 +3,8 @@
 import asyncio
 import secrets
 
-from ..client.mixnet.trustee import POLL_S, MixTrustee
 from ..client.organiser import Organiser
+from ..schemes.mixnet.client.trustee import POLL_S, MixTrustee
 from .crowd import Crowd
 
 NAMES = ("Tess Teller", "Kim Keeper", "Sam Scrutineer")

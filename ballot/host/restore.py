@@ -32,9 +32,9 @@ from ..node.recover import recover
 from ..projections import committee, mail_views, queries, trustees
 from ..projections.copying import START, voters_after
 from ..projections.machine import ElectionMachine
-from ..projections.mixnet.state import is_interrupted_mix
 from ..projections.private import PrivateReader, addresses_in
 from ..projections.rows import Connection, column
+from ..schemes.mixnet.projections.state import is_interrupted_mix
 from ..voting import commands as c
 from ..voting.definitions.draft import ElectionDraft, decode_draft, encode_draft
 from ..voting.election.mail import CANCELLATION

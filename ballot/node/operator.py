@@ -20,9 +20,9 @@ from ..ledger.format.members import ANNOUNCED, NodeRecord
 from ..ledger.members import orders as members
 from ..mail.address import BadAddress, normal_address
 from ..mail.bounce import Bounce
-from ..projections.blind.node_keys import make_release, open_offered
 from ..projections.private import PrivateReader
 from ..projections.rows import Values, select
+from ..schemes.blind.projections.node_keys import make_release, open_offered
 from ..voting import commands as c
 from ..voting.events import TrusteeKeyOffered
 from ..voting.known_keys import key_hash

@@ -6,17 +6,17 @@ from typing import Any
 import msgspec
 
 from ..client.code_keeper import CodeKeeper
-from ..client.mixnet.key import fingerprints
 from ..client.voter import NotReady
 from ..ledger.format.base64url import b64, unb64
 from ..replay.corrections import written
-from ..voting.blind.definition import BlindDefinition
+from ..schemes.blind.voting.definition import BlindDefinition
+from ..schemes.mixnet.client.key import fingerprints
+from ..schemes.mixnet.voting.definition import MixnetDefinition
 from ..voting.codes import fingerprint_in
 from ..voting.definitions.definition import Definition
 from ..voting.definitions.draft import MINUTE_US
 from ..voting.definitions.moment import to_time
 from ..voting.known_keys import key_hash
-from ..voting.mixnet.definition import MixnetDefinition
 from ..voting.presence import all_members
 from .code_keeping import told_apart
 from .key_comparison import comparison

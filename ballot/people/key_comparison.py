@@ -3,13 +3,13 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ..client.mixnet.key import Fingerprint, fingerprints, shown_attempt
 from ..client.organiser import Organiser
 from ..client.trust import Untrusted, doubting
 from ..client.voter import NotReady
 from ..ledger.format.base64url import unb64
+from ..schemes.mixnet.client.key import Fingerprint, fingerprints, shown_attempt
+from ..schemes.mixnet.voting.definition import as_mixnet
 from ..voting.definitions.definition import decode_definition
-from ..voting.mixnet.definition import as_mixnet
 from .prompts import tell
 
 

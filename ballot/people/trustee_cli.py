@@ -14,8 +14,6 @@ import click
 
 from ..client.account import Account
 from ..client.api import Api, Connections
-from ..client.blind.meeting_trustee import MeetingTrustee
-from ..client.blind.trustee import Invitation, ProvenBoard, Trustee
 from ..client.chair import Chair
 from ..client.files import SHORTEST_PASSPHRASE
 from ..client.log import Log
@@ -25,7 +23,9 @@ from ..client.wallet import FolderStore
 from ..errors import in_one_line
 from ..ledger.format import rsa
 from ..replay.options import accept_option, as_json, genesis_option
-from ..voting.blind.definition import as_blind
+from ..schemes.blind.client.meeting_trustee import MeetingTrustee
+from ..schemes.blind.client.trustee import Invitation, ProvenBoard, Trustee
+from ..schemes.blind.voting.definition import as_blind
 from ..voting.known_keys import key_hash
 from .key_folder import KeyFolder
 from .log_memory import trusted_log

@@ -14,11 +14,11 @@ from ..client.account import Account
 from ..client.chair import Chair
 from ..client.live import listen
 from ..client.log import Log
-from ..client.mixnet.key_file import TrusteeFile, make_trustee_file, read_trustee_file
-from ..client.mixnet.trustee import CountApproval, MixTrustee, SecondInput
 from ..client.voter import NotReady
 from ..client.wallet import Store
 from ..ledger.format.base64url import b64, unb64
+from ..schemes.mixnet.client.key_file import TrusteeFile, make_trustee_file, read_trustee_file
+from ..schemes.mixnet.client.trustee import CountApproval, MixTrustee, SecondInput
 from ..voting.franchise import exposed
 from .prompts import confirm, tell
 

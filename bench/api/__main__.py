@@ -17,7 +17,7 @@ from rich.console import Console
 
 from ballot.local.ports import free_port
 from ballot.node.serve import gunicorn_command, stop_all
-from ballot.voting.blind.ballot import parse_ballot, verify_credential, verify_signature
+from ballot.schemes.blind.voting.ballot import parse_ballot, verify_credential, verify_signature
 from bench import goals
 from bench.audit.voters import make_ballots
 from bench.processes import own_cpu_s

@@ -11,7 +11,7 @@ from typing import Any
 from falcon.asgi import App, Request, Response
 from psycopg_pool import AsyncConnectionPool
 
-from ballot.voting.blind.ballot import parse_ballot, verify_credential, verify_signature
+from ballot.schemes.blind.voting.ballot import parse_ballot, verify_credential, verify_signature
 
 # As long as a receipt.
 ANSWER = json.dumps({"index": 1, "header": "h" * 300, "salt": "s" * 43, "receipt": "r" * 2600}).encode()

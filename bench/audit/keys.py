@@ -12,7 +12,7 @@ from functools import cached_property
 import gmpy2
 
 from ballot.ledger.format.rsa import PUBLIC_EXPONENT
-from ballot.voting.blind.signatures import SALT_BYTES, _encode_pss
+from ballot.schemes.blind.voting.signatures import SALT_BYTES, _encode_pss
 
 PRIME_BITS = 128
 

@@ -16,9 +16,9 @@ from ballot.ledger.format.checkpoint import Checkpoint
 from ballot.ledger.format.entry import Entry, encode_map
 from ballot.ledger.format.merkle import Tree, leaf_hash
 from ballot.ledger.format.proof import root_of
-from ballot.projections.blind.node_keys import make_release
 from ballot.replay.export.records import MAGIC, CheckpointRecord, EndRecord, EntryRecord, pack
-from ballot.voting.blind.definition import ListedTrustee, Registrar
+from ballot.schemes.blind.projections.node_keys import make_release
+from ballot.schemes.blind.voting.definition import ListedTrustee, Registrar
 from ballot.voting.definitions.definition import Roll, encode_definition
 from ballot.voting.roll_leaf import roll_leaf
 from ballot.voting.tally import OpenedBallot, count_document

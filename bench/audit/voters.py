@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 from concurrent.futures import Future, ProcessPoolExecutor
 from dataclasses import dataclass, field
 
-from ballot.client.blind.ballot import context_of
 from ballot.client.vote import TrustedElection
 from ballot.ledger.format.frame import frame
-from ballot.voting.blind.ballot import cast_frame, credential_message
-from ballot.voting.blind.envelope import seal
-from ballot.voting.blind.primitives import public_operation
+from ballot.schemes.blind.client.ballot import context_of
+from ballot.schemes.blind.voting.ballot import cast_frame, credential_message
+from ballot.schemes.blind.voting.envelope import seal
+from ballot.schemes.blind.voting.primitives import public_operation
 from ballot.voting.choice import encode_choice
 from ballot.voting.definitions.definition import Question, decode_definition, election_id
 

@@ -28,7 +28,7 @@ from ballot.client.vote import TrustedElection
 from ballot.client.voter import Voter
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64
-from ballot.voting.blind.ballot import parse_ballot
+from ballot.schemes.blind.voting.ballot import parse_ballot
 from bench.primes import make_key
 
 AT_ONCE = 32

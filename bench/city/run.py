@@ -14,7 +14,6 @@ from typing import Any
 
 from ballot.client.account import Account
 from ballot.client.api import Api, Connections, Public
-from ballot.client.blind import board
 from ballot.client.organiser import Organiser
 from ballot.client.voter import BALLOT_KEY_BITS
 from ballot.client.waiting import same_entry
@@ -26,6 +25,7 @@ from ballot.local.ports import free_port
 from ballot.replay.audit.report import Report
 from ballot.replay.audit.run import audit
 from ballot.replay.export.source import open_source
+from ballot.schemes.blind.client import board
 from ballot.voting.definitions.question import Question
 from bench import smtp
 from bench.primes import make_pairs

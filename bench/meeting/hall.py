@@ -8,7 +8,6 @@ from time import monotonic
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ballot.client.member import Attendee, OpenVote, VoteEnded
-from ballot.client.mixnet.trustee import MixTrustee
 from ballot.client.organiser import Organiser
 from ballot.client.voter import Voter
 from ballot.client.waiting import POLL_S
@@ -16,6 +15,7 @@ from ballot.client.wallet import MemoryStore
 from ballot.demo.crowd import Crowd, each
 from ballot.demo.trustees import NEEDED, appoint_trustees, take_part
 from ballot.node.collector import relax_collector
+from ballot.schemes.mixnet.client.trustee import MixTrustee
 
 MOTION = {"text": "Are the accounts approved?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}
 AT_THE_DOOR = 50

@@ -10,12 +10,12 @@ from typing import TypeVar
 
 import click
 
-from ballot.voting.mixnet.ballots import BallotContext, MixInput, check_ballot, make_ballot
-from ballot.voting.mixnet.ceremony import Ceremony, TrusteeSecrets
-from ballot.voting.mixnet.embedding import MAX_WIDTH, PIECE_BYTES
-from ballot.voting.mixnet.keys import ElectionKeys, KeyHolder, make_servers_key
-from ballot.voting.mixnet.mix import Mix
-from ballot.voting.mixnet.steps import Steps
+from ballot.schemes.mixnet.voting.ballots import BallotContext, MixInput, check_ballot, make_ballot
+from ballot.schemes.mixnet.voting.ceremony import Ceremony, TrusteeSecrets
+from ballot.schemes.mixnet.voting.embedding import MAX_WIDTH, PIECE_BYTES
+from ballot.schemes.mixnet.voting.keys import ElectionKeys, KeyHolder, make_servers_key
+from ballot.schemes.mixnet.voting.mix import Mix
+from ballot.schemes.mixnet.voting.steps import Steps
 from bench.report import Row, show
 
 T = TypeVar("T")

@@ -2,10 +2,10 @@
 
 from functools import cache
 
-from ballot.voting.mixnet.ballots import encrypt_points
-from ballot.voting.mixnet.definition import MixnetElection
-from ballot.voting.mixnet.embedding import embed, pack_choice
-from ballot.voting.mixnet.group import random_scalar
+from ballot.schemes.mixnet.voting.ballots import encrypt_points
+from ballot.schemes.mixnet.voting.definition import MixnetElection
+from ballot.schemes.mixnet.voting.embedding import embed, pack_choice
+from ballot.schemes.mixnet.voting.group import random_scalar
 
 _embed_once = cache(embed)
 

@@ -14,7 +14,6 @@ from time import monotonic
 
 import click
 
-from ballot.client.mixnet.trustee import MixTrustee
 from ballot.demo.crowd import Crowd, each
 from ballot.demo.trustees import NEEDED, appoint_trustees, take_part
 from ballot.ledger.child import in_child
@@ -22,9 +21,10 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.local.cluster import Cluster
 from ballot.replay.audit.run import audit
 from ballot.replay.export.source import open_source
+from ballot.schemes.mixnet.client.trustee import MixTrustee
+from ballot.schemes.mixnet.voting.definition import MixnetElection
 from ballot.voting import commands as c
 from ballot.voting.definitions.question import Question
-from ballot.voting.mixnet.definition import MixnetElection
 from bench.mixnet.ballots import quick_ballot
 from bench.processes import memory_mib, with_children
 from bench.report import Row, show

@@ -9,9 +9,9 @@ import click
 from rich.console import Console
 
 from ballot.ledger.format import rsa
-from ballot.replay.audit.blind.recount import OPEN_BATCH
-from ballot.replay.audit.blind.verify import Primes, open_ballots
 from ballot.replay.audit.pool import Pool
+from ballot.schemes.blind.audit.recount import OPEN_BATCH
+from ballot.schemes.blind.audit.verify import Primes, open_ballots
 from bench.audit.bare import run_bare
 from bench.audit.making import make_booth
 from bench.audit.voters import Made, make_voters

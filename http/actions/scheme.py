@@ -1,9 +1,8 @@
-"""What common requests ask of a ballot scheme. Each has a folder here, whose `scheme.py` has a `SCHEME`."""
+"""What common requests ask of a ballot scheme. It is the `SCHEME` of the scheme's `actions`."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Collection
 from functools import cache
-from importlib import import_module
 from typing import NamedTuple
 
 from msgspec import UnsetType
@@ -14,7 +13,7 @@ from ...projections.trustees import TrusteeRow
 from ...voting.definitions.definition import CommonDefinition, Definition
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.franchise import Franchise
-from ...voting.scheme import DEFAULT_SCHEME
+from ...voting.scheme import DEFAULT_SCHEME, scheme_part
 from ..services import Services
 
 AddKeys = Callable[[CommonDefinition], Awaitable[tuple[Definition, list[bytes]]]]
@@ -54,6 +53,5 @@ class SchemeActions(ABC):
 
 @cache
 def actions_of(scheme: str | UnsetType) -> SchemeActions:
-    """A scheme is imported on demand, because it builds on the modules that ask for it."""
-    actions: SchemeActions = import_module(f".{scheme or DEFAULT_SCHEME}.scheme", __package__).SCHEME
+    actions: SchemeActions = scheme_part(scheme or DEFAULT_SCHEME, "actions")
     return actions

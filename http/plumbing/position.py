@@ -39,7 +39,7 @@ class Position:
     async def process_request(self, req: Request, resp: Response) -> None:
         await self.refresh()
         wanted = req.get_header("Ledger-Index")
-        # A ballot with this header is refused later, by `http/routes/blind/votes.py`.
+        # A ballot with this header is refused later, by `schemes/blind/routes/votes.py`.
         if wanted is not None and not req.path.startswith(CASTS):
             await self._reach(wanted)
         consistency = req.get_param("consistency") if req.query_string else None

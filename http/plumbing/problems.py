@@ -14,9 +14,9 @@ from redis.exceptions import RedisError
 
 from ...ledger.errors import Unavailable
 from ...mail.address import BadAddress
-from ...voting.blind.ballot import BallotError
-from ...voting.blind.envelope import EnvelopeError
-from ...voting.blind.signatures import BlindError
+from ...schemes.blind.voting.ballot import BallotError
+from ...schemes.blind.voting.envelope import EnvelopeError
+from ...schemes.blind.voting.signatures import BlindError
 from ...voting.cryptography.keycheck import WeakKey
 from ...voting.definitions.definition import DefinitionError
 from .lock import LockHeld

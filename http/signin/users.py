@@ -10,9 +10,9 @@ from falcon.asgi import Request, Response
 from ...projections import queries
 from ...projections.personal import erasure_of, tags_to_erase
 from ...projections.retention import kept_until_us
+from ...schemes.blind.actions.keepsakes import kept_under
 from ...voting import commands as c
 from ...voting.definitions.moment import to_time
-from ..actions.blind.keepsakes import kept_under
 from ..plumbing.describe import route
 from ..plumbing.parse import B64, Input, Text
 from ..plumbing.problems import Refused

@@ -13,7 +13,7 @@ import msgspec
 from falcon.asgi import Request, SSEvent
 
 from ...projections import corrections
-from ...projections.blind.boards import opened_ballots
+from ...schemes.blind.projections.boards import opened_ballots
 from ...voting.codes import fingerprint_in
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.way import Way

@@ -13,11 +13,11 @@ from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.frame import read_u64, u64
 from ...mail.letter import Language
 from ...projections import code_keys, corrections, proxies, queries
-from ...projections.blind.boards import bucket_bits, opened_ballots
 from ...projections.corrections import CorrectionRow
 from ...projections.rows import Connection
 from ...projections.trustees import TrusteeRow
 from ...projections.trustees import of as trustees_of
+from ...schemes.blind.projections.boards import bucket_bits, opened_ballots
 from ...voting.codes import fingerprint_in
 from ...voting.definitions.attachment import Attachment
 from ...voting.definitions.document import DocumentError

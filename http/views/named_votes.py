@@ -10,13 +10,13 @@ import msgspec
 
 from ...ledger.turns import in_turns
 from ...projections import paper, queries
-from ...projections.open.ballots import BallotRow, published_ballots
 from ...projections.rows import Connection
+from ...schemes.open.projections.ballots import BallotRow, published_ballots
+from ...schemes.open.voting.ballot import plain_ballot
+from ...schemes.open.voting.definition import OpenDefinition
 from ...voting.definitions.definition import Definition, decode_definition
 from ...voting.franchise import Franchise
 from ...voting.life_cycle import FINISHED, TALLIED
-from ...voting.open.ballot import plain_ballot
-from ...voting.open.definition import OpenDefinition
 from ...voting.weight import as_number, joined
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused

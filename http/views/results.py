@@ -9,9 +9,9 @@ import msgspec
 
 from ...ledger.format.frame import parse_frame, read_u64
 from ...projections import corrections, franchises, history, paper, queries
-from ...projections.blind import boards
 from ...projections.rows import Connection
 from ...replay.audit.report import CAVEAT
+from ...schemes.blind.projections import boards
 from ...voting.counting.at_opening import OtherVerdict
 from ...voting.counting.outcome import QuestionOutcome, outcomes_of
 from ...voting.definitions.definition import decode_definition

@@ -1,7 +1,5 @@
 """What only an audit checks before the voting: the roll's tree, and that a definition belongs to this log."""
 
-from collections.abc import Callable
-
 from msgspec import UNSET
 
 from ...ledger.format.entry import Entry
@@ -13,19 +11,11 @@ from ...voting.election.book import Violation, definition_of
 from ...voting.election.listing import is_leaf_of
 from ...voting.election.proxies import require_within_cap
 from ...voting.roll_leaf import voter_in
-from .blind.audit import BlindAudit
-from .mixnet.audit import MixnetAudit
-from .open.audit import OpenAudit
+from ...voting.scheme import scheme_part
 from .scratch import Spool
-from .state import AuditedElection, AuditState, ListedRoll, SchemeAudit, checks
+from .state import AuditedElection, AuditState, ListedRoll, checks
 
 VOTER_BYTES = 16
-AUDITS: dict[str, Callable[[AuditState, AuditedElection], SchemeAudit]] = {
-    "blind": BlindAudit,
-    "mixnet": MixnetAudit,
-    "open": OpenAudit,
-}
-"""The audit of each ballot scheme."""
 
 
 @checks
@@ -111,7 +101,7 @@ def opened(state: AuditState, event: e.ElectionOpened, entry: Entry) -> None:
         state.find("WrongLedger", index, "the definition is for another ledger")
     if definition.pages is not UNSET and definition.pages not in state.pages:
         state.find("PagesUnknown", index, "the definition names pages that were never published")
-    election.scheme = AUDITS[definition.scheme](state, election)
+    election.scheme = scheme_part(definition.scheme, "audit")(state, election)
 
 
 def _check_proxy_cap(state: AuditState, index: int, election: bytes, cap: int) -> None:

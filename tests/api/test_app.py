@@ -12,7 +12,7 @@ from ballot.http.app import create_app
 from ballot.http.plumbing.position import FRESH_S
 from ballot.ledger.format.base64url import b64
 from ballot.ledger.format.frame import frame
-from ballot.voting.blind.ballot import cast_frame
+from ballot.schemes.blind.voting.ballot import cast_frame
 from tests.support.services import StubLedger, access_tokens, ask, make_deps, refusal
 
 OCTETS, JSON, TEXT = (

@@ -7,7 +7,6 @@ from typing import Any
 import msgspec
 import pytest
 
-from ballot.http.actions.blind.trustee_keys import ReleaseBody, _check_key, _check_point
 from ballot.http.plumbing.parse import B64, decode
 from ballot.http.services import Services
 from ballot.http.views.trustees import KeysEvent, trustee_view
@@ -16,8 +15,9 @@ from ballot.ledger.format.checkpoint import Checkpoint, assemble, cosign
 from ballot.ledger.format.merkle import Tree
 from ballot.ledger.format.proof import leaf_hash
 from ballot.projections.trustees import TrusteeRow, _without_wrong_key
-from ballot.voting.blind.definition import ListedTrustee, Registrar, with_keys
-from ballot.voting.blind.trustee import release_message
+from ballot.schemes.blind.actions.trustee_keys import ReleaseBody, _check_key, _check_point
+from ballot.schemes.blind.voting.definition import ListedTrustee, Registrar, with_keys
+from ballot.schemes.blind.voting.trustee import release_message
 from ballot.voting.definitions.definition import Roll, decode_definition, encode_definition
 from ballot.voting.definitions.draft import DraftBody, DraftChange, ElectionDraft, amended, draft_of
 from ballot.voting.definitions.question import Question

@@ -4,13 +4,13 @@ from functools import cache
 
 import pytest
 
-from ballot.http.actions.blind.elections import BlindElection, blind_election
-from ballot.http.actions.blind.votes import check_ballot, check_claim
 from ballot.http.services import OpenedElection
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame
-from ballot.voting.blind.ballot import cast_frame, parse_ballot
-from ballot.voting.blind.definition import Registrar
+from ballot.schemes.blind.actions.elections import BlindElection, blind_election
+from ballot.schemes.blind.actions.votes import check_ballot, check_claim
+from ballot.schemes.blind.voting.ballot import cast_frame, parse_ballot
+from ballot.schemes.blind.voting.definition import Registrar
 from ballot.voting.choice import encode_choice
 from ballot.voting.definitions.definition import election_id, encode_definition
 from tests.support.services import refuses

@@ -32,9 +32,9 @@ def test_a_made_log_passes_and_needs_the_verifications_that_are_counted(
 
     for module in (
         "ballot.replay.audit.verify.verify",
-        "ballot.voting.blind.ballot.verify",
+        "ballot.schemes.blind.voting.ballot.verify",
         "ballot.voting.election.nodes.verify",
-        "ballot.voting.blind.ballot.verify_once",
+        "ballot.schemes.blind.voting.ballot.verify_once",
         "ballot.ledger.format.checkpoint.rsa.verify",
     ):
         monkeypatch.setattr(module, counted)

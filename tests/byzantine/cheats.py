@@ -16,10 +16,10 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 from ballot.ledger.format.entry import Entry
 from ballot.ledger.format.frame import frame
 from ballot.ledger.raft.messages import Heartbeat, HeartbeatReply, Message, Vote
+from ballot.schemes.blind.voting.ballot import parse_ballot
+from ballot.schemes.blind.voting.trustee import PRIME_BYTES
 from ballot.voting import commands as c
 from ballot.voting import events as e
-from ballot.voting.blind.ballot import parse_ballot
-from ballot.voting.blind.trustee import PRIME_BYTES
 from tests.world.keys import long_key, offered
 
 E = TypeVar("E", bound=e.Event)

@@ -24,12 +24,12 @@ from ballot.ledger.peers import codec, transport
 from ballot.ledger.raft.core import RaftCore
 from ballot.ledger.raft.messages import Append, Message
 from ballot.ledger.store.table import LogTable
-from ballot.projections.blind import attesting, publishing
 from ballot.projections.machine import ElectionMachine
+from ballot.schemes.blind.projections import attesting, publishing
+from ballot.schemes.blind.voting import board
+from ballot.schemes.blind.voting.ballot import cast_frame, credential_message
+from ballot.schemes.blind.voting.envelope import Context, ballot_id, seal
 from ballot.voting import commands as c
-from ballot.voting.blind import board
-from ballot.voting.blind.ballot import cast_frame, credential_message
-from ballot.voting.blind.envelope import Context, ballot_id, seal
 from ballot.voting.choice import encode_choice
 from ballot.voting.definitions.definition import decode_definition
 from ballot.voting.definitions.draft import CLAIMS_S

@@ -15,14 +15,14 @@ import pytest
 from ballot.ledger.decision import NewEvent
 from ballot.ledger.format.entry import Entry, encode_map
 from ballot.ledger.store.applier import Applier
-from ballot.projections.blind.tallying import BlindTallying
 from ballot.projections.jobs.tallying import ToCount
 from ballot.projections.machine import ElectionMachine
 from ballot.projections.personal import erasure_of
 from ballot.projections.private import PrivateReader
 from ballot.projections.rows import column
+from ballot.schemes.blind.projections.tallying import BlindTallying
+from ballot.schemes.blind.voting.opener import SEEDS_A_CHUNK
 from ballot.voting import events as e
-from ballot.voting.blind.opener import SEEDS_A_CHUNK
 from ballot.voting.election.book import happens
 from ballot.voting.life_cycle import PUBLISHED
 from tests.support.stores import VAULT

@@ -14,9 +14,9 @@ from ballot.ledger.raft.belief import Lie
 from ballot.ledger.raft.core import LEADER
 from ballot.ledger.raft.messages import Append, Heartbeat, Message, PreVote, PreVoteReply, Vote, VoteReply
 from ballot.replay.rebuild.memory import PublicState
+from ballot.schemes.blind.voting.primitives import public_operation
+from ballot.schemes.blind.voting.signatures import BlindError
 from ballot.voting import commands as c
-from ballot.voting.blind.primitives import public_operation
-from ballot.voting.blind.signatures import BlindError
 from ballot.voting.election.book import happens
 from ballot.voting.rules import check
 from tests.byzantine.cheats import ANSWERS, COMMANDS, ENTRIES, FRAMES, Target

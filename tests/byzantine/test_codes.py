@@ -22,11 +22,11 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.projections.private import PrivateReader
+from ballot.schemes.blind.voting.signatures import BlindSigner
+from ballot.schemes.blind.voting.trustee import enrolment_message
 from ballot.voting import codes, orders
 from ballot.voting import commands as c
 from ballot.voting import events as e
-from ballot.voting.blind.signatures import BlindSigner
-from ballot.voting.blind.trustee import enrolment_message
 from ballot.voting.definitions.definition import decode_definition, election_id
 from ballot.voting.definitions.moment import from_time
 from tests.byzantine.dishonest import IN_A_WEEK, append

@@ -13,7 +13,6 @@ from signal import SIGCONT, SIGSTOP
 import pytest
 
 from ballot.client.api import NoAnswer, Refused
-from ballot.client.blind import board as boards
 from ballot.client.organiser import Organiser
 from ballot.client.trust import Untrusted
 from ballot.ledger.client import Answer
@@ -27,6 +26,7 @@ from ballot.ledger.peers.codec import encode
 from ballot.ledger.peers.wire import pack
 from ballot.ledger.raft.messages import Message
 from ballot.local.cluster import Cluster, ClusterNode
+from ballot.schemes.blind.client import board as boards
 from ballot.voting import commands as c
 from ballot.voting.definitions import document
 from ballot.voting.events import PrivateErased

@@ -9,10 +9,10 @@ from hashlib import sha256
 
 import psycopg
 
-from ballot.client.blind import board
 from ballot.client.vote import TrustedElection
 from ballot.client.waiting import same_entry
 from ballot.demo.checks import check_board
+from ballot.schemes.blind.client import board
 from tests.support.town import Town
 
 from .casters import Casters

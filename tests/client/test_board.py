@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 
 from ballot.client.api import Api, Connections, Reply
-from ballot.client.blind import board
 from ballot.client.trust import Untrusted
 from ballot.ledger.format.base64url import b64
 from ballot.ledger.format.entry import encode_map
+from ballot.schemes.blind.client import board
 
 ELECTION = b"e" * 16
 BALLOTS = sorted((b"first", b"second", b"third"), key=lambda ballot: sha256(ballot).digest())

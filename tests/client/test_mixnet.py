@@ -7,18 +7,18 @@ from unittest.mock import AsyncMock
 import pytest
 
 from ballot.client import vote as voting
-from ballot.client.mixnet.key import fingerprints
-from ballot.client.mixnet.trustee import MixTrustee, SecondInput
 from ballot.client.trust import Untrusted
 from ballot.client.voter import NotReady
 from ballot.ledger.format import receipt as receipts
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.replay.receipt import check_in_export
+from ballot.schemes.mixnet.client.key import fingerprints
+from ballot.schemes.mixnet.client.trustee import MixTrustee, SecondInput
+from ballot.schemes.mixnet.voting.ballots import extend_input
+from ballot.schemes.mixnet.voting.ceremony import trustee_fingerprint
+from ballot.schemes.mixnet.voting.parts import MixStep
 from ballot.voting import commands as c
 from ballot.voting.definitions.definition import election_id
-from ballot.voting.mixnet.ballots import extend_input
-from ballot.voting.mixnet.ceremony import trustee_fingerprint
-from ballot.voting.mixnet.parts import MixStep
 from tests.support.mixnet import key_status, put, shifted
 from tests.world.cluster import MemoryCluster, MemoryLine
 from tests.world.held_mixnet import HeldVote

@@ -6,12 +6,12 @@ from typing import Any
 import pytest
 
 from ballot.client.api import NoAnswer
-from ballot.client.blind.trustee import Trustee
 from ballot.client.trust import Fork, Untrusted
 from ballot.client.voter import NotReady
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64
+from ballot.schemes.blind.client.trustee import Trustee
 from tests.world.cluster import NAME, USER, TrusteeCluster, TrusteeLine, make_definition
 from tests.world.election import ELECTION
 from tests.world.keys import long_key

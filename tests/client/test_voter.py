@@ -12,10 +12,10 @@ from ballot.client.voter import NotReady
 from ballot.client.wallet import decode_secrets
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64
-from ballot.voting.blind.ballot import parse_ballot, verify_credential, verify_signature
-from ballot.voting.blind.definition import Registrar, pad_length
-from ballot.voting.blind.envelope import open_with_keys
-from ballot.voting.blind.signatures import BlindError
+from ballot.schemes.blind.voting.ballot import parse_ballot, verify_credential, verify_signature
+from ballot.schemes.blind.voting.definition import Registrar, pad_length
+from ballot.schemes.blind.voting.envelope import open_with_keys
+from ballot.schemes.blind.voting.signatures import BlindError
 from ballot.voting.choice import InvalidChoice, decode_choice
 from ballot.voting.definitions.definition import decode_definition, election_id
 from tests.world.cluster import ANSWERS, QUESTION, MemoryCluster, Scene, make_definition

@@ -11,10 +11,10 @@ import aiohttp
 import pytest
 
 from ballot.client.account import Account
-from ballot.client.blind import board
 from ballot.http.plumbing.limits import LISTENERS_A_USER
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.voting.blind.ballot import parse_ballot
+from ballot.schemes.blind.client import board
+from ballot.schemes.blind.voting.ballot import parse_ballot
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S, until
 

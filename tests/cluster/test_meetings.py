@@ -8,13 +8,13 @@ from typing import Any
 import pytest
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
-from ballot.client.blind.meeting_trustee import MeetingTrustee
 from ballot.client.chair import Chair
 from ballot.client.live import listen
 from ballot.client.member import Attendee, OpenVote, VoteEnded
 from ballot.client.organiser import Organiser
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
+from ballot.schemes.blind.client.meeting_trustee import MeetingTrustee
 from tests.support.town import Town, refusal
 from tests.support.waiting import PATIENCE_S, beside, until
 

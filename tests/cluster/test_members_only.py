@@ -9,8 +9,8 @@ from click.testing import CliRunner, Result
 from playwright.async_api import expect
 
 from ballot.cli import main
-from ballot.client.blind import board
 from ballot.ledger.format.base64url import b64
+from ballot.schemes.blind.client import board
 from tests.support.town import PASSWORD, Town, running_town
 from tests.web.shots import MISSING, PROGRAM, browser, device
 from tests.web.test_signin import sign_in

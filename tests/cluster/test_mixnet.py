@@ -3,8 +3,8 @@
 import psycopg
 import pytest
 
-from ballot.client.mixnet.reader import input_names
-from ballot.client.mixnet.trustee import SecondInput
+from ballot.schemes.mixnet.client.reader import input_names
+from ballot.schemes.mixnet.client.trustee import SecondInput
 from ballot.voting.definitions.question import Question
 from ballot.voting.franchise import Franchise
 from tests.support.mix_town import open_mixnet

@@ -14,9 +14,9 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.ledger.format.frame import frame
 from ballot.people.key_comparison import require_same_key, show_fingerprints
 from ballot.replay.cli import replay
+from ballot.schemes.mixnet.voting.parts import sign_parts, step_start
+from ballot.schemes.mixnet.voting.steps import finish
 from ballot.voting.definitions.question import Question
-from ballot.voting.mixnet.parts import sign_parts, step_start
-from ballot.voting.mixnet.steps import finish
 from tests.cluster.test_commands import Shell
 from tests.support.mix_town import count_mixnet, invite_trustees, make_keys, open_mixnet
 from tests.support.mixnet import ORDER_8, put, shifted

@@ -2,9 +2,9 @@
 
 import pytest
 
-from ballot.client.blind.trustee import Trustee
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64
+from ballot.schemes.blind.client.trustee import Trustee
 from tests.support.mail import text_of
 from tests.support.mix_town import invite_trustees
 from tests.support.town import FRUIT, PATIENCE_S, Town, refusal

@@ -13,11 +13,11 @@ import aiohttp
 import msgspec
 import pytest
 
-from ballot.client.blind.ballot import claim_fields, sign_claim
 from ballot.client.vote import TrustedElection
 from ballot.client.voter import Voter
 from ballot.ledger.format import rsa
-from ballot.voting.blind.ballot import parse_ballot
+from ballot.schemes.blind.client.ballot import claim_fields, sign_claim
+from ballot.schemes.blind.voting.ballot import parse_ballot
 from tests.chaos.machines import with_descendants
 from tests.support.town import PASSWORD, Town
 

@@ -9,11 +9,11 @@ import pytest
 from click.testing import CliRunner
 
 from ballot.cli import main
-from ballot.client.blind.trustee import Trustee
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.people import trustee_cli, trustee_key
-from ballot.voting.blind.trustee import enrolment_message
+from ballot.schemes.blind.client.trustee import Trustee
+from ballot.schemes.blind.voting.trustee import enrolment_message
 from tests.cluster.test_api import stream
 from tests.support.town import FRUIT, PASSWORD, Town, refusal
 from tests.support.waiting import PATIENCE_S

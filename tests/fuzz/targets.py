@@ -15,7 +15,6 @@ from unittest.mock import Mock
 import msgspec
 
 from ballot.client.api import NoAnswer, Reply
-from ballot.client.blind.board import _read as read_board_chunk
 from ballot.client.trust import Untrusted
 from ballot.http.actions import roll_parsing
 from ballot.http.plumbing.parse import CSV
@@ -23,7 +22,6 @@ from ballot.http.plumbing.parse import decode as decode_body
 from ballot.http.plumbing.parse import encode as encode_body
 from ballot.http.plumbing.problems import Refused
 from ballot.http.routes import diag, elections, opening, roll
-from ballot.http.routes.blind import credentials, votes
 from ballot.http.signin import auth
 from ballot.http.signin.tokens import AccessTokens, TokenKey, _split
 from ballot.keys.make import dump_genesis
@@ -47,10 +45,12 @@ from ballot.replay.count import ballot_file
 from ballot.replay.count.ballot_file import BallotFileError
 from ballot.replay.export import records as export
 from ballot.replay.receipt import check_receipt, pinned
+from ballot.schemes.blind.client.board import _read as read_board_chunk
+from ballot.schemes.blind.routes import credentials, votes
+from ballot.schemes.blind.voting import ballot
+from ballot.schemes.blind.voting.envelope import Context, EnvelopeError, InvalidEnvelope, check_shape, open_with_seed
 from ballot.voting import choice as choices
 from ballot.voting import commands as c
-from ballot.voting.blind import ballot
-from ballot.voting.blind.envelope import Context, EnvelopeError, InvalidEnvelope, check_shape, open_with_seed
 from ballot.voting.counting.method import Form
 from ballot.voting.cryptography.keycheck import WeakKey, check_one_use_key
 from ballot.voting.definitions import definition as definitions

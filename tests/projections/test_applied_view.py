@@ -7,11 +7,11 @@ import pytest
 from ballot.ledger.format.entry import Entry
 from ballot.ledger.store.vault import Vault
 from ballot.projections.applied_view import AppliedView
-from ballot.projections.blind.signatures import KEEP_CHECKED
 from ballot.projections.machine import ElectionMachine
+from ballot.schemes.blind.projections.signatures import KEEP_CHECKED
+from ballot.schemes.blind.voting.ballot import cast_frame, parse_ballot
+from ballot.schemes.blind.voting.casting import refuse_unsigned
 from ballot.voting import commands as c
-from ballot.voting.blind.ballot import cast_frame, parse_ballot
-from ballot.voting.blind.casting import refuse_unsigned
 from ballot.voting.election.book import happens
 from ballot.voting.events import BallotCast
 from ballot.voting.state import Put

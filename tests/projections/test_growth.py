@@ -22,13 +22,13 @@ from ballot.projections import (
     rolls,
     trustees,
 )
-from ballot.projections.blind import attesting, boards, publishing
-from ballot.projections.blind.tallying import _CHUNKS, _SEEDS, BlindTallying
 from ballot.projections.electors import electors
 from ballot.projections.jobs import duties, mail_due, tallying
 from ballot.projections.jobs.mail_due import START, MailRound
 from ballot.projections.private import PrivateReader
 from ballot.projections.roll_views import Wanted
+from ballot.schemes.blind.projections import attesting, boards, publishing
+from ballot.schemes.blind.projections.tallying import _CHUNKS, _SEEDS, BlindTallying
 from ballot.voting.election.addresses import NOBODY, ListedAddress, Tags
 from tests.support.plans import Explained
 from tests.support.postgres import running_postgres

@@ -16,9 +16,9 @@ from ballot.ledger.store.vault import Vault
 from ballot.projections import leader_view
 from ballot.projections.leader_view import LeaderView
 from ballot.projections.machine import ElectionMachine
+from ballot.schemes.blind.voting.envelope import ballot_id
 from ballot.voting import commands as c
 from ballot.voting import tables as t
-from ballot.voting.blind.envelope import ballot_id
 from ballot.voting.fold import fold
 from tests.support.views import Connection, carry_out, connect
 from tests.world.courses import crowd

@@ -3,7 +3,7 @@
 import psycopg
 import pytest
 
-from ballot.projections.blind.node_keys import SPARE
+from ballot.schemes.blind.projections.node_keys import SPARE
 
 pytestmark = pytest.mark.cluster
 

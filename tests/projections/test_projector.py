@@ -16,9 +16,9 @@ from ballot.ledger.format.entry import Entry
 from ballot.ledger.format.recovery import KIND as RECOVERED
 from ballot.ledger.format.recovery import plan
 from ballot.ledger.format.rsa import modulus
+from ballot.schemes.blind.voting.definition import ListedTrustee
 from ballot.voting import commands as c
 from ballot.voting import events as e
-from ballot.voting.blind.definition import ListedTrustee
 from ballot.voting.definitions.definition import decode_definition, election_id, encode_definition
 from ballot.voting.definitions.meeting import Census, Guest, InMeeting
 from ballot.voting.election.book import happens

@@ -15,12 +15,12 @@ from ballot.ledger.format.entry import EntryError, encode_map
 from ballot.ledger.format.frame import u64
 from ballot.ledger.store.vault import Vault, VaultError
 from ballot.projections import franchises, queries, rolls, trustees
-from ballot.projections.blind import boards
-from ballot.projections.blind.boards import Place
-from ballot.projections.blind.tallying import released_keys
 from ballot.projections.electors import Elector, electors
 from ballot.projections.jobs import mail_due
 from ballot.projections.private import PrivateReader, address_in
+from ballot.schemes.blind.projections import boards
+from ballot.schemes.blind.projections.boards import Place
+from ballot.schemes.blind.projections.tallying import released_keys
 from ballot.voting.events import PrivateAddress, PrivateAddresses
 from tests.support.postgres import running_postgres
 from tests.support.stores import VAULT

@@ -20,11 +20,11 @@ from tests.support.services import StubLedger, make_deps
 
 PACKAGE = Path(ballot.__file__).parent
 FOR_PROGRAMS = (
-    *("client/*", "client/blind/*", "ledger/format/*"),
+    *("client/*", "schemes/blind/client/*", "ledger/format/*"),
     *("replay/export/*", "replay/audit/run", "replay/audit/report", "replay/receipt"),
     *("voting/counting/*", "voting/cryptography/*", "voting/definitions/*"),
-    *(f"voting/blind/{name}" for name in ("ballot", "definition", "envelope", "opener", "signatures", "trustee")),
-    *(f"voting/blind/{name}" for name in ("oaep", "primitives", "shamir")),
+    *(f"schemes/blind/voting/{name}" for name in ("ballot", "definition", "envelope", "opener", "signatures")),
+    *(f"schemes/blind/voting/{name}" for name in ("oaep", "primitives", "shamir", "trustee")),
     *(f"voting/{name}" for name in ("attestation", "choice", "roll_leaf", "tally", "trustee", "write_in")),
 )
 """The modules that programs outside the servers use."""

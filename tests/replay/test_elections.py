@@ -8,9 +8,9 @@ import pytest
 
 from ballot.ledger.format import rsa
 from ballot.replay.export.records import Record
+from ballot.schemes.blind.voting.definition import BlindDefinition
+from ballot.schemes.blind.voting.trustee import usable
 from ballot.voting import commands as c
-from ballot.voting.blind.definition import BlindDefinition
-from ballot.voting.blind.trustee import usable
 from ballot.voting.choice import encode_choice
 from tests.support.attacks.base import amended, edit, inserted, said, with_board
 from tests.support.attacks.count import ATTESTED, RELEASED, SEEDS, dissent, one_vote_moves, tally_of, told

@@ -14,8 +14,8 @@ import pytest
 
 from ballot.ledger.format.entry import SALT_BYTES, Entry, decode_map
 from ballot.ledger.format.frame import frame_hash
+from ballot.schemes.blind.voting.ballot import Ballot, parse_ballot
 from ballot.voting import commands as c
-from ballot.voting.blind.ballot import Ballot, parse_ballot
 from ballot.voting.tables import TABLES
 from tests.world.election import ElectionLog
 from tests.world.keys import modulus

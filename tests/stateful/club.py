@@ -10,11 +10,11 @@ from typing import Any
 from ballot.client.account import Account
 from ballot.client.api import Api, Refused
 from ballot.client.log import Log
-from ballot.client.mixnet.trustee import MixTrustee
 from ballot.client.organiser import Organiser
 from ballot.client.voting_code import sign_in_with_code
 from ballot.demo.trustees import make_key
 from ballot.ledger.format.base64url import b64
+from ballot.schemes.mixnet.client.trustee import MixTrustee
 from ballot.voting import codes
 from tests.stateful.links import Inbox
 from tests.stateful.members import STAFF, Member, members_at

@@ -6,13 +6,13 @@ from psycopg import AsyncConnection
 
 from ballot.ledger.format.entry import Entry, decode_map
 from ballot.projections.private import PrivateReader
+from ballot.schemes.mixnet.voting.definition import MixnetElection
+from ballot.schemes.mixnet.voting.embedding import extract, unpack_choice
+from ballot.schemes.mixnet.voting.group import multiply, subtract, word
+from ballot.schemes.mixnet.voting.keys import KeyHolder
 from ballot.voting.counting import Choice
 from ballot.voting.definitions.question import InvalidChoice
 from ballot.voting.events import ElectionOpened, read_private
-from ballot.voting.mixnet.definition import MixnetElection
-from ballot.voting.mixnet.embedding import extract, unpack_choice
-from ballot.voting.mixnet.group import multiply, subtract, word
-from ballot.voting.mixnet.keys import KeyHolder
 from tests.support.town import Town
 
 

@@ -15,7 +15,7 @@ from ballot.client.member import Attendee, OpenVote
 from ballot.client.proxies import Proxies
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
-from ballot.voting.open.ballot import make_ballot
+from ballot.schemes.open.voting.ballot import make_ballot
 from tests.stories import console, crowd
 from tests.stories.people import Person, confirm, press, review, says
 from tests.stories.stage import Stage

@@ -11,9 +11,9 @@ from contextlib import AsyncExitStack
 import pytest
 from playwright.async_api import Page, Route, expect
 
-from ballot.client.mixnet.key_file import read_trustee_file
 from ballot.client.voter import Voter
 from ballot.ledger.format.base64url import b64
+from ballot.schemes.mixnet.client.key_file import read_trustee_file
 from tests.stories import console, crowd
 from tests.stories.people import Person, confirm, press, review, says, vote
 from tests.stories.server_operator import Operator

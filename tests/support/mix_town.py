@@ -3,8 +3,8 @@
 import asyncio
 import secrets
 
-from ballot.client.mixnet.trustee import MixTrustee
 from ballot.demo.trustees import make_key, take_part
+from ballot.schemes.mixnet.client.trustee import MixTrustee
 from tests.support.mixnet import NAMES
 from tests.support.town import FRUIT
 from tests.support.waiting import PATIENCE_S

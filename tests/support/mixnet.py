@@ -5,11 +5,11 @@ from hashlib import sha256
 from itertools import count, zip_longest
 
 from ballot.ledger.format.base64url import b64
-from ballot.voting.mixnet.ballots import BallotContext, MixInput, encrypt_points, make_ballot
-from ballot.voting.mixnet.ceremony import Ceremony, TrusteeSecrets
-from ballot.voting.mixnet.decryption import prove_shares
-from ballot.voting.mixnet.errors import MixnetError
-from ballot.voting.mixnet.group import (
+from ballot.schemes.mixnet.voting.ballots import BallotContext, MixInput, encrypt_points, make_ballot
+from ballot.schemes.mixnet.voting.ceremony import Ceremony, TrusteeSecrets
+from ballot.schemes.mixnet.voting.decryption import prove_shares
+from ballot.schemes.mixnet.voting.errors import MixnetError
+from ballot.schemes.mixnet.voting.group import (
     BASE,
     IDENTITY,
     ONE,
@@ -22,10 +22,10 @@ from ballot.voting.mixnet.group import (
     word,
     words,
 )
-from ballot.voting.mixnet.keys import ElectionKeys, KeyHolder, make_servers_key
-from ballot.voting.mixnet.mix import Mix
-from ballot.voting.mixnet.shuffle import make_shuffle, prove_shuffle, reencrypt
-from ballot.voting.mixnet.steps import finish
+from ballot.schemes.mixnet.voting.keys import ElectionKeys, KeyHolder, make_servers_key
+from ballot.schemes.mixnet.voting.mix import Mix
+from ballot.schemes.mixnet.voting.shuffle import make_shuffle, prove_shuffle, reencrypt
+from ballot.schemes.mixnet.voting.steps import finish
 
 ELECTION, EID, SERVERS_SEED = bytes(range(16)), bytes(range(32)), b"\xee" * 32
 NAMES = ["Ada", "Zoë", "Chidi", "Dana", "Emil", "Fay", "Gus", "Hana", "Ivo"]

@@ -18,7 +18,6 @@ import aiohttp
 
 from ballot.client.account import Account
 from ballot.client.api import Api, Connections, NoAnswer, Public, Refused, Reply
-from ballot.client.blind.ballot import seal_ballot
 from ballot.client.log import Log
 from ballot.client.organiser import Organiser
 from ballot.client.trust import Trust
@@ -35,6 +34,7 @@ from ballot.replay.audit.report import Report
 from ballot.replay.audit.run import audit
 from ballot.replay.export.records import EntryRecord, read_export
 from ballot.replay.rebuild.memory import entries_of
+from ballot.schemes.blind.client.ballot import seal_ballot
 from ballot.voting.definitions.question import Question
 from tests.support.held import FAILS_MS, held_loops
 from tests.support.shortcuts import shortcuts

@@ -5,7 +5,7 @@ import hashlib
 import pytest
 
 from ballot.ledger.format.frame import frame
-from ballot.voting.blind.ballot import (
+from ballot.schemes.blind.voting.ballot import (
     Ballot,
     BallotError,
     cast_frame,
@@ -13,7 +13,7 @@ from ballot.voting.blind.ballot import (
     verify_credential,
     verify_signature,
 )
-from ballot.voting.blind.envelope import ballot_id
+from ballot.schemes.blind.voting.envelope import ballot_id
 from tests.world.election import VOTERS, make_credential, sign_cast
 from tests.world.keys import modulus
 

@@ -7,7 +7,7 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import padding
 
 from ballot.ledger.format import rsa
-from ballot.voting.blind import signatures as blind
+from ballot.schemes.blind.voting import signatures as blind
 from tests.world.keys import DATA, long_key
 
 VECTORS: list[dict[str, str]] = json.loads((DATA / "rfc9474-vectors.json").read_text())

@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ballot.voting.blind.definition import LENGTH_PREFIX, PAD_STEP, pad_length
+from ballot.schemes.blind.voting.definition import LENGTH_PREFIX, PAD_STEP, pad_length
 from ballot.voting.choice import InvalidChoice, decode_choice, encode_choice
 from ballot.voting.counting import METHODS
 from ballot.voting.counting.method import Form

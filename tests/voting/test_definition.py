@@ -5,7 +5,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from ballot.voting.blind.definition import ListedTrustee, Registrar, pad_length
+from ballot.schemes.blind.voting.definition import ListedTrustee, Registrar, pad_length
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import (
     DefinitionError,

@@ -10,7 +10,7 @@ import pytest
 
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, parse_frame
-from ballot.voting.blind.envelope import (
+from ballot.schemes.blind.voting.envelope import (
     Context,
     EnvelopeError,
     InvalidEnvelope,

@@ -5,9 +5,9 @@ import pytest
 
 from ballot.ledger.format import rsa
 from ballot.ledger.format.entry import parse
-from ballot.projections.blind.node_keys import make_offer, open_offered
 from ballot.replay.export.records import EntryRecord, Record
 from ballot.replay.rebuild.memory import PublicState
+from ballot.schemes.blind.projections.node_keys import make_offer, open_offered
 from ballot.voting import commands as c
 from ballot.voting.definitions.definition import decode_definition, encode_definition
 from ballot.voting.rules import check

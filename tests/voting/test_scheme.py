@@ -69,7 +69,7 @@ class PlainLife(Life):
 def plain(monkeypatch):
     schemes = {"blind": scheme.scheme_named("blind"), "plain": PlainScheme()}
     for name, module in list(sys.modules.items()):
-        if name.startswith("ballot.voting.") and "scheme_named" in vars(module):
+        if name.startswith(("ballot.voting.", "ballot.schemes.")) and "scheme_named" in vars(module):
             monkeypatch.setattr(module, "scheme_named", schemes.__getitem__)
     return PlainLife("plain", trustees=0)
 
@@ -129,7 +129,8 @@ PRINT_ORDER = """
 import sys
 from importlib import import_module
 for topic in sys.argv[1:]:
-    import_module(f"ballot.voting.{topic}")
+    folder, name = topic.split(".")
+    import_module(f"ballot.voting.{topic}" if folder == "election" else f"ballot.schemes.{folder}.voting.{name}")
 from ballot.voting import events
 from ballot.voting.election.book import OBJECTIONS, RULES
 for name, kind in sorted(events.KINDS.items()):

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ballot.voting.blind.shamir import combine, share
+from ballot.schemes.blind.voting.shamir import combine, share
 
 SIZE = 4
 

@@ -4,8 +4,8 @@ from decimal import Decimal
 
 import pytest
 
-from ballot.voting.blind import registrars
-from ballot.voting.blind.ballot import parse_ballot
+from ballot.schemes.blind.voting import registrars
+from ballot.schemes.blind.voting.ballot import parse_ballot
 from ballot.voting.counting import NO_SEED, Tally
 from ballot.voting.counting.conditions import electorates
 from ballot.voting.counting.outcome import outcome_of

@@ -58,7 +58,9 @@ def test_an_election_does_not_open_with_weights_that_have_changed_since_they_wer
 
 
 def test_a_released_key_is_not_reported_lost(monkeypatch):
-    monkeypatch.setattr("ballot.voting.blind.lost_keys.key_problem", lambda *key: "")  # Those of a `Life` are made up.
+    monkeypatch.setattr(
+        "ballot.schemes.blind.voting.lost_keys.key_problem", lambda *key: ""
+    )  # Those of a `Life` are made up.
     made = LIFE.until("published", LIFE.release(1))
     assert "released" in refused(made, LIFE.lose_key(1), "TooLate")
     accepted(made, LIFE.lose_key(2))

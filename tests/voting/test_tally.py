@@ -6,10 +6,10 @@ import pytest
 
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, parse_frame
-from ballot.voting.blind.ballot import cast_frame, credential_message
-from ballot.voting.blind.definition import BlindDefinition, Registrar
-from ballot.voting.blind.envelope import Context, ballot_id, seal
-from ballot.voting.blind.opener import BadSeed, KeysMissing, Opener, seeds_of
+from ballot.schemes.blind.voting.ballot import cast_frame, credential_message
+from ballot.schemes.blind.voting.definition import BlindDefinition, Registrar
+from ballot.schemes.blind.voting.envelope import Context, ballot_id, seal
+from ballot.schemes.blind.voting.opener import BadSeed, KeysMissing, Opener, seeds_of
 from ballot.voting.choice import encode_choice
 from ballot.voting.counting.lot import draw
 from ballot.voting.definitions import document

@@ -17,11 +17,11 @@ from hypothesis import strategies as st
 
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, parse_frame
-from ballot.voting.blind import oaep, shamir
-from ballot.voting.blind.ballot import cast_frame
-from ballot.voting.blind.definition import ListedTrustee, Registrar
-from ballot.voting.blind.envelope import ballot_id, seal
-from ballot.voting.blind.opener import KeysMissing, Opener
+from ballot.schemes.blind.voting import oaep, shamir
+from ballot.schemes.blind.voting.ballot import cast_frame
+from ballot.schemes.blind.voting.definition import ListedTrustee, Registrar
+from ballot.schemes.blind.voting.envelope import ballot_id, seal
+from ballot.schemes.blind.voting.opener import KeysMissing, Opener
 from ballot.voting.choice import encode_choice
 from ballot.voting.definitions.definition import Question, election_id, encode_definition
 from ballot.voting.tally import OpenedBallot

@@ -9,9 +9,9 @@ from contextlib import aclosing
 
 import pytest
 
-from ballot.client.blind.meeting_trustee import MeetingTrustee
 from ballot.client.member import Attendee, OpenVote
 from ballot.ledger.format.base64url import b64, unb64
+from ballot.schemes.blind.client.meeting_trustee import MeetingTrustee
 from tests.cluster.test_meetings import KeysInMemory, called, motion
 from tests.support.waiting import PATIENCE_S
 from tests.web.shots import SIZES, flaws

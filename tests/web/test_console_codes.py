@@ -6,10 +6,10 @@ import io
 
 import pytest
 
-from ballot.client.blind.trustee import Trustee
 from ballot.client.code_file import unseal_codes
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
+from ballot.schemes.blind.client.trustee import Trustee
 from ballot.voting.definitions import document
 from tests.support.coded import in_days
 from tests.support.paper import scanned

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 from ballot.ledger.format.base64url import b64
-from ballot.voting.mixnet.ceremony import fingerprint, trustee_fingerprint
+from ballot.schemes.mixnet.voting.ceremony import fingerprint, trustee_fingerprint
 from tests.support import node
 from tests.support.exporting import as_bytes
 from tests.support.mixnet import ELECTION, NAMES, key_status, make_keys, put, secrets_of

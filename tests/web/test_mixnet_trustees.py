@@ -15,7 +15,7 @@ from psycopg import AsyncConnection
 from ballot.cli import main
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.people import trustee_cli
-from ballot.projections.mixnet.calls import GRACE_US, TrusteeCalls
+from ballot.schemes.mixnet.projections.calls import GRACE_US, TrusteeCalls
 from tests.cluster.test_meetings import called, motion
 from tests.stories.console import confirm_the_fingerprint, download, go, open_vote
 from tests.stories.people import confirm, press, says

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from playwright.async_api import Route, expect
 
-from ballot.client.mixnet.trustee import MixTrustee
 from ballot.ledger.format.base64url import b64
+from ballot.schemes.mixnet.client.trustee import MixTrustee
 from tests.support.coded import Coded
 from tests.support.mix_town import count_mixnet, invite_trustees, make_keys
 from tests.support.town import FRUIT, Town

@@ -22,11 +22,11 @@ from ballot.ledger.format.entry import Entry
 from ballot.ledger.format.members import ANNOUNCED, CONF_KINDS, Membership
 from ballot.ledger.format.recovery import KIND as RECOVERED
 from ballot.ledger.format.succession import handover_fields
+from ballot.schemes.blind.voting.ballot import parse_ballot
+from ballot.schemes.blind.voting.definition import ListedTrustee
+from ballot.schemes.blind.voting.signatures import BlindSigner
+from ballot.schemes.blind.voting.trustee import enrolment_message, release_message
 from ballot.voting.attestation import opening_message
-from ballot.voting.blind.ballot import parse_ballot
-from ballot.voting.blind.definition import ListedTrustee
-from ballot.voting.blind.signatures import BlindSigner
-from ballot.voting.blind.trustee import enrolment_message, release_message
 from ballot.voting.definitions.definition import election_id, encode_definition
 from tests.world.election import ELECTION, QUESTIONS, define
 from tests.world.keys import key, trustee_key

@@ -11,9 +11,9 @@ from msgspec.structs import replace
 
 from ballot.ledger.format.entry import Entry
 from ballot.ledger.format.proof import CompactRange
+from ballot.schemes.blind.voting.definition import BlindDefinition
 from ballot.voting import codes, orders
 from ballot.voting import commands as c
-from ballot.voting.blind.definition import BlindDefinition
 from ballot.voting.cryptography.ed25519 import SigningKey
 from ballot.voting.definitions.definition import election_id
 from ballot.voting.definitions.way import Way

@@ -5,9 +5,9 @@ from functools import cache
 
 from msgspec.structs import replace
 
+from ballot.schemes.blind.voting.definition import pad_length
 from ballot.voting import commands as c
 from ballot.voting import orders
-from ballot.voting.blind.definition import pad_length
 from ballot.voting.counting.conditions import electorates
 from ballot.voting.definitions.definition import Question
 from ballot.voting.definitions.meeting import InMeeting, census

@@ -16,14 +16,14 @@ from msgspec import UNSET, UnsetType
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, u32
 from ballot.ledger.format.proof import root_of
+from ballot.schemes.blind.voting.ballot import cast_frame, credential_message
+from ballot.schemes.blind.voting.definition import BlindDefinition, ListedTrustee, Registrar, as_blind, pad_length
+from ballot.schemes.blind.voting.envelope import Context, ballot_id
+from ballot.schemes.blind.voting.envelope import seal as seal_envelope
+from ballot.schemes.blind.voting.opener import Opener, seeds_of
+from ballot.schemes.blind.voting.signatures import BlindSigner, blind, finalize
 from ballot.voting import commands as c
 from ballot.voting.attestation import board_message
-from ballot.voting.blind.ballot import cast_frame, credential_message
-from ballot.voting.blind.definition import BlindDefinition, ListedTrustee, Registrar, as_blind, pad_length
-from ballot.voting.blind.envelope import Context, ballot_id
-from ballot.voting.blind.envelope import seal as seal_envelope
-from ballot.voting.blind.opener import Opener, seeds_of
-from ballot.voting.blind.signatures import BlindSigner, blind, finalize
 from ballot.voting.choice import encode_choice
 from ballot.voting.counting.conditions import Electorate, electorates
 from ballot.voting.definitions import document

@@ -5,10 +5,10 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from ballot.schemes.blind.voting.definition import BlindDefinition, pad_length
 from ballot.voting import codes
 from ballot.voting import commands as c
 from ballot.voting.agenda import Agenda
-from ballot.voting.blind.definition import BlindDefinition, pad_length
 from ballot.voting.definitions.definition import Question
 from ballot.voting.definitions.meeting import Excluded, Guest, InMeeting
 from tests.world.coded import voter_key

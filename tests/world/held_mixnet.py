@@ -4,11 +4,11 @@ from functools import cache
 
 from msgspec.structs import replace
 
+from ballot.schemes.mixnet.voting.ballots import cast_message
+from ballot.schemes.mixnet.voting.record import plain_ballots
 from ballot.voting import commands as c
 from ballot.voting import orders
 from ballot.voting.definitions.definition import Question, election_id
-from ballot.voting.mixnet.ballots import cast_message
-from ballot.voting.mixnet.record import plain_ballots
 from ballot.voting.paper import EnteredPaper, encode_paper, paper_digest
 from ballot.voting.tally import count_document
 from tests.world.coded import CLOSES_US, DAY_US, KEY, REPLACED, VOTERS, order_for, peaks_of, voter_key

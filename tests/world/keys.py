@@ -21,7 +21,7 @@ from cryptography.hazmat.primitives.asymmetric.rsa import (
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
 from ballot.ledger.format import rsa
-from ballot.voting.blind.trustee import offer_message
+from ballot.schemes.blind.voting.trustee import offer_message
 from ballot.voting.commands import OfferTrusteeKey
 from ballot.voting.known_keys import key_hash
 

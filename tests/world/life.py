@@ -15,12 +15,12 @@ from msgspec.structs import asdict
 
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, u32
+from ballot.schemes.blind.voting.ballot import BALLOT_KEY_BYTES, CREDENTIAL_BYTES, cast_frame, credential_message
+from ballot.schemes.blind.voting.definition import ListedTrustee, Registrar
+from ballot.schemes.blind.voting.signatures import SALT_BYTES, blind
+from ballot.schemes.blind.voting.trustee import PRIME_BYTES, enrolment_message, product
 from ballot.voting import commands as c
 from ballot.voting.attestation import board_message
-from ballot.voting.blind.ballot import BALLOT_KEY_BYTES, CREDENTIAL_BYTES, cast_frame, credential_message
-from ballot.voting.blind.definition import ListedTrustee, Registrar
-from ballot.voting.blind.signatures import SALT_BYTES, blind
-from ballot.voting.blind.trustee import PRIME_BYTES, enrolment_message, product
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import Question, Roll, election_id, encode_definition
 from ballot.voting.definitions.draft import Epochs

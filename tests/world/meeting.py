@@ -7,8 +7,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from ballot.schemes.blind.voting.definition import BlindDefinition, pad_length
 from ballot.voting import commands as c
-from ballot.voting.blind.definition import BlindDefinition, pad_length
 from ballot.voting.definitions.definition import Question, decode_definition, encode_definition
 from ballot.voting.definitions.meeting import Census, InMeeting
 from tests.world.election import ELECTION, ORGANISER, VOTERS, ElectionLog

@@ -7,23 +7,23 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.proof import root_of
 from ballot.ledger.format.recovery import KIND as RECOVERED
 from ballot.ledger.format.recovery import plan
+from ballot.schemes.mixnet.voting.ballots import MixInput, make_ballot
+from ballot.schemes.mixnet.voting.ceremony import TrusteeSecrets
+from ballot.schemes.mixnet.voting.counting import step_message
+from ballot.schemes.mixnet.voting.definition import with_keys
+from ballot.schemes.mixnet.voting.embedding import pack_choice
+from ballot.schemes.mixnet.voting.key_making import current_attempt
+from ballot.schemes.mixnet.voting.keys import ElectionKeys, make_servers_key
+from ballot.schemes.mixnet.voting.mix import Mix
+from ballot.schemes.mixnet.voting.parts import sign_parts, step_start
+from ballot.schemes.mixnet.voting.record import plain_ballots
+from ballot.schemes.mixnet.voting.steps import finish
+from ballot.schemes.mixnet.voting.turns import MixTurns, opened_election
 from ballot.voting import commands as c
 from ballot.voting import tables as t
 from ballot.voting.definitions.definition import Question, Roll, encode_definition
 from ballot.voting.definitions.draft import ElectionDraft, common_definition, encode_draft
 from ballot.voting.franchise import Franchise
-from ballot.voting.mixnet.ballots import MixInput, make_ballot
-from ballot.voting.mixnet.ceremony import TrusteeSecrets
-from ballot.voting.mixnet.counting import step_message
-from ballot.voting.mixnet.definition import with_keys
-from ballot.voting.mixnet.embedding import pack_choice
-from ballot.voting.mixnet.key_making import current_attempt
-from ballot.voting.mixnet.keys import ElectionKeys, make_servers_key
-from ballot.voting.mixnet.mix import Mix
-from ballot.voting.mixnet.parts import sign_parts, step_start
-from ballot.voting.mixnet.record import plain_ballots
-from ballot.voting.mixnet.steps import finish
-from ballot.voting.mixnet.turns import MixTurns, opened_election
 from ballot.voting.tally import count_document
 from tests.support.mixnet import NAMES, fixed_draw
 from tests.world.election import Voter, attestation

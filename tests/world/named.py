@@ -6,13 +6,13 @@ from hashlib import sha256
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from ballot.schemes.open.voting.ballot import cast_message, plain_ballot
+from ballot.schemes.open.voting.definition import with_classes
 from ballot.voting import commands as c
 from ballot.voting.choice import encode_choice
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import CommonDefinition, Definition, decode_definition, encode_definition
 from ballot.voting.franchise import Franchise
-from ballot.voting.open.ballot import cast_message, plain_ballot
-from ballot.voting.open.definition import with_classes
 from ballot.voting.tally import count_document
 from tests.world.coded import VOTERS as CODE_VOTERS
 from tests.world.coded import voter_key

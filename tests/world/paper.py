@@ -7,9 +7,9 @@ from typing import Any
 from msgspec.structs import replace
 
 from ballot.ledger.format.base64url import b64
+from ballot.schemes.blind.voting.definition import BlindDefinition
 from ballot.voting import commands as c
 from ballot.voting import orders
-from ballot.voting.blind.definition import BlindDefinition
 from ballot.voting.definitions.definition import decode_definition, encode_definition
 from ballot.voting.paper import AnswerCount, EnteredPaper, PaperBatch, QuestionCount, encode_paper, paper_digest
 from tests.world.coded import LATE, CodedLog

@@ -6,9 +6,9 @@ from typing import Any
 from msgspec.structs import replace
 
 from ballot.ledger.format.entry import Entry
+from ballot.schemes.blind.voting.definition import BlindDefinition
 from ballot.voting import codes, proxy
 from ballot.voting import commands as c
-from ballot.voting.blind.definition import BlindDefinition
 from ballot.voting.cryptography.ed25519 import SigningKey
 from tests.world.coded import KEY, VOTERS, CodedLog, voter_key
 from tests.world.election import ELECTION, ORGANISER, ElectionLog

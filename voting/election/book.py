@@ -105,8 +105,8 @@ alphabetically. List a topic here as soon as it shares an event with another one
 
 
 def topic_of(function: Callable[..., object]) -> str:
-    """The module that defines the function, as `TOPIC_ORDER` names it."""
-    return function.__module__.removeprefix("ballot.voting.")
+    """The module that defines the function, as `TOPIC_ORDER` names it: `election.roll`, or `mixnet.counting`."""
+    return function.__module__.replace(".voting.", ".").removeprefix("ballot.").removeprefix("schemes.")
 
 
 def _rank(function: Callable[..., object]) -> tuple[int, str]:

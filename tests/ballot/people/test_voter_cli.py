@@ -15,7 +15,7 @@ from ballot.client.wallet import WalletError
 from ballot.ledger.format.base64url import b64
 from ballot.people import voter_session as voter_booth
 from ballot.people.voter_wallet import held
-from ballot.voting.blind.ballot import parse_ballot
+from ballot.schemes.blind.voting.ballot import parse_ballot
 from tests.world.cluster import MemoryCluster, MemoryLine, make_definition
 from tests.world.election import ELECTION
 from tests.world.keys import key

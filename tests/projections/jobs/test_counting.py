@@ -19,14 +19,14 @@ from prometheus_client import Counter
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, u32
 from ballot.ledger.node import Node
-from ballot.projections.blind import tallying
-from ballot.projections.blind.counting import BoardCounter, OpenedPart, Part, Primes
-from ballot.projections.blind.tallying import BlindTallying
 from ballot.projections.jobs import counting
 from ballot.projections.jobs.tallying import ToCount
 from ballot.projections.rows import Connection
+from ballot.schemes.blind.projections import tallying
+from ballot.schemes.blind.projections.counting import BoardCounter, OpenedPart, Part, Primes
+from ballot.schemes.blind.projections.tallying import BlindTallying
+from ballot.schemes.blind.voting.opener import seeds_of
 from ballot.voting import commands as c
-from ballot.voting.blind.opener import seeds_of
 from ballot.voting.life_cycle import PUBLISHED, TALLIED
 from ballot.voting.tally import count_document
 from tests.support.waiting import PATIENCE_S
@@ -127,7 +127,7 @@ async def test_a_process_that_was_ended_is_started_again(log: ElectionLog, count
 
 KILLED = """
 import asyncio, os, signal
-from ballot.projections.blind.counting import BoardCounter
+from ballot.schemes.blind.projections.counting import BoardCounter
 from tests.projections.jobs.test_counting import seeds_found
 from tests.world.election import election_log
 asyncio.run(seeds_found(BoardCounter(), election_log()))

@@ -19,13 +19,13 @@ from ballot.ledger.errors import Unavailable
 from ballot.ledger.format import rsa
 from ballot.ledger.format.entry import encode_map
 from ballot.ledger.node import Node
-from ballot.projections.blind import publishing, trustee_keys
-from ballot.projections.blind.tallying import BlindTallying
 from ballot.projections.jobs import duty
 from ballot.projections.jobs.duty import DueWork, Duty
 from ballot.projections.jobs.tallying import ToCount
 from ballot.projections.rows import Connection
-from ballot.voting.blind.trustee import product
+from ballot.schemes.blind.projections import publishing, trustee_keys
+from ballot.schemes.blind.projections.tallying import BlindTallying
+from ballot.schemes.blind.voting.trustee import product
 from ballot.voting.life_cycle import PUBLISHED
 from tests.support.waiting import beside, until
 from tests.world.election import ELECTION, trustee_election_log
@@ -87,7 +87,7 @@ async def test_a_released_key_that_is_none_counts_as_withheld(monkeypatch: pytes
         async def found(connection: object, election: bytes) -> list[tuple[int, bytes, bytes, bytes]]:
             return list(released)
 
-        monkeypatch.setattr("ballot.projections.blind.tallying.released_keys", found)
+        monkeypatch.setattr("ballot.schemes.blind.projections.tallying.released_keys", found)
         row = ToCount(election=ELECTION, applied=0, status=PUBLISHED, eid=log.eid, definition=log.document)
         primes = await BlindTallying(cast(Node, SimpleNamespace()), "")._keys(cast(Any, None), row)
         return None if primes is None else sorted(primes)

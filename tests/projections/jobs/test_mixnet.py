@@ -11,12 +11,12 @@ from psycopg.rows import dict_row
 from ballot.ledger.raft.core import FOLLOWER, LEADER
 from ballot.projections.jobs.confirming import Confirming
 from ballot.projections.jobs.counting import CountPool
-from ballot.projections.mixnet.calls import SECOND_ROUND_US, TrusteeCalls
-from ballot.projections.mixnet.scheme import SCHEME
+from ballot.schemes.mixnet.projections.calls import SECOND_ROUND_US, TrusteeCalls
+from ballot.schemes.mixnet.projections.scheme import SCHEME
+from ballot.schemes.mixnet.voting import counting, parts
+from ballot.schemes.mixnet.voting.steps import finish
 from ballot.voting import commands as c
 from ballot.voting.definitions.question import Question
-from ballot.voting.mixnet import counting, parts
-from ballot.voting.mixnet.steps import finish
 from tests.projections.jobs.leader import Leader
 from tests.support.mixnet import shifted
 from tests.support.views import store

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ballot.projections.open import jobs
 from ballot.projections.rows import column, select
+from ballot.schemes.open.projections import jobs
 from tests.support.views import connect, project
 from tests.world.named import NamedLife
 from tests.world.paper import PaperLife

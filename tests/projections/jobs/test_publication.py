@@ -12,11 +12,11 @@ from psycopg import AsyncConnection
 from psycopg.rows import dict_row
 
 from ballot.ledger.node import Node
-from ballot.projections.blind import publishing
-from ballot.projections.blind.attesting import Attesting
-from ballot.projections.blind.publishing import Publishing
-from ballot.projections.blind.tallying import BlindTallying
 from ballot.projections.jobs.duties import Schedule
+from ballot.schemes.blind.projections import publishing
+from ballot.schemes.blind.projections.attesting import Attesting
+from ballot.schemes.blind.projections.publishing import Publishing
+from ballot.schemes.blind.projections.tallying import BlindTallying
 from ballot.voting import commands as c
 from ballot.voting.election.book import happens
 from ballot.voting.events import BallotCast, BallotsPublished

@@ -56,7 +56,7 @@ def test_of_two_logs_that_were_joined_the_first_break_is_named_by_its_place_in_t
 def test_all_cores_find_what_one_finds(log: ElectionLog, monkeypatch: pytest.MonkeyPatch) -> None:
     """The same checks, each in a worker process."""
     monkeypatch.setattr("ballot.replay.audit.pool.IN_PROCESS", 0)
-    monkeypatch.setattr("ballot.replay.audit.blind.recount.SPREAD_FROM", 0)
+    monkeypatch.setattr("ballot.schemes.blind.audit.recount.SPREAD_FROM", 0)
     data = as_bytes(ATTACKS["a request is another voter's"].make(log))
     assert audit(read_export(io.BytesIO(data)), workers=2).to_json() == audited(data).to_json()
 

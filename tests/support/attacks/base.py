@@ -9,8 +9,8 @@ from typing import Any
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import parse_frame
 from ballot.replay.export.records import EntryRecord, Record, read_export
-from ballot.voting.blind.ballot import cast_frame, parse_ballot
-from ballot.voting.blind.opener import seeds_of
+from ballot.schemes.blind.voting.ballot import cast_frame, parse_ballot
+from ballot.schemes.blind.voting.opener import seeds_of
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import election_id
 from ballot.voting.definitions.drafting import BOUND

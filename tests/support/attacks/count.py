@@ -7,7 +7,7 @@ from typing import Any
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, u32, u64
 from ballot.replay.export.records import Record
-from ballot.voting.blind.ballot import parse_ballot
+from ballot.schemes.blind.voting.ballot import parse_ballot
 from ballot.voting.definitions import document
 from tests.support.attacks.base import (
     Attack,

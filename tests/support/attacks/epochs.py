@@ -9,7 +9,7 @@ import msgspec
 from msgspec import UNSET
 
 from ballot.replay.export.records import Record
-from ballot.voting.blind.definition import BlindDefinition
+from ballot.schemes.blind.voting.definition import BlindDefinition
 from ballot.voting.choice import encode_choice
 from ballot.voting.definitions.draft import Epochs
 from tests.support.attacks.base import Attack, Drafts, Make, amended, by_name, insert, recounted, sealed_oddly

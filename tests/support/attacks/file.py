@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable
 from ballot.ledger.format.checkpoint import Checkpoint, assemble, decode_base64, encode_base64, rsa_line
 from ballot.ledger.format.frame import frame, parse_frame, u64
 from ballot.replay.export.records import MAGIC, CheckpointRecord, EndRecord, EntryRecord, Record
-from ballot.voting.blind.signatures import BlindSigner, blind, finalize
+from ballot.schemes.blind.voting.signatures import BlindSigner, blind, finalize
 from tests.support.attacks.base import Attack, Make, amended, flipped, inserted
 from tests.support.exporting import as_bytes
 from tests.world.election import ElectionLog

@@ -5,10 +5,9 @@ from functools import cache
 
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, frame_hash, u32
-from ballot.voting.definitions import document
-from ballot.voting.mixnet.ballots import encrypt_points, extend_input
-from ballot.voting.mixnet.counting import step_message
-from ballot.voting.mixnet.group import (
+from ballot.schemes.mixnet.voting.ballots import encrypt_points, extend_input
+from ballot.schemes.mixnet.voting.counting import step_message
+from ballot.schemes.mixnet.voting.group import (
     BASE,
     IDENTITY,
     add,
@@ -20,10 +19,11 @@ from ballot.voting.mixnet.group import (
     total,
     word,
 )
-from ballot.voting.mixnet.keys import make_servers_key
-from ballot.voting.mixnet.parts import MixStep, extend_digest
-from ballot.voting.mixnet.shuffle import ShuffleStatement
-from ballot.voting.mixnet.steps import finish
+from ballot.schemes.mixnet.voting.keys import make_servers_key
+from ballot.schemes.mixnet.voting.parts import MixStep, extend_digest
+from ballot.schemes.mixnet.voting.shuffle import ShuffleStatement
+from ballot.schemes.mixnet.voting.steps import finish
+from ballot.voting.definitions import document
 from tests.support.attacks.base import (
     Attack,
     again,

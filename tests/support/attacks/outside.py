@@ -20,7 +20,7 @@ from ballot.ledger.format.entry import parse
 from ballot.ledger.format.receipt import ReceiptError
 from ballot.replay.export.records import EntryRecord, Record
 from ballot.replay.receipt import check_in_export, check_receipt
-from ballot.voting.blind.signatures import BlindSigner
+from ballot.schemes.blind.voting.signatures import BlindSigner
 from tests.support.attacks.base import amended, one_less
 from tests.support.attacks.members import changed, recovered, with_node
 from tests.world.election import ElectionLog

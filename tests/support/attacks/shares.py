@@ -10,7 +10,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from ballot.ledger.format.frame import u16
-from ballot.voting.blind.definition import BlindDefinition, Registrar, pad_length
+from ballot.schemes.blind.voting.definition import BlindDefinition, Registrar, pad_length
 from ballot.voting.choice import encode_choice
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.definitions import document

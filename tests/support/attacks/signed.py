@@ -7,8 +7,8 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.entry import Entry
 from ballot.ledger.format.frame import frame
 from ballot.replay.export.records import Record
-from ballot.voting.blind.envelope import ballot_id
-from ballot.voting.blind.signatures import BlindSigner
+from ballot.schemes.blind.voting.envelope import ballot_id
+from ballot.schemes.blind.voting.signatures import BlindSigner
 from tests.support.attacks.base import Attack, Sealed, again, forge, insert, said, swap
 from tests.support.attacks.voters import OTHER_ELECTION, beside, second_definition
 from tests.support.attacks.weak import small_factor

@@ -7,7 +7,7 @@ import msgspec
 from msgspec.structs import replace
 
 from ballot.replay.export.records import Record
-from ballot.voting.blind.definition import BlindDefinition, pad_length
+from ballot.schemes.blind.voting.definition import BlindDefinition, pad_length
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import About, Question

@@ -8,7 +8,7 @@ import gmpy2
 from ballot.ledger.format.frame import frame
 from ballot.ledger.format.rsa import PUBLIC_EXPONENT
 from ballot.replay.export.records import Record
-from ballot.voting.blind.ballot import cast_frame, parse_ballot
+from ballot.schemes.blind.voting.ballot import cast_frame, parse_ballot
 from bench.audit.keys import QuickKey, make_quick_key
 from tests.support.attacks.base import Attack, with_board
 from tests.world.election import ElectionLog, Voter, make_credential

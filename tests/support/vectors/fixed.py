@@ -9,7 +9,7 @@ import gmpy2
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ballot.ledger.format import rsa
-from ballot.voting.blind import signatures as blind
+from ballot.schemes.blind.voting import signatures as blind
 from tests.world import log
 
 

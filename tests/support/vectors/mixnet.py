@@ -5,18 +5,28 @@ from dataclasses import replace
 import msgspec
 
 from ballot.ledger.format.frame import frame, frame_hash, u32, u64
+from ballot.schemes.mixnet.voting.ballots import cast_message, check_ballot, make_ballot
+from ballot.schemes.mixnet.voting.ceremony import fingerprint, trustee_fingerprint
+from ballot.schemes.mixnet.voting.decryption import check_shares, make_shares
+from ballot.schemes.mixnet.voting.embedding import pack_choice, unpack_choice, width_of
+from ballot.schemes.mixnet.voting.group import (
+    BASE,
+    ONE,
+    check_words,
+    generator,
+    multiply,
+    subtract,
+    weights,
+    word,
+    words,
+)
+from ballot.schemes.mixnet.voting.keys import ElectionKeys, make_servers_key
+from ballot.schemes.mixnet.voting.parts import MixStep, sign_parts, step_start
+from ballot.schemes.mixnet.voting.schnorr import prove_knowledge
+from ballot.schemes.mixnet.voting.shuffle import ShuffleStatement, check_shuffle, make_shuffle
+from ballot.schemes.mixnet.voting.steps import finish
 from ballot.voting.cryptography.ed25519 import SigningKey
 from ballot.voting.definitions.question import InvalidChoice, Question
-from ballot.voting.mixnet.ballots import cast_message, check_ballot, make_ballot
-from ballot.voting.mixnet.ceremony import fingerprint, trustee_fingerprint
-from ballot.voting.mixnet.decryption import check_shares, make_shares
-from ballot.voting.mixnet.embedding import pack_choice, unpack_choice, width_of
-from ballot.voting.mixnet.group import BASE, ONE, check_words, generator, multiply, subtract, weights, word, words
-from ballot.voting.mixnet.keys import ElectionKeys, make_servers_key
-from ballot.voting.mixnet.parts import MixStep, sign_parts, step_start
-from ballot.voting.mixnet.schnorr import prove_knowledge
-from ballot.voting.mixnet.shuffle import ShuffleStatement, check_shuffle, make_shuffle
-from ballot.voting.mixnet.steps import finish
 from tests.support import mixnet as m
 from tests.support.mixnet import EID, ELECTION, MixElection, fault_of, fixed_draw, put
 

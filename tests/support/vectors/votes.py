@@ -8,8 +8,8 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, parse_frame
-from ballot.voting.blind.envelope import Context, InvalidEnvelope, ballot_id, open_with_keys, seal
-from ballot.voting.blind.signatures import check_blind_signature
+from ballot.schemes.blind.voting.envelope import Context, InvalidEnvelope, ballot_id, open_with_keys, seal
+from ballot.schemes.blind.voting.signatures import check_blind_signature
 from tests.support.attacks.base import flipped, recast
 from tests.world.election import VOTERS, ElectionLog, make_credential, sign_cast
 from tests.world.keys import DATA, long_key, modulus

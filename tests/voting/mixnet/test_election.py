@@ -5,6 +5,9 @@ from msgspec.structs import replace
 
 from ballot.ledger.decision import Known
 from ballot.replay.rebuild.memory import entries_of
+from ballot.schemes.mixnet.voting import counting, parts
+from ballot.schemes.mixnet.voting.ballots import cast_message
+from ballot.schemes.mixnet.voting.steps import finish
 from ballot.voting import commands as c
 from ballot.voting.cryptography.ed25519 import SigningKey
 from ballot.voting.decide import decide
@@ -12,9 +15,6 @@ from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import DefinitionError, Question
 from ballot.voting.definitions.draft import ElectionDraft, Epochs, encode_draft
 from ballot.voting.election.giving_up import PATIENCE_US
-from ballot.voting.mixnet import counting, parts
-from ballot.voting.mixnet.ballots import cast_message
-from ballot.voting.mixnet.steps import finish
 from ballot.voting.rules import asks, check
 from tests.support.attacks.mixnet import FORGERIES, MIXNET_ATTACKS, before_forgery, counted_with_a_forgery, forged_steps
 from tests.support.auditing import audited

@@ -6,14 +6,20 @@ from unittest.mock import patch
 
 import pytest
 
-from ballot.voting.mixnet import parts
-from ballot.voting.mixnet.ballots import MixInput, check_ballot, encrypt_points
-from ballot.voting.mixnet.ceremony import BadDealtShare, Ceremony, TrusteeSecrets, check_enrolment, trustee_fingerprint
-from ballot.voting.mixnet.embedding import extract
-from ballot.voting.mixnet.group import BASE, IDENTITY, ONE, ZERO, multiply, multiply_add, subtract, word, words
-from ballot.voting.mixnet.mix import Mix
-from ballot.voting.mixnet.parts import sign_parts, step_start
-from ballot.voting.mixnet.steps import finish
+from ballot.schemes.mixnet.voting import parts
+from ballot.schemes.mixnet.voting.ballots import MixInput, check_ballot, encrypt_points
+from ballot.schemes.mixnet.voting.ceremony import (
+    BadDealtShare,
+    Ceremony,
+    TrusteeSecrets,
+    check_enrolment,
+    trustee_fingerprint,
+)
+from ballot.schemes.mixnet.voting.embedding import extract
+from ballot.schemes.mixnet.voting.group import BASE, IDENTITY, ONE, ZERO, multiply, multiply_add, subtract, word, words
+from ballot.schemes.mixnet.voting.mix import Mix
+from ballot.schemes.mixnet.voting.parts import sign_parts, step_start
+from ballot.schemes.mixnet.voting.steps import finish
 from tests.support import mixnet as m
 from tests.support.mixnet import MixElection, fault_of, opened, secrets_of
 

@@ -7,13 +7,23 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ballot.voting.definitions.question import InvalidChoice, Question
-from ballot.voting.mixnet import group, schnorr
-from ballot.voting.mixnet.ballots import _statement, check_ballot, make_ballot
-from ballot.voting.mixnet.decryption import check_shares, make_shares
-from ballot.voting.mixnet.embedding import embed, extract, pack_choice, unpack_choice, width_of
-from ballot.voting.mixnet.group import BASE, IDENTITY, ONE, ZERO, add, generator, multiply, random_scalar, word, words
-from ballot.voting.mixnet.shuffle import (
+from ballot.schemes.mixnet.voting import group, schnorr
+from ballot.schemes.mixnet.voting.ballots import _statement, check_ballot, make_ballot
+from ballot.schemes.mixnet.voting.decryption import check_shares, make_shares
+from ballot.schemes.mixnet.voting.embedding import embed, extract, pack_choice, unpack_choice, width_of
+from ballot.schemes.mixnet.voting.group import (
+    BASE,
+    IDENTITY,
+    ONE,
+    ZERO,
+    add,
+    generator,
+    multiply,
+    random_scalar,
+    word,
+    words,
+)
+from ballot.schemes.mixnet.voting.shuffle import (
     ShuffleStatement,
     check_shuffle,
     make_shuffle,
@@ -21,7 +31,8 @@ from ballot.voting.mixnet.shuffle import (
     reencrypt,
     shuffle_bytes,
 )
-from ballot.voting.mixnet.steps import finish
+from ballot.schemes.mixnet.voting.steps import finish
+from ballot.voting.definitions.question import InvalidChoice, Question
 from tests.support.mixnet import ORDER_8, MixElection, fault_of, fixed_draw, put, shifted, voter_id
 from tests.support.vectors import FOLDER, mixnet, text_of
 

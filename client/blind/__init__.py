@@ -1,1 +1,0 @@
-"""Voters and trustees in the ballot scheme `blind`. `Voter` calls `voting`, and a trustee uses `trustee.Trustee`."""

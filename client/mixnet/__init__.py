@@ -1,1 +1,0 @@
-"""Voters and trustees in the ballot scheme `mixnet`. `Voter` calls `voting`; a trustee uses `trustee.MixTrustee`."""

@@ -1,1 +1,0 @@
-"""Voters in a named vote. `Voter` calls `voting`."""

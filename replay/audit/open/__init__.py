@@ -1,1 +1,0 @@
-"""The audit of named votes."""

@@ -1,0 +1,44 @@
+"""Signs one credential for each voter, without seeing it (a blind signature)."""
+
+import msgspec
+from falcon.asgi import Request
+
+from ....http.actions.online_voting import VoterBody, voting
+from ....http.plumbing.parse import B64
+from ....http.services import Services
+from ....ledger.format.entry import decode_map
+from ....ledger.turns import take_turn
+from ....voting import commands as c
+from ....voting.franchise import Franchise
+from .elections import blind_election
+
+
+class CredentialBody(VoterBody, frozen=True):
+    """`refresh_token` is the newest one of the login. It shows that the client has more than a stolen access token.
+    A login by a personal link sends the link's secret in its place, and one by a voting code has none. `signature`: of
+    the request, by the key of the voter's code if there is one.
+
+    `voter`: whose vote it is, if the election lists several `voters` for this login.
+    """
+
+    blinded: B64
+
+
+class IssuedView(msgspec.Struct, frozen=True):
+    blind_sig: B64
+    index: int
+
+
+async def issue_credential(
+    services: Services, req: Request, user: bytes, election: bytes, body: CredentialBody
+) -> tuple[IssuedView, bool]:
+    """The signature, and whether it is new."""
+    blinded = bytes(body.blinded)
+    async with voting(services, req, user, election, body) as (opened, elector, signature, meeting):
+        signer = await blind_election(opened).signer(services, Franchise(elector.weight, elector.group))
+        await take_turn()  # It takes 3 ms. A thread would not help, because it holds the interpreter's lock.
+        request = blinded, signer.sign(blinded), signature, elector.holder, meeting
+        issued = await services.record(c.IssueCredential(opened.election, opened.eid, elector.voter, *request))
+    # The leader sees the entry and mails a note to the voter. We answer with the signature from the log, not with
+    # our own: a signature that is not recorded never leaves the node.
+    return IssuedView(B64(decode_map(issued.public)["blind_sig"]), issued.index), issued.new

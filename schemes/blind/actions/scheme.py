@@ -1,0 +1,31 @@
+"""The blind-signature scheme's part in common requests."""
+
+from ....http.actions.scheme import AwaitedTrustees, SchemeActions
+from ....http.services import Services
+from ....projections.queries import ElectionRow
+from ....projections.trustees import TrusteeRow
+from ....projections.trustees import of as trustees_of
+from ....voting import commands as c
+from ....voting.definitions.draft import ElectionDraft
+from ....voting.life_cycle import PUBLISHED
+from .opening import prepare_blind_keys
+
+
+class BlindActions(SchemeActions):
+    prepare_keys = staticmethod(prepare_blind_keys)
+
+    async def awaited_trustees(
+        self, services: Services, row: ElectionRow, draft: ElectionDraft
+    ) -> AwaitedTrustees | None:
+        if row.status != PUBLISHED:
+            return None
+        trustees = (await services.ask(trustees_of, [row.election]))[row.election]
+        return AwaitedTrustees({trustee.name for trustee in trustees if not trustee.released_at}, "release")
+
+    async def report_lost_key(self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow) -> None:
+        if trustee.user and trustee.n:
+            lost = c.LoseTrusteeKey(command, trustee.election, trustee.user, trustee.n, trustee.number or 0)
+            await services.record(lost)
+
+
+SCHEME = BlindActions()

@@ -1,0 +1,141 @@
+"""Checks and records the keys that trustees enrol and release."""
+
+import asyncio
+from collections.abc import Sequence
+
+import msgspec
+
+from ....http.plumbing.parse import B64, Index, Input
+from ....http.plumbing.problems import Refused
+from ....http.services import Services
+from ....http.signin.permissions import seen_election
+from ....http.views.trustees import KeysEvent
+from ....ledger.errors import Unavailable
+from ....ledger.format import rsa
+from ....ledger.format.checkpoint import read_note
+from ....ledger.format.entry import decode_map
+from ....ledger.format.proof import ProofError, verify_consistency
+from ....projections import queries
+from ....projections import trustees as rows
+from ....voting import commands as c
+from ....voting.cryptography.keycheck import WeakKey, check_long_lived_key
+from ....voting.definitions.draft import decode_draft
+from ....voting.known_keys import key_hash
+from ..voting.trustee import PRIME_BYTES, enrolment_message, key_problem, product, release_message
+
+ROOT_BYTES = 32
+
+
+class EnrolBody(Input, frozen=True):
+    """`proof` is PSS(trustee, F(trustee-key, election, name, n)). `name` is the one in the invitation."""
+
+    n: B64
+    name: str
+    proof: B64
+
+
+class ReleaseBody(Input, frozen=True):
+    """The key's factors, p is the larger one. `signature` is PSS(trustee, F(release, eid, u64 size, root)) for a
+    checkpoint that covers all published ballots.
+    """
+
+    p: B64
+    q: B64
+    size: Index
+    root: B64
+    signature: B64
+
+
+class EnrolledView(msgspec.Struct, frozen=True):
+    """`fingerprint` is H(rsa-key, n) in hex; `index` the entry that has it."""
+
+    number: int
+    fingerprint: str
+    index: int
+
+
+class ReleasedView(msgspec.Struct, frozen=True):
+    """`missing`: how many more keys the count waits for."""
+
+    number: int
+    index: int
+    missing: int
+
+
+async def enrol_key(services: Services, user: bytes, election: bytes, body: EnrolBody) -> tuple[EnrolledView, bool]:
+    """The enrolment, and whether it is new."""
+    n, proof = bytes(body.n), bytes(body.proof)
+    seen = await services.ask(seen_election, election, user)
+    if seen.trustee is None:
+        raise Refused("NotInvited", "this account is not invited as a trustee of this election")
+    try:
+        await asyncio.to_thread(check_long_lived_key, n)
+        rsa.verify(n, proof, enrolment_message(election, body.name, n))
+    except WeakKey as error:
+        raise Refused("WeakKey", f"the trustee's key is refused: {error}") from error
+    except (rsa.BadSignature, UnicodeEncodeError) as error:
+        raise Refused("BadSignature", "the key did not sign its own enrolment under this name") from error
+    recorded = await services.record(c.EnrolTrustee(election, seen.trustee, body.name, n, proof))
+    return EnrolledView(decode_map(recorded.public)["number"], key_hash(n).hex(), recorded.index), recorded.new
+
+
+async def release_key(services: Services, user: bytes, election: bytes, body: ReleaseBody) -> tuple[ReleasedView, bool]:
+    """The release, and whether it is new."""
+    row, trustees, applied = await _state(services, election, user)
+    if row.eid is None or not row.published_at:
+        raise Refused("NotPublished", "keys can be released only after the ballots are published")
+    number = await _check_key(body, row.eid, trustees)
+    await _check_point(services, body, row.published_at, applied)
+    p, q, root, signature = map(bytes, (body.p, body.q, body.root, body.signature))
+    recorded = await services.record(c.ReleaseTrusteeKey(election, number, p, q, body.size, root, signature))
+    row, trustees, _ = await _state(services, election, user)
+    missing = KeysEvent.of(row, decode_draft(row.draft or b""), trustees).missing
+    return ReleasedView(number, recorded.index, missing), recorded.new
+
+
+async def _state(
+    services: Services, election: bytes, user: bytes
+) -> tuple[queries.ElectionRow, list[rows.TrusteeRow], int]:
+    """The election, its trustees, and the applied index. Raises Refused(UnknownElection)."""
+    async with services.reading() as connection:
+        row = (await seen_election(connection, election, user)).election
+        trustees = (await rows.of(connection, [election]))[election]
+        return row, trustees, await queries.applied(connection)
+
+
+async def _check_point(services: Services, body: ReleaseBody, published_at: int, applied: int) -> None:
+    """Checks that the signed checkpoint covers all published ballots and belongs to this log."""
+    if body.size < published_at:
+        raise Refused("CheckpointTooEarly", f"the whole board is in the log from entry {published_at} on")
+    if body.size > applied:
+        raise Refused("BadRange", f"this node has applied {applied} entries")
+    ledger = services.deps.ledger
+    note = await ledger.checkpoint()
+    newest = read_note(note) if note else None
+    if newest is None or newest.size < body.size:
+        raise Unavailable("this node does not have a checkpoint as new as this yet")
+    proof = await ledger.consistency(body.size, newest.size) if body.size < newest.size else []
+    try:
+        verify_consistency(body.size, newest.size, bytes(body.root), newest.root, proof)
+    except ProofError as error:
+        raise Refused("CheckpointDiffers", "the checkpoint is not one of this log") from error
+
+
+async def _check_key(body: ReleaseBody, eid: bytes, trustees: Sequence[rows.TrusteeRow]) -> int:
+    """The number of the trustee who has this key. Raises Refused(BadTrusteeKey, BadSignature)."""
+    p, q = bytes(body.p), bytes(body.q)
+    if len(p) != PRIME_BYTES or len(q) != PRIME_BYTES:
+        raise Refused("BadTrusteeKey", f"p and q have {PRIME_BYTES} bytes each")
+    n = product(p, q)
+    number = next((one.number for one in trustees if one.n == n), None)
+    if number is None:
+        raise Refused("BadTrusteeKey", "p and q are not the factors of any trustee's modulus")
+    if problem := await asyncio.to_thread(key_problem, n, p, q):
+        raise Refused("BadTrusteeKey", problem)
+    if len(body.root) != ROOT_BYTES:
+        raise Refused("CheckpointDiffers", f"a root has {ROOT_BYTES} bytes")
+    try:
+        rsa.verify(n, bytes(body.signature), release_message(eid, body.size, bytes(body.root)))
+    except rsa.BadSignature as error:
+        raise Refused("BadSignature", "the key did not sign this checkpoint for this election") from error
+    return number

@@ -1,0 +1,120 @@
+"""/api/votes: records ballots, without anything that shows who sends them, and says what became of one."""
+
+from typing import Annotated, Literal
+
+import msgspec
+from falcon.asgi import Request, Response
+
+from ....http.plumbing.describe import route
+from ....http.plumbing.parse import B64, JSON, OCTETS, Input, decode, doc, media_type, read_body
+from ....http.plumbing.problems import Refused
+from ....http.plumbing.proofs import ConsistencyProof
+from ....http.services import Routes
+from ....ledger.format import receipt as receipts
+from ..actions.votes import record_ballot, record_claim
+from ..projections import boards
+
+
+class CastBody(Input, frozen=True):
+    """The ballot as JSON, for clients that cannot send octets."""
+
+    ballot: B64
+
+
+class CastView(msgspec.Struct, frozen=True, omit_defaults=True):
+    """`receipt` is a C2SP tlog-proof of the entry, whose header and salt are here too.
+
+    Show this text with it: "Keep this file to yourself: after the count, anybody who has it can see how you voted."
+    """
+
+    index: int
+    header: B64
+    salt: B64
+    receipt: str
+    consistency: Annotated[
+        ConsistencyProof | None, doc("In a meeting: from the checkpoint of the event `opening`.")
+    ] = None
+
+
+class UnusedBody(Input, frozen=True):
+    """`election` is the eid; `signature` is PSS(ballot key, F(unused, eid, bpk, prefix, credential))."""
+
+    election: B64
+    bpk: B64
+    prefix: B64
+    credential: B64
+    signature: B64
+
+
+class UnusedView(msgspec.Struct, frozen=True):
+    index: int
+
+
+class BallotStatus(msgspec.Struct, frozen=True):
+    status: Literal["unknown", "recorded", "published", "counted"]
+
+
+class Votes(Routes):
+    @route(
+        "POST /api/votes",
+        "nobody",
+        "MalformedBallot UnknownElection WrongElection ElectionNotOpen ElectionClosed ElectionCancelled "
+        "AlreadyCast AlreadyPublished WeakKey BadEnvelope BadCredential BadSignature TooLarge VoteInProgress "
+        "Overloaded",
+        status=(201, 200),
+        media=(OCTETS, JSON),
+        limited=True,
+        body=CastBody,
+    )
+    async def cast(self, req: Request, resp: Response) -> CastView:
+        """Cast a ballot.
+
+        The same ballot again gets the same receipt, until it is published. After that everybody gets
+        `AlreadyPublished`, and finds the ballot on the board.
+        """
+        self._services.casts.take()
+        body = await self._body(req)
+        cast, proof = await record_ballot(self._services, body)
+        resp.status = 201 if cast.new else 200
+        # Receipts count leaves from 0, the log counts entries from 1.
+        receipt = receipts.Receipt(cast.index - 1, cast.header, cast.salt, cast.proof, cast.note)
+        return CastView(cast.index, B64(cast.header), B64(cast.salt), receipts.encode(receipt).decode(), proof)
+
+    async def _body(self, req: Request) -> bytes:
+        media, limit = media_type(req), self._settings.max_ballot
+        if media == OCTETS:
+            return await read_body(req, limit)
+        if media == JSON:
+            # base64 needs four characters for three bytes, and then there is the JSON around it.
+            return bytes(decode(CastBody, await read_body(req, limit * 4 // 3 + 64)).ballot)
+        raise Refused("WrongContentType", f"send {OCTETS} or {JSON}")
+
+    @route("GET /api/votes/{name:b64(32)}", "nobody")
+    async def ballot_status(self, name: bytes) -> BallotStatus:
+        """What became of a ballot.
+
+        It is better not to ask this, because it shows which ballot you look for: download the board instead.
+
+        A majority is asked first. Otherwise a node that is behind would show of a published ballot whether it was cast
+        before the node fell behind.
+        """
+        await self._services.position.ask_majority()
+        return msgspec.convert({"status": await self._ask(boards.ballot_status, name)}, BallotStatus)
+
+
+class Unused(Routes):
+    @route(
+        "POST /api/votes/unused",
+        "nobody",
+        "BadRequest UnknownElection NotClosed ClaimsClosed WrongElection AlreadyCast WeakKey BadCredential "
+        "BadSignature TooLarge VoteInProgress Overloaded",
+        status=(201, 200),
+        limited=True,
+    )
+    async def claim_unused(self, resp: Response, body: UnusedBody) -> UnusedView:
+        """Claim that a credential was never used."""
+        self._services.casts.take()
+        fields = body.election, body.bpk, body.prefix, body.credential, body.signature
+        recorded = await record_claim(self._services, *map(bytes, fields))
+        resp.status = 201 if recorded.new else 200
+        return UnusedView(recorded.index)

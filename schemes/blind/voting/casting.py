@@ -1,0 +1,289 @@
+"""Credentials and ballots: who may vote, and that it happens only once."""
+
+from functools import cached_property
+from hashlib import sha256
+
+from msgspec import UNSET, UnsetType
+from msgspec.structs import asdict
+
+from ....ledger.decision import Known, Refusal
+from ....ledger.format.entry import Entry
+from ....ledger.format.frame import frame
+from ....ledger.format.rsa import BadSignature, verify_once
+from ....voting import tables as t
+from ....voting.codes import request_message
+from ....voting.election.book import (
+    Changes,
+    Decided,
+    Denied,
+    Violation,
+    change,
+    decision,
+    definition_of,
+    election_of,
+    enforce,
+    happens,
+    rule,
+)
+from ....voting.election.closing import ElectionClosed
+from ....voting.election.messages import Command, Ed25519, Hash, Id, Rsa2048, Rsa3072
+from ....voting.election.online_voting import (
+    request_rows,
+    require_before_closing_time,
+    require_right_to_vote,
+    voted_online,
+)
+from ....voting.election.roll import franchise_of
+from ....voting.franchise import Franchise
+from ....voting.life_cycle import Status
+from ....voting.state import Place, Plus, View, put
+from . import tables as own
+from .ballot import Ballot, BallotError, parse_ballot, verify_signature
+from .definition import as_blind
+from .envelope import ballot_id, envelope_size
+from .messages import BlindEvent
+from .registrars import registrars_of
+from .signatures import check_blind_signature
+
+
+class IssueCredential(Command, frozen=True):
+    election: bytes
+    eid: bytes
+    voter: bytes
+    blinded: bytes
+    blind_sig: bytes
+    signature: bytes | None = None
+    holder: bytes | None = None
+    meeting: bytes | None = None
+
+
+class CredentialIssued(BlindEvent, frozen=True, kw_only=True):
+    election: Id
+    eid: Hash
+    voter: Id
+    blinded: Rsa3072
+    blind_sig: Rsa3072
+    signature: Ed25519 | UnsetType = UNSET  # Of the request, by whoever asks with a code.
+    holder: Id | UnsetType = UNSET  # Who asks, if it is by a proxy,
+    meeting: Id | UnsetType = UNSET  # and in a vote the list on which that stands.
+    identity: Hash | UnsetType = UNSET  # Only in earlier versions: the hash of the voter's own key,
+    identity_sig: Rsa3072 | UnsetType = UNSET  # and its signature of the request.
+
+
+class CastBallot(Command, frozen=True, dict=True):
+    """`body` is F(ballot, cast, sig). The HTTP worker has checked its signatures."""
+
+    election: bytes
+    body: bytes
+
+    @cached_property
+    def ballot(self) -> Ballot:
+        """The body, which is read only once. Raises BallotError."""
+        return parse_ballot(self.body)
+
+
+class BallotCast(BlindEvent, frozen=True, kw_only=True):
+    """The private part is the ballot."""
+
+    election: Id
+    eid: Hash
+
+
+# -- issuing a credential
+
+
+@decision(request_rows)
+def issue(view: View, cmd: IssueCredential, now_us: int) -> Decided:
+    known = view.get(t.Participation, cmd.eid, cmd.voter)
+    if known and known.blinded == sha256(cmd.blinded).digest():
+        return Known(known.issued_at)
+    optional = {name: getattr(cmd, name) or UNSET for name in ("signature", "holder", "meeting")}
+    return happens(CredentialIssued(**asdict(cmd) | optional))
+
+
+@rule(request_rows)
+def each_voter_gets_one_credential(view: View, event: CredentialIssued, now_us: int) -> None:
+    """More would hide false credentials."""
+    require_right_to_vote(view, event, request_message(event.election, event.eid, event.voter, event.blinded), now_us)
+
+
+@change
+def issued(event: CredentialIssued, entry: Entry) -> Changes:
+    return voted_online(event, entry, sha256(event.blinded).digest(), with_ballot=False)
+
+
+# -- casting a ballot
+
+
+def ballot_rows(cmd: CastBallot) -> list[Place]:
+    """The rows that say whether a ballot's key was used before."""
+    try:
+        key = cmd.ballot.eid, cmd.ballot.bid
+    except BallotError:
+        return []
+    return [own.Cast.place(*key), own.SpentKey.place(*key)]
+
+
+@decision(ballot_rows)
+def cast(view: View, cmd: CastBallot, now_us: int) -> Decided:
+    """The order of these checks protects secrecy."""
+    try:
+        ballot = cmd.ballot
+    except BallotError as error:
+        raise Denied(error.name, str(error)) from error
+    election, bid = election_of(view, cmd.election), ballot.bid
+    if election.eid and election.eid != ballot.eid:
+        raise Denied("WrongElection", "the ballot is for another election")
+    recorded = view.get(own.Cast, ballot.eid, bid)
+    # This comes first. Anybody who reads the board can send its ballots again, and must not learn when they were cast.
+    # While people vote, every published ballot is also recorded. Another one was made up to use the voter's key.
+    if view.get(own.SpentKey, ballot.eid, bid) and (recorded or election.status is not Status.OPEN):
+        raise Denied("AlreadyPublished", "the ballot of this credential is already published")
+    if recorded and recorded.name == ballot.name:
+        return Known(recorded.cast_at)
+    event = BallotCast(election=cmd.election, eid=ballot.eid)
+    if recorded:
+        enforce(view, event, now_us)
+        raise Denied("AlreadyCast", "this credential was used for another ballot")
+    return happens(event, cmd.body)
+
+
+@rule()
+def no_ballot_is_cast_after_the_closing_time(view: View, event: BallotCast, now_us: int) -> None:
+    require_before_closing_time(election_of(view, event.election), event, now_us)
+
+
+@change
+def ballot_cast(event: BallotCast, entry: Entry) -> Changes:
+    yield put(t.Election, event.election, cast_count=Plus(1))
+    if entry.private is not None:
+        ballot = parse_ballot(entry.private)
+        # The first ballot counts. Otherwise somebody who knows its key could replace it.
+        yield put(own.Cast, ballot.eid, ballot.bid, name=ballot.name, cast_at=entry.index).only_if_new()
+
+
+# -- claiming that a credential was never used
+
+
+class ClaimUnused(Command, frozen=True):
+    election: bytes
+    eid: bytes
+    bpk: bytes
+    prefix: bytes
+    credential: bytes
+    signature: bytes
+
+
+class CredentialUnused(BlindEvent, frozen=True, kw_only=True):
+    election: Id
+    eid: Hash
+    bpk: Rsa2048
+    prefix: Hash
+    credential: Rsa3072
+    signature: Rsa2048
+
+
+@change
+def claim_window_opened(event: ElectionClosed, entry: Entry) -> Changes:
+    if event.claims_until_us is not UNSET:
+        yield put(own.ClaimWindow, event.eid, until_us=event.claims_until_us)
+
+
+def _claim_rows(said: ClaimUnused | CredentialUnused) -> list[Place]:
+    key = said.eid, ballot_id(said.bpk)
+    return [own.UnusedClaim.place(*key), own.SpentKey.place(*key), own.ClaimWindow.place(said.eid)]
+
+
+@decision(_claim_rows, lambda cmd: [own.Cast.place(cmd.eid, ballot_id(cmd.bpk))])
+def claim_unused(view: View, cmd: ClaimUnused, now_us: int) -> Decided:
+    bid, event = ballot_id(cmd.bpk), CredentialUnused(**asdict(cmd))
+    known = view.get(own.UnusedClaim, cmd.eid, bid)
+    if known and election_of(view, cmd.election).eid == cmd.eid:
+        return Known(known.claimed_at)
+    if view.get(own.Cast, cmd.eid, bid):  # Until the ballots are published, only the nodes know them.
+        enforce(view, event, now_us)
+        raise Denied("AlreadyCast", "this credential was used for a ballot")
+    return happens(event)
+
+
+@rule(_claim_rows)
+def an_unused_credential_is_claimed_once_and_in_time(view: View, event: CredentialUnused, now_us: int) -> None:
+    bid, window = ballot_id(event.bpk), view.get(own.ClaimWindow, event.eid)
+    if view.get(own.UnusedClaim, event.eid, bid):
+        raise Violation("ClaimedTwice", "the credential was claimed already")
+    if window and window.until_us <= now_us:
+        raise Violation("ClaimedTooLate", "the time for claims is over", refusal="ClaimsClosed")
+    if view.get(own.SpentKey, event.eid, bid):
+        raise Violation("ClaimedButCast", "this credential was used for a ballot", refusal="AlreadyCast")
+
+
+@rule()
+def a_claim_is_signed_by_registrar_and_ballot_key(view: View, event: CredentialUnused, now_us: int) -> None:
+    franchise_claimed(election_of(view, event.election), event)
+
+
+def franchise_claimed(election: t.Election, event: CredentialUnused) -> Franchise:
+    franchise = _signed_for(election, event)
+    if franchise is None:
+        raise Violation("BadCredential", "the registrar did not sign this ballot key")
+    try:
+        verify_once(event.bpk, event.signature, frame("unused", event.eid, event.bpk, event.prefix, event.credential))
+    except BadSignature as error:
+        raise Violation("ClaimSignature", "the ballot key did not sign the claim") from error
+    return franchise
+
+
+@change
+def claimed_unused(event: CredentialUnused, entry: Entry) -> Changes:
+    yield put(own.UnusedClaim, event.eid, ballot_id(event.bpk), claimed_at=entry.index)
+    yield put(t.Election, event.election, unused=Plus(1))
+
+
+# -- signatures. A node trusts its own HTTP workers to have checked them, and nobody else.
+
+
+def refuse_unsigned(view: View, cmd: Command) -> Refusal | None:
+    """A refusal if a signature is missing, or a ballot does not fit. Only for commands that would be recorded."""
+    if isinstance(cmd, CastBallot):
+        return _refuse_ballot(election_of(view, cmd.election), cmd)
+    if isinstance(cmd, IssueCredential):
+        # A wrong signature would use up the voter's right, and every audit would blame the leader for it.
+        registrars = registrars_of(election_of(view, cmd.election).definition)
+        registrar = registrars.keys.get(franchise_of(view.get(t.Voter, cmd.election, cmd.voter)))
+        if not (registrar and check_blind_signature(registrar, cmd.blinded, cmd.blind_sig)):
+            return Refusal("MalformedCommand", "the registrar for the voter's weight did not sign the blinded message")
+    return None
+
+
+def _refuse_ballot(election: t.Election, cmd: CastBallot) -> Refusal | None:
+    try:
+        ballot = cmd.ballot
+        verify_signature(ballot)
+    except BallotError:
+        return Refusal("BadSignature", "the ballot key did not sign this")
+    definition = as_blind(definition_of(election.definition))
+    if ballot.eid != election.eid or len(ballot.envelope) != envelope_size(
+        len(definition.trustees), definition.pad_len
+    ):
+        return Refusal("MalformedBallot", "the ballot is for another election, or has another size")
+    if _signed_for(election, ballot) is None:
+        return Refusal("BadCredential", "the registrar did not sign this ballot key")
+    return None
+
+
+def spends_its_key(view: View, entry: Entry, *, is_checked: bool) -> bool:
+    """Whether the ballot in a `BallotCast` uses up its key. Not if nobody signed it, nor in an entry with unusual
+    bytes, whose receipt the voter would refuse. Only a dishonest leader records these.
+    """
+    event = entry.said(BallotCast)
+    if entry.public != BallotCast(election=event.election, eid=event.eid).encode():
+        return False
+    return is_checked or refuse_unsigned(view, CastBallot(event.election, entry.private or b"")) is None
+
+
+def _signed_for(election: t.Election, held: Ballot | CredentialUnused) -> Franchise | None:
+    """The franchise whose registrar signed this credential, if one did."""
+    try:
+        return registrars_of(election.definition).signer(held.eid, held.bpk, held.prefix, held.credential)
+    except BallotError:
+        return None

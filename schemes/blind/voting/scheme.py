@@ -1,0 +1,48 @@
+"""The blind-signature scheme's answers to the common rule book."""
+
+from msgspec import UNSET, UnsetType
+
+from ....voting.definitions.definition import CommonDefinition
+from ....voting.definitions.draft import ElectionDraft
+from ....voting.election.book import also_reads
+from ....voting.election.count import PublishTally, TallyPublished
+from ....voting.election.erasing import PrivateErased
+from ....voting.election.giving_up import ElectionGivenUp, GiveUp
+from ....voting.scheme import Scheme
+from . import opening
+from .board import require_confirmed_board, verdict_rows
+from .definition import MODULUS_BYTES, BlindDefinition, ListedTrustee, Registrar, check_blind_fields, with_keys
+from .erasing import require_standing_board
+from .lost_keys import missing_key_rows, require_too_few_keys
+
+
+class BlindScheme(Scheme[BlindDefinition]):
+    definition = BlindDefinition
+    cast_kind = "BallotCast"
+    reserving_kinds = ("CredentialIssued",)
+
+    check_definition = staticmethod(check_blind_fields)
+    key_rows = staticmethod(opening.key_rows)
+    refuse_used_keys = staticmethod(opening.refuse_used_keys)
+    require_keys = staticmethod(opening.require_keys)
+    require_threshold = staticmethod(opening.require_threshold)
+    opened = staticmethod(opening.opened)
+    require_erasable = staticmethod(require_standing_board)
+    require_countable = staticmethod(require_confirmed_board)
+    require_uncountable = staticmethod(require_too_few_keys)
+
+    def example(self, draft: ElectionDraft, common: CommonDefinition) -> BlindDefinition:
+        trustee, registrar = ListedTrustee("nobody", "00" * MODULUS_BYTES), Registrar(1, "11" * MODULUS_BYTES)
+        return with_keys(common, draft, 1, [trustee], [registrar])
+
+    def claims_until(self, definition: BlindDefinition, closed_us: int) -> int | UnsetType:
+        return UNSET if definition.claims_s is UNSET else closed_us + definition.claims_s * 1_000_000
+
+
+SCHEME = BlindScheme()
+
+also_reads(PrivateErased, lambda event: [] if event.election is UNSET else verdict_rows(event))
+also_reads(PublishTally, verdict_rows)
+also_reads(TallyPublished, verdict_rows)
+also_reads(GiveUp, missing_key_rows)
+also_reads(ElectionGivenUp, missing_key_rows)

@@ -1,0 +1,1 @@
+"""The mix-net: servers and trustees shuffle the encrypted ballots, with proofs, before they decrypt them."""

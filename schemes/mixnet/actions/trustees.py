@@ -1,0 +1,145 @@
+"""Records what trustees send. The rule book checks the proofs and signatures."""
+
+from typing import NamedTuple
+
+from ....http.plumbing.parse import B64, Input, Text
+from ....http.plumbing.problems import Refused
+from ....http.services import Services
+from ....http.signin.permissions import seen_election
+from ....ledger.client import Answer
+from ....projections.trustees import of as trustees_of
+from ....voting import commands as c
+from ....voting import tables as t
+from ....voting.cryptography.ed25519 import KEY_BYTES, SIGNATURE_BYTES
+from ....voting.election.trustees import invitation_of
+from ..projections.progress import scope_for
+from ..projections.state import load
+from ..views import require_mixnet
+from ..voting.ceremony import ENROLMENT_BYTES
+from ..voting.enrolling import enrolment_of
+from ..voting.messages import U32, Attempt
+from ..voting.parts import StepKind
+
+HASH_BYTES = 32
+
+
+class MixEnrolmentBody(Input, frozen=True):
+    """`name` is the one in the invitation."""
+
+    name: Text
+    enrolment: B64
+
+
+class DealBody(Input, frozen=True):
+    attempt: Attempt
+    trustee: U32
+    deal: B64
+
+
+class ConfirmationBody(Input, frozen=True):
+    attempt: Attempt
+    trustee: U32
+    signature: B64
+
+
+class ComplaintBody(Input, frozen=True):
+    attempt: Attempt
+    trustee: U32
+    dealer: U32
+    signature: B64
+
+
+class PartBody(Input, frozen=True):
+    """One part of a step, from 0. `author` is the trustee's number."""
+
+    kind: StepKind
+    author: U32
+    previous: B64
+    part: U32
+    data: B64
+    signature: B64
+
+
+class _Trustee(NamedTuple):
+    """`invited` is the user's invitation to the scope, or to the election itself once that has opened."""
+
+    invited: t.Invitation
+    is_opened: bool
+
+
+async def _trustee(services: Services, user: bytes, election: bytes) -> _Trustee:
+    """Raises Refused(UnknownElection, WrongElection, NotInvited)."""
+    async with services.reading() as connection:
+        seen = await seen_election(connection, election, user)
+        require_mixnet(draft := await services.draft(connection, seen.election))
+        is_opened = seen.election.eid is not None
+        if not is_opened and (scope := await scope_for(connection, seen.election, draft)) != election:
+            seen = await seen_election(connection, scope, user)
+        key = seen.election.election, seen.trustee or b""
+        invited = invitation_of(await load(connection, [t.Invitation.place(*key)]), *key)
+    if invited is None:
+        raise Refused("NotInvited", "this account is not invited as a trustee of this election")
+    return _Trustee(invited, is_opened)
+
+
+async def _number(services: Services, invited: t.Invitation) -> int:
+    """The trustee's number in the definition of an opened election."""
+    listed = (await services.ask(trustees_of, [invited.election]))[invited.election]
+    number = next((trustee.number for trustee in listed if trustee.name == invited.name), None)
+    if number is None:
+        raise Refused("NotInvited", "the election was opened without this trustee")
+    return number
+
+
+def _exactly(value: B64, length: int, field: str) -> bytes:
+    if len(value) != length:
+        raise Refused("WrongLength", f"{field} has {len(value)} bytes instead of {length}")
+    return bytes(value)
+
+
+async def enrol(services: Services, command: bytes, user: bytes, election: bytes, body: MixEnrolmentBody) -> Answer:
+    """A key that the trustee enrolled while the draft had the scheme `blind` is dropped."""
+    enrolment = _exactly(body.enrolment, ENROLMENT_BYTES, "enrolment")
+    invited, is_opened = await _trustee(services, user, election)
+    if invited.n and not enrolment_of(invited) and not is_opened:
+        await services.record(c.LoseTrusteeKey(command, invited.election, invited.user_id, invited.n))
+    return await services.record(c.EnrolMixTrustee(invited.election, invited.user_id, body.name, enrolment))
+
+
+async def deal(services: Services, user: bytes, election: bytes, body: DealBody) -> Answer:
+    scope = (await _trustee(services, user, election)).invited.election
+    return await services.record(c.DealKey(scope, body.attempt, body.trustee, bytes(body.deal)))
+
+
+async def confirm(services: Services, user: bytes, election: bytes, body: ConfirmationBody) -> Answer:
+    signature = _exactly(body.signature, SIGNATURE_BYTES, "signature")
+    scope = (await _trustee(services, user, election)).invited.election
+    return await services.record(c.ConfirmKey(scope, body.attempt, body.trustee, signature))
+
+
+async def complain(services: Services, user: bytes, election: bytes, body: ComplaintBody) -> Answer:
+    signature = _exactly(body.signature, SIGNATURE_BYTES, "signature")
+    scope = (await _trustee(services, user, election)).invited.election
+    return await services.record(c.DisputeDeal(scope, body.attempt, body.trustee, body.dealer, signature))
+
+
+async def send_part(services: Services, user: bytes, election: bytes, body: PartBody) -> Answer:
+    """Only its author may send a part. It is public and stays valid, so others could replay one to discard a step."""
+    previous = _exactly(body.previous, HASH_BYTES, "previous")
+    signature = _exactly(body.signature, SIGNATURE_BYTES, "signature")
+    invited, is_opened = await _trustee(services, user, election)
+    if not is_opened:
+        raise Refused("StepOutOfTurn", "the election has not opened")
+    if body.author != await _number(services, invited):
+        raise Refused("NotInvited", f"this account is not trustee {body.author}")
+    part = body.kind, body.author, previous, body.part, bytes(body.data), signature
+    return await services.record(c.SendMixPart(election, *part))
+
+
+async def report_lost_mix_key(services: Services, command: bytes, user: bytes, election: bytes) -> None:
+    """Before the opening the key is dropped, and after it the loss is made public."""
+    invited, is_opened = await _trustee(services, user, election)
+    if is_opened:
+        await services.record(c.LoseMixKey(election, invited.user_id, await _number(services, invited), invited.name))
+    elif enrolment := enrolment_of(invited):
+        await services.record(c.DropMixKey(command, invited.election, invited.user_id, enrolment[:KEY_BYTES]))

@@ -1,0 +1,65 @@
+"""A voter's steps in the mix-net: check the keys, encrypt, sign, and compare the receipt."""
+
+from functools import lru_cache
+from typing import Any
+
+from ....client.api import Api
+from ....client.log import Log
+from ....client.scheme import SignedInVoting
+from ....client.trust import Untrusted
+from ....client.vote import TrustedElection
+from ....ledger.format import receipt as receipts
+from ....ledger.format.base64url import b64
+from ....ledger.format.entry import decode_map
+from ....voting.counting import Choice
+from ....voting.cryptography.ed25519 import SigningKey
+from ....voting.write_in import in_normal_form
+from ..voting.ballots import BallotContext, cast_message, make_ballot
+from ..voting.casting import MixBallotCast
+from ..voting.definition import as_mixnet, mixnet_election
+from ..voting.embedding import pack_choice
+from .reader import input_names
+
+
+class MixnetVoting(SignedInVoting):
+    request = MixBallotCast
+    path = "mixnet/ballot"
+    receipt_shows_vote = False
+
+    def check_keys(self, election: bytes, definition: bytes) -> None:
+        _check_keys(election, definition)
+
+    def make_ballot(self, election: TrustedElection, answers: Choice) -> bytes:
+        definition = as_mixnet(election.definition)
+        context = BallotContext(election.eid, definition.keys(election.id).public_key, definition.mixnet.width)
+        plaintext = pack_choice(definition.questions, in_normal_form(answers))
+        return make_ballot(context, election.voter, weight_class(election), plaintext)
+
+    def cast_fields(self, election: TrustedElection, ballot: bytes, key: SigningKey | None) -> dict[str, Any]:
+        position = weight_class(election)
+        fields = {"voter": b64(election.voter), "weight_class": position, "ballot": b64(ballot)}
+        message = cast_message(election.eid, election.voter, election.holder, position, ballot)
+        return fields if key is None else fields | {"signature": b64(key.sign(message))}
+
+    def check_recorded(self, election: TrustedElection, receipt: bytes) -> None:
+        recorded = decode_map(receipts.parse(receipt).public)
+        if (recorded.get("voter"), recorded.get("weight_class")) != (election.voter, weight_class(election)):
+            raise Untrusted("the ballot is recorded for another voter, weight or group")
+
+    def signed_message(self, election: bytes, request: MixBallotCast) -> bytes:
+        return cast_message(request.eid, request.voter, request.holder or b"", request.weight_class, request.ballot)
+
+    async def published_names(self, api: Api, log: Log, election: bytes) -> set[bytes]:
+        return await input_names(api, log, election)
+
+
+SCHEME = MixnetVoting()
+
+
+def weight_class(election: TrustedElection) -> int:
+    return election.definition.franchises().index(election.franchise)
+
+
+@lru_cache(maxsize=8)
+def _check_keys(election: bytes, definition: bytes) -> None:
+    mixnet_election(election, definition).keys.check()

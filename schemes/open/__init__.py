@@ -1,0 +1,1 @@
+"""Named votes: after the close, every ballot is published beside its voter's id."""

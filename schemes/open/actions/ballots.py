@@ -1,0 +1,27 @@
+"""Records a signed-in voter's named ballot."""
+
+from falcon.asgi import Request
+
+from ....http.actions.online_voting import CastReceipt, VoterBody, record_cast, voting
+from ....http.plumbing.parse import B64
+from ....http.services import Services
+from ....voting import commands as c
+
+
+class NamedBallotBody(VoterBody, frozen=True):
+    """`ballot` is 32 random bytes, followed by the choice.
+
+    `refresh_token`, `voter` and `signature` are as in a request for a credential. The signature is of
+    F(named-cast, ...).
+    """
+
+    ballot: B64
+
+
+async def cast_ballot(
+    services: Services, req: Request, user: bytes, election: bytes, body: NamedBallotBody
+) -> tuple[CastReceipt, bool]:
+    """The receipt, and whether the ballot is new. The leader checks the ballot."""
+    async with voting(services, req, user, election, body) as (opened, elector, signature, meeting):
+        request = elector.voter, bytes(body.ballot), signature, elector.holder, meeting
+        return await record_cast(services, opened.eid, c.CastNamedBallot(election, opened.eid, *request))
