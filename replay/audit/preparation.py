@@ -11,11 +11,13 @@ from ...voting.election.book import Violation, definition_of
 from ...voting.election.listing import is_leaf_of
 from ...voting.election.proxies import require_within_cap
 from ...voting.roll_leaf import voter_in
-from ...voting.scheme import scheme_part
+from ...voting.scheme import SCHEME_NAMES, scheme_part
 from .scratch import Spool
 from .state import AuditedElection, AuditState, ListedRoll, checks
 
 VOTER_BYTES = 16
+AUDITS = {name: scheme_part(name, "audit") for name in SCHEME_NAMES}
+"""Each scheme's `SchemeAudit`. All are imported now, because they also check entries that come before an opening."""
 
 
 @checks
@@ -101,7 +103,7 @@ def opened(state: AuditState, event: e.ElectionOpened, entry: Entry) -> None:
         state.find("WrongLedger", index, "the definition is for another ledger")
     if definition.pages is not UNSET and definition.pages not in state.pages:
         state.find("PagesUnknown", index, "the definition names pages that were never published")
-    election.scheme = scheme_part(definition.scheme, "audit")(state, election)
+    election.scheme = AUDITS[definition.scheme](state, election)
 
 
 def _check_proxy_cap(state: AuditState, index: int, election: bytes, cap: int) -> None:
