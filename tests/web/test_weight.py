@@ -2,6 +2,7 @@
 
 import re
 import zlib
+from functools import cache
 from pathlib import Path
 
 import brotli
@@ -42,8 +43,13 @@ def linked(kind: str, page: Path = BOOTH) -> list[Path]:
     return [folder.get(address[0], page.parent) / address.lstrip("/") for found, address in links if found == kind]
 
 
-def packed(paths: list[Path], pack=brotli.compress) -> int:
-    return sum(len(pack(path.read_bytes())) for path in paths)
+@cache
+def size(path: Path, coding: str) -> int:
+    return len(brotli.compress(path.read_bytes()) if coding == "br" else zlib.compress(path.read_bytes(), 9))
+
+
+def packed(paths: list[Path], coding: str = "br") -> int:
+    return sum(size(path, coding) for path in paths)
 
 
 @pytest.mark.parametrize("scheme", sorted(SCHEMES))
@@ -53,9 +59,7 @@ def test_a_vote_loads_less_than_150_kb(scheme: str) -> None:
     around = [BOOTH, RECOVERY, *linked("stylesheet"), *linked("icon"), *words]
     first = packed([*around, *reached(main, [STATIC])])
     whole = packed([*around, *reached(main, [STATIC, LATER], SCHEMES - {scheme})])
-    usual = packed(
-        [*around, *reached(main, [STATIC, LATER], SELDOM | SCHEMES - {scheme})], lambda plain: zlib.compress(plain, 9)
-    )
+    usual = packed([*around, *reached(main, [STATIC, LATER], SELDOM | SCHEMES - {scheme})], "gzip")
     print(f"\nuntil a voter can begin: {first:,} bytes; all of the booth: {whole:,}; a usual vote by gzip: {usual:,}")
     assert first < whole < MOST_BYTES and usual < MOST_BYTES
 
@@ -73,9 +77,18 @@ def test_a_meeting_loads_less_than_150_kb(scheme: str) -> None:
     assert usual < MOST_BYTES
 
 
-@pytest.mark.parametrize("page", ["index.html", "vote/index.html", "e/index.html", "check/index.html"])
-def test_what_voters_open_names_the_modules_of_its_first_screen_so_that_they_load_at_once(page: str) -> None:
+@pytest.mark.parametrize("page", ["index.html", *(f"{name}/index.html" for name in ("vote", "e", "check", "manage"))])
+def test_a_page_names_the_modules_of_its_first_screen_so_that_they_load_at_once(page: str) -> None:
     [main] = linked("src", WEB / page)
     wanted = sorted(path.relative_to(WEB).as_posix() for path in [*reached(main, [STATIC])[1:], RECOVERY])
     named = [*linked("async src", WEB / page), *linked("modulepreload", WEB / page)]
     assert sorted(path.resolve().relative_to(WEB).as_posix() for path in named) == wanted
+
+
+@pytest.mark.parametrize(
+    ("screen", "limit"), [("home", 60), ("about", 60), ("simple/form", 80), ("live", 80), ("meeting/room", 125)]
+)
+def test_the_console_loads_only_the_screen_that_it_shows_and_nothing_for_voting_codes(screen: str, limit: int) -> None:
+    modules = {path for name in ("main", screen) for path in reached(WEB / "manage" / f"{name}.mjs", [STATIC])}
+    print(f"\n{screen}: {len(modules)} modules, {sum(path.stat().st_size for path in modules):,} bytes")
+    assert len(modules) <= limit and WEB / "lib" / "format" / "codes.mjs" not in modules

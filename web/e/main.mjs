@@ -1,13 +1,15 @@
 // An election for everybody: /e/#ID. Its state, its questions and, once counted, its result.
 
+import { isNamed } from "../lib/scheme/name.mjs";
 import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
-import { resultView, turnoutView } from "../ui/charts.mjs";
+import { turnoutView } from "../ui/charts/turnout.mjs";
+import { resultView } from "../ui/charts.mjs";
 import { asWritten, notice, progress, table } from "../ui/components.mjs";
 import { annulment, correctionList } from "../ui/corrections.mjs";
 import { locale, moment, t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
-import { isNamed, NamedVotes } from "../ui/named-votes.mjs";
+import { NamedVotes } from "../ui/named-votes.mjs";
 import { html, nothing, openPage } from "../ui/page.mjs";
 import { worded } from "../ui/rules.mjs";
 import { SignIn } from "../ui/signin.mjs";

@@ -6,6 +6,7 @@ import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { inAWeek } from "./clock.mjs";
 import { address } from "./route.mjs";
+import { mayDraft } from "./stages.mjs";
 
 /** A long roll takes a while. */
 const COPYING_MS = 300_000;
@@ -60,9 +61,6 @@ export class Screen {
 }
 
 export const leavesSeatOpen = ({ outcome }) => outcome.some(({ verdict }) => ["no_majority", "tied"].includes(verdict));
-
-/** A seat on a committee is not enough to make a new election. */
-export const mayDraft = () => api.user.roles.includes("organiser");
 
 /** The offer of a second round, if the result leaves something for it to decide. */
 export function secondRound(desk, results) {

@@ -6,6 +6,7 @@ import { html, nothing, replaceHash } from "../ui/page.mjs";
 import { Work } from "../ui/work.mjs";
 import { inAWeek } from "./clock.mjs";
 import { Keyring } from "./codes/keyring.mjs";
+import { loadCodeTools, usesCodes } from "./codes/loading.mjs";
 import { Stopped } from "./codes/prompt.mjs";
 import { createElection, newRequest } from "./creating.mjs";
 import { blank, draftOf } from "./draft.mjs";
@@ -20,7 +21,7 @@ const QUIET_MS = 10_000;
 export class Desk extends Work {
   /** @type {Edit | null} */
   #edit = null;
-  /** If the election is the list of a meeting: the meeting, as GET /api/meetings/{id} shows it. */
+  /** If the election is the list of a meeting: the meeting, as GET /api/meetings/{id} shows it. @type {any} */
   meeting = null;
   codes = new Keyring(this);
   /** What the work at hand waits for. @type {{view: () => unknown, decline: () => void} | null} */
@@ -130,6 +131,7 @@ export class Desk extends Work {
   async #read(id) {
     const election = await api.get(`/api/elections/${id}`);
     const meeting = election.meeting === id ? await api.get(`/api/meetings/${id}`) : null;
+    if (usesCodes(election)) await loadCodeTools(); // So that no later step waits for it, or fails without it.
     if (id !== this.#wanted) return;
     this.meeting = meeting;
     this.take(election);

@@ -1,7 +1,7 @@
 // The dashboard of an open vote: its figures, the next thing to do, further actions, and who has not voted.
 
 import { api } from "../ui/api.mjs";
-import { turnoutView } from "../ui/charts.mjs";
+import { turnoutView } from "../ui/charts/turnout.mjs";
 import { ask, button, notice } from "../ui/components.mjs";
 import { correctionList } from "../ui/corrections.mjs";
 import { moment, t } from "../ui/i18n.mjs";

@@ -1,6 +1,7 @@
 // Minutes of a vote or a meeting, which only paper shows: what a club keeps in its folder, with room for signatures.
 
 import { waySentence } from "../e/state.mjs";
+import { isNamed } from "../lib/scheme/name.mjs";
 import { branding, logo } from "../ui/branding.mjs";
 import { percentBeside } from "../ui/charts/story.mjs";
 import { certainty, countedSentence, figure, headline, perCent, remarks } from "../ui/charts/words.mjs";
@@ -9,7 +10,7 @@ import { asWritten, table } from "../ui/components.mjs";
 import { correctionSentence, correctionTime } from "../ui/corrections.mjs";
 import { locale, t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
-import { isNamed, namedAnswers } from "../ui/named-votes.mjs";
+import { namedAnswers } from "../ui/named-votes.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { votesIn } from "./next.mjs";
 

@@ -1,10 +1,11 @@
 // @ts-check
 // Named votes in the console: the choice, which is folded away, its suggestion, and who voted how.
 
+import { isNamed } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { button, choice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
-import { isNamed, listedName, namedBallots, readNamedVotes } from "../ui/named-votes.mjs";
+import { listedName, namedBallots, readNamedVotes } from "../ui/named-votes.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { lacksNames, membersOf, openFirst } from "./codes/names.mjs";
 

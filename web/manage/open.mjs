@@ -1,20 +1,20 @@
 // The last look: what is there, what is missing, what can no longer be changed. Then the vote is opened.
 
 import { countSentence, waySentence } from "../e/state.mjs";
+import { isNamed } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { asWritten, button, choice, field, notice } from "../ui/components.mjs";
 import { moment, t } from "../ui/i18n.mjs";
-import { isNamed } from "../ui/named-votes.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { worded } from "../ui/rules.mjs";
 import { yearOf } from "./clock.mjs";
 import { MissingCodes } from "./codes/missing.mjs";
 import { aboutLetters } from "./codes/notes.mjs";
 import { Stopped } from "./codes/prompt.mjs";
-import { openSigned, openUnsigned } from "./codes/signing.mjs";
 import { closesFarAway, needsEveryTrustee } from "./doubts.mjs";
 import { Forecast } from "./mail.mjs";
 import { missing } from "./next.mjs";
+import { openVote, prepareOpening } from "./opening.mjs";
 import { address } from "./route.mjs";
 import { isOneServer } from "./servers.mjs";
 import { WeightClasses } from "./weight-classes.mjs";
@@ -74,7 +74,8 @@ export class Screen {
 
   async load() {
     this.#isOneServer = await isOneServer();
-    await Promise.all([this.forecast.load(), this.classes.load(), this.codeless.load()]);
+    const opening = prepareOpening(this.desk, this.desk.election);
+    await Promise.all([this.forecast.load(), this.classes.load(), this.codeless.load(), opening]);
     await this.desk.trusteeKeys.load(this.desk.election);
     if (this.desk.election.corrections.length) {
       const { counts } = await api.get(`${this.desk.path}/mail?limit=1`);
@@ -215,10 +216,9 @@ export class Screen {
     if (closesFarAway(desk.election) && !this.#isFarMeant) return desk.refuse("", t("open.far.missing"));
     let isStopped = false; // The reason must stay on the screen, also if the vote has opened.
     const done = await desk.try(async () => {
-      const { way } = desk.election;
       await desk.trusteeKeys.requireCompared(desk.election);
       try {
-        desk.take(await (way === "mail" ? openUnsigned(desk) : openSigned(desk)));
+        desk.take(await openVote(desk, desk.election));
       } catch (error) {
         isStopped = error instanceof Stopped;
         if (error.refusal === "DraftChanged") this.#follow(await api.get(desk.path));

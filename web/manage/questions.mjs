@@ -4,17 +4,15 @@ import { api } from "../ui/api.mjs";
 import { button, field } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { conditionsFault } from "./conditions.mjs";
 import { electingFields } from "./electing.mjs";
 import { Example } from "./example.mjs";
 import { groupFields } from "./groups.mjs";
 import { blankQuestion } from "./methods.mjs";
-import { motionFault, motionFields } from "./motion.mjs";
-import { optionLines, optionsFault } from "./options.mjs";
+import { motionFields } from "./motion.mjs";
+import { optionLines } from "./options.mjs";
+import { MOST_QUESTIONS, questionFault } from "./question-checks.mjs";
 import { Quorums } from "./quorum.mjs";
 import { answering, deciding } from "./ways.mjs";
-
-export const MOST_QUESTIONS = 50;
 
 /** Then the most votes are not enough, and the ballot itself says what is. */
 const isByMajority = ({ method, rules }) => ["plurality", "approval"].includes(method) && Boolean(rules.needs);
@@ -131,11 +129,4 @@ export class Screen {
     if (quorums.fault) return this.desk.refuse(quorums.fault.field, quorums.fault.text);
     this.desk.go("voters");
   }
-}
-
-/** What is wrong with a question as it is typed, or null. */
-export function questionFault(question, number) {
-  if (!question.text.trim()) return { field: `text-${number}`, text: t("questions.text.missing") };
-  const answersFault = question.method === "motion" ? motionFault : optionsFault;
-  return answersFault(question, number) ?? conditionsFault(question, number);
 }

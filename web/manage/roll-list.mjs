@@ -7,10 +7,9 @@ import { ask, asWritten, button, dialog, field } from "../ui/components.mjs";
 import { locale, plainDigits, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { act } from "./codes/acts.mjs";
-import { correctVoters } from "./codes/giving.mjs";
 import { lacksNames, openFirst } from "./codes/names.mjs";
 import { rollPage } from "./roll-pages.mjs";
-import { areInvited } from "./roll-sending.mjs";
+import { areInvited, correctVoters } from "./roll-sending.mjs";
 
 const PAGE = 200;
 const SHOWN = 10;

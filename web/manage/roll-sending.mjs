@@ -2,7 +2,7 @@
 
 import { api } from "../ui/api.mjs";
 import { act } from "./codes/acts.mjs";
-import { correctVoters, withCodes } from "./codes/giving.mjs";
+import { loadCodeTools } from "./codes/loading.mjs";
 
 /**
  * @typedef {import("./desk.mjs").Desk} Desk
@@ -31,7 +31,7 @@ export async function addVoters(desk, members, sent) {
   const { way, status } = desk.election;
   // Only the code file knows who these are, so they are added only to the roll with which it was compared.
   const version = way === "code" && status === "draft" ? await rollVersion(desk) : null;
-  const voters = way === "mail" || !members.length ? members : await withCodes(desk, members);
+  const voters = way === "mail" || !members.length ? members : await (await loadCodeTools()).withCodes(desk, members);
   sent.already += members.length - voters.length;
   sent.done += members.length - voters.length;
   // The nodes see one piece at a time. Shown every weight first, they refuse before anybody is added.
@@ -74,6 +74,24 @@ async function inviteLateVoters(desk) {
     if (error.refusal !== "MailInProgress") throw error; // Those mails reach the new voters too.
   });
   return true;
+}
+
+/**
+ * Corrects voters. `send` gets what the nodes may know of that, each with its `id`. The file changes only if they
+ * accept it. Throws Stopped, Refused, NoAnswer.
+ * @param {Desk} desk
+ * @param {{entry: any, fields: Record<string, string | number>}[]} changes
+ * @param {(theirs: Record<string, string | number>[]) => Promise<unknown>} send
+ */
+export async function correctVoters(desk, changes, send) {
+  const theirs = changes.flatMap(({ entry, fields }) => {
+    const { number, name, email, ...nameless } = fields;
+    const told = desk.mails ? fields : nameless;
+    return Object.keys(told).length ? [{ id: entry.id, ...told }] : [];
+  });
+  const inFile = changes.filter(({ entry }) => entry.key);
+  if (!inFile.length) return send(theirs);
+  return (await loadCodeTools()).correctInFile(desk, inFile, () => send(theirs));
 }
 
 /**

@@ -1,9 +1,9 @@
 // The way through one election: which screens there are now, and which of them are done.
 
+import { isNamed } from "../lib/scheme/name.mjs";
+import { api } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
-import { isNamed } from "../ui/named-votes.mjs";
 import { html } from "../ui/page.mjs";
-import { mayDraft } from "./copy.mjs";
 import { hasPassed } from "./keep.mjs";
 import { meetingStages } from "./meeting/stages.mjs";
 import { trusteesWithoutKey } from "./next.mjs";
@@ -37,6 +37,9 @@ function sides({ election, isObserver }) {
   const hasProxies = election.proxies || (election.status === "draft" && !isObserver);
   return [...(election.paper && election.eid ? ["paper"] : []), ...(hasProxies ? ["proxies"] : []), "committee"];
 }
+
+/** A seat on a committee is not enough to make a new election. */
+export const mayDraft = () => api.user.roles.includes("organiser");
 
 /** A named vote has none. A meeting may need them for its secret votes. */
 export const skipsTrustees = (election) => isNamed(election) && !election.meeting && !election.trustees.length;

@@ -1,11 +1,11 @@
 // The ballot tried out: here, marked as a trial, and by colleagues in a vote of their own.
 
+import { isNamed } from "../lib/scheme/name.mjs";
 import { ALL } from "../lists/columns.mjs";
 import { readRoll } from "../lists/roll.mjs";
 import { api } from "../ui/api.mjs";
 import { button, field, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
-import { isNamed } from "../ui/named-votes.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { namedNotice } from "../vote/marking.mjs";
 import { bodyOf } from "./draft.mjs";

@@ -1,9 +1,9 @@
 // Who holds the keys: invited by name and address, each with what they have done so far.
 
+import { isNamed } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { ask, button, dialog, field, notice } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
-import { isNamed } from "../ui/named-votes.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { needsEveryTrustee } from "./doubts.mjs";
 import { lostKeys } from "./giving-up.mjs";

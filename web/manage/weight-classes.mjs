@@ -1,9 +1,9 @@
 // What the weights and groups of a roll mean before the opening: the keys, secrecy, and who is asked nothing.
 
+import { isNamed } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { notice, progress } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
-import { isNamed } from "../ui/named-votes.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { namingSuggestion } from "./naming.mjs";
 

@@ -52,10 +52,14 @@ export async function meetNodes() {
 
 /** How Chromium, Firefox and Safari say that an `import()` got no module. They give it no class of its own. */
 const NO_MODULE = /dynamically imported module|module script failed|valid JavaScript MIME type/i;
+/** After an upgrade, a new module may not fit the loaded ones. */
+const NO_EXPORT = /provide an export|import not found|binding name/i;
 
 /** Has `recovery.mjs` reload the page if this error says that a module is missing, and tells whether it does. @param {unknown} error */
 export function recoverFrom(error) {
-  return error instanceof TypeError && NO_MODULE.test(error.message) && dispatchEvent(new Event("modulefailed"));
+  const isMissing = error instanceof TypeError && NO_MODULE.test(error.message);
+  const isNewer = error instanceof SyntaxError && NO_EXPORT.test(error.message);
+  return (isMissing || isNewer) && dispatchEvent(new Event("modulefailed"));
 }
 
 /**

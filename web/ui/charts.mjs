@@ -1,13 +1,12 @@
-// Results and turnout in pictures. A page that uses them needs the messages "charts" and the style /ui/charts.css.
+// Results in pictures. A page that uses them needs the messages "charts" and the style /ui/charts.css.
 
-import { percent } from "../lib/counting/outcome.mjs";
 import { votesPicture } from "./charts/bars.mjs";
 import { resultCard, storiesOf } from "./charts/card.mjs";
 import { resultImage, savePicture } from "./charts/image.mjs";
 import { idle } from "./charts/story.mjs";
 import { certainty, countedSentence, figure, perCent, roundSentences, tamed } from "./charts/words.mjs";
 import { asWritten, button, notice, table } from "./components.mjs";
-import { locale, t } from "./i18n.mjs";
+import { t } from "./i18n.mjs";
 import { html, nothing } from "./vendor/lit-html.js";
 
 export { storiesOf };
@@ -115,37 +114,4 @@ function sharing(what) {
   return html`<div class="actions no-print">
     ${button(t("charts.save"), { onClick: save("png") })}${button(t("charts.save.svg"), { kind: "quiet", onClick: save("svg") })}
   </div>`;
-}
-
-/**
- * How the votes came in.
- * @param {{points: {at: string, cast: number}[], roll: number, onPaper?: number}} turnout `points` in order of their
- *   time. The curve leaves out those who voted `onPaper`.
- */
-export function turnoutView({ points, roll, onPaper = 0 }) {
-  const cast = (points.at(-1)?.cast ?? 0) + onPaper;
-  const share = perCent(percent(cast, roll) ?? 0);
-  const sentence = t("charts.turnout.sum", { count: cast, roll, share });
-  return html`<figure class="turnout"><figcaption>${sentence}${onPaper ? html`<br />${t("charts.paper.label")}: ${figure(onPaper)}` : nothing}</figcaption>${points.length > 1 ? curve(points, roll) : nothing}</figure>`;
-}
-
-/** Its full height is the whole roll. */
-function curve(points, roll) {
-  const [first, last] = [points[0], points.at(-1)].map(({ at }) => Date.parse(at));
-  const place = ({ at, cast }) => [
-    (1000 * (Date.parse(at) - first)) / (last - first || 1),
-    100 - (100 * cast) / Math.max(1, roll, points.at(-1).cast),
-  ];
-  // A step for each: votes are whole.
-  const path = points
-    .map(place)
-    .map(([x, y], at) => (at ? `H${x} V${y}` : `M${x} ${y}`))
-    .join(" ");
-  const when = ({ at }) => new Date(at).toLocaleString(locale(), { dateStyle: "medium", timeStyle: "short" });
-  return html`
-    <svg viewBox="0 0 1000 100" preserveAspectRatio="none" aria-hidden="true">
-      <rect width="1000" height="100" class="track" /><path d="${path} V100 H0 Z" class="area" /><path d=${path} class="line" />
-    </svg>
-    <p class="axis"><span>${when(points[0])}</span><span>${when(points.at(-1))}</span></p>
-  `;
 }

@@ -13,9 +13,6 @@ import { worded } from "./rules.mjs";
  * @typedef {(member: NamedVote["member"]) => string} NameOf Empty if the name is not known.
  */
 
-/** @param {{scheme?: string} | null} [vote] A definition, a draft, or an election as the API shows it. */
-export const isNamed = (vote) => vote?.scheme === "open";
-
 /** Throws Refused, NoAnswer. @param {string} id @returns {Promise<NamedVote[]>} */
 export const readNamedVotes = async (id) => (await api.get(`/api/elections/${id}/named-votes`)).votes;
 

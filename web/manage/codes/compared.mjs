@@ -1,23 +1,15 @@
 // The roll beside the code file: who has which code, and where the two disagree.
 
 import { follow } from "../../lib/client/issuing.mjs";
-import { labelOf } from "../../lists/members.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
-
-const MOST_NAMED = 20;
+import { someOf } from "./names.mjs";
 
 /**
  * @typedef {import("../../lib/client/code-file.mjs").Member} Member
  * @typedef {{id: string, key: string | null, hasBegun: boolean, member: Member, code?: string}} Holder A voter on the
  *   roll, without a `code` if the key there is not the file's newest.
  */
-
-/** "Ada, Bo, …" */
-export function someOf(members) {
-  const names = members.slice(0, MOST_NAMED).map((one) => labelOf(one) || (one.voter ?? one.id));
-  return [...names, ...(members.length > MOST_NAMED ? ["…"] : [])].join(", ");
-}
 
 /**
  * Asks for the file unless it is open. `leftOut` are in the file alone, and `doubt` says what else is amiss, or is "".

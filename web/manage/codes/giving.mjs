@@ -69,27 +69,19 @@ export async function giveCodes(desk, voters) {
 }
 
 /**
- * Corrects voters. `send` gets what the nodes may know of that, each with its `id`. The file changes only if they
- * accept it. Throws Stopped, Refused, NoAnswer.
+ * Corrects members in the code file, which changes only if `send` succeeds. Throws Stopped, Refused, NoAnswer.
  * @param {Desk} desk
  * @param {{entry: any, fields: Record<string, string | number>}[]} changes
- * @param {(theirs: Record<string, string | number>[]) => Promise<unknown>} send
+ * @param {() => Promise<unknown>} send
  */
-export async function correctVoters(desk, changes, send) {
-  const theirs = changes.flatMap(({ entry, fields }) => {
-    const { number, name, email, ...nameless } = fields;
-    const told = desk.mails ? fields : nameless;
-    return Object.keys(told).length ? [{ id: entry.id, ...told }] : [];
-  });
-  const inFile = changes.filter(({ entry }) => entry.key);
-  if (!inFile.length) return send(theirs);
+export function correctInFile(desk, changes, send) {
   return desk.codes.change(async (file) => {
-    for (const { entry, fields } of inFile) {
+    for (const { entry, fields } of changes) {
       const member = await memberOf(desk, file, entry);
       if (!member) throw new Stopped(t("codes.doubt.unknown", { count: 1 }));
       for (const [name, value] of Object.entries(fields)) member[name] = String(value ?? "").trim();
     }
-    await send(theirs);
+    await send();
   });
 }
 

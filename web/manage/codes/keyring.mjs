@@ -1,12 +1,10 @@
 // The code file while the console has it open. It is in this page's memory alone, and ends with the page.
 
-import { newCodeFile, writeCodeFile } from "../../lib/client/code-file.mjs";
 import { hex } from "../../lib/format/bytes.mjs";
-import { organiserKey } from "../../lib/format/codes.mjs";
 import { api, Refused } from "../../ui/api.mjs";
 import { saveFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { NewPassphrase, Opener } from "./file-prompts.mjs";
+import { loadCodeTools } from "./loading.mjs";
 import { membersOf } from "./names.mjs";
 import { Stopped } from "./prompt.mjs";
 
@@ -45,6 +43,7 @@ export class Keyring {
   /** How voters sign in: for the file, if there is one, and for the nodes. Throws Stopped, Refused, NoAnswer. */
   async chooseWay(way) {
     const { desk } = this;
+    await loadCodeTools(); // Now, while a reload would not lose a list that was picked.
     const before = desk.election.organiser_key ? await this.#opened() : null;
     if (before) await this.#replace({ ...before, way });
     try {
@@ -72,6 +71,7 @@ export class Keyring {
 
   /** Asks for a copy, also if one is open. Throws Stopped. @returns {Promise<CodeFile>} */
   async openAnother() {
+    const { Opener } = await loadCodeTools();
     await this.#take(await new Opener(this.desk, this.desk.election.organiser_key).ask());
     this.savedAs = "";
     return this.file;
@@ -92,6 +92,7 @@ export class Keyring {
    */
   async change(work) {
     const { id, way, organiser_key: key } = this.desk.election;
+    const { newCodeFile } = await loadCodeTools();
     const before = key ? await this.need() : { ...newCodeFile(id), way };
     const file = structuredClone(before);
     const done = await work(file);
@@ -118,6 +119,7 @@ export class Keyring {
   /** The election gets the key only of a file that was read back. */
   async #make(file) {
     const { desk } = this;
+    const { NewPassphrase, Opener, organiserKey } = await loadCodeTools();
     const key = hex((await organiserKey(file.seed)).public);
     const passphrase = await new NewPassphrase(desk).ask();
     const save = () => this.#save(file, passphrase);
@@ -127,12 +129,14 @@ export class Keyring {
   }
 
   async #take({ file, passphrase }) {
+    const { organiserKey } = await loadCodeTools();
     this.#open = { file, passphrase, key: await organiserKey(file.seed) };
     this.#unknown.clear();
   }
 
   /** The time in its name tells the newest of several apart. */
   async #save(file, passphrase) {
+    const { writeCodeFile } = await loadCodeTools();
     const time = new Date().toLocaleString("sv").replaceAll(":", ".");
     this.savedAs = `${t("codes.filename")} ${this.desk.election.title} ${time}.json`;
     saveFile(this.savedAs, await writeCodeFile(file, passphrase));

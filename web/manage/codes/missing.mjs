@@ -4,8 +4,8 @@ import { asWritten, button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
-import { someOf } from "./compared.mjs";
-import { giveCodes } from "./giving.mjs";
+import { loadCodeTools } from "./loading.mjs";
+import { someOf } from "./names.mjs";
 
 export class MissingCodes {
   #voters = [];
@@ -23,6 +23,7 @@ export class MissingCodes {
     const voters = mayGet ? await wholeRoll(this.desk, way === "mail" ? { has_email: "no" } : {}) : [];
     this.#voters = voters.filter(({ key, status }) => !(key && hasFile) && status !== "began");
     this.#unreachable = way === "both" ? voters.filter(({ email }) => !email).length : 0;
+    if (this.#voters.length) await loadCodeTools();
   }
 
   view() {
@@ -36,7 +37,7 @@ export class MissingCodes {
     const [count, words] = [this.#voters.length, desk.election.way === "mail" ? "codes.missing.mail" : "codes.missing"];
     const give = () =>
       desk.try(async () => {
-        await giveCodes(desk, this.#voters);
+        await (await loadCodeTools()).giveCodes(desk, this.#voters);
         await this.load();
       });
     return html`

@@ -1,9 +1,11 @@
 // With the way "code" the nodes know voters by their ids alone. Their names are in the code file, and are searched there.
 
-import { searchFor } from "../../lists/members.mjs";
+import { labelOf, searchFor } from "../../lists/members.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
+
+const MOST_NAMED = 20;
 
 /** @type {WeakMap<object, Map<string, import("../../lib/client/code-file.mjs").Member>>} */
 const indexes = new WeakMap();
@@ -22,6 +24,12 @@ export function named(voters, file, find = "") {
     return { ...voter, number: number || null, name: name || null, email: email || null };
   };
   return voters.map(withName).filter(searchFor(find));
+}
+
+/** "Ada, Bo, …" */
+export function someOf(members) {
+  const names = members.slice(0, MOST_NAMED).map((one) => labelOf(one) || (one.voter ?? one.id));
+  return [...names, ...(members.length > MOST_NAMED ? ["…"] : [])].join(", ");
 }
 
 export const lacksNames = (desk) => desk.election.way === "code" && !desk.codes.file;

@@ -8,15 +8,17 @@ import { base64url, compare, equal, hex, unbase64url, unhex } from "../../lib/fo
 import { frameHash, keyHash } from "../../lib/format/frame.mjs";
 import { Tree } from "../../lib/format/merkle.mjs";
 import { SCHEMES, schemeOf, weightClassesOf } from "../../lib/scheme/definition.mjs";
+import { isNamed } from "../../lib/scheme/name.mjs";
 import { asWritten, choice, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
-import { isNamed } from "../../ui/named-votes.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { onlyFor } from "../groups.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
 import { fingerprintList, isMixnet } from "../trustee-keys.mjs";
-import { act, digitsOf, patiently } from "./acts.mjs";
-import { compared, someOf } from "./compared.mjs";
+import { act, patiently } from "./acts.mjs";
+import { compared } from "./compared.mjs";
+import { someOf } from "./names.mjs";
+import { digitsOf } from "./orders.mjs";
 import { Prompt, Stopped } from "./prompt.mjs";
 
 const DIGEST_BYTES = 32;
@@ -24,15 +26,8 @@ const MINUTE_US = 60_000_000;
 /** A vote in a meeting gets its closing time as it opens: a day later, by a clock that may differ from this one. */
 const LONGEST_VOTE_MS = 25 * 3_600_000;
 
-/** Opens an election or a vote that needs no order, and returns what the node answers. Throws Stopped, Refused, NoAnswer. */
-export async function openUnsigned(desk, shown = desk.election) {
-  const opened = await act(desk, "open", { version: shown.version }, shown);
-  await desk.trusteeKeys.requireSameKey(shown, opened);
-  return opened;
-}
-
 /** Opens the election or a vote of the meeting, and returns what the node answers. Throws Stopped, Refused, NoAnswer. */
-export async function openSigned(desk, shown = desk.election) {
+export async function openSigned(desk, shown) {
   const path = `/api/elections/${shown.id}`;
   const { holders, leftOut, doubt } = await compared(desk);
   if (holders.some(({ key }) => !key)) throw new Stopped(t("refused.CodesMissing"));

@@ -1,9 +1,9 @@
 // A vote on the agenda, new or amended, in the editor that elections have. Until it is saved it stays in this browser.
 
+import { isNamed } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { isNamed } from "../../ui/named-votes.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { draftOf } from "../draft.mjs";
 import { Edit } from "../edit.mjs";

@@ -5,6 +5,7 @@ import { ask, asWritten, button, dialog, notice } from "../../ui/components.mjs"
 import { moment, t } from "../../ui/i18n.mjs";
 import { follow } from "../../ui/live.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { prepareOpening } from "../opening.mjs";
 import { nameIn, readProxies } from "../proxy-list.mjs";
 import { address } from "../route.mjs";
 import { WeightClasses } from "../weight-classes.mjs";
@@ -37,7 +38,7 @@ export class Screen {
 
   async load() {
     const { desk } = this;
-    await this.#loadParts();
+    await Promise.all([this.#loadParts(), prepareOpening(desk, desk.election)]); // Also for votes from the floor.
     const onLink = (isLive, refusal) => {
       this.#isLive = isLive;
       if (refusal) desk.problem = desk.explain(refusal);

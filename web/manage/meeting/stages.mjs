@@ -1,6 +1,6 @@
 // The screens of a meeting, and of one of its votes.
 
-import { isNamed } from "../../ui/named-votes.mjs";
+import { isNamed } from "../../lib/scheme/name.mjs";
 
 /** @param {import("../desk.mjs").Desk} desk */
 export function meetingStages({ election, meeting, isObserver, mails }) {

@@ -1,11 +1,11 @@
 // The votes of a meeting: which wait, how they are put into order, and how one is shown to the chair.
 
+import { isNamed } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
-import { isNamed } from "../../ui/named-votes.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { conditions, worded } from "../../ui/rules.mjs";
 import { onlyFor } from "../groups.mjs";

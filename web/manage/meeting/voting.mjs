@@ -7,9 +7,9 @@ import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
-import { openSigned, openUnsigned } from "../codes/signing.mjs";
 import { leavesSeatOpen } from "../copy.mjs";
 import { Withdrawals } from "../dashboard/withdrawals.mjs";
+import { openVote } from "../opening.mjs";
 import { hasQuorumRule, Quorums } from "../quorum.mjs";
 import { address } from "../route.mjs";
 import { isMixnet } from "../trustee-keys.mjs";
@@ -90,11 +90,10 @@ export class Voting {
     const { desk } = this;
     const { present, has_quorum: hasQuorum } = desk.meeting.presence;
     const keyless = isMixnet(vote) ? [] : vote.trustees.filter(({ status }) => status === "invited");
-    const isSigned = vote.way !== "mail" && !desk.meeting.code_file_lost_at;
     const open = () =>
       this.#do(async () => {
         await desk.trusteeKeys.requireCompared(vote);
-        await (isSigned ? openSigned(desk, vote) : openUnsigned(desk, vote));
+        await openVote(desk, vote);
       });
     const label = this.exclusions.from(vote.id).length ? t("agenda.open") : t("chair.open", { count: present });
     const isShown = desk.meeting.agenda?.debated === vote.id;

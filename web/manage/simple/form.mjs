@@ -7,7 +7,7 @@ import { html, nothing, svg } from "../../ui/page.mjs";
 import { deleting } from "../deleting.mjs";
 import { ListField } from "../list-field.mjs";
 import { blankQuestion } from "../methods.mjs";
-import { MOST_QUESTIONS, questionFault } from "../questions.mjs";
+import { MOST_QUESTIONS, questionFault } from "../question-checks.mjs";
 import { MEETING_FROM_START } from "../route.mjs";
 import { candidateFields } from "./candidates.mjs";
 import { Deadline } from "./deadline.mjs";

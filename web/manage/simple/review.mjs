@@ -2,16 +2,16 @@
 // The one confirmation of a simple vote: the ballot as voters will see it, who gets it, and whom one trusts.
 
 import { waySentence } from "../../e/state.mjs";
+import { isNamed } from "../../lib/scheme/name.mjs";
 import { labelOf } from "../../lists/members.mjs";
 import { api } from "../../ui/api.mjs";
 import { ask, asWritten, button, dialog, field, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
-import { isNamed } from "../../ui/named-votes.mjs";
 import { html, nothing, replaceHash } from "../../ui/page.mjs";
 import { forgetList } from "../keep.mjs";
 import { ListField } from "../list-field.mjs";
 import { refusals } from "../list-preview.mjs";
-import { questionFault } from "../questions.mjs";
+import { questionFault } from "../question-checks.mjs";
 import { address, NEW } from "../route.mjs";
 import { WholeBallot } from "../whole-ballot.mjs";
 import { enrol, obstacleIn, openAndInvite } from "./sending.mjs";

@@ -2,7 +2,8 @@
 
 import { countQuestion } from "/lib/counting/index.mjs";
 import { outcomeOf } from "/lib/counting/outcome.mjs";
-import { questionResult, resultView, storiesOf, turnoutView } from "/ui/charts.mjs";
+import { turnoutView } from "/ui/charts/turnout.mjs";
+import { questionResult, resultView, storiesOf } from "/ui/charts.mjs";
 import { html, openPage } from "/ui/page.mjs";
 
 const PEOPLE = ["Ada Lovelace", "Grace Hopper", "Katherine Johnson", "Dorothy Vaughan", "Annie Easley"];

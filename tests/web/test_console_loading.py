@@ -1,0 +1,31 @@
+"""The console loads a screen's modules when it is first shown, by which time the network or the server may differ."""
+
+import pytest
+
+from tests.web.test_console import Club
+from tests.web.test_console import club as club
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+NEWER = 'import { addedLater } from "./route.mjs";'
+
+
+async def test_typed_text_outlasts_a_lost_network_and_an_upgrade(club: Club) -> None:
+    async with club.hands("/manage/#new") as sue:
+        page = sue.page
+        await page.fill("#title", "Board of the rowing club")
+        await page.context.set_offline(True)
+        await page.click(".stages-wide >> text=Questions")
+        await page.wait_for_selector(".notice.bad")
+        await page.context.set_offline(False)
+        await page.fill("#text-0", "Who shall chair?")
+
+        await page.route(
+            "**/home.mjs", lambda route: route.fulfill(body=NEWER, content_type="text/javascript"), times=1
+        )
+        async with page.expect_event("load"):
+            await page.click("header a[href='#']")
+        await page.wait_for_selector("text=New meeting")
+        await page.evaluate("location.hash = '#new/questions'")
+        assert await page.input_value("#text-0") == "Who shall chair?"
+        assert await page.text_content(".stages-title") == "Board of the rowing club"

@@ -1,0 +1,50 @@
+// The orders that an organiser signs with the key in the code file.
+
+import { base64url, unbase64url } from "../../lib/format/bytes.mjs";
+import * as orders from "../../lib/format/orders.mjs";
+import { paperDigest } from "../../lib/format/paper.mjs";
+import { api } from "../../ui/api.mjs";
+
+/** What is signed, by the name of the route. It is made from the request, and never from what a node says. */
+const ACTS = {
+  open: ({ eid }) => orders.opening(unbase64url(eid)),
+  start: () => orders.STARTING,
+  "back-to-draft": () => orders.REDRAFTING,
+  deadline: ({ closes_at: time }) => orders.extending(BigInt(Date.parse(time)) * 1000n),
+  notice: ({ text }) => orders.noticing(tidy(text)),
+  withdraw: ({ question, name, undo }) => orders.withdrawing(question, name, undo),
+  close: () => orders.CLOSING,
+  "paper/voters": ({ voters, undo }) => orders.ticking(voters.map(unbase64url), undo),
+  "paper/ballots": ({ batches }) => orders.enteringPaper(paperDigest(batches)),
+  "paper/confirm": ({ digest }) => orders.confirmingPaper(unbase64url(digest)),
+  count: () => orders.COUNTING,
+  cancel: () => orders.CANCELLING,
+  "give-up": ({ reason }) => orders.givingUp(tidy(reason)),
+  annul: ({ reason }) => orders.annulling(tidy(reason)),
+  roll: ({ voters }) => orders.adding(voters.map(added)),
+  remove: ({ voter }) => orders.removing(unbase64url(voter)),
+  codes: ({ codes }) => orders.givingCodes(codes.map(({ voter, key }) => [unbase64url(voter), unbase64url(key)])),
+};
+
+const added = ({ id, weight, group = "", key }) => [unbase64url(id), ...digitsOf(weight), group, unbase64url(key)];
+
+/** A text as the nodes record it. */
+const tidy = (text) => text.replaceAll("\r\n", "\n").replaceAll("\t", " ").trim();
+
+/** A weight as the log has it: without its point, and how many decimals it has. */
+export function digitsOf(weight) {
+  const [whole, decimals = ""] = Number(weight)
+    .toFixed(9)
+    .replace(/\.?0+$/, "")
+    .split(".");
+  return [Number(whole + decimals), decimals.length];
+}
+
+/** The signed order for a request, as its query has it. Throws Stopped, Refused, NoAnswer. */
+export async function orderFor(desk, { id }, name, body) {
+  const what = ACTS[name](body);
+  const key = await desk.codes.key();
+  // Read now: a deputy may have signed one since this screen was opened.
+  const { number, hash } = (await api.get(`/api/elections/${id}`)).orders;
+  return base64url(await orders.signOrder(key, unbase64url(id), what, { number, hash: unbase64url(hash) }));
+}

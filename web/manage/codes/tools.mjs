@@ -1,0 +1,8 @@
+// @ts-check
+// What the console needs only for elections with voting codes. Get it from `loadCodeTools`.
+
+export { newCodeFile, writeCodeFile } from "../../lib/client/code-file.mjs";
+export { organiserKey } from "../../lib/format/codes.mjs";
+export { NewPassphrase, Opener } from "./file-prompts.mjs";
+export { correctInFile, giveCodes, withCodes } from "./giving.mjs";
+export { orderFor } from "./orders.mjs";

@@ -1,0 +1,15 @@
+// What the full editor and the simple form both require of a question.
+
+import { t } from "../ui/i18n.mjs";
+import { conditionsFault } from "./conditions.mjs";
+import { motionFault } from "./motion.mjs";
+import { optionsFault } from "./options.mjs";
+
+export const MOST_QUESTIONS = 50;
+
+/** What is wrong with a question as it is typed, or null. */
+export function questionFault(question, number) {
+  if (!question.text.trim()) return { field: `text-${number}`, text: t("questions.text.missing") };
+  const answersFault = question.method === "motion" ? motionFault : optionsFault;
+  return answersFault(question, number) ?? conditionsFault(question, number);
+}
