@@ -6,6 +6,7 @@ The registrar's key is in the opening entry, which every node holds, so that its
 
 import asyncio
 import hashlib
+import signal
 import sys
 from collections.abc import AsyncGenerator
 from functools import cache
@@ -39,7 +40,9 @@ REPLACED = 2
 IN_A_WEEK = 1
 """As the end of claims in a close that it is told to append: only the leader knows the time of the entry."""
 honest, honestly = publishing.publication, ElectionMachine.decide
-APPEND, SPOIL, KEEP, CLING, IGNORE = b"append", b"spoil", b"keep", b"cling", b"ignore"
+APPEND, SPOIL, KEEP, CLING, IGNORE, FORGET = b"append", b"spoil", b"keep", b"cling", b"ignore", b"forget"
+STOP_KEEPING = signal.SIGUSR1
+"""Not a command, because only a leader hears those."""
 to_spoil: list[int] = []
 to_keep: list[int] = []
 
@@ -123,6 +126,9 @@ def decide(machine: ElectionMachine, command: bytes, now_us: int) -> Decision:
         send = transport.Transport.send
         setattr(transport.Transport, "send", lambda own, message: message.to == 3 or send(own, message))  # noqa: B010
         return Refusal("Ignoring", "node 3")
+    if command == FORGET:
+        machine.rewind()
+        return Refusal("Forgetting", "the void entries that it proposed")
     if command == KEEP:
         to_keep.append(1)
         return Refusal("Keeping", "all ballots")
@@ -151,6 +157,7 @@ def main() -> None:
     publishing.publication = steps
     board._require_recorded = lambda *values: None
     attesting._COMPARED = attesting._COMPARED.replace("not exists", "true or not exists")
+    signal.signal(STOP_KEEPING, lambda *values: to_keep.clear())
     sys.argv = ["ballot", "node"]
     from ballot.cli import main as run
 

@@ -1,7 +1,6 @@
 """Nodes, the audit and the verifier in JavaScript ignore the same entries, and the election goes on after them."""
 
 from collections.abc import Callable
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -64,10 +63,18 @@ CHEATS: dict[str, tuple[str, Cheat]] = {
 }
 
 
+@pytest.fixture(scope="module")
+def audited_logs(tmp_path_factory: pytest.TempPathFactory) -> dict[str, tuple[list[Record], dict[str, Any]]]:
+    """The log of each cheat and the report on it, all from one start of Node.js."""
+    logs = {name: cheat(ElectionLog()) for name, (_, cheat) in CHEATS.items()}
+    reports = both(dict(logs), tmp_path_factory.mktemp("logs"))
+    return {name: (logs[name], report) for name, report in zip(logs, reports, strict=True)}
+
+
 @pytest.mark.parametrize("name", CHEATS)
-def test_everybody_ignores_the_same_entry_and_ends_in_the_same_state(name: str, tmp_path: Path) -> None:
-    rule, cheat = CHEATS[name]
-    records, node, rebuilt, void = cheat(ElectionLog()), State(), PublicState(), []
+def test_everybody_ignores_the_same_entry_and_ends_in_the_same_state(name: str, audited_logs) -> None:
+    (rule, _), (records, report) = CHEATS[name], audited_logs[name]
+    node, rebuilt, void = State(), PublicState(), []
     for entry in entries_of(records):
         if problem := check(OnlyWhatWasRead(node, asks(entry)), entry):
             void.append((entry.index, problem))
@@ -75,7 +82,6 @@ def test_everybody_ignores_the_same_entry_and_ends_in_the_same_state(name: str, 
             node.apply(entry)
         rebuilt.apply(entry)
     assert [problem for _, problem in void] == [rule]
-    [report] = both({name: records}, tmp_path)
     assert [(one["index"], one["name"]) for one in report["findings"]] == void
     [audited], row = report["elections"], node.tables["elections"][ELECTION,]
     assert rebuilt.get("elections", ELECTION) == row

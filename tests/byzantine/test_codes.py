@@ -29,7 +29,7 @@ from ballot.voting import commands as c
 from ballot.voting import events as e
 from ballot.voting.definitions.definition import decode_definition, election_id
 from ballot.voting.definitions.moment import from_time
-from tests.byzantine.dishonest import IN_A_WEEK, append
+from tests.byzantine.dishonest import FORGET, IN_A_WEEK, append
 from tests.support import node
 from tests.support.auditing import audited
 from tests.support.coded import BLINDED, Coded, in_days, signed_in
@@ -112,19 +112,26 @@ async def appended(town: Town, event: e.Event) -> int:
     return answer.index
 
 
+async def appended_in_vain(town: Town, made: Coded, event: e.Event) -> int:
+    before, index = await made.ask("GET"), await appended(town, event)
+    assert await made.ask("GET") == before, event
+    return index
+
+
 async def assert_void(town: Town, made: Coded, cheats: dict[str, tuple[str, e.Event]], tmp_path: Any) -> None:
     """`cheats` has a finding and an event by name. The election is shown as before, and both audits name each entry."""
-    before, places = await made.ask("GET"), {}
-    for name, (_, event) in cheats.items():
-        places[name] = await appended(town, event)
-        assert await made.ask("GET") == before, name
+    void = {name: (finding, await appended_in_vain(town, made, event)) for name, (finding, event) in cheats.items()}
+    await assert_found(town, void, tmp_path)
+
+
+async def assert_found(town: Town, void: dict[str, tuple[str, int]], tmp_path: Any) -> None:
     (export := tmp_path / "export").write_bytes(await town.export())
     ours, [theirs] = await asyncio.gather(
         asyncio.to_thread(audited, export.read_bytes()), asyncio.to_thread(node.audits, [export])
     )
     for report in (ours.to_json(), theirs):
-        for name, (finding, _) in cheats.items():
-            assert [one["name"] for one in report["findings"] if one["index"] == places[name]] == [finding], name
+        for name, (finding, index) in void.items():
+            assert [one["name"] for one in report["findings"] if one["index"] == index] == [finding], name
 
 
 def later(scene: Scene) -> e.Event:
@@ -259,18 +266,8 @@ async def other_trustees(town: Town, made: Coded) -> None:
         town.organiser_account.api.index = (await submitted(await leader(town), c.encode_command(command))).index
 
 
-@pytest.fixture
-def restart_afterwards(town: Town) -> Iterator[None]:
-    """Until it starts again, the dishonest leader goes on as if a void opening had used up its keys."""
-    yield
-    town.cluster.nodes[0].kill_ledger()
-    town.cluster.nodes[0].start_ledger()
-    town.cluster.wait_ready()
-
-
-@pytest.mark.usefixtures("restart_afterwards")
-@pytest.mark.parametrize("change", [other_questions, other_weights, other_trustees])
-async def test_only_what_the_organiser_signed_can_be_opened(change, town: Town, tmp_path) -> None:
+async def open_after(change: Any, town: Town) -> int:
+    """The leader opens the changed draft with the order for the earlier one. Returns the entry."""
     made, settings = await Coded.drafted(town), town.cluster.nodes[0].settings
     order = await made.order(orders.opening(election_id(unb64((await made.ask("POST", "/opening", {}))["definition"]))))
     await change(town, made)
@@ -281,4 +278,13 @@ async def test_only_what_the_organiser_signed_can_be_opened(change, town: Town, 
     await appended(town, e.RollFrozen(election=made.id, leaves=cmd.leaves, root=cmd.root, size=3, peaks=cmd.peaks))
     said = {"definition": cmd.definition, "draft": cmd.draft, "draft_salt": cmd.draft_salt, "order": order}
     opened = e.ElectionOpened(election=made.id, eid=election_id(cmd.definition), **said)
-    await assert_void(town, made, {"opening": ("OrderSignature", opened)}, tmp_path)
+    index = await appended_in_vain(town, made, opened)
+    # Or the dishonest leader goes on as if the void opening had used up its keys.
+    assert (await submitted(await leader(town), FORGET)).refusal == "Forgetting"
+    return index
+
+
+async def test_only_what_the_organiser_signed_can_be_opened(town: Town, tmp_path) -> None:
+    changes = other_questions, other_weights, other_trustees
+    void = {change.__name__: ("OrderSignature", await open_after(change, town)) for change in changes}
+    await assert_found(town, void, tmp_path)

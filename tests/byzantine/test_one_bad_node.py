@@ -31,7 +31,7 @@ from ballot.voting import commands as c
 from ballot.voting.definitions import document
 from ballot.voting.events import PrivateErased
 from tests.byzantine.cheats import COMMANDS, ENTRIES, FRAMES, Target
-from tests.byzantine.dishonest import CLING, IGNORE, KEEP, SPOIL, append, append_raw
+from tests.byzantine.dishonest import CLING, IGNORE, KEEP, SPOIL, STOP_KEEPING, append, append_raw
 from tests.chaos.machines import send
 from tests.cluster.test_operations import scrape
 from tests.support.attacks.base import as_defined
@@ -42,7 +42,7 @@ from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.cluster
 
-BAD, TRIES, CLOSES_IN_S = 1, 5, 20
+BAD, TRIES, CLOSES_IN_S = 1, 5, 6
 
 
 class OneBadNode(ClusterNode):
@@ -55,11 +55,25 @@ class OneBadNode(ClusterNode):
 
 class BadCluster(Cluster):
     node_type = OneBadNode
+    needs_restart = False
 
 
 @pytest.fixture(scope="module")
-def town() -> Iterator[Town]:
+def bad_town() -> Iterator[Town]:
     yield from running_town(BadCluster, BALLOT_DRILLS="1")
+
+
+@pytest.fixture
+def town(bad_town: Town) -> Town:
+    """After a new start no node knows who was barred, and the dishonest one has forgotten its plans."""
+    cluster = bad_town.cluster
+    if cluster.needs_restart:
+        for node in cluster.nodes:
+            node.kill_ledger()
+        cluster.revive()
+        cluster.wait_ready()
+        cluster.needs_restart = False
+    return bad_town
 
 
 async def lead(town: Town, number: int) -> ClusterNode:
@@ -82,18 +96,9 @@ async def lead(town: Town, number: int) -> ClusterNode:
 
 def test_a_leader_that_swaps_ballots_on_the_board_is_replaced_and_so_is_its_board(town: Town) -> None:
     """On a busy machine it may lose its office before it gets to the board: then there is another election."""
+    town.cluster.needs_restart = True
     assert any(town.run(is_swapped_and_rejected(town)) for _ in range(TRIES))
     assert "no confidence" in town.cluster.nodes[1].log.read_text()
-    pardon(town)
-
-
-def pardon(town: Town) -> None:
-    """After a new start no node knows who was barred, and the dishonest one has forgotten its plans."""
-    for node in town.cluster.nodes:
-        node.kill_ledger()
-    for node in town.cluster.nodes:
-        node.start_ledger()
-    town.cluster.wait_ready()
 
 
 async def is_swapped_and_rejected(town: Town) -> bool:
@@ -237,9 +242,7 @@ async def test_a_leader_that_keeps_a_ballot_to_itself_is_not_followed(town: Town
 
     await until(is_recorded)
     assert await town.leader() != BAD
-    bad.kill_ledger()
-    bad.start_ledger()
-    await asyncio.to_thread(town.cluster.wait_ready)
+    send([bad.ledger_pid], STOP_KEEPING)
     await town.organiser.close(election.id)
     results = await town.attested(election.id)
     assert results["tally"]["ballots"] == {"published": 1, "valid": 1, "invalid": 0}
@@ -323,17 +326,20 @@ async def test_a_node_that_counts_otherwise_makes_the_election_disputed_and_noth
 
 async def test_a_leader_that_does_not_close_on_time_loses_the_lead_and_cannot_take_it_back(town: Town) -> None:
     """It also stops speaking to one follower, so that only the other one knows who leads."""
+    town.cluster.needs_restart = True
     voter = await town.voter(first=1)
+    election = await town.draft([voter])
     assert (await submitted(await lead(town, BAD), CLING)).refusal == "Clinging"
     closes = datetime.now(UTC) + timedelta(seconds=CLOSES_IN_S)
-    try:
-        opened = await town.open_for([voter.account.email], closes_at=closes.isoformat())
-        await town.vote(voter, await voter.fetch_election(opened), first=1)
-        assert (await submitted(town.cluster.nodes[BAD - 1], IGNORE)).refusal == "Ignoring"
-        watching = Organiser(voter.account.api)
-        await watching.wait_for(opened, ["tallied"], PATIENCE_S)
-        assert (await watching.results(opened))["tally"]["ballots"] == {"published": 1, "valid": 1, "invalid": 0}
-        assert (await town.status(BAD))["term"] > (await town.status(2))["term"], "it goes on trying"
-        assert 'ballot_ledger_disputes_total{of="leader"} 1.0' in await scrape(town, 2)
-    finally:
-        await asyncio.to_thread(pardon, town)
+    await town.organiser.amend(election, {"closes_at": closes.isoformat()})
+    await town.organiser.open(election)
+    await town.caught_up()
+    # This is not too late even after the deadline: the leader's time stands still, and the others are patient.
+    await town.vote(voter, await voter.fetch_election(election), first=1)
+    assert (await submitted(town.cluster.nodes[BAD - 1], IGNORE)).refusal == "Ignoring"
+    await until(lambda: "does not open or close an election on time" in town.cluster.nodes[1].log.read_text())
+    watching = Organiser(voter.account.api)
+    await watching.wait_for(election, ["tallied"], PATIENCE_S)
+    assert (await watching.results(election))["tally"]["ballots"] == {"published": 1, "valid": 1, "invalid": 0}
+    assert (await town.status(BAD))["term"] > (await town.status(2))["term"], "it goes on trying"
+    assert 'ballot_ledger_disputes_total{of="leader"} 1.0' in await scrape(town, 2)
