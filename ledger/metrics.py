@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterator
 from typing import Protocol
 
-from prometheus_client import CollectorRegistry, Counter, Histogram, generate_latest
+from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
@@ -58,6 +58,11 @@ class NodeMetrics(Collector):
         )
         for duty in ("election", "mail"):  # So that the metric exists from the start, with 0.
             self.duty_failures.labels(duty)
+        self.duty_failed_at = Gauge(
+            "ballot_ledger_duty_last_failure_timestamp_seconds",
+            "When a duty last failed for one election, 0 if none has.",
+            registry=self._registry,
+        )
         self.disputes = Counter(
             "ballot_ledger_disputes",
             "Boards and counts that are not what this node recorded and counted, void entries, barred leaders.",

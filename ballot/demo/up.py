@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     "--workers", default=1, show_default=True, type=click.IntRange(1), help="HTTP server processes of each node."
 )
 @click.option("--drills", is_flag=True, help="Allow `ballot drill`, which breaks things on purpose.")
-@click.option("--organiser", default="", help="Make this address an organiser, a few seconds after it first signs in.")
+@click.option("--organiser", default="", metavar="EMAIL", help="Make this address an organiser.")
 @click.option(
     "--verbose", is_flag=True, help="Also print where the logs and mails are, and how a shell gets node 1's settings."
 )
@@ -55,6 +55,7 @@ def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbo
     require_linux()
     from ..http.actions.trial_cluster import LocalState
     from ..local.cluster import Cluster
+    from ..mail.address import normal_address
     from . import sample_election
 
     console = Console(soft_wrap=True)
@@ -65,8 +66,13 @@ def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbo
     end_by_signals()
     try:
         with suppress(KeyboardInterrupt), in_one_line(OSError):
+            with in_one_line(words=lambda error: f"--organiser: {error}"):
+                organiser = organiser and normal_address(organiser)
             with console.status(f"starting {nodes} nodes in {data}"):
                 cluster.start()
+            local.expect_organiser(organiser)
+            if organiser and _appoint(console, cluster, organiser):
+                organiser = ""
             if verbose:
                 _print_details(console, cluster)
             _, has_roles = sample_election.real_use(cluster.nodes[0].settings)
@@ -107,8 +113,6 @@ def _print_details(console: Console, cluster: Cluster) -> None:
 
 def _stay(console: Console, cluster: Cluster, organiser: str, local: LocalState) -> None:
     """Waits for a signal, and shows the progress of the sample election on a terminal."""
-    from ..node.operator import OperatorError
-
     with console.status("") as status:
         while True:
             sample = local.sample
@@ -116,8 +120,17 @@ def _stay(console: Console, cluster: Cluster, organiser: str, local: LocalState)
             time.sleep(1)
             for number in cluster.revive():
                 console.print(f"node {number} had ended and was started again")
-            if organiser:
-                with suppress(OperatorError):  # There is no such account yet.
-                    asyncio.run(cluster.grant(organiser, "organiser"))
-                    console.print(f"{organiser} is an organiser now")
-                    organiser = ""
+            if organiser and _appoint(console, cluster, organiser):
+                organiser = ""
+
+
+def _appoint(console: Console, cluster: Cluster, organiser: str) -> bool:
+    """False while the address has no account. A new account has its role from the node, so this only announces it."""
+    from ..node.operator import OperatorError
+
+    try:
+        asyncio.run(cluster.grant(organiser, "organiser"))
+    except OperatorError:
+        return False
+    console.print(f"{organiser} is an organiser now")
+    return True

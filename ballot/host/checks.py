@@ -46,6 +46,10 @@ TIME_ERROR, TIMEX_BYTES = 5, 256
 """What adjtimex(2) answers if nothing sets the clock, and more than its argument has."""
 
 
+class Advice(HostError):
+    """Nothing has failed, but the server cannot vouch for this, so the operator has to see to it."""
+
+
 def programs(config: HostConfig) -> str:
     missing = []
     needed: dict[str, Callable[[], object]] = {"postgresql": postgres_version, "redis-server": redis_program}
@@ -194,7 +198,7 @@ def dkim(config: HostConfig) -> str:
             f"there is no key at {known[0]}._domainkey.{domain}, so Gmail may refuse the mail: turn DKIM on at your "
             "provider, and add the records that it names"
         )
-    return "it cannot be seen from here, and Gmail wants it: look for dkim=pass in the headers of a mail that you got"
+    raise Advice("it cannot be seen from here, and Gmail wants it: look for dkim=pass in a received mail's headers")
 
 
 def dmarc(config: HostConfig) -> str:

@@ -231,16 +231,17 @@ def uninstall(unit: Path, delete_data: bool, yes: bool, folder: HostFolder) -> N
 def doctor(folder: HostFolder) -> None:
     """Check the site, its name and certificate, clock, disk, mail, and the backups.
 
-    Each line says what is right, or what to do. The exit status is 1 if something is wrong.
+    Each line begins with ok, with WARN for what you have to see to yourself, or with WRONG. The exit status is 1 if
+    something is WRONG.
     """
     from .doctor import examine
 
     is_well = True
     with in_one_line(OSError):
         folder.become_owner()
-        for what, is_right, found in examine(folder):
-            say(f"{'ok' if is_right else 'WRONG':<6}{what:<12}{found}")
-            is_well &= is_right
+        for what, verdict, found in examine(folder):
+            say(f"{verdict:<6}{what:<12}{found}")
+            is_well &= verdict != "WRONG"
     sys.exit(not is_well)
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from datetime import datetime
+from typing import Literal
 
 from ..http.views.host import read_status
 from . import caddy, checks, health, offsite
@@ -10,6 +11,8 @@ from .backup import own_records, server_time
 from .config import HostConfig, HostError, HostFolder
 from .servers import is_running, node_settings
 from .upgrade import is_upgrading
+
+Verdict = Literal["ok", "WARN", "WRONG"]
 
 
 def _repeat_problems(folder: HostFolder, *topics: str) -> None:
@@ -36,7 +39,7 @@ def _server(folder: HostFolder, config: HostConfig) -> str:
 
 def _certificate(folder: HostFolder, config: HostConfig, now: datetime) -> str:
     if config.behind_proxy:
-        return "your own proxy has it"
+        raise checks.Advice("your own proxy has it, so the server neither checks nor renews it")
     complaint = caddy.complaint(folder.caddy)
     return checks.certificate(checks.validity(config, complaint), now, complaint)
 
@@ -57,7 +60,7 @@ def _backup(folder: HostFolder, config: HostConfig, now: datetime) -> str:
 
 def _copy(folder: HostFolder, config: HostConfig, now: datetime) -> str:
     if not config.copy_to:
-        return "the server makes none: keep one on another machine, or use `ballot host install --copy-to`"
+        raise checks.Advice("no backup leaves this machine: use `ballot host install --copy-to`")
     there = offsite.copies(folder, config)
     copied = [record for record in own_records(folder, config) if there.get(record.name) == record.size]
     if not copied or now - copied[-1].at > checks.BACKUP_LATE:
@@ -66,8 +69,8 @@ def _copy(folder: HostFolder, config: HostConfig, now: datetime) -> str:
     return f"{config.copy_to} has the backup of {copied[-1].at:%Y-%m-%d %H:%M} UTC"
 
 
-def examine(folder: HostFolder) -> Iterator[tuple[str, bool, str]]:
-    """What was checked, whether it is right, and what was found. Raises HostError if there is no host."""
+def examine(folder: HostFolder) -> Iterator[tuple[str, Verdict, str]]:
+    """What was checked, the verdict, and what was found. Raises HostError if there is no host."""
     config = folder.config()
     now = server_time(folder, config)
     every: dict[str, Callable[[], str]] = {
@@ -85,6 +88,8 @@ def examine(folder: HostFolder) -> Iterator[tuple[str, bool, str]]:
     }
     for what, check in every.items():
         try:
-            yield what, True, check()
+            yield what, "ok", check()
+        except checks.Advice as advice:
+            yield what, "WARN", str(advice)
         except (HostError, OSError) as error:
-            yield what, False, str(error)
+            yield what, "WRONG", str(error)

@@ -63,6 +63,11 @@ async def change_role(settings: Settings, email: str, role: str, *, grant: bool 
     await record(settings, (c.GrantRole if grant else c.WithdrawRole)(secrets.token_bytes(16), rows[0][0], role, b""))
 
 
+async def has_admin(settings: Settings) -> bool:
+    query = "select user_id from roles join accounts using (user_id) where role = %s and withdrawn_at is null"
+    return bool(await _select(settings, query, ("admin",)))
+
+
 async def publish_pages(settings: Settings, digest: bytes) -> int:
     """Publishes in the log which pages are served. Returns the entry. Raises OperatorError, Unavailable."""
     return await record(settings, c.PublishPages(secrets.token_bytes(16), digest))

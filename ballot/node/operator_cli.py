@@ -10,6 +10,10 @@ from ..people.prompts import ElectionCommand, election_argument
 from .config import settings_or_exit
 
 MOST_MESSAGE = 1 << 20
+NO_ADMIN = (
+    "Warning: there is no admin left, so nobody can use /ops/ or give roles there. "
+    "Appoint one with `ballot operator grant ADDRESS admin`."
+)
 
 role_argument = click.argument("role", type=click.Choice(["admin", "organiser", "trustee"]))
 
@@ -36,8 +40,12 @@ def operator_grant(email: str, role: str) -> None:
 @role_argument
 def operator_withdraw(email: str, role: str) -> None:
     """Take a ROLE away from the account of EMAIL. It takes effect at once."""
+    from .operator import has_admin
+
     _change_role(email, role, grant=False)
     click.echo(f"{email} is {role} no more")
+    if role == "admin" and not asyncio.run(has_admin(settings_or_exit())):
+        click.echo(NO_ADMIN, err=True)
 
 
 def _change_role(email: str, role: str, *, grant: bool) -> None:

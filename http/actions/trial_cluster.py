@@ -27,6 +27,7 @@ class LocalState:
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self._link, self._used, self._sample = folder / "organiser-link", folder / "organiser", folder / "sample.json"
+        self._expected = folder / "expected-organiser"
 
     def make_link(self) -> str:
         """A new token for the first organiser. Empty if there is one already."""
@@ -60,6 +61,18 @@ class LocalState:
     def restore_link(self) -> None:
         """Makes the token valid again, because the request failed."""
         os.rename(self._used, self._link)
+
+    def expect_organiser(self, address: str) -> None:
+        """This address becomes an organiser as soon as it gets an account. If it is empty, nobody does."""
+        self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        self._expected.write_text(address, encoding="utf-8")
+
+    @property
+    def expected_organiser(self) -> str:
+        try:
+            return self._expected.read_text(encoding="utf-8")
+        except FileNotFoundError:
+            return ""
 
     @property
     def sample(self) -> SampleProgress:

@@ -9,6 +9,7 @@ from typing import Any
 
 import msgspec
 from falcon.asgi import Request, Response, SSEvent
+from redis.exceptions import RedisError
 
 from ...ledger.errors import Unavailable
 from ...projections import queries
@@ -83,7 +84,7 @@ class LockView(msgspec.Struct, frozen=True):
 
 
 class Locks(msgspec.Struct, frozen=True):
-    """`failing`: Redis did not answer this worker a moment ago, so it works without locks."""
+    """`failing`: Redis does not answer this worker, or did not a moment ago, so it works without locks."""
 
     enabled: bool
     failing: bool
@@ -169,8 +170,12 @@ class Diagnosis(Routes):
     async def locks(self) -> Locks:
         """Who holds which lock in Redis, and how much of its memory is `filled`, from 0 to 1."""
         mutex = self._services.mutex
-        held = [LockView(*lock) for lock in await mutex.held(MOST_LOCKS)]
-        return Locks(**mutex.state(), held=held, filled=(await room_of(self._services.deps.redis)).filled)
+        try:
+            held = [LockView(*lock) for lock in await mutex.held(MOST_LOCKS)]
+            room = await room_of(self._services.deps.redis)
+        except RedisError:
+            return Locks(enabled=mutex.state()["enabled"], failing=True, held=[], filled=0.0)
+        return Locks(**mutex.state(), held=held, filled=room.filled)
 
     @route("GET /api/_diag/clock", "admin", current=False)
     async def clock(self) -> ClockView:

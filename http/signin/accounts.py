@@ -20,6 +20,7 @@ from ...projections import people, queries
 from ...projections.private import address_in
 from ...voting import commands as c
 from ...voting.events import PasswordChanged
+from ..actions.trial_cluster import LocalState
 from ..plumbing.limits import HELD, RETRY_AFTER_S, too_many
 from ..plumbing.parse import B64
 from ..plumbing.problems import Refused
@@ -283,7 +284,16 @@ class Accounts:
         prehashed = pending.prehashed
         hashed = await self._services.passwords.hash(prehashed, b64(pending.tag)) if prehashed else b""
         command = c.RegisterUser(pending.command, pending.user, pending.tag, pending.address, hashed)
-        return bytes(decode_map((await self._services.record(command)).public)["user"])
+        user = bytes(decode_map((await self._services.record(command)).public)["user"])
+        if self._is_expected_organiser(pending.tag):
+            await self._services.record(c.GrantRole(secrets.token_bytes(16), user, "organiser", b""))
+        return user
+
+    def _is_expected_organiser(self, tag: bytes) -> bool:
+        """Whether `ballot up --organiser` names this address. Real servers have no such setting."""
+        folder = self._services.settings.local
+        address = "" if folder is None else LocalState(folder).expected_organiser
+        return bool(address) and self._tag(address) == tag
 
     # -- passwords
 

@@ -59,6 +59,7 @@ class Bulkhead:
         except Exception:
             self._rest(election)
             self._node.metrics.duty_failures.labels(self._duty).inc()
+            self._node.metrics.duty_failed_at.set_to_current_time()
             log.exception("a job failed for one election", extra={"duty": self._duty, "election": election.hex()})
         else:
             self._resting.pop(election, None)

@@ -101,6 +101,7 @@ class Mailing:
         is_time = loop.time() >= self._noted_at + NOTES_EVERY_S
         if is_time:
             self._noted_at = loop.time()
+            await self._notice_failed_logins()
             for due in await mail_due.keys(connection, now_us):
                 trustees = await mail_due.trustees(connection, due, now_us)
                 await self._bulkhead.serve(due.election, partial(self._call, connection, due, trustees))
@@ -122,6 +123,12 @@ class Mailing:
         if trouble is None or trouble.until <= self._provider.clock.now():
             await self._sender.open()
             self._has_logged_in = True
+
+    async def _notice_failed_logins(self) -> None:
+        """An HTTP worker may have raised the alarm. It would not end before the next mail, which can be days away."""
+        trouble = await self._provider.trouble()
+        if trouble is not None and trouble.cause in ("login", "unreachable"):
+            self._has_logged_in = False
 
     async def _room(self, connection: Connection) -> int:
         """How many voters the next batch may have."""

@@ -156,7 +156,8 @@ def the_doctor_finds_what_is_missing(outside: Outside, machine: Machine) -> None
     found = {line.split()[1]: line.split()[0] for line in machine.ballot_host("doctor", status=1).splitlines()}
     # How the clock and the disk of this machine are is not ours to say.
     assert found.pop("clock") and found.pop("disk") and found.pop("DMARC") == "WRONG"
-    assert found == dict.fromkeys(("server", "name", "certificate", "mail", "SPF", "DKIM", "backup", "copy"), "ok")
+    assert found.pop("DKIM") == found.pop("copy") == "WARN"
+    assert found == dict.fromkeys(("server", "name", "certificate", "mail", "SPF", "backup"), "ok")
 
 
 def test_five_lines_make_a_server_that_is_killed_updated_lost_and_restored(outside: Outside) -> None:

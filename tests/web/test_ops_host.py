@@ -28,3 +28,15 @@ async def test_every_alarm_has_a_title_and_the_copies_have_a_row(pages: Pages) -
         await expect(page.get_by_text("The newest in away:ballot")).to_be_visible()
         await expect(page.get_by_text("Backups do not leave the machine")).to_be_visible()
         assert "host." not in await page.inner_text("main") and await flaws(page) == []
+
+        # As on Docker Swarm, where the nodes have no addresses of their own.
+        await page.route("**/api/nodes", lambda to: to.fulfill(json={"nodes": [], "casts": None}))
+        await page.reload()
+        await expect(page.get_by_role("row", name="Server 1")).to_contain_text("leads")
+        await expect(page.get_by_text("No server leads")).to_be_hidden()
+
+        # As without Redis, once the access token is old.
+        await page.route("**/api/auth/refresh", lambda to: to.fulfill(status=503, json={}))
+        await page.evaluate("sessionStorage.login = JSON.stringify({ ...JSON.parse(sessionStorage.login), until: 0 })")
+        await page.reload()
+        await expect(page.get_by_text("Most likely Redis is down")).to_be_visible()

@@ -4,12 +4,15 @@ const MOST_BEHIND = 1000;
 const MOST_OFFSET_US = 500_000;
 const LEAST_FREE = 0.15;
 const MOST_OF_REDIS = 0.8;
+/** A job that fails is tried again at least once a minute. */
+const JOB_FAILURE_SHOWN_S = 120;
 
 /**
  * @typedef {object} Seen What one node says of itself; `away` when it says nothing.
  * @property {number} number
  * @property {boolean} away
- * @property {any} ledger What its ledger process says.
+ * @property {string} [role]
+ * @property {any} ledger What its ledger process says. Null also if only another node has told of it.
  * @property {any} locks
  * @property {Map<string, number>} figures Its metrics, by name; empty where a gateway hides them.
  */
@@ -20,11 +23,30 @@ const MOST_OF_REDIS = 0.8;
  * @returns {[string, number][]}
  */
 export function alarmsOf(nodes) {
-  const there = nodes.filter(({ away }) => !away);
-  const whole = WHOLE.filter(([, isSo]) => isSo(there)).map(([name]) => [name, 0]);
+  const there = nodes.filter(({ ledger }) => ledger);
+  const whole = WHOLE.filter(([, isSo]) => isSo(nodes)).map(([name]) => [name, 0]);
   const away = nodes.filter(({ away: gone }) => gone).map(({ number }) => ["away", number]);
   const own = there.flatMap((node) => OWN.filter(([, isSo]) => isSo(node, there)).map(([name]) => [name, node.number]));
   return /** @type {[string, number][]} */ ([...whole, ...away, ...own]);
+}
+
+/**
+ * Every member of a cluster behind one gateway, which chooses the node that answers. For a node that it did not choose,
+ * another node's word has to do.
+ * @param {Seen[]} answers
+ * @param {{node: number, leader: number, voters: number[], learners: number[], connected: number[]}} cluster
+ * @returns {Seen[]}
+ */
+export function membersOf(answers, { node, leader, voters, learners, connected }) {
+  /** @param {number} number */
+  const secondHand = (number) => {
+    const away = number !== node && !connected.includes(number);
+    const role = number === leader ? "leader" : "follower";
+    return { number, away, role: away ? undefined : role, ledger: null, locks: null, figures: new Map() };
+  };
+  return [...voters, ...learners]
+    .sort((a, b) => a - b)
+    .map((number) => answers.find((answer) => answer.number === number) ?? secondHand(number));
 }
 
 /** @param {Seen} node */
@@ -32,9 +54,9 @@ const figure = ({ figures }, name, otherwise) => figures?.get(name) ?? otherwise
 
 /** @type {[string, (nodes: Seen[]) => boolean][]} */
 const WHOLE = [
-  ["leaderless", (nodes) => !nodes.some(({ ledger }) => ledger.role === "leader")],
+  ["leaderless", (nodes) => !nodes.some(({ role }) => role === "leader")],
   ["disputed", (nodes) => nodes.some((node) => figure(node, "ballot_elections_disputed", 0) > 0)],
-  ["redisfull", (nodes) => nodes.some(({ locks }) => locks.filled > MOST_OF_REDIS)],
+  ["redisfull", (nodes) => nodes.some(({ locks }) => locks?.filled > MOST_OF_REDIS)],
 ];
 
 /** @type {[string, (node: Seen, nodes: Seen[]) => boolean][]} */
@@ -49,8 +71,11 @@ const OWN = [
     (node) =>
       figure(node, "ballot_ledger_disk_free_bytes", 1) / figure(node, "ballot_ledger_disk_size_bytes", 1) < LEAST_FREE,
   ],
-  ["mail", (node) => figure(node, 'ballot_ledger_duty_failures_total{duty="mail"}', 0) > 0],
+  ["job", (node) => node.ledger.clock.now_us / 1e6 - lastJobFailure(node) < JOB_FAILURE_SHOWN_S],
 ];
+
+/** @param {Seen} node */
+const lastJobFailure = (node) => figure(node, "ballot_ledger_duty_last_failure_timestamp_seconds", 0);
 
 const newest = (nodes) => Math.max(...nodes.map(({ ledger }) => ledger.commit));
 

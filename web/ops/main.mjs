@@ -1,13 +1,14 @@
 // The cluster for whoever runs it: is it well, and what is to be done if not.
 
 import { Account } from "../lib/client/account.mjs";
+import { NoAnswer, send } from "../lib/client/nodes.mjs";
 import { api, explain, isSignedOut } from "../ui/api.mjs";
 import { notice, table } from "../ui/components.mjs";
 import { locale, t } from "../ui/i18n.mjs";
 import { joinOtherTabs } from "../ui/other-tabs.mjs";
 import { html, nothing, openPage } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
-import { alarmsOf, offset, readFigures } from "./alarms.mjs";
+import { alarmsOf, membersOf, offset, readFigures } from "./alarms.mjs";
 import { Drills } from "./drills.mjs";
 import { Host } from "./host.mjs";
 import { Roles } from "./roles.mjs";
@@ -36,28 +37,51 @@ async function begin() {
 async function look() {
   try {
     const { nodes } = await api.get("/api/nodes");
-    await api.get("/api/_diag/cluster"); // Whoever may not see this hears so once, and not from every node.
-    const [seen] = await Promise.all([Promise.all(nodes.map(lookAt)), host.look()]);
+    const cluster = await api.get("/api/_diag/cluster"); // Whoever may not see this hears so once, not from every node.
+    const looking = nodes.length ? Promise.all(nodes.map(lookAt)) : lookThroughGateway(cluster);
+    const [seen] = await Promise.all([looking, host.look()]);
     Object.assign(state, { nodes: seen, asksWho: false, problem: "", at: new Date() });
   } catch (error) {
     state.asksWho = isSignedOut(error) || error.refusal === "RoleMissing";
     state.problem = error.refusal === "RoleMissing" ? t("ops.notadmin") : state.asksWho ? "" : explain(error).text;
+    if (error instanceof NoAnswer && (await isRenewalDown())) state.problem = t("ops.norenewal");
   }
   page.update();
   if (!state.asksWho) setTimeout(look, AGAIN_MS);
+}
+
+/** Whether the servers answer, but cannot renew the login, which they keep in Redis. */
+async function isRenewalDown() {
+  /** @param {Promise<unknown>} request */
+  const works = (request) => request.then(() => true).catch(() => false);
+  return (await works(send(api.nodes, "/api/_diag/health"))) && !(await works(api.accessToken()));
+}
+
+/** The nodes have no addresses of their own. The gateway spreads simultaneous requests over them. */
+async function lookThroughGateway(cluster) {
+  const requests = [...cluster.voters, ...cluster.learners].map(() => lookAt({ number: 0, url: api.nodes[0] }));
+  return membersOf(await Promise.all(requests), cluster);
 }
 
 /** What one node says of itself. @returns {Promise<import("./alarms.mjs").Seen>} */
 async function lookAt({ number, url }) {
   const node = new Account([url], api.keep);
   try {
-    const [{ ledger }, locks] = await Promise.all([node.get("/api/_diag/node"), node.get("/api/_diag/locks")]);
+    const { ledger } = await node.get("/api/_diag/node");
+    const locks = await node.get("/api/_diag/locks");
     // Not to be had through a gateway.
     const figures = await node
       .ask("GET", "/api/_diag/metrics")
       .then((answer) => answer.text())
       .catch(() => "");
-    return { number, away: false, ledger, locks, figures: readFigures(figures) };
+    return {
+      number: number || ledger.node,
+      away: false,
+      role: ledger.role,
+      ledger,
+      locks,
+      figures: readFigures(figures),
+    };
   } catch {
     return { number, away: true, ledger: null, locks: null, figures: new Map() };
   }
@@ -97,8 +121,9 @@ function servers() {
   const row = (node) => {
     const name = html`<span class="whole">${t("ops.number", { number: node.number })}</span>`;
     if (node.away) return [name, html`<span class="tag bad">${t("ops.away")}</span>`, "–", "–", "–"];
-    const { role, applied } = node.ledger;
-    const tag = html`<span class="tag ${role === "leader" ? "good" : ""}">${t(`role.${role}`)}</span>`;
+    const tag = html`<span class="tag ${node.role === "leader" ? "good" : ""}">${t(`role.${node.role}`)}</span>`;
+    if (!node.ledger) return [name, tag, "–", "–", "–"];
+    const { applied } = node.ledger;
     const clock = `${(offset(node) / 1000).toLocaleString(locale(), { maximumFractionDigits: 1 })} ms`;
     return [name, tag, applied.toLocaleString(locale()), Math.max(0, newest - applied).toLocaleString(locale()), clock];
   };
@@ -107,7 +132,7 @@ function servers() {
 
 /** Locks last for moments: none at all is the usual thing. */
 function locks() {
-  const held = state.nodes.find(({ away }) => !away)?.locks.held ?? [];
+  const held = state.nodes.find(({ locks }) => locks)?.locks.held ?? [];
   if (!held.length) return html`<h2>${t("ops.locks")}</h2><p>${t("ops.locks.none")}</p>`;
   const columns = [{ label: t("ops.lock") }, { label: t("ops.server") }, { label: t("ops.left"), number: true }];
   const rows = held.map(({ kind, node, left_ms: left }) => [kind, t("ops.number", { number: node }), `${left} ms`]);

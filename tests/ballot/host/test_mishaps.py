@@ -140,6 +140,19 @@ def test_no_server_can_start_while_an_upgrade_tries_its_copy(folder, monkeypatch
     assert not is_running(folder)
 
 
+def test_the_doctor_warns_of_what_the_server_does_not_look_after_and_still_succeeds(folder, monkeypatch):
+    folder.save(msgspec.structs.replace(CONFIG, copy_to=""))
+    folder.smtp_password.write_text("secret")
+    for name in ("name_leads_here", "disk", "mail_login", "spf", "dkim", "dmarc"):
+        monkeypatch.setattr(doctor.checks, name, lambda *_: "fine")
+    for name in ("_server", "_clock", "_backup"):
+        monkeypatch.setattr(doctor, name, lambda *_: "fine")
+    done = CliRunner().invoke(host, ["doctor", "--data", str(folder.path)])
+    assert done.exit_code == 0, done.output
+    others = [line.split()[:2] for line in done.output.splitlines() if not line.startswith("ok")]
+    assert others == [["WARN", "certificate"], ["WARN", "copy"]]
+
+
 def test_during_an_upgrade_the_doctor_says_to_wait(folder):
     held = os.open(folder.path, os.O_RDONLY)
     try:

@@ -251,7 +251,8 @@ def test_the_sender_needs_one_spf_record_and_a_dmarc_record_at_or_above_its_doma
 def test_a_dkim_key_is_missed_where_the_provider_is_known(outside):
     config = HostConfig(name=NAME, smtp="smtp://mail.test", sender="a@dkim.test", admin="")
     config = replace(config, name_server=outside.name_server)
-    assert "dkim=pass" in checks.dkim(config)
+    with pytest.raises(checks.Advice, match="dkim=pass"):
+        checks.dkim(config)
     config = replace(config, smtp="smtps://a@dkim.test@smtp.gmail.com")
     with pytest.raises(HostError, match=r"no key at google\._domainkey\.dkim\.test"):
         checks.dkim(config)

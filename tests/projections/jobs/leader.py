@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from types import SimpleNamespace
 from typing import Any
 
-from prometheus_client import Counter
+from prometheus_client import Counter, Gauge
 
 from ballot.ledger.commands.queue import Verdict
 from ballot.ledger.decision import NewEvent
@@ -28,7 +28,8 @@ class Leader:
         self.settings = SimpleNamespace(node=1, vault=VAULT)
         self.cosigner = SimpleNamespace(keys=SimpleNamespace(rsa=key("node1")))
         failures, disputes = (Counter(name, "", ["what"], registry=None) for name in ("failures", "disputes"))
-        self.metrics = SimpleNamespace(duty_failures=failures, disputes=disputes)
+        failed_at = Gauge("failed_at", "", registry=None)
+        self.metrics = SimpleNamespace(duty_failures=failures, duty_failed_at=failed_at, disputes=disputes)
         self.forwarder = self.table = self
 
     async def forward(self, command: bytes, **options: Any) -> Verdict:

@@ -11,7 +11,7 @@ from typing import Any, LiteralString, cast
 from unittest.mock import AsyncMock
 
 import pytest
-from prometheus_client import Counter
+from prometheus_client import Counter, Gauge
 
 from ballot.ledger.commands.queue import Verdict
 from ballot.ledger.decision import NewEvent
@@ -107,7 +107,7 @@ class Some(Duty[DueWork]):
 
     def __init__(self) -> None:
         failures = Counter("failures", "", ["duty"], registry=None)
-        metrics = SimpleNamespace(duty_failures=failures)
+        metrics = SimpleNamespace(duty_failures=failures, duty_failed_at=Gauge("failed_at", "", registry=None))
         super().__init__(cast(Node, SimpleNamespace(metrics=metrics, applier=SimpleNamespace(applied=7))), "")
         self.served: list[int] = []
 

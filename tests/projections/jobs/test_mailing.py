@@ -196,6 +196,18 @@ async def test_nothing_is_claimed_while_no_mail_can_go_out(duty: Duty) -> None:
     assert duty.box.got == Counter(EVERYBODY)
 
 
+@pytest.mark.parametrize("cause", ["unreachable", "login"])
+async def test_an_alarm_that_a_sign_in_code_raised_ends_without_another_mail(duty: Duty, cause: Any) -> None:
+    await duty.work()
+    worker = Provider(duty.box, duty.redis, duty.limits, duty.clock)
+    await worker.note(cause, "down")
+    await duty.work(2)
+    assert await worker.trouble() is not None, "the pause is kept"
+    duty.clock.time += 60
+    await duty.work(2)
+    assert await worker.trouble() is None and duty.box.sent == []
+
+
 @pytest.mark.parametrize(("lost", "sent"), [(1, 0), (2, 3)], ids=["claim", "report"])
 async def test_a_step_whose_answer_was_lost_is_made_again_and_each_mail_is_sent_once(
     duty: Duty, lost: int, sent: int
@@ -334,6 +346,7 @@ async def test_an_election_whose_mail_cannot_be_written_keeps_no_other_waiting(
     assert await duty.counts() == {("invitation", "sent"): 7, ("issued", "sent"): 1}
     assert caplog.text.count("a job failed for one election") == 1, "it is not tried again at once"
     assert duty.node.metrics.duty_failures.labels("mail")._value.get() == 1
+    assert duty.node.metrics.duty_failed_at._value.get() > 0
 
 
 async def test_trustees_are_asked_for_their_keys_once_the_count_waits_for_them_and_reminded_once(duty: Duty) -> None:

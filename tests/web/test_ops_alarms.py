@@ -1,0 +1,32 @@
+"""Which alarms the admins' page raises for what the nodes say."""
+
+from tests.support.node import evaluate
+
+NODES = """
+import { alarmsOf, membersOf } from "./web/ops/alarms.mjs";
+
+const NOW_S = 1_800_000_000;
+const clock = { now_us: NOW_S * 1e6, synchronised: true, correction_us: 0 };
+const ledger = { member: true, commit: 9, applied: 9, checkpoint: 9, clock };
+const seen = (number, role, more = {}) =>
+  ({ number, away: false, role, ledger, locks: { failing: false, filled: 0 }, figures: new Map(), ...more });
+const print = (nodes) => console.log(JSON.stringify(alarmsOf(nodes)));
+"""
+
+
+def test_the_alarm_of_a_failing_job_ends_when_it_no_longer_fails():
+    assert evaluate(f"""{NODES}
+        for (const ago of [60, 600]) {{
+          const figures = new Map([["ballot_ledger_duty_last_failure_timestamp_seconds", NOW_S - ago]]);
+          print([seen(1, "leader", {{ figures }})]);
+        }}
+    """) == [[["job", 1]], []]
+
+
+def test_behind_a_gateway_a_node_that_was_not_asked_is_neither_away_nor_missed_as_the_leader():
+    assert evaluate(f"""{NODES}
+        const answers = [seen(2, "follower"), seen(2, "follower"), {{ number: 0, away: true }}];
+        for (const [leader, connected] of [[1, [1, 3]], [1, [1]], [0, []]]) {{
+          print(membersOf(answers, {{ node: 2, leader, connected, voters: [1, 2, 3], learners: [] }}));
+        }}
+    """) == [[], [["away", 3]], [["leaderless", 0], ["away", 1], ["away", 3]]]
