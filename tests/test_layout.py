@@ -61,6 +61,7 @@ def product_code() -> list[Path]:
     return sorted(own) + [path for folder in FOLDERS for path in sources(folder)]
 
 
+@cache
 def module_name(path: Path) -> str:
     """The name a file is imported by: `ballot.ledger.client`; a package's `__init__` has the package's own name."""
     parts = path.relative_to(ROOT).with_suffix("").parts
@@ -76,6 +77,14 @@ def modules() -> dict[str, Path]:
 @cache
 def tree(path: Path) -> ast.Module:
     return ast.parse(path.read_bytes(), filename=str(path))
+
+
+def statements(node: ast.AST) -> Iterator[ast.AST]:
+    """Also the nested ones. It skips expressions, which are most of a tree."""
+    for field in ("body", "orelse", "finalbody", "handlers", "cases"):
+        for inner in getattr(node, field, ()):
+            yield inner
+            yield from statements(inner)
 
 
 def base_of(node: ast.ImportFrom, path: Path) -> str:
@@ -95,9 +104,10 @@ def imports_in(node: ast.AST, path: Path) -> Iterator[str]:
             yield inner if is_module else base
 
 
+@cache
 def imported(path: Path) -> set[str]:
     """Every module a file imports, at any depth of nesting, as absolute names."""
-    return {name for node in ast.walk(tree(path)) for name in imports_in(node, path)}
+    return {name for node in statements(tree(path)) for name in imports_in(node, path)}
 
 
 def reached(start: Path) -> dict[str, Path]:
@@ -116,11 +126,11 @@ def is_ours(module: str) -> bool:
     return module.partition(".")[0] == "ballot"
 
 
-def calls(path: Path) -> Iterator[str]:
+@cache
+def calls(path: Path) -> set[str]:
     """What a file calls, as `name` or `owner.name`; `datetime.datetime.now` counts as `datetime.now`."""
-    for node in ast.walk(tree(path)):
-        if isinstance(node, ast.Call):
-            yield ".".join(ast.unparse(node.func).rsplit(".", 2)[-2:])
+    called = (node.func for node in ast.walk(tree(path)) if isinstance(node, ast.Call))
+    return {".".join(ast.unparse(function).rsplit(".", 2)[-2:]) for function in called}
 
 
 def effects(path: Path, forbidden: Iterable[str]) -> list[str]:
@@ -138,7 +148,7 @@ def test_folders_import_each_other_relatively() -> None:
         f"{path.relative_to(ROOT)}:{node.lineno}"
         for folder in FOLDERS
         for path in sources(folder)
-        for node in ast.walk(tree(path))
+        for node in statements(tree(path))
         if (isinstance(node, ast.Import) and any(is_ours(alias.name) for alias in node.names))
         or (isinstance(node, ast.ImportFrom) and not node.level and is_ours(node.module or ""))
     ]
@@ -148,10 +158,13 @@ def test_folders_import_each_other_relatively() -> None:
 def test_a_folder_is_never_imported_by_its_bare_name() -> None:
     """`import ledger` works by accident from the repository root and loads every module a second time."""
     bare = {folder for folder in FOLDERS if folder != "http"}
+    # Only the files with such words are parsed.
+    suspect = re.compile(rf"\b(from|import)\s+({'|'.join(bare)})\b|^\s*import .*,", re.MULTILINE)
     files = [*product_code(), *sources("tests"), *sources("bench")]
     wrong = [
         f"{path.relative_to(ROOT)} imports {name}"
         for path in files
+        if suspect.search(path.read_text())
         for name in sorted(imported(path))
         if name.partition(".")[0] in bare
     ]
@@ -231,7 +244,7 @@ def test_functions_stay_short() -> None:
     long = [
         f"{path.relative_to(ROOT)}:{node.lineno} {node.name} has {length} lines"
         for path in product_code()
-        for node in ast.walk(tree(path))
+        for node in statements(tree(path))
         if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
         if (length := (node.end_lineno or node.lineno) - node.lineno + 1) > MOST_LINES_OF_A_FUNCTION
     ]
