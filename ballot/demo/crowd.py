@@ -1,10 +1,11 @@
 """The people of the demo and of the sample election: their mails and accounts."""
 
 import asyncio
+import os
 import re
 import time
 from collections.abc import Awaitable, Callable, Iterable
-from email import message_from_bytes
+from email.parser import BytesHeaderParser
 from pathlib import Path
 
 from ..client.account import Account
@@ -33,7 +34,7 @@ class Postbox:
     def __init__(self, folder: Path) -> None:
         """Ignores mails that are already there: their codes are from an earlier run."""
         self._new = folder / "new"
-        self._read = set(self._new.glob("*"))
+        self._read = self._names()
         self._looked_at = 0.0
         self._codes: dict[str, str] = {}
 
@@ -47,17 +48,21 @@ class Postbox:
             await asyncio.sleep(MAIL_POLL_S)
         raise NoMail(f"no code for {address}")
 
+    def _names(self) -> set[str]:
+        """Not paths: making thousands of them at every look takes longer than sending the mails."""
+        return set(os.listdir(self._new)) if self._new.exists() else set()
+
     def _look(self) -> None:
         """Does nothing if somebody else who waits has just looked."""
         if time.monotonic() < self._looked_at + MAIL_POLL_S:
             return
         self._looked_at = time.monotonic()
-        arrived = set(self._new.glob("*")) - self._read
+        arrived = self._names() - self._read
         self._read |= arrived
-        for path in sorted(arrived, key=lambda path: path.stat().st_mtime_ns):
+        for path in sorted((self._new / name for name in arrived), key=lambda path: path.stat().st_mtime_ns):
             octets = path.read_bytes()
             if found := CODE_LINE.search(plain_text(octets)):
-                self._codes[str(message_from_bytes(octets)["To"])] = found[1]
+                self._codes[str(BytesHeaderParser().parsebytes(octets)["To"])] = found[1]
 
 
 class Crowd:
