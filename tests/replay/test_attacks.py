@@ -1,9 +1,13 @@
 """Every attack is caught at its level, by its name, at its place; or it is said to leave no trace, and leaves none."""
 
+from collections.abc import Callable, Iterator
+
 import pytest
 
 from ballot.replay.audit.report import FINDINGS, LEVELS, Finding, Report
 from ballot.voting.events import KINDS
+from tests.replay.test_second_verifier import told
+from tests.support import node
 from tests.support.attacks import ATTACKS, INSIDER, OUTSIDE, SILENT
 from tests.support.attacks.base import kind_at
 from tests.support.attacks.outside import STOPPED_WITH
@@ -17,13 +21,23 @@ def slug(name: object) -> str:
     return str(name).replace(" ", "-")
 
 
+@pytest.fixture(scope="module")
+def second_verifier() -> Iterator[Callable]:
+    with node.running_verifier() as verify:
+        yield verify
+
+
 @pytest.mark.parametrize("name", ATTACKS, ids=slug)
-def test_an_attack_is_caught_at_its_level_by_its_name_and_at_its_place(name: str, log: ElectionLog) -> None:
+def test_both_verifiers_catch_an_attack_at_its_level_by_its_name_and_at_its_place(
+    name: str, log: ElectionLog, second_verifier: Callable
+) -> None:
     attack = ATTACKS[name]
     data = as_bytes(attack.make(log))
-    report = audited(data, genesis_hash=log.entries[0].hash if attack.pinned else None, organisers=attack.fingerprints)
+    pins = {"genesis_hash": log.entries[0].hash if attack.pinned else None, "organisers": attack.fingerprints}
+    report = audited(data, **pins)
     caught = [finding for finding in report.findings if finding.name == attack.name]
-    assert caught, report.findings
+    assert caught and not report.passed, report.findings
+    assert told(second_verifier(data, **pins)) == told(report.to_json())
     place = place_of(attack)
     assert place == (caught[0].index if isinstance(place, int) else kind_at(data, caught[0].index))
     if attack in INSIDER.values():

@@ -119,10 +119,12 @@ def test_it_passes_what_the_audit_passes(log: ElectionLog, tmp_path: Path) -> No
     )
 
 
-def test_it_catches_every_attack_as_the_audit_does(log: ElectionLog, tmp_path: Path) -> None:
-    altered = {name: attack.make(log) for name, attack in ATTACKS.items() if not attack.pinned}
-    altered["somebody is put back on the roll late"] = edit("VoterChanged", 1, weight=1, step=1)(mended_log())
-    altered["casts are erased before the election is cancelled"] = cancelled(first=True)
+def test_it_catches_what_the_catalogue_of_attacks_lacks(tmp_path: Path) -> None:
+    """`test_attacks.py` compares the two on every attack in the catalogue."""
+    altered = {
+        "somebody is put back on the roll late": edit("VoterChanged", 1, weight=1, step=1)(mended_log()),
+        "casts are erased before the election is cancelled": cancelled(first=True),
+    }
     assert not any(report["passed"] for report in both(altered, tmp_path))
 
 
