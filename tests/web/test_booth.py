@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.async_api import Page, Route, expect
 
-from ballot.ledger.format.base64url import b64, unb64
+from ballot.ledger.format.base64url import b64
 from tests.support.town import FRUIT
 from tests.web.polls import CASTS, HARBOUR, UNSENT, Polls, cast, choose, recorded
 from tests.web.shots import SIZES, SMALL, flaws
@@ -14,13 +14,20 @@ from tests.web.test_console import Hands
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 LATER = datetime(datetime.now(UTC).year + 1, 6, 18, 16, tzinfo=UTC)
-TOMORROW = "const now = Date.now; Date.now = () => now() + 86_400_000"
-NO_ED25519 = """const known = crypto.subtle?.importKey.bind(crypto.subtle);
-if (known) crypto.subtle.importKey = (form, key, kind, ...more) =>
-  kind === "Ed25519" ? Promise.reject(new Error("not known")) : known(form, key, kind, ...more)"""
 COUNT_TAPS = "globalThis.taps = 1; addEventListener('touchend', () => taps++)"
 """The first was on the link in the mail."""
-IN_ARABIC = "localStorage.setItem('language', 'ar')"
+END_LOGIN = """async (isTokenOld) => {
+  const login = JSON.parse(sessionStorage.login);
+  const body = JSON.stringify({ refresh_token: login.refresh });
+  await fetch("/api/auth/logout", { method: "POST", headers: { "Content-Type": "application/json" }, body });
+  if (isTokenOld) sessionStorage.login = JSON.stringify({ ...login, until: 0 });
+}"""
+KEEP_OUTDATED_RECEIPT = """async (election) => {
+  const store = await (await import("/lib/client/store.mjs")).openStore("ballots");
+  const recorded = { index: 9, signers: 1, servers: 1 };
+  await store.save(election, { eid: new Uint8Array(32), body: new Uint8Array(1), recorded });
+}"""
+"""It belongs to another opening of this election, which the servers have lost."""
 
 
 async def test_seven_taps_and_one_a_choice_and_no_screen_has_a_flaw(polls: Polls) -> None:
@@ -55,8 +62,17 @@ async def tap_without(page: Page, lost: str, button: str = "button.main") -> Non
     await page.unroute(lost)
 
 
-async def test_a_network_that_is_lost_at_each_step_is_told_and_the_same_button_goes_on(polls: Polls) -> None:
+async def test_a_network_that_is_lost_at_each_step_is_told_and_the_same_ballot_goes_out_later(polls: Polls) -> None:
     email, before = next(polls.emails), await polls.town.cast_count(polls.id)
+    sent: list[bytes | None] = []
+    is_back = False
+
+    async def lose_the_answers(route: Route) -> None:
+        sent.append(route.request.post_data_buffer)
+        if len(sent) == 1:
+            await route.fetch()  # It arrives, and nobody hears of it.
+        await (route.continue_() if is_back else route.abort())
+
     async with polls.at(polls.booth, "phone") as page:
         await page.fill("#email", email)
         await tap_without(page, "**/api/**")
@@ -69,78 +85,50 @@ async def test_a_network_that_is_lost_at_each_step_is_told_and_the_same_button_g
         await tap_without(page, "**/keepsake", "text=Finish on another device")
         await tap_without(page, "**/credential")
         assert await flaws(page) == []
-        await cast(page)
-    assert await polls.town.cast_count(polls.id) == before + 1
-
-
-async def test_without_a_network_nothing_is_called_recorded_and_the_same_ballot_goes_out_later(polls: Polls) -> None:
-    sent: list[bytes] = []
-    before = await polls.town.cast_count(polls.id)
-
-    async def lose_the_answer(route: Route) -> None:
-        sent.append(route.request.post_data_buffer or b"")
-        if len(sent) == 1:
-            await route.fetch()  # It arrives, and nobody hears of it.
-        await route.abort()
-
-    async with polls.phone() as context:
-        page = await polls.enter(context)
-        await choose(page)
-        await context.route(CASTS, lose_the_answer)
+        await page.route(CASTS, lose_the_answers)
         await page.dblclick("text=Cast my vote")
         await page.wait_for_selector("text=safe on this device")
         assert UNSENT in await page.title() and not await page.locator(".recorded").count()
         assert await flaws(page) == []
-        await page.close()
-        await context.unroute(CASTS)
-        page = await context.new_page()
-        await page.goto(polls.booth)
+        is_back = True
+        await page.evaluate("dispatchEvent(new Event('online'))")
         await recorded(page)
-    assert len(set(sent)) == 1 and await polls.town.cast_count(polls.id) == before + 1
+    assert len(sent) > 1 and len(set(sent)) == 1 and await polls.town.cast_count(polls.id) == before + 1
 
 
-async def test_two_tabs_cast_one_vote_and_another_browser_is_told_that_it_was_cast(polls: Polls) -> None:
+async def test_two_tabs_cast_one_vote_and_back_leads_to_the_choices_only_until_then(polls: Polls) -> None:
     email, before = next(polls.emails), await polls.town.cast_count(polls.id)
     async with polls.phone() as context:
         first, second = [await polls.enter(context, email) for _ in range(2)]
         await choose(first, "Apple")
         await choose(second, "Cherry")
+        await first.go_back()
+        await first.wait_for_selector("#question-0 [aria-pressed=true]")
+        await first.tap("button.main")
         await cast(first)
+        await first.go_back()
+        await recorded(first)
         await cast(second)
         assert "was not sent" in await second.inner_text("main")
     assert await polls.town.cast_count(polls.id) == before + 1
-    async with polls.phone() as context:
-        page = await polls.sign_in(context, email)
-        await page.wait_for_selector("text=You have already voted")
-        assert await flaws(page) == []
 
 
-async def test_back_leads_to_the_choices_and_never_out_of_a_vote_and_the_phone_is_then_cleared(polls: Polls) -> None:
+async def test_a_voter_whose_login_has_ended_is_asked_at_once_and_keeps_the_choices(polls: Polls) -> None:
+    email = next(polls.emails)
     async with polls.phone() as context:
-        page = await polls.enter(context)
-        await choose(page)
-        await page.go_back()
-        await page.wait_for_selector("#question-0 [aria-pressed=true]")
-        await page.tap("button.main")
+        page = await polls.enter(context, email)
+        await choose(page, "Cherry")
+        await page.evaluate(END_LOGIN, True)
+        await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+        await page.wait_for_selector("text=You have been signed out")
+        await polls.give_code(page, email)
+        await page.tap("button:text-is('Review')")
+        await page.evaluate(END_LOGIN, False)  # Only the cast shows it this time.
+        await page.tap("text=Cast my vote")
+        await polls.give_code(page, email)
+        await page.tap("button:text-is('Review')")
+        await expect(page.locator(".chosen").first).to_contain_text("Cherry")
         await cast(page)
-        await page.go_back()
-        await recorded(page)
-
-        await page.reload()
-        await page.wait_for_selector("text=Clear this device to vote yourself")
-        await page.tap("text=Clear this device for somebody else")
-        await page.tap("dialog[open] button.danger")
-        await page.tap("text=Somebody else votes now")
-        await polls.give_code(page, next(polls.emails))
-        await page.wait_for_selector("#question-0")
-
-
-async def test_it_fits_a_narrow_screen_with_large_letters_from_right_to_left(polls: Polls) -> None:
-    async with polls.phone(IN_ARABIC, **SMALL, reduced_motion="reduce", forced_colors="active") as context:
-        page = await polls.enter(context)
-        assert await page.evaluate("document.documentElement.dir") == "rtl"
-        await page.evaluate("document.documentElement.style.fontSize = '225%'")
-        assert await flaws(page) == []
 
 
 async def test_the_booth_is_worked_by_keyboard_alone(polls: Polls) -> None:
@@ -162,21 +150,27 @@ async def test_the_booth_is_worked_by_keyboard_alone(polls: Polls) -> None:
         await recorded(ada.page)
 
 
-@pytest.mark.parametrize("audience", ["everyone", "signed-in"])
-async def test_a_vote_that_is_not_open_says_why_and_when_before_anybody_signs_in(polls: Polls, audience: str) -> None:
+async def test_a_vote_that_is_not_open_says_why_and_when_before_anybody_signs_in(polls: Polls) -> None:
     email, organiser = next(polls.emails), polls.town.organiser
     times = {"opens_at": LATER.isoformat(), "closes_at": (LATER + timedelta(days=1)).isoformat()}
-    drafts = [await organiser.draft("Later", [HARBOUR], audience=audience, **more) for more in (times, times, {}, {})]
-    for election in drafts[:3]:
-        await organiser.upload_roll(election, [email])
-        await organiser.open(election)
-    await organiser.cancel(drafts[1])
-    await organiser.close(drafts[2])
+    public, private, cancelled, closed = [
+        await polls.town.open_for([email], [HARBOUR], **more)
+        for more in (times | {"audience": "everyone"}, times | {"audience": "signed-in"}, times, {})
+    ]
+    draft = await organiser.draft("Later", [HARBOUR], audience="everyone")
+    await organiser.cancel(cancelled)
+    await organiser.close(closed)
     await polls.town.caught_up()
-    said = [f"18 June {LATER.year} at 16:00", "This vote was cancelled", "This vote has ended", "This vote is not open"]
+    sentences = {
+        **dict.fromkeys((public, private), f"18 June {LATER.year} at 16:00"),
+        cancelled: "This vote was cancelled",
+        closed: "This vote has ended",
+        draft: "This vote is not open",
+    }
     async with polls.phone(timezone_id="UTC") as context:
-        for election, words in zip(drafts, said, strict=True):
-            page = await context.new_page()
+        page = await context.new_page()
+        for election, words in sentences.items():
+            await page.goto("about:blank")
             await page.goto(f"{polls.url}/vote/#{b64(election)}")
             await expect(page.locator("main")).to_contain_text(words)
             assert not await page.locator("#email").count()
@@ -185,45 +179,16 @@ async def test_a_vote_that_is_not_open_says_why_and_when_before_anybody_signs_in
 
 async def test_a_receipt_that_a_restore_has_outdated_is_no_obstacle_and_a_cancellation_is_told(polls: Polls) -> None:
     email = next(polls.emails)
-    lost, again = [b64(await polls.town.open_for([email], [FRUIT, HARBOUR], audience="everyone")) for _ in range(2)]
-    move = """async ([lost, again]) => {
-      const store = await (await import("/vote/ahead.mjs")).store;
-      await store.save(again, await store.load(lost));
-    }"""
-    async with polls.phone() as context:
-        page = await polls.enter(context, email, f"{polls.url}/vote/#{lost}")
-        await choose(page)
-        await cast(page)
-        await page.evaluate(move, [lost, again])
-        await page.close()
-        page = await polls.enter(context, email, f"{polls.url}/vote/#{again}")
+    election = await polls.town.open_for([email], [FRUIT, HARBOUR], audience="everyone")
+    async with polls.at("/not-found/", "phone") as page:
+        await page.evaluate(KEEP_OUTDATED_RECEIPT, b64(election))
+        await page.goto(f"{polls.url}/vote/#{b64(election)}")
+        await polls.give_code(page, email)
         await choose(page)
         await cast(page)
 
-        await polls.town.organiser.cancel(unb64(again))
+        await polls.town.organiser.cancel(election)
         await polls.town.caught_up()
         await page.reload()
         await page.wait_for_selector("text=Nothing will be counted")
         assert not await page.locator(".recorded").count()
-
-
-async def test_a_voter_sees_the_ballot_as_it_was_counted_even_in_an_odd_browser(polls: Polls) -> None:
-    """One that is a day ahead and knows no Ed25519."""
-    email = next(polls.emails)
-    election = await polls.town.open_for([email], [FRUIT, HARBOUR], audience="everyone")
-    async with polls.phone(f"{TOMORROW}; {NO_ED25519}") as context:
-        page = await polls.enter(context, email, f"{polls.url}/vote/#{b64(election)}")
-        await choose(page, "Cherry", "No")
-        await cast(page)
-        await polls.town.counted(election)
-        await polls.town.caught_up()
-        await page.reload()
-        await expect(page.get_by_role("link", name="See the result")).to_have_attribute("href", f"/e/#{b64(election)}")
-        await tap_without(page, "**/api/ledger/**", "text=Show my ballot as counted")
-        await page.tap("text=Show my ballot as counted")
-        await page.wait_for_selector("#counted")
-        counted = await page.locator(".chosen li").all_inner_texts()
-        assert [text.split()[-1] for text in counted] == ["Cherry", "No"]
-        assert await flaws(page) == []
-        await page.tap("text=See the result")
-        await page.wait_for_selector(".winner")

@@ -5,10 +5,13 @@ from pathlib import Path
 import pytest
 from playwright.async_api import Page, Route, expect
 
+from ballot.client.voter import Voter
+from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64
 from tests.support.town import FRUIT
 from tests.web.polls import CASTS, HARBOUR, Polls, cast, choose, recorded
 from tests.web.shots import MODULES, SMALL, flaws
+from tests.world.keys import quick_ballot_key
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -40,29 +43,37 @@ async def private_link(page: Page) -> str:
 
 
 async def get_stuck(page: Page) -> None:
-    """The credential is issued, and no ballot gets through."""
-    await choose(page)
+    """From the review: the credential is issued, and no ballot gets through."""
     await page.route(CASTS, lambda route: route.abort())
     async with page.expect_request(CASTS):
         await page.tap("text=Cast my vote")
     await page.tap("text=It does not get through?")
 
 
-async def test_who_reviews_and_loses_that_browser_votes_in_another(polls: Polls) -> None:
-    email, asked = next(polls.emails), []
+async def vote_by_program(polls: Polls, email: str) -> None:
+    town, store = polls.town, MemoryStore()
+    voter = Voter(await town.account(email), town.log(store=store), store, quick_ballot_key)
+    election = await voter.fetch_election(polls.id)
+    await voter.ask_credential(election)
+    voter.fill_in(election, [[0], [0]])
+    await town.cast(voter, election)
+
+
+async def test_neither_a_review_nor_a_link_that_is_lost_uses_the_vote_up(polls: Polls) -> None:
+    email, methods = next(polls.emails), []
     async with polls.phone() as context:
         page = await polls.enter(context, email)
-        page.on("request", lambda request: asked.append(request.method))
+        page.on("request", lambda request: methods.append(request.method))
         await choose(page)
         await page.reload()  # As phones do. No new code is needed, and the choices are still there.
         await page.wait_for_selector("#question-0")
         await page.tap("button.main")
         await page.wait_for_selector("text=Cast my vote")
-    assert set(asked) == {"GET"}
-    async with polls.phone() as context:
-        page = await polls.enter(context, email)
-        await choose(page)
-        await cast(page)
+        assert set(methods) == {"GET"}
+        await private_link(page)
+        await vote_by_program(polls, email)
+        await page.tap("text=Cast my vote")
+        await expect(page.locator("h1")).to_contain_text("voted")
 
 
 async def test_an_iphone_shows_the_link_and_its_qr_code_and_both_devices_have_one_vote(polls: Polls) -> None:
@@ -86,29 +97,46 @@ async def test_an_iphone_shows_the_link_and_its_qr_code_and_both_devices_have_on
     assert await polls.town.cast_count(polls.id) == before + 1
 
 
-async def test_a_link_that_is_made_and_lost_uses_nothing_up(polls: Polls) -> None:
-    email = next(polls.emails)
-    async with polls.phone() as first, polls.phone() as second:
-        phone = await polls.enter(first, email)
-        await choose(phone)
-        await private_link(phone)
-        other = await polls.enter(second, email)
-        await choose(other)
-        await cast(other)
-        await phone.tap("text=Cast my vote")
-        await expect(phone.locator("h1")).to_contain_text("voted")
-
-
-async def test_a_vote_that_is_stuck_goes_on_by_its_link_and_without_it_the_voter_is_told_what_to_do(
-    polls: Polls,
-) -> None:
+async def test_a_vote_that_is_stuck_goes_on_by_its_link_and_then_needs_no_further_code(polls: Polls) -> None:
     email = next(polls.emails)
     async with polls.phone() as context:
         page = await polls.enter(context, email)
+        await choose(page)
         await get_stuck(page)
         link = await private_link(page)
         assert await flaws(page) == []
     async with polls.phone() as context:
+        await (await polls.enter(context, email, link)).close()
+        page = await context.new_page()
+        await page.goto(polls.booth)
+        await choose(page, "Cherry")
+        await cast(page)
+
+
+async def save_voting_file(page: Page, path: Path) -> Path:
+    assert await page.locator("text=browser keeps nothing").count()
+    async with page.expect_download() as download:
+        await page.tap("text=Save my voting file")
+    await (await download.value).save_as(path)
+    return path
+
+
+async def open_voting_file(page: Page, path: Path) -> None:
+    async with page.expect_file_chooser() as chooser:
+        await page.tap("text=Open my voting file")
+    await (await chooser.value).set_files(path)
+
+
+async def test_a_voting_file_from_the_review_goes_on_where_a_wrong_link_does_not(polls: Polls, tmp_path: Path) -> None:
+    email = next(polls.emails)
+    async with polls.phone(NO_STORAGE) as context:
+        page = await polls.enter(context, email)
+        await choose(page)
+        file = await save_voting_file(page, tmp_path / "file.json")
+        await get_stuck(page)
+        link = await private_link(page)
+    (other := tmp_path / "other.json").write_text("{}")
+    async with polls.phone(f"{NO_STORAGE}; {IPHONE}") as context:
         page = await polls.sign_in(context, email, link[:-4])
         await page.wait_for_selector("text=This private link does not open your vote")
         await expect(page.locator("h1")).to_have_text("You have voted, or begun to")
@@ -116,61 +144,25 @@ async def test_a_vote_that_is_stuck_goes_on_by_its_link_and_without_it_the_voter
         await page.tap("text=I was not told that")
         await page.wait_for_selector("text=You cannot be given a second vote")
         assert await flaws(page) == []
-        page = await polls.enter(context, email, link)
+        await open_voting_file(page, other)
+        await page.wait_for_selector("text=This is not a voting file")
+        await open_voting_file(page, file)
         await choose(page, "Cherry")
         await cast(page)
 
 
-@pytest.mark.parametrize("saved", ["at the review", "when stuck"])
-async def test_a_voting_file_goes_on_in_a_second_browser_that_keeps_nothing(
-    polls: Polls, tmp_path: Path, saved: str
-) -> None:
+async def test_the_voting_file_of_a_vote_that_is_stuck_sends_its_ballot(polls: Polls, tmp_path: Path) -> None:
     email = next(polls.emails)
-    async with polls.phone(NO_STORAGE, accept_downloads=True) as context:
+    async with polls.phone(NO_STORAGE) as context:
         page = await polls.enter(context, email)
-        await (choose(page) if saved == "at the review" else get_stuck(page))
-        assert await page.locator("text=browser keeps nothing").count()
-        async with page.expect_download() as download:
-            await page.tap("text=Save my voting file")
-        await (await download.value).save_as(tmp_path / "file.json")
-        if saved == "at the review":
-            await page.go_back()
-            await page.tap("#question-0 >> text=Banana")
-            await get_stuck(page)
-    (tmp_path / "other.json").write_text("{}")
-    async with polls.phone(f"{NO_STORAGE}; {IPHONE}") as context:
+        await choose(page)
+        await get_stuck(page)
+        file = await save_voting_file(page, tmp_path / "file.json")
+    async with polls.phone(NO_STORAGE) as context:
         page = await polls.sign_in(context, email)
         await page.tap("text=I was not told that")
-        for name in ("other.json", "file.json"):
-            async with page.expect_file_chooser() as chooser:
-                await page.tap("text=Open my voting file")
-            await (await chooser.value).set_files(tmp_path / name)
-            if name == "other.json":
-                await page.wait_for_selector("text=This is not a voting file")
-        if saved == "at the review":
-            await choose(page, "Cherry")
-            await page.tap("text=Cast my vote")
+        await open_voting_file(page, file)
         await recorded(page)
-
-
-async def test_a_credential_from_before_the_page_was_closed_is_used_without_another_code(polls: Polls) -> None:
-    """As earlier pages left a browser after the review, and as programs do."""
-    email = next(polls.emails)
-    async with polls.phone() as context:
-        page = await polls.enter(context, email)
-        await page.evaluate(
-            """async (id) => {
-              const [{ api }, { voter }] = [await import("/ui/api.mjs"), await import("/vote/protocol.mjs")];
-              const own = await voter(api, await (await import("/vote/ahead.mjs")).store, []);
-              await own.askCredential(await own.believe(id));
-            }""",
-            b64(polls.id),
-        )
-        await page.close()
-        page = await context.new_page()
-        await page.goto(polls.booth)
-        await choose(page, "Cherry")
-        await cast(page)
 
 
 async def test_a_credential_whose_answer_was_lost_waits_while_somebody_else_votes_in_that_browser(polls: Polls) -> None:
@@ -189,24 +181,16 @@ async def test_a_credential_whose_answer_was_lost_waits_while_somebody_else_vote
         await page.tap("text=Cast my vote")
         await page.wait_for_selector("text=No connection")
         await page.close()
-        for email in (ben, ada):
-            page = await polls.enter(context, email, booth)
-            await choose(page)
-            await cast(page)
-            await page.tap("text=Clear this device for somebody else")
-            await page.tap("dialog[open] button.danger")
-            await page.wait_for_selector("text=This device is cleared")
-    assert await polls.town.cast_count(election) == 2
-
-
-async def test_who_was_signed_out_before_the_cast_signs_in_again_and_finds_their_choices(polls: Polls) -> None:
-    email = next(polls.emails)
-    async with polls.phone() as context:
-        page = await polls.enter(context, email)
-        await choose(page, "Cherry")
-        await page.evaluate("import('/ui/api.mjs').then(({ api }) => api.leave())")
-        await page.tap("text=Cast my vote")
-        await polls.give_code(page, email)
-        await page.tap("text=Review")
-        await expect(page.locator(".chosen").first).to_contain_text("Cherry")
+        page = await polls.enter(context, ben, booth)
+        await choose(page)
         await cast(page)
+        await page.reload()
+        await page.wait_for_selector("text=Clear this device to vote yourself")
+        await page.tap("text=Clear this device for somebody else")
+        await page.tap("dialog[open] button.danger")
+        await page.wait_for_selector("text=This device is cleared")
+        await page.tap("text=Somebody else votes now")
+        await polls.give_code(page, ada)
+        await choose(page)
+        await cast(page)
+    assert await polls.town.cast_count(election) == 2

@@ -5,8 +5,10 @@ from playwright.async_api import Route, expect
 
 from ballot.ledger.format.base64url import b64
 from ballot.voting.definitions.question import Question
-from tests.web.polls import Polls, cast, choose
-from tests.web.shots import flaws
+from tests.support.town import FRUIT
+from tests.web.polls import HARBOUR, Polls, cast, choose
+from tests.web.shots import SMALL, flaws
+from tests.web.test_booth import tap_without
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -34,18 +36,35 @@ TRANSLATE = """() => {
   }
 }"""
 """As Chrome does it, into a language of capital letters."""
+TOMORROW = "const now = Date.now; Date.now = () => now() + 86_400_000"
+NO_ED25519 = """const known = crypto.subtle?.importKey.bind(crypto.subtle);
+if (known) crypto.subtle.importKey = (form, key, kind, ...more) =>
+  kind === "Ed25519" ? Promise.reject(new Error("not known")) : known(form, key, kind, ...more)"""
 IN_EGYPT = "Object.defineProperty(navigator, 'languages', { value: ['ar-EG'] })"
 ARABIC = str.maketrans("0123456789", "٠١٢٣٤٥٦٧٨٩")
 
 
-async def test_storage_that_is_closed_under_the_page_is_opened_again(polls: Polls) -> None:
-    async with polls.phone(CLOSES_STORAGE) as context:
-        page = await polls.enter(context)
-        await choose(page)
+async def test_a_voter_sees_the_ballot_as_it_was_counted_even_in_an_odd_browser(polls: Polls) -> None:
+    """One that is a day ahead, knows no Ed25519, and closes its storage under the page."""
+    email = next(polls.emails)
+    election = await polls.town.open_for([email], [FRUIT, HARBOUR], audience="everyone")
+    async with polls.phone(f"{TOMORROW}; {NO_ED25519}; {CLOSES_STORAGE}") as context:
+        page = await polls.enter(context, email, f"{polls.url}/vote/#{b64(election)}")
+        await choose(page, "Cherry", "No")
         assert not await page.locator("text=keeps nothing").count()
         await cast(page)
+        await polls.town.counted(election)
+        await polls.town.caught_up()
         await page.reload()
-        await page.wait_for_selector(".recorded")
+        await expect(page.get_by_role("link", name="See the result")).to_have_attribute("href", f"/e/#{b64(election)}")
+        await tap_without(page, "**/api/ledger/**", "text=Show my ballot as counted")
+        await page.tap("text=Show my ballot as counted")
+        await page.wait_for_selector("#counted")
+        counted = await page.locator(".chosen li").all_inner_texts()
+        assert [text.split()[-1] for text in counted] == ["Cherry", "No"]
+        assert await flaws(page) == []
+        await page.tap("text=See the result")
+        await page.wait_for_selector(".winner")
 
 
 async def test_storage_that_is_lost_for_good_is_told_and_the_vote_goes_on(polls: Polls) -> None:
@@ -60,15 +79,8 @@ async def test_storage_that_is_lost_for_good_is_told_and_the_vote_goes_on(polls:
         await cast(page)
 
 
-async def test_a_browser_that_blocks_all_site_data_votes(polls: Polls) -> None:
+async def test_a_browser_that_blocks_all_site_data_and_translates_the_page_shows_the_right_order(polls: Polls) -> None:
     async with polls.phone(BLOCKS_SITE_DATA) as context:
-        page = await polls.enter(context)
-        await choose(page)
-        await cast(page)
-
-
-async def test_a_translated_page_shows_the_order_that_will_be_cast_and_its_words_go_on_changing(polls: Polls) -> None:
-    async with polls.phone() as context:
         page = await polls.enter(context)
         for name in ("Apple", "Banana", "Cherry"):
             await page.locator(".rank", has_text=name).tap()
@@ -78,13 +90,20 @@ async def test_a_translated_page_shows_the_order_that_will_be_cast_and_its_words
         assert await page.locator(".rank .place").all_inner_texts() == ["1", "", "2"]
         await page.select_option(".language", "de")
         await expect(page.locator("#question-1-rule")).to_contain_text("Wählen")
+        await page.tap("#question-1 >> text=Yes")
+        await page.tap("button.main")
+        await expect(page.locator(".chosen").first).to_contain_text("Cherry")
+        await page.tap("button.main")
+        await page.wait_for_selector(".recorded")
 
 
-async def test_arabic_takes_its_own_digits_shows_one_kind_and_leaves_english_its_direction(polls: Polls) -> None:
+async def test_arabic_takes_its_own_digits_leaves_english_its_direction_and_fits_large_letters(polls: Polls) -> None:
     email = next(polls.emails)
     points = Question("How good is it?", "score", ["Boats Ltd."], 1, rules={"max_score": 100})
-    election = await polls.town.open_for([email], [points], audience="everyone", description="We meet at 8.")
-    async with polls.phone(IN_EGYPT) as context:
+    election = await polls.town.open_for(
+        [email], [points, FRUIT, HARBOUR], audience="everyone", description="We meet at 8."
+    )
+    async with polls.phone(IN_EGYPT, **SMALL, forced_colors="active") as context:
         page = await context.new_page()
         await page.goto(f"{polls.url}/vote/#{b64(election)}")
         await expect(page.locator(".prose")).to_have_css("direction", "ltr")
@@ -94,6 +113,11 @@ async def test_arabic_takes_its_own_digits_shows_one_kind_and_leaves_english_its
         await page.tap("button.main")
         await expect(page.locator("#question-0-rule")).to_contain_text("100")
         await expect(page.get_by_text("Boats Ltd.")).to_have_css("direction", "ltr")
+        assert await page.evaluate("document.documentElement.dir") == "rtl"
+        await page.evaluate("document.documentElement.style.fontSize = '225%'")
+        assert await flaws(page) == []
+        await page.tap("#question-1 >> text=Banana")
+        await page.tap("#question-2 >> text=Yes")
         await page.fill(".graded input", "750".translate(ARABIC))
         await page.tap("button.main")
         await page.wait_for_selector("#question-0 .error")

@@ -8,7 +8,7 @@ from tests.support.coded import Coded
 from tests.web.polls import CASTS, Polls, choose, recorded
 from tests.web.test_voting_with_a_letter import link_of
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 
 async def fail_once(context: BrowserContext, path: str) -> list[str]:
@@ -34,7 +34,7 @@ async def test_a_voter_stays_signed_in_and_a_sealed_ballot_is_sent(polls: Polls)
     before = await polls.town.cast_count(polls.id)
     async with polls.phone() as context:
         at_start = await fail_once(context, "/vote/screens.mjs")
-        after_sign_in = await fail_once(context, "/lib/blind/envelope.mjs")
+        after_sign_in = await fail_once(context, "/blind/envelope.mjs")
         page = await polls.enter(context)
         assert len(at_start) > 1 and len(after_sign_in) > 1
         await choose(page)

@@ -8,11 +8,12 @@ from tests.support.coded import Coded, in_days
 from tests.support.provider import running_provider
 from tests.web.polls import cast
 from tests.web.shots import SMALL, flaws
-from tests.web.test_booth import COUNT_TAPS, IN_ARABIC
+from tests.web.test_booth import COUNT_TAPS
 from tests.web.test_single_file import made
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
+IN_ARABIC = "localStorage.setItem('language', 'ar')"
 ABOUT = {"organised_by": "Harbour Club", "contact": "chair@example.org"}
 
 
