@@ -52,8 +52,11 @@ lock: $(STAMP) $(TOOLS)/bin/uv ## after a change of dependencies: the hashes of 
 	$(TOOLS)/bin/uv pip compile --quiet --universal --generate-hashes --no-annotate --no-header --python-version 3.11 \
 		--extra node -c constraints.txt setup.cfg -o deploy/requirements.txt
 
-audit: $(STAMP) ## compare what is installed with what was pinned, and look for advisories where there is a network
-	@test -x $(TOOLS)/bin/pip-audit || { $(PYTHON) -m venv $(TOOLS) && $(TOOLS)/bin/pip install --quiet pip-audit==$(PIP_AUDIT); }
+$(TOOLS)/bin/pip-audit:
+	$(PYTHON) -m venv $(TOOLS)
+	$(TOOLS)/bin/pip install --quiet pip-audit==$(PIP_AUDIT)
+
+audit: $(STAMP) $(TOOLS)/bin/pip-audit ## compare what is installed with what was pinned, and look for advisories where there is a network
 	$(BIN)/python -m tests.support.dependencies $(TOOLS)/bin/pip-audit
 
 demo: $(STAMP) ## run a whole election on a three-node cluster (BALLOTS=1000 sets its size)

@@ -231,14 +231,16 @@ class Node:
 
     async def _tick(self) -> None:
         loop = asyncio.get_running_loop()
-        interval = self.settings.tick_ms / 1000
         idle_since = due = loop.time()
         while True:
-            due = max(due + interval, loop.time())
+            alone = len(self.core.log.conf.voters) == 1
+            ticks = self.settings.ticks_at_once(alone=alone)
+            due = max(due + ticks * self.settings.tick_ms / 1000, loop.time())
             await asyncio.sleep(due - loop.time())
-            self.machine_clock.watch(alone=len(self.core.log.conf.voters) == 1)
+            self.machine_clock.watch(alone=alone)
             self.office.keep_bar()
-            self.core.tick()
+            for _ in range(ticks):
+                self.core.tick()
             if self.core.leadership is not None:
                 self._tell_pace(self.core.leadership.pace.waits_for)
                 if reason := self.office.unfit:

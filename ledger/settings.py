@@ -87,3 +87,7 @@ class NodeSettings:
     def heartbeat_ticks(self) -> int:
         """A follower misses four heartbeats before it doubts the leader."""
         return max(1, self.election_ticks // 4)
+
+    def ticks_at_once(self, *, alone: bool) -> int:
+        """Waking up is most of what an idle node does. Twelve times per election timeout is precise enough."""
+        return max(self.election_ticks // 12, 5 if alone else 1)

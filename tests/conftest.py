@@ -20,6 +20,7 @@ from redis.asyncio import Redis
 
 from ballot.http.deps import make_redis
 from ballot.ledger.format import rsa
+from ballot.loading import collector_paused
 from ballot.local.embedded import EmbeddedPostgres, EmbeddedRedis
 from ballot.local.ports import free_port
 from tests.support.guards import run_without_guards
@@ -120,9 +121,13 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     items.sort(key=place)
 
 
-def pytest_collection_finish() -> None:
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
     """The garbage collector need not look at thousands of collected tests again and again."""
-    gc.freeze()
+    with collector_paused():
+        collected = yield
+        gc.freeze()
+    return collected
 
 
 @pytest.fixture(scope="session", autouse=True)

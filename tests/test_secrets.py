@@ -27,12 +27,13 @@ from tests.test_layout import ROOT, product_code, tree
 from tests.world.log import chain
 
 SECRET = "5ecret" * 5
-SOURCES = {path.relative_to(ROOT).as_posix(): tree(path) for path in product_code()}
 
 
 def nodes() -> Iterator[tuple[str, ast.AST]]:
     """Everything that the product's code says, with the file."""
-    return ((name, node) for name, source in SOURCES.items() for node in ast.walk(source))
+    for path in product_code():
+        name = path.relative_to(ROOT).as_posix()
+        yield from ((name, node) for node in ast.walk(tree(path)))
 
 
 # -- comparisons

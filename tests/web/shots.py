@@ -71,7 +71,8 @@ async def profile(chromium: Browser, size: str, script: str = "", **more: Any) -
 
     Fails for every error that a page does not catch, and for all that its policy forbids.
     """
-    context = await chromium.new_context(**{"locale": "en-GB", **SIZES[size], **more})
+    # A spinner is painted sixty times a second, which delays what the test waits for.
+    context = await chromium.new_context(**{"locale": "en-GB", "reduced_motion": "reduce", **SIZES[size], **more})
     context.set_default_timeout(PATIENCE_MS)
     complaints: list[str] = []
     context.on("weberror", lambda found: complaints.append(str(found.error)))
