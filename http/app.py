@@ -165,9 +165,7 @@ def create_app(deps: Deps) -> Application:
         Caching(),
     ]
     app = Application(middleware=around)
-    described = openapi.OpenApi(services)
-    app.add(services, *(kind(services) for kind in ROUTES), described)
-    described.document = msgspec.Raw(msgspec.json.encode(openapi.document(app.described)))
+    app.add(services, *(kind(services) for kind in ROUTES), openapi.OpenApi(services, app.described))
     asked = [*deps.settings.public_urls.values(), deps.settings.casts_url]
     app.add_sink(static.Pages(asked).answer, static.ROUTE)
     return app

@@ -1,5 +1,6 @@
 """GET /api/openapi.json: the OpenAPI 3.1 document, made from the routes' descriptions and types."""
 
+import asyncio
 import re
 from collections.abc import Iterator, Sequence
 from http import HTTPStatus
@@ -8,7 +9,7 @@ from typing import Any
 
 import msgspec
 
-from ..services import Routes
+from ..services import Routes, Services
 from .describe import KEY, Body, Media, Operation, media_of, route
 from .limits import RATE_HEADERS
 from .parse import B64, CSV, JSON, OCTETS, PDF, TEXT, XLSX, b64_pattern
@@ -67,13 +68,20 @@ PARAMETERS: Document = {
 
 
 class OpenApi(Routes):
-    document = msgspec.Raw()
-    """The document as bytes, because it never changes while the app runs."""
+    def __init__(self, services: Services, operations: Sequence[Operation]) -> None:
+        super().__init__(services)
+        self._operations = operations
+        self._encoded: asyncio.Future[bytes] | None = None
 
     @route("GET /api/openapi.json", "anyone", answer=Media(JSON, "OpenAPI 3.1"), current=False, etag=True, gzip=True)
     async def openapi(self) -> msgspec.Raw:
         """This document."""
-        return self.document
+        # It takes a tenth of a second to make, and most workers are never asked for it.
+        self._encoded = self._encoded or asyncio.ensure_future(asyncio.to_thread(self._encode))
+        return msgspec.Raw(await asyncio.shield(self._encoded))
+
+    def _encode(self) -> bytes:
+        return msgspec.json.encode(document(self._operations))
 
 
 def document(operations: Sequence[Operation]) -> Document:
