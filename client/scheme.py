@@ -1,8 +1,9 @@
-"""What a ballot scheme gives a voter's program. It is the `SCHEME` of the scheme's `client`."""
+"""What a ballot scheme gives the programs of voters and organisers. It is the `SCHEME` of the scheme's `client`."""
 
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache
 from typing import TYPE_CHECKING, Any, ClassVar
 
@@ -17,6 +18,7 @@ from .wallet import Secrets
 
 if TYPE_CHECKING:
     from .log import Log
+    from .organiser import Organiser
     from .vote import TrustedElection
     from .voter import Voter
 
@@ -35,6 +37,20 @@ class SchemeVoting(ABC):
 
     def check_keys(self, election: bytes, definition: bytes) -> None:  # noqa: B027
         """Raises ValueError if a voter must not encrypt to the keys of this definition."""
+
+    def describe_keys(self, election: bytes, definition: Definition) -> Iterable[str]:
+        """The scheme's own fields, in lines for an organiser who is about to sign them."""
+        return ()
+
+    async def show_fingerprints(
+        self, organiser: Organiser, draft: Mapping[str, Any], tell: Callable[[str], None]
+    ) -> Sequence[object]:
+        """Those of a key that the trustees made together, for the organiser to compare. Raises NotReady, Untrusted."""
+        return []
+
+    def fingerprints(self, election: bytes, definition: Definition) -> Sequence[object]:
+        """The same, of an election that was opened. Raises ValueError, Untrusted."""
+        return []
 
     def has_sound_classes(self, definition: Definition) -> bool:
         """Whether the scheme's own fields fit the weight classes. An organiser asks before signing."""

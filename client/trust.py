@@ -7,7 +7,6 @@ different people. Members change as `ledger/format/succession.py` describes: the
 
 from __future__ import annotations
 
-import hmac
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -16,13 +15,14 @@ from typing import Any
 
 from ..ledger.format import receipt as receipts
 from ..ledger.format.checkpoint import Checkpoint
-from ..ledger.format.entry import Entry, decode_map, encode_map, parse, private_digest
+from ..ledger.format.entry import Entry, decode_map, encode_map, parse
 from ..ledger.format.frame import parse_frame, read_u64
 from ..ledger.format.members import Membership, membership_of
 from ..ledger.format.newer import NewerFormat
 from ..ledger.format.proof import leaf_hash, verify_consistency, verify_inclusion
 from ..ledger.format.recovery import is_restore
 from ..ledger.format.succession import Handover, Succession, UnsignedRecovery
+from ..voting.scheme import scheme_casting, scheme_named
 
 
 class Untrusted(Exception):
@@ -209,21 +209,13 @@ class Trust:
         with doubting("the receipt"):
             receipt = receipts.parse(text)
             checkpoint = receipts.verify(receipt, self.origin, self.succession.signers(receipt.note))
-            index, _, _, kind, _, digest, _ = parse_frame("entry", receipt.header, 7)
+            index, _, _, kind, *_ = parse_frame("entry", receipt.header, 7)
             if read_u64(index) != receipt.index + 1:
                 raise Untrusted("the receipt's entry stands at another place")
-        if kind == b"MixBallotCast":
-            with doubting("the receipt"):
-                is_ours = parse(receipt.header, receipt.public).fields.get("ballot") == body
-        elif kind == b"NamedBallotCast":
-            with doubting("the receipt"):
-                is_ours = parse(receipt.header, receipt.public).fields.get("digest") == sha256(body).digest()
-        elif kind == b"BallotCast":
-            is_ours = hmac.compare_digest(private_digest(body, receipt.salt), digest)
-        else:
-            raise Untrusted("the receipt is not for a cast")
-        if not is_ours:
-            raise Untrusted("the receipt is for another ballot")
+            if (scheme := scheme_casting(kind.decode(errors="replace"))) is None:
+                raise Untrusted("the receipt is not for a cast")
+            if not scheme_named(scheme).records_ballot(receipt, body):
+                raise Untrusted("the receipt is for another ballot")
         return receipt.index + 1, checkpoint
 
 

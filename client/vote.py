@@ -12,6 +12,7 @@ from ..ledger.format.entry import Entry, encode_map, parse
 from ..voting import orders
 from ..voting.definitions.definition import Definition, decode_definition, election_id
 from ..voting.franchise import Franchise
+from ..voting.scheme import is_named_vote
 from .scheme import SchemeVoting, voting_named
 from .trust import Trust, Untrusted, doubting
 
@@ -46,7 +47,7 @@ class TrustedElection:
     @property
     def is_named(self) -> bool:
         """Then the committee and the members will see this vote. Tell the voter first."""
-        return self.definition.scheme == "open"
+        return is_named_vote(self.definition.scheme)
 
     @property
     def closes_us(self) -> int:

@@ -5,7 +5,7 @@ To say how new an answer is, call `applied` after all other questions: nothing t
 
 from collections.abc import Sequence
 from dataclasses import Field, dataclass, fields, replace
-from typing import Any, get_args
+from typing import Any
 
 import msgspec
 from psycopg import sql
@@ -17,7 +17,7 @@ from ..voting.definitions.draft import ElectionDraft
 from ..voting.election.committee import Seat
 from ..voting.election.count_gate import WaitReason, count_waits_for
 from ..voting.life_cycle import UNCOUNTED, Status
-from ..voting.scheme import SchemeName, scheme_named
+from ..voting.scheme import DEFAULT_SCHEME, import_from_scheme, schemes, schemes_with_trustees
 from ..voting.tables import Election, ids_in
 from .committee import ROLES, SEATED
 from .electors import OF_LOGIN, TAG
@@ -80,7 +80,7 @@ class ElectionRow:
     voted_offline: int = 0
     paper_changed_at: int = 0
     paper_final: bool | None = None
-    mixing_since_us: int | None = None  # In the mix-net: the start of the count, or until then the close.
+    awaited_since_us: int | None = None  # Since when its trustees' part is due, if the scheme says so.
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "status", Status(self.status))  # The database gives the word.
@@ -153,12 +153,14 @@ DISPUTED = """exists (
     select from attestations as said where said.election = elections.election and said.digest <> tally_digest)"""
 """Whether a node found another count than the published one."""
 
+_AWAITED_SINCE = " ".join(
+    f"when '{name}' then {import_from_scheme(name, 'projections.trustees').AWAITED_SINCE}"
+    for name in schemes_with_trustees()
+)
 _OTHERS = {
     "claims_until_us": "(select until_us from claim_windows as claims where claims.eid = elections.eid)",
     "disputed": DISPUTED,
-    "mixing_since_us": """case when elections.scheme = 'mixnet' then coalesce(
-        (select started_us from mix_counts as counts where counts.election = elections.election),
-        (select time_us from mix_closing_times as times where times.election = elections.election)) end""",
+    "awaited_since_us": f"case coalesce(elections.scheme, '{DEFAULT_SCHEME}') {_AWAITED_SINCE} end",
 }
 
 
@@ -342,7 +344,7 @@ with counted as (
 select header, "cast" from counted
 where kind <> all(%(kinds)s) or "cast" %% (entries / 60 + 1) = 0 or index = (select max(index) from counted)
 order by index"""
-    kinds = [scheme_named(name).cast_kind for name in get_args(SchemeName)]
+    kinds = [scheme.cast_kind for scheme in schemes().values()]
     values = {"election": election, "first": opened_at, "last": closed_at, "kinds": kinds}
     return await fetch(connection, CastSoFar, query, values)
 

@@ -6,6 +6,8 @@ from abc import ABC, abstractmethod
 from functools import cache
 from typing import TYPE_CHECKING, Any, ClassVar, LiteralString, Protocol
 
+from ..voting.election.closing import CancelElection
+from ..voting.life_cycle import Status
 from ..voting.scheme import DEFAULT_SCHEME, SCHEME_NAMES, scheme_part
 from .rows import Connection, column
 
@@ -15,10 +17,12 @@ if TYPE_CHECKING:
     from ..ledger.machine import Erased
     from ..ledger.node import Node
     from ..voting.commands import Command
+    from ..voting.definitions.draft import ElectionDraft
     from ..voting.events import PrivateErased
     from ..voting.state import View
     from .jobs.duty import Duty
     from .jobs.mail_due import MailRound
+    from .queries import ElectionRow
 
 _SCHEME: LiteralString = "select scheme from elections where election = %b and scheme is not null"
 
@@ -47,6 +51,8 @@ class CallsToTrustees(Protocol):
 class NodeScheme(ABC):
     key_steps: ClassVar[tuple[str, ...]] = ()
     """The kinds of entries that may complete the trustees' keys."""
+    endangered_by_restore: ClassVar[tuple[Status, ...]] = (Status.SCHEDULED, Status.OPEN)
+    """The states in which it matters what may have happened to an election after a backup."""
 
     @abstractmethod
     def jobs(self, node: Node, dsn: str, spare_keys: int) -> list[Duty[Any]]:
@@ -69,6 +75,17 @@ class NodeScheme(ABC):
     async def holds_keys(self, node: Node, connection: Connection, election: bytes) -> bool:
         """Whether this node has the private keys that an election still needs. If not, it confirms no opening."""
         return True
+
+    async def cancellation_after_restore(
+        self, connection: Connection, election: ElectionRow, draft: ElectionDraft
+    ) -> Command | None:
+        """The command that cancels an endangered election, or None if it may go on."""
+        return None if may_go_on(election, draft) else CancelElection(election.election, election.organiser)
+
+
+def may_go_on(election: ElectionRow, draft: ElectionDraft) -> bool:
+    """Whether nobody can have voted in this election after the backup, because everybody had voted."""
+    return not draft.late_voters and election.cast_count == election.roll_size
 
 
 @cache

@@ -4,37 +4,26 @@ It trusts the published genesis (the file that `ballot keys init` makes), or an 
 receipt's log is the published one.
 """
 
-import hmac
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from hashlib import sha256
 
 from ..ledger.format.checkpoint import Checkpoint, read_note
-from ..ledger.format.entry import SALT_BYTES, Entry, parse, private_digest
+from ..ledger.format.entry import Entry, parse
 from ..ledger.format.frame import parse_frame
 from ..ledger.format.members import ANNOUNCED, Membership, membership_of
 from ..ledger.format.receipt import Receipt, ReceiptError, verify
 from ..ledger.format.receipt import parse as parse_receipt
 from ..ledger.format.recovery import KIND as RECOVERED
 from ..ledger.format.succession import CHANGES, Succession, SuccessionError, UnsignedRecovery
-from ..schemes.mixnet.audit.receipt import InputTrail
-from ..voting.events import (
-    BallotCast,
-    BallotsPublished,
-    Event,
-    NamedBallotCast,
-    NamedBallotsPublished,
-    read_event,
-)
+from ..voting.scheme import scheme_casting, scheme_named, scheme_part
 from .audit.chain import read_header
 from .audit.logtree import LogTree
 from .audit.scratch import Scratch
 from .audit.succession import Follower
 from .consistency import Older, RootAt, check_older, refused_as
 from .export.records import EntryRecord, Record
-
-_PUBLISHED = ("BallotsPublished", "NamedBallotsPublished")
+from .trail import BallotTrail
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,14 +83,13 @@ def check_in_export(
     with refused_as("MalformedReceipt"):
         claimed = read_note(receipt.note)
     reading = _Reading(receipt, claimed, genesis_hash, accepted)
-    header = read_header(receipt.header)
-    board = InputTrail(receipt) if header and header.kind == "MixBallotCast" else _Board(receipt, body)
+    trail = _trail(receipt, body)
     try:
         for record in records:
             if isinstance(record, EntryRecord):
-                board.take(reading.take(record), record)
+                trail.take(reading.take(record), record)
         confirmed = _check(receipt, reading.succession(), body, older, reading.tree.root)
-        return replace(confirmed, on_board=board.verdict())
+        return replace(confirmed, on_board=trail.verdict())
     finally:
         reading.scratch.close()
 
@@ -180,33 +168,11 @@ class _Reading:
         return ReceiptError(reason, name)
 
 
-class _Board:
-    """Looks for the ballot among the published ones. A valid receipt alone does not say what happened later."""
-
-    def __init__(self, receipt: Receipt, body: bytes | None) -> None:
-        self._header, self._body = receipt.header, body
-        self._eid = b""
-        self._is_whole = self._is_there = False
-
-    def take(self, entry: Entry, record: EntryRecord) -> None:
-        if self._body is None or entry.kind not in ("BallotCast", "NamedBallotCast", *_PUBLISHED):
-            return
-        if entry.kind in _PUBLISHED or record.header == self._header:
-            with refused_as("MalformedExport", "the export: "):
-                self._read(read_event(parse(record.header, record.public)))
-
-    def _read(self, event: Event) -> None:
-        if isinstance(event, BallotCast | NamedBallotCast):
-            self._eid = event.eid
-        elif isinstance(event, BallotsPublished) and event.eid == self._eid:
-            self._is_there |= self._body in event.ballots
-            self._is_whole |= event.last
-        elif isinstance(event, NamedBallotsPublished) and event.eid == self._eid:
-            self._is_there |= any(ballot == self._body for _, ballot in event.ballots)
-            self._is_whole |= event.last
-
-    def verdict(self) -> bool | None:
-        return True if self._is_there else False if self._is_whole else None
+def _trail(receipt: Receipt, body: bytes | None) -> BallotTrail:
+    header = read_header(receipt.header)
+    scheme = scheme_casting(header.kind) if header else None
+    trail: type[BallotTrail] = scheme_part(scheme, "audit").trail if scheme else BallotTrail
+    return trail(receipt, body)
 
 
 def _parsed(record: EntryRecord) -> Entry:
@@ -246,12 +212,6 @@ def _check(
 
 
 def _commits(entry: Entry, receipt: Receipt, body: bytes) -> bool:
-    if entry.kind == "MixBallotCast":
-        with refused_as("MalformedReceipt"):
-            return parse(receipt.header, receipt.public).fields.get("ballot") == body
-    if entry.kind == "NamedBallotCast":
-        with refused_as("MalformedReceipt"):
-            return parse(receipt.header, receipt.public).fields.get("digest") == sha256(body).digest()
-    if entry.kind != "BallotCast" or len(receipt.salt) != SALT_BYTES:
-        return False
-    return hmac.compare_digest(entry.private_digest, private_digest(body, receipt.salt))
+    scheme = scheme_casting(entry.kind)
+    with refused_as("MalformedReceipt"):
+        return scheme is not None and scheme_named(scheme).records_ballot(receipt, body)

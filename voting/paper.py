@@ -17,11 +17,11 @@ from .counting import METHODS
 from .definitions import document
 from .definitions.definition import Definition
 from .definitions.question import InvalidChoice, Question
+from .scheme import is_named_vote
 from .write_in import check_texts
 
 MAX_PAPER_VOTERS = 20_000
 """One entry has all paper ballots, and every node checks it in one step."""
-NAMED_SCHEME = "open"
 
 Answer = list[int | str]
 VoterId = Annotated[str, Meta(pattern=r"^[A-Za-z0-9_-]{21}[AQgw]$", max_length=22)]
@@ -126,7 +126,7 @@ def check_batch(definition: Definition, batch: PaperBatch) -> None:
                 check_answer(question, line.answer)
             except InvalidChoice as error:
                 raise PaperError(f"question {number}: {error.reason}") from error
-    if definition.scheme == NAMED_SCHEME and not batch.is_unanimous:
+    if is_named_vote(definition.scheme) and not batch.is_unanimous:
         raise PaperError("in a named vote each ballot is entered under its member's name")
 
 

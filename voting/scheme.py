@@ -4,7 +4,7 @@ Each scheme is a folder in `schemes/`, and an election's definition names the on
 
 - **Its part of the definition**, such as keys: a subclass of `Definition`.
 - **Its own topics in the rule book**, which check a ballot and a trustee's part. Their events name the scheme in
-  `Event.scheme`, and are void in an election of any other.
+  `Event.scheme`, and are void in an election of any other. Its `scheme.py` imports them all.
 - **Its own tables**, in `tables.py`, and the states in which its events may come, in `life_cycle.py`.
 - **No list of who has voted.** It uses the common one, through `election/online_voting.py`.
 - **The way from the close to plain ballots.** Its events lead from `closed` to `published`. From there on, every node
@@ -27,6 +27,7 @@ from msgspec import UNSET, UnsetType
 
 if TYPE_CHECKING:
     from ..ledger.format.entry import Entry
+    from ..ledger.format.receipt import Receipt
     from . import tables as t
     from .definitions.definition import CommonDefinition, Definition
     from .definitions.draft import ElectionDraft
@@ -42,6 +43,12 @@ DEFAULT_SCHEME: SchemeName = "blind"
 D = TypeVar("D", bound="Definition")
 
 
+class SchemeError(Exception):
+    """What somebody sent does not fit the scheme. The API refuses it under this `name`."""
+
+    name: str
+
+
 class Scheme(ABC, Generic[D]):
     """The `require_` methods raise `Violation`. A scheme names the rows that they read with `also_reads`."""
 
@@ -50,6 +57,14 @@ class Scheme(ABC, Generic[D]):
     """The kind of the entry that records a ballot."""
     reserving_kinds: tuple[str, ...] = ()
     """Those of the entries that each voter causes before it."""
+    claim_kinds: tuple[str, ...] = ()
+    """Those of the entries that anybody may read without a login, so that their authors stay unrecognised."""
+    is_named = False
+    """Whether the committee and the members see who voted how."""
+    trustee_key_bytes = 0
+    """The length of a trustee's public key, by which a draft's keys are told apart. 0 if the scheme has no trustees."""
+    opening_has_key = False
+    """Whether the private part of the opening has a key to the ballots, which is erased after the count."""
     enrols_in_each_election = True
     """False if trustees may use a key that they made for a meeting or a first round. `require_keys` then checks all."""
 
@@ -82,6 +97,12 @@ class Scheme(ABC, Generic[D]):
     def opened(self, election: bytes, definition: D, entry: Entry) -> Iterable[Change]:
         """What the opening changes in the scheme's own tables."""
         return ()
+
+    # -- a voter's receipt
+
+    @abstractmethod
+    def records_ballot(self, receipt: Receipt, ballot: bytes) -> bool:
+        """Whether the receipt's entry, which is of `cast_kind`, commits to this ballot. Raises ValueError."""
 
     # -- after the close
 
@@ -127,7 +148,30 @@ def scheme_named(name: str) -> Scheme[Any]:
     return scheme
 
 
+def schemes() -> dict[SchemeName, Scheme[Any]]:
+    """All of them. Importing a scheme writes its topics into the rule book."""
+    return {name: scheme_named(name) for name in SCHEME_NAMES}
+
+
+def schemes_with_trustees() -> dict[SchemeName, Scheme[Any]]:
+    return {name: scheme for name, scheme in schemes().items() if scheme.trustee_key_bytes}
+
+
+def scheme_casting(kind: str) -> SchemeName | None:
+    """The scheme whose ballots are recorded in entries of this kind. A receipt comes without its definition."""
+    return next((name for name in SCHEME_NAMES if scheme_named(name).cast_kind == kind), None)
+
+
+def has_trustees(scheme: str | UnsetType) -> bool:
+    return bool(scheme_named(scheme or DEFAULT_SCHEME).trustee_key_bytes)
+
+
+def is_named_vote(scheme: str | UnsetType | None) -> bool:
+    """For the scheme of a draft, a definition or an answer of the API, which may be one of a later version."""
+    name = scheme or DEFAULT_SCHEME
+    return name in SCHEME_NAMES and scheme_named(name).is_named
+
+
 def vote_kinds() -> frozenset[str]:
     """The kinds of all entries with which voters vote, in any scheme."""
-    schemes = map(scheme_named, SCHEME_NAMES)
-    return frozenset(kind for scheme in schemes for kind in (*scheme.reserving_kinds, scheme.cast_kind))
+    return frozenset(kind for scheme in schemes().values() for kind in (*scheme.reserving_kinds, scheme.cast_kind))

@@ -22,6 +22,7 @@ import pyrage
 from .. import __version__
 from ..client.files import sync_folder
 from ..keys.make import GENESIS_FILE, load_genesis
+from ..voting.scheme import schemes
 from .config import Belongings, HostConfig, HostError, HostFolder, replace_file
 from .health import NO_ANSWER, ledger_status
 from .retention import BackupRecord, ElectionSteps, outdated, read_records, records_in
@@ -32,7 +33,7 @@ KEY_PREFIX, KEY_LENGTH = "AGE-SECRET-KEY-1", 74
 _PROGRESS = """
 select coalesce(sum(num_nonnulls(opened_at, closed_at, erased_at, tally_at)), 0),
        coalesce(array_agg(encode(election, 'hex')) filter (
-           where (cast_count > 0 or scheme = 'mixnet') and erased_at is null), '{}')
+           where (cast_count > 0 or scheme = any(%s)) and erased_at is null), '{}')
 from elections"""
 _POSITION = """
 select max(index), (select header from ledger_entry where kind = 'ClusterRecovered' order by index desc limit 1)
@@ -64,7 +65,8 @@ def recipient_of(key: str) -> Any:
 
 
 def progress_of(connection: psycopg.Connection[Any]) -> ElectionSteps:
-    [row] = connection.execute(_PROGRESS)
+    with_key = [name for name, scheme in schemes().items() if scheme.opening_has_key]
+    [row] = connection.execute(_PROGRESS, (with_key,))
     return ElectionSteps(*row)
 
 

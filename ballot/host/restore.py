@@ -33,12 +33,13 @@ from ..projections import committee, mail_views, queries, trustees
 from ..projections.copying import START, voters_after
 from ..projections.machine import ElectionMachine
 from ..projections.private import PrivateReader, addresses_in
-from ..projections.rows import Connection, column
-from ..schemes.mixnet.projections.state import is_interrupted_mix
+from ..projections.rows import Connection, column, select
+from ..projections.scheme import NodeScheme, node_scheme
 from ..voting import commands as c
-from ..voting.definitions.draft import ElectionDraft, decode_draft, encode_draft
+from ..voting.definitions.draft import decode_draft, encode_draft
 from ..voting.election.mail import CANCELLATION
-from ..voting.life_cycle import SCHEDULED
+from ..voting.life_cycle import SCHEDULED, Status
+from ..voting.scheme import DEFAULT_SCHEME
 from ..voting.tables import ids_in
 from .admins import addresses_of, holders_of
 from .backup import BackupHead, load_dump, open_backup
@@ -47,18 +48,11 @@ from .servers import host_servers, is_running
 
 ID_BYTES = 16
 APPLYING_S = 25.0
-_RUNNING = """
-select election from elections
-where status in ('scheduled', 'open') or scheme = 'mixnet' and status in ('closed', 'published') order by drafted_at"""
+_ELECTIONS = "select election, scheme, status from elections order by drafted_at"
 _EVER_HAD_A_ROLE = "select role from roles join accounts using (user_id) where tag = %s"
 _SEATS = (
     "select organiser || coalesce(organisers, '') || coalesce(observers, '') from elections where election = any(%s)"
 )
-
-
-def may_go_on(election: queries.ElectionRow, draft: ElectionDraft) -> bool:
-    """Whether nobody can have voted in this election after the backup, because everybody had voted."""
-    return not draft.late_voters and election.cast_count == election.roll_size
 
 
 def require_room(folder: HostFolder) -> None:
@@ -147,8 +141,9 @@ async def _go_on(settings: Settings, *, force: bool) -> list[str]:
         _without_duties(replace(settings, peers={}, listen=(HOST, free_port())), entry.index),
         await AsyncConnection.connect(settings.dsn, autocommit=True) as connection,
     ):
-        for election in await column(connection, _RUNNING, ()):
-            said.append(await _settle(settings, connection, election))
+        for election, name, status in await select(connection, _ELECTIONS):
+            if Status(status) in (scheme := node_scheme(name or DEFAULT_SCHEME)).endangered_by_restore:
+                said.append(await _settle(settings, connection, scheme, election))
     return said
 
 
@@ -168,7 +163,7 @@ async def _without_duties(settings: Settings, last: int) -> AsyncIterator[None]:
         await node.stop()
 
 
-async def _settle(settings: Settings, connection: Connection, name: bytes) -> str:
+async def _settle(settings: Settings, connection: Connection, scheme: NodeScheme, name: bytes) -> str:
     """Lets an election go on, makes it a draft, or cancels and copies it. Says which."""
     election, now_us = await queries.election(connection, name), time.time_ns() // 1000
     assert election is not None and election.draft is not None, "an opening shows the draft"
@@ -178,11 +173,9 @@ async def _settle(settings: Settings, connection: Connection, name: bytes) -> st
         # codes, this would need the code file.
         await record(settings, c.TakeOpeningBack(secrets.token_bytes(ID_BYTES), name, election.organiser))
         return f'"{draft.title}" had not begun, and is a draft again: ITS ORGANISER MUST OPEN IT AGAIN.'
-    is_mixnet = draft.scheme == "mixnet"
-    goes_on = not await is_interrupted_mix(connection, name) if is_mixnet else may_go_on(election, draft)
-    if goes_on:
+    if (cancellation := await scheme.cancellation_after_restore(connection, election, draft)) is None:
         return f'"{draft.title}" goes on: nobody can have voted in it after the backup.'
-    await record(settings, c.CancelInterrupted(name) if is_mixnet else c.CancelElection(name, election.organiser))
+    await record(settings, cancellation)
     if is_mailed := await mail_views.is_known_to_voters(connection, name):
         await record(settings, c.OrderMail(secrets.token_bytes(ID_BYTES), name, election.organiser, CANCELLATION))
     copy, closes_us = secrets.token_bytes(ID_BYTES), draft.closes_us if draft.closes_us > now_us else 0

@@ -6,20 +6,15 @@ from typing import Any
 import msgspec
 
 from ..client.code_keeper import CodeKeeper
+from ..client.scheme import voting_named
 from ..client.voter import NotReady
 from ..ledger.format.base64url import b64, unb64
 from ..replay.corrections import written
-from ..schemes.blind.voting.definition import BlindDefinition
-from ..schemes.mixnet.client.key import fingerprints
-from ..schemes.mixnet.voting.definition import MixnetDefinition
 from ..voting.codes import fingerprint_in
 from ..voting.definitions.definition import Definition
-from ..voting.definitions.draft import MINUTE_US
 from ..voting.definitions.moment import to_time
-from ..voting.known_keys import key_hash
 from ..voting.presence import all_members
 from .code_keeping import told_apart
-from .key_comparison import comparison
 from .last_check import whole_ballot
 from .prompts import confirm, tell
 
@@ -76,23 +71,7 @@ def _shown(election: bytes, definition: Definition) -> Iterator[str]:
     yield f"contact: {definition.contact or 'none'}"
     yield f"the log's genesis: {definition.genesis}"
     yield f"your key's fingerprint: {fingerprint_in(definition).hex()}"
-    if isinstance(definition, BlindDefinition):
-        yield from _blind_scheme(definition)
-    elif isinstance(definition, MixnetDefinition):
-        yield from comparison(fingerprints(definition.keys(election)))
-
-
-def _blind_scheme(definition: BlindDefinition) -> Iterator[str]:
-    if epochs := definition.epochs:
-        minutes = epochs.interval_us / MINUTE_US
-        yield f"ballots are published while it is open: every {minutes:g} minutes, at least {epochs.ballots} at a time"
-    claims = f"for {definition.claims_s} seconds" if definition.claims_s else "for ever"
-    yield f"after the close, unused credentials can be claimed {claims}"
-    if definition.node_trustees:
-        yield "the servers hold the keys that open the ballots"
-        return
-    yield f"{definition.k} of these trustees open the ballots. Ask each whether this is their key's fingerprint:"
-    yield from (f"  {key_hash(bytes.fromhex(one.n)).hex()}  {one.name}" for one in definition.trustees)
+    yield from voting_named(definition.scheme).describe_keys(election, definition)
 
 
 def _counting(definition: Definition) -> Iterator[str]:

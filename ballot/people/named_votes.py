@@ -7,6 +7,7 @@ from ..client.answers import show_answer
 from ..ledger.format.base64url import unb64
 from ..voting.counting.words import figure_of
 from ..voting.definitions.question import Question
+from ..voting.scheme import is_named_vote
 
 if TYPE_CHECKING:
     from .code_keeping import Keeping
@@ -16,7 +17,7 @@ NAMED = "This is a named vote: after the count, the committee and the members se
 
 
 def is_named(election: Fields) -> bool:
-    return election.get("scheme") == "open"
+    return is_named_vote(election.get("scheme"))
 
 
 async def read_named_votes(held: "Keeping", election: Fields) -> dict[str, Any]:

@@ -21,7 +21,8 @@ from ..voting.counting.irv import OVERVOTED
 from ..voting.counting.method import NO_NUMBER, Form
 from ..voting.definitions.question import Question
 from ..voting.franchise import CROWD, Franchise
-from ..voting.paper import NAMED_SCHEME, Answer, PaperBatch
+from ..voting.paper import Answer, PaperBatch
+from ..voting.scheme import is_named_vote
 from .code_keeping import Keeping, keeping, signing_options
 from .prompts import ElectionCommand, confirm, election_argument, run, tell, yes_option
 from .proxies_cli import naming
@@ -91,7 +92,7 @@ def ballots(
 
     async def work(held: Keeping) -> dict[str, Any]:
         shown, state = await held.organiser.election(election), await held.organiser.paper(election)
-        questions, is_named = msgspec.convert(shown["questions"], list[Question]), shown.get("scheme") == NAMED_SCHEME
+        questions, is_named = msgspec.convert(shown["questions"], list[Question]), is_named_vote(shown.get("scheme"))
         if len(files) != len(questions) and (files or state["voters"]):
             raise NotReady(f"give one file for each question, in their order: {len(questions)}, not {len(files)}")
         piles = _Piles(state["voters"], await _finder(held, shown), is_named=is_named)

@@ -16,6 +16,7 @@ from ...voting.definitions import document
 from ...voting.definitions.definition import MAX_OPTIONS
 from ...voting.definitions.draft import DraftChange, ElectionDraft, amended, amended_vote
 from ...voting.life_cycle import Status
+from ...voting.scheme import has_trustees
 from ...voting.tables import ids_in
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -115,7 +116,7 @@ async def _copy(
     if voters:
         way = (await services.ask(services.draft, row)).way or "mail"
         await copy_roll(services, row.election, copy, user, same_ids=bool(draft.organiser_key), way=way)
-    if draft.scheme == "open":
+    if not has_trustees(draft.scheme):
         return copy
     keeps_key = await actions_of(draft.scheme).uses_earlier_key(services, copy, draft)
     for one in (await trustees.invited(services, row.election, draft)).invited:

@@ -12,7 +12,6 @@ from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.definitions.document import MAX_INTEGER
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.election.mail import CANCELLATION, DATES, NOTICE
-from ...voting.scheme import DEFAULT_SCHEME
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election, seen_election
@@ -110,8 +109,7 @@ async def give_up(
 
 
 def _is_missing(trustee: TrusteeRow) -> bool:
-    """Only RSA keys are named when an election is given up."""
-    return not trustee.released_at and trustee.key_scheme == DEFAULT_SCHEME
+    return not trustee.released_at and actions_of(trustee.key_scheme).names_missing_keys
 
 
 async def report_lost_key(services: Services, req: Request, user: bytes, election: bytes) -> None:

@@ -17,6 +17,7 @@ from ...voting.definitions.draft import ElectionDraft, encode_draft
 from ...voting.election.committee import Seat
 from ...voting.events import PrivateAddress
 from ...voting.life_cycle import DRAFT, FINISHED, FROZEN
+from ...voting.scheme import is_named_vote
 from ...voting.tables import ids_in
 from ..services import Services
 from ..signin.permissions import known_election
@@ -114,7 +115,8 @@ async def _invitations(
 
 async def _is_named(services: Services, connection: Connection, listed: queries.ElectionRow, vote: bytes) -> bool:
     meeting, own = [await known_election(connection, name) for name in (listed.election, vote)]
-    return in_meeting(await services.draft(connection, meeting), await services.draft(connection, own)).scheme == "open"
+    draft = in_meeting(await services.draft(connection, meeting), await services.draft(connection, own))
+    return is_named_vote(draft.scheme)
 
 
 def _command() -> bytes:

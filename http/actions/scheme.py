@@ -3,7 +3,7 @@
 from abc import ABC, abstractmethod
 from collections.abc import Awaitable, Callable, Collection
 from functools import cache
-from typing import NamedTuple
+from typing import ClassVar, NamedTuple
 
 from msgspec import UnsetType
 
@@ -29,6 +29,9 @@ class AwaitedTrustees(NamedTuple):
 
 
 class SchemeActions(ABC):
+    names_missing_keys: ClassVar[bool] = False
+    """Whether giving an election up lists the trustees' keys that were not released."""
+
     @abstractmethod
     async def prepare_keys(
         self, services: Services, election: bytes, draft: ElectionDraft, classes: list[Franchise]
@@ -49,6 +52,9 @@ class SchemeActions(ABC):
         self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow
     ) -> None:
         """Records that the `user`, who is this `trustee`, has lost their key. Raises Refused."""
+
+    async def forget_user(self, services: Services, user: bytes) -> None:  # noqa: B027
+        """Deletes what the scheme keeps outside the log for an account that was erased."""
 
 
 @cache

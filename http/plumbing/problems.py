@@ -14,11 +14,9 @@ from redis.exceptions import RedisError
 
 from ...ledger.errors import Unavailable
 from ...mail.address import BadAddress
-from ...schemes.blind.voting.ballot import BallotError
-from ...schemes.blind.voting.envelope import EnvelopeError
-from ...schemes.blind.voting.signatures import BlindError
 from ...voting.cryptography.keycheck import WeakKey
 from ...voting.definitions.definition import DefinitionError
+from ...voting.scheme import SCHEME_NAMES, SchemeError, import_from_scheme
 from .lock import LockHeld
 
 log = logging.getLogger("ballot.http")
@@ -26,8 +24,8 @@ log = logging.getLogger("ballot.http")
 MEDIA_TYPE = "application/problem+json"
 RETRY_AFTER_S = 1
 
-# Some names come from voting/election, the others from this folder.
-REFUSALS: Mapping[str, tuple[int, str]] = {
+# Some names come from voting/election, the others from this folder. Each ballot scheme adds its own.
+REFUSALS: dict[str, tuple[int, str]] = {
     "MalformedBody": (400, "The body cannot be read"),
     "MalformedRequest": (400, "This is not valid HTTP"),
     "BadParameter": (400, "A parameter or a header is not valid"),
@@ -85,7 +83,6 @@ REFUSALS: Mapping[str, tuple[int, str]] = {
     "UnknownUser": (404, "There is no such user"),
     "NoCheckpoint": (404, "There is no checkpoint yet"),
     "NotLocal": (404, "Only a cluster that `ballot up` started has this"),
-    "NoKeepsake": (404, "Nothing was kept for another device"),
     "NoMailbox": (404, "There is no mailbox here"),
     "MethodNotAllowed": (405, "The method is not allowed here"),
     "NotAcceptable": (406, "There is no answer of a type that you accept"),
@@ -96,7 +93,6 @@ REFUSALS: Mapping[str, tuple[int, str]] = {
     "TooManyWeights": (409, "There are too many different weights"),
     "TooSoon": (409, "It is too soon to do this again"),
     "AddressTaken": (409, "The address already has an account"),
-    "AlreadyCast": (409, "The credential was spent on another ballot"),
     "AccountChanged": (409, "The account was changed at the same time"),
     "UnknownMeeting": (404, "There is no such meeting"),
     "InAMeeting": (409, "This is a vote of a meeting"),
@@ -123,7 +119,6 @@ REFUSALS: Mapping[str, tuple[int, str]] = {
     "CommitteeFull": (409, "The committee has no more seats"),
     "BadRetention": (422, "The records cannot be kept until this date"),
     "OnActiveRoll": (409, "The person takes part in an election that is not over"),
-    "AlreadyPublished": (409, "The ballot is already published"),
     "AlreadyIssued": (409, "A credential was already issued"),
     "NoPaper": (409, "The election has no paper ballots"),
     "VotedOnline": (409, "The member has voted online"),
@@ -135,11 +130,9 @@ REFUSALS: Mapping[str, tuple[int, str]] = {
     "SecondOrganiserNeeded": (403, "Another organiser has to confirm"),
     "AlreadyEnrolled": (409, "Another key is already enrolled"),
     "AlreadyInvited": (409, "The address is invited under another name"),
-    "BoardNotAttested": (409, "A majority of the nodes must check the published ballots first"),
     "AttestedTooEarly": (409, "There is nothing to attest now"),
     "BadDigest": (422, "This is not the SHA-256 of a list of pages"),
     "CountNotAttested": (409, "A majority of the nodes must find this result first"),
-    "CheckpointTooEarly": (409, "The checkpoint is older than the published ballots"),
     "KeysNotReady": (409, "The keys for the opening are still being made"),
     "KeyReused": (409, "The key was used before"),
     "CountWaits": (409, "The count has to wait"),
@@ -171,7 +164,6 @@ REFUSALS: Mapping[str, tuple[int, str]] = {
     "WrongElection": (409, "The request is for another election"),
     "UpdateNeeded": (410, "This program is too old: update it"),
     "LinkUsed": (410, "The link was used before"),
-    "ClaimsClosed": (410, "The time for claims is over"),
     "ElectionClosed": (410, "The election is closed"),
     "ElectionCancelled": (410, "The election was cancelled"),
     "BodyTooLarge": (413, "The body is too large"),
@@ -179,13 +171,8 @@ REFUSALS: Mapping[str, tuple[int, str]] = {
     "AddressTooLong": (414, "The URL is too long"),
     "WrongContentType": (415, "The content type is not accepted here"),
     "BadAddress": (422, "The e-mail address cannot be used"),
-    "BadCredential": (422, "The credential is not valid"),
     "BadDefinition": (422, "The election cannot be held like this"),
-    "BadEnvelope": (422, "The envelope has the wrong shape"),
-    "BadTrusteeKey": (422, "These are not the factors of a trustee's key"),
-    "CheckpointDiffers": (422, "The checkpoint is of another log"),
     "BadRange": (422, "The log does not have these entries"),
-    "BadRequest": (422, "The request for a credential is not valid"),
     "BadSignature": (422, "A signature is not valid"),
     "IdempotencyKeyReused": (422, "The Idempotency-Key was sent with another request before"),
     "MalformedCommand": (422, "The ledger cannot read this"),
@@ -193,24 +180,12 @@ REFUSALS: Mapping[str, tuple[int, str]] = {
     "MalformedNote": (422, "The text is not a signed note"),
     "BadEncoding": (422, "The text is not in UTF-8"),
     "UnknownMail": (422, "There is no such mail"),
-    "UnknownBallot": (404, "There is no such published ballot"),
     "UnknownSession": (404, "There is no such login"),
     "RoleNotHeld": (404, "This user does not have this role"),
     "UnknownRole": (422, "There is no such role"),
     "WeakKey": (422, "The key is weak"),
     "WeakPassword": (422, "The password is too weak"),
-    "WrongLength": (422, "A value has the wrong length"),
-    "InvalidPoint": (422, "A point is not in the group"),
-    "InvalidScalar": (422, "A scalar is out of range"),
-    "TrusteeSignature": (422, "The trustee did not sign this"),
-    "PossessionProof": (422, "The proof of possession is not valid"),
-    "BallotProof": (422, "The ballot's proof is not valid"),
-    "StepSignature": (422, "The author did not sign this part"),
     "WrongClass": (409, "The ballot is for another weight or group"),
-    "CeremonyOutOfTurn": (409, "The trustees' key does not need this now"),
-    "StepOutOfTurn": (409, "The count does not need this now"),
-    "TooManySteps": (409, "This trustee cannot begin another step"),
-    "ElectionInterrupted": (410, "The servers were restored during the election"),
     "TooManyRequests": (429, "Too many requests"),
     "HeadersTooLarge": (431, "There are too many headers, or too large ones"),
     "InternalError": (500, "Something went wrong here"),
@@ -222,6 +197,8 @@ REFUSALS: Mapping[str, tuple[int, str]] = {
     "Unavailable": (503, "The service is not available now"),
     "VoteInProgress": (503, "The same request is still being processed"),
 }
+for _scheme in SCHEME_NAMES:
+    REFUSALS |= import_from_scheme(_scheme, "problems").REFUSALS
 _OF_STATUS = {400: "MalformedRequest", 404: "NotFound", 405: "MethodNotAllowed", 413: "BodyTooLarge"}
 
 
@@ -266,12 +243,8 @@ def refusal_of(error: Exception) -> Refused:
             return Refused("Unavailable", "sessions and codes cannot be reached")
         case BadAddress():
             return Refused("BadAddress", str(error))
-        case BallotError():
+        case SchemeError():
             return Refused(error.name, str(error))
-        case BlindError():
-            return Refused("BadRequest", str(error))
-        case EnvelopeError():
-            return Refused("BadEnvelope", str(error))
         case WeakKey():
             return Refused("WeakKey", f"the ballot key is refused: {error}")
         case DefinitionError():

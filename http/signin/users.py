@@ -10,9 +10,10 @@ from falcon.asgi import Request, Response
 from ...projections import queries
 from ...projections.personal import erasure_of, tags_to_erase
 from ...projections.retention import kept_until_us
-from ...schemes.blind.actions.keepsakes import kept_under
 from ...voting import commands as c
 from ...voting.definitions.moment import to_time
+from ...voting.scheme import SCHEME_NAMES
+from ..actions.scheme import actions_of
 from ..plumbing.describe import route
 from ..plumbing.parse import B64, Input, Text
 from ..plumbing.problems import Refused
@@ -61,7 +62,8 @@ class Erasure(AccountRoutes):
         await self._record(erasure)
         if account is not None:
             await self._accounts.sign_out_everywhere(account.user_id, tag)
-            await services.deps.redis.delete(kept_under(account.user_id))
+            for scheme in SCHEME_NAMES:
+                await actions_of(scheme).forget_user(services, account.user_id)
 
     @route(
         "POST /api/auth/erase",

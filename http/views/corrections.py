@@ -87,7 +87,7 @@ def give_up_from(row: ElectionRow, claims_s: int, trustees: Sequence[TrusteeRow]
     """From when the rule book lets the organiser give the election up, as it stands now."""
     if row.status not in UNCOUNTED or sum(bool(one.released_at) for one in trustees) >= needed:
         return None
-    closed_us = row.mixing_since_us or closing_time_us(row.claims_until_us or 0, claims_s)
+    closed_us = row.awaited_since_us or closing_time_us(row.claims_until_us or 0, claims_s)
     if not is_countable(trustees, needed):
         return to_time(closed_us or 1)
     return None if row.count_waits_for else to_time(max(closed_us, row.waited_until_us) + PATIENCE_US)

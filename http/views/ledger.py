@@ -15,6 +15,7 @@ from ...ledger.format.witness import with_lines
 from ...ledger.rpc import size_of
 from ...projections import queries
 from ...projections.digest import public_digest
+from ...voting.scheme import schemes
 from ..plumbing.parse import B64
 from ..plumbing.problems import Refused
 from ..services import Services
@@ -28,7 +29,9 @@ class EntryView(msgspec.Struct, frozen=True):
 
 MOST_ENTRIES, MOST_BYTES = 500, 4 * 1024 * 1024
 MOST_LISTS = 100
-OPEN_KINDS = frozenset({*CONF_KINDS, ANNOUNCED, "CredentialUnused"})
+OPEN_KINDS = frozenset(
+    {*CONF_KINDS, ANNOUNCED, *(kind for scheme in schemes().values() for kind in scheme.claim_kinds)}
+)
 """Never kept for members. Whoever claims an unused credential must be able to look for that entry unrecognised."""
 RESTS_TIMES = 4
 """After a digest was computed, the next one waits this many times as long as it took."""

@@ -19,7 +19,8 @@ from ...voting.definitions.moment import to_time
 from ...voting.definitions.question import Question
 from ...voting.franchise import CROWD, Franchise, exposed
 from ...voting.life_cycle import PUBLISHED, TALLIED
-from ...voting.paper import NAMED_SCHEME, decode_paper
+from ...voting.paper import decode_paper
+from ...voting.scheme import is_named_vote
 from ...voting.tally import valid_ballots
 from ...voting.weight import Weight, as_number, joined
 from ..plumbing.parse import doc
@@ -136,7 +137,8 @@ async def results_of(services: Services, connection: Connection, row: queries.El
     tally: dict[str, Any] | None = None if row.tally is None else msgspec.json.decode(row.tally)
     # Before the count is published, nobody can agree with it.
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]
-    few = list(exposed(issued).values()) if tally is not None and len(issued) > 1 and draft.scheme != "open" else []
+    may_expose = tally is not None and len(issued) > 1 and not is_named_vote(draft.scheme)
+    few = list(exposed(issued).values()) if may_expose else []
     return ResultsView(
         status=row.status.value,
         title=draft.title,
@@ -161,7 +163,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
 async def _paper_result(connection: Connection, row: queries.ElectionRow) -> PaperResult | None:
     if (entered := await paper.entered(connection, row.election)) is None:
         return None
-    is_secret = not row.meeting and decode_definition(row.definition or b"").scheme != NAMED_SCHEME
+    is_secret = not row.meeting and not is_named_vote(decode_definition(row.definition or b"").scheme)
     sizes = [len(batch.voters) for batch in decode_paper(entered.document).batches] if is_secret else []
     confirmed = entered.confirmed_by not in (None, b"", entered.entered_by)
     return PaperResult(bool(row.meeting), confirmed, sum(size for size in sizes if size < CROWD))

@@ -12,6 +12,7 @@ from ...projections.trustees import of as trustees_of
 from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.known_keys import key_hash
 from ...voting.life_cycle import PUBLISHED
+from ...voting.scheme import has_trustees
 from ..plumbing.parse import B64, doc
 
 TrusteeStatus = Literal["invited", "enrolled", "released"]
@@ -56,7 +57,7 @@ class KeysEvent(msgspec.Struct, frozen=True):
 
     @classmethod
     def of(cls, row: queries.ElectionRow, draft: ElectionDraft, trustees: Sequence[TrusteeRow]) -> Self:
-        if draft.scheme == "open" and not trustees:
+        if not trustees and not has_trustees(draft.scheme):
             return cls(0, 0, 0)
         nodes = any(trustee.node for trustee in trustees)
         needed, released = draft.needed(len(trustees), nodes=nodes), sum(bool(one.released_at) for one in trustees)

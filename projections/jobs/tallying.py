@@ -14,7 +14,7 @@ from ...voting.attestation import attestation_message
 from ...voting.counting.conditions import electorates
 from ...voting.definitions.definition import decode_definition
 from ...voting.life_cycle import PUBLISHED, TALLIED
-from ...voting.scheme import SchemeName
+from ...voting.scheme import DEFAULT_SCHEME, SchemeName
 from ...voting.tally import is_counted_with_roll
 from .. import corrections, franchises, paper
 from ..count_gate import COUNT_MAY_START
@@ -26,9 +26,10 @@ log = logging.getLogger("ballot.duties")
 
 KEPT_COUNTS = 16
 
-_DUE: LiteralString = """
+_DUE: LiteralString = f"""
 select elections.*, (select max(index) from ledger_applied) as applied from elections
-where coalesce(scheme, 'blind') = %b and (status = 'published' and {ready} or status = 'tallied' and not exists (
+where coalesce(scheme, '{DEFAULT_SCHEME}') = %b
+  and (status = 'published' and {{ready}} or status = 'tallied' and not exists (
     select from attestations as done where done.election = elections.election and done.node = %b))"""
 
 _ATTESTED = "select 1 from attestations where election = %b and node = %b"

@@ -1,13 +1,12 @@
 """What an audit checks only in the logs of earlier versions: see `voting/election/earlier.py`."""
 
 from ...ledger.format.entry import Entry
-from ...ledger.format.frame import frame
 from ...voting import events as e
 from ...voting import tables as t
 from ...voting.known_keys import key_hash
 from ...voting.state import put
 from .state import AuditState, VoterKey, checks
-from .verify import check_identity_key, check_pss
+from .verify import check_identity_key
 
 
 @checks
@@ -22,16 +21,6 @@ def identity_key_enrolled(state: AuditState, event: e.IdentityKeyEnrolled, entry
     elif holder and holder.user_id != event.user:
         state.find("KeyReused", index, f"{who} has the identity key of another user")
     state.tables.merge(index, [put(VoterKey, name, user_id=event.user)])
-
-
-def check_request(state: AuditState, event: e.CredentialIssued, index: int) -> None:
-    """The voter's own key signed the request for a credential."""
-    user = state.tables.get(t.User, event.voter)
-    if user is None or user.identity != event.identity:
-        state.find("WrongIdentityKey", index, "it was not asked for with the voter's identity key")
-    else:
-        message = frame("issue", event.eid, event.voter, user.identity, event.blinded)
-        state.check(index, check_pss, "IssueSignature", user.identity_n, event.identity_sig or b"", message)
 
 
 @checks

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from ...ledger.format.newer import NEWER
 from ...voting.franchise import Franchise
+from ...voting.scheme import SCHEME_NAMES, import_from_scheme
 
 # How many findings with the same name are kept. A log without its first entry would otherwise fill the memory.
 KEPT_OF_A_NAME = 20
@@ -35,39 +36,32 @@ _NAMES = {
         GenesisMissing GenesisDiffers GenesisRepeated ChainBroken CheckpointRolledBack CheckpointMisplaced RootDiffers
         EndNotCovered RecoveryMisstated""",
     Level.SIGNATURES: """
-        CheckpointSignature NotHandedOver KeyReused KeySuperseded WeakKey IdentityKeySignature TrusteeKeyProof
-        OfferSignature IssueSignature BlindSignature BadCredential BallotSignature ClaimSignature ReleaseSignature
-        AttestationSignature OrderMissing OrderSignature OrderOutOfTurn OrderExpired RequestSignature
-        OrganiserKeyDiffers ProxySignature DatedAhead DatedBack
-        WrongLength InvalidPoint InvalidScalar TrusteeSignature PossessionProof BallotProof StepSignature""",
+        CheckpointSignature NotHandedOver KeyReused KeySuperseded WeakKey IdentityKeySignature AttestationSignature
+        OrderMissing OrderSignature OrderOutOfTurn OrderExpired RequestSignature OrganiserKeyDiffers ProxySignature
+        DatedAhead DatedBack""",
     Level.BALLOTS: """
         UnknownMeeting OutsideMeeting AgendaWrongly MeetingDiffers StrangerOnRoll AbsentOnRoll VoteRunning
-        RetractedWrongly CodeFileLostWrongly AfterCodeFileLost
-        FirstRoundWrongly WithdrawnWrongly GuestWrongly ExcludedWrongly ExcludedOnRoll AnnulledWrongly
-        BallotDiffers
-        InvalidCeremony CeremonyOutOfTurn WrongClass ElectionInterrupted
-        PaperNotAllowed PaperTooLate TickedWrongly MalformedPaper PaperDiffers PaperNotConfirmed
-        NotOnCommittee SeatedTwice HandedOverWrongly RetentionShortened
-        CodeGivenWrongly CodeGivenTooLate RollNotChecked
-        ProxyWrongly ProxyChained TooManyProxies ProxyTooLate IssuedWithoutProxy
-        UnknownElection WrongElection DraftedTwice ChangedAfterFreeze RollUnsorted RollRootDiffers RollDiffers
-        VoterChangedWrongly VoterTwiceOnRoll KeptWrongly TrusteeNotInvited TrusteeMisnumbered TrusteeWithdrawnWrongly
-        TrusteeMissing TrusteesDiffer DraftDiffers KeysNotOffered NotAttested ThresholdDiffers WrongLedger PagesUnknown
-        OpenedWrongly StartedWrongly StartedTooEarly CancelledAfterClose IssuedOutsideElection IssuedTwice
-        WrongIdentityKey NotOnRoll NoRegistrar CastOutsideElection CastNotCommitted ClosedWrongly ClosedTooEarly
-        CloseCountDiffers PublishedWrongly ChunkOutOfOrder BoardDisputed BoardNotAttested RejectedWrongly BallotRepeated
-        BoardUnsorted MalformedBallot BallotKeyReused BadEnvelope BoardCountDiffers ErasedTooEarly ClaimsEndDiffers
-        CorrectedTooLate DeadlineNotLater KeyLostWrongly GivenUpWrongly GivenUpTooEarly
-        EpochWrongly EpochOutOfOrder EpochCountDiffers EpochTooEarly EpochTooSmall EpochNotHeldBack ClaimedTooEarly
-        ClaimedTooLate ClaimedTwice ClaimedButCast CredentialsMinted InvitedTwice""",
+        RetractedWrongly CodeFileLostWrongly AfterCodeFileLost FirstRoundWrongly WithdrawnWrongly GuestWrongly
+        ExcludedWrongly ExcludedOnRoll AnnulledWrongly WrongClass PaperNotAllowed PaperTooLate TickedWrongly
+        MalformedPaper PaperDiffers PaperNotConfirmed NotOnCommittee SeatedTwice HandedOverWrongly
+        RetentionShortened CodeGivenWrongly CodeGivenTooLate RollNotChecked ProxyWrongly ProxyChained TooManyProxies
+        ProxyTooLate IssuedWithoutProxy UnknownElection WrongElection DraftedTwice ChangedAfterFreeze RollUnsorted
+        RollRootDiffers RollDiffers VoterChangedWrongly VoterTwiceOnRoll KeptWrongly TrusteeNotInvited
+        TrusteeMisnumbered TrusteeWithdrawnWrongly TrusteeMissing TrusteesDiffer DraftDiffers NotAttested
+        ThresholdDiffers WrongLedger PagesUnknown OpenedWrongly StartedWrongly StartedTooEarly CancelledAfterClose
+        IssuedTwice NotOnRoll NoRegistrar CastOutsideElection ClosedWrongly ClosedTooEarly CloseCountDiffers
+        PublishedWrongly MalformedBallot ErasedTooEarly ClaimsEndDiffers CorrectedTooLate DeadlineNotLater
+        KeyLostWrongly GivenUpWrongly GivenUpTooEarly InvitedTwice""",
     Level.COUNT: """
-        MixStartedTooEarly InputDiffers StepOutOfTurn ShuffleProof DecryptionProof StepDisputed
-        CountedTooEarly CountAllowedWrongly
-        UnknownTrustee ReleasedTooEarly ReleaseRootDiffers BadTrusteeKey SeedsOutOfOrder SeedCountDiffers
-        TalliedTooEarly TalliedTwice CannotRecount BadSeed SeedKeptBack KeysMissing TallyDiffers CountNotAttested
-        AttestedTooEarly AttestedTwice AttestationMisstated TallyDisputed UnknownNode""",
+        CountedTooEarly CountAllowedWrongly UnknownTrustee TalliedTooEarly TalliedTwice CannotRecount TallyDiffers
+        CountNotAttested AttestedTooEarly AttestedTwice AttestationMisstated TallyDisputed UnknownNode""",
 }
-FINDINGS = {name: level for level, names in _NAMES.items() for name in names.split()}
+FINDINGS = {
+    name: Level(level)
+    for table in (*(import_from_scheme(scheme, "problems").FINDINGS for scheme in SCHEME_NAMES), _NAMES)
+    for level, names in table.items()
+    for name in names.split()
+}
 """The level of everything that an audit can find. docs/protocol.md says when it does."""
 
 CAVEAT = (

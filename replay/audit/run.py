@@ -24,7 +24,7 @@ from ...voting import events as e
 from ...voting.election.book import Violation, enforce, objections
 from ...voting.fold import fold
 from ..export.records import CheckpointRecord, EndRecord, ExportError, Record
-from . import preparation  # noqa: F401 Importing it registers its checks.
+from . import earlier, preparation  # noqa: F401 Importing them registers their checks.
 from .accounting import account, note_checkpoint
 from .chain import ChainCheck
 from .codes import check_organisers, with_codes

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any, ClassVar, TypeVar
 
 from ...ledger.format.entry import Entry
 from ...ledger.format.members import Membership
@@ -18,6 +18,7 @@ from ...voting.franchise import Franchise
 from ...voting.known_keys import key_hash
 from ...voting.state import Scope, TableRow, described
 from ...voting.tally import OpenedBallot
+from ..trail import BallotTrail
 from .disk_tables import DiskTables
 from .logtree import LogTree
 from .pool import Check, Pool
@@ -58,6 +59,8 @@ class SchemeAudit:
     of its own events with `@checks`. This class itself serves an election that has not opened.
     """
 
+    trail: ClassVar[type[BallotTrail]] = BallotTrail
+    """Finds out whether the ballot of a receipt went into the count."""
     lot = b""
     """The seed of the lots, if the ballots have no seeds. `plain_ballots` sets it."""
 

@@ -5,14 +5,25 @@ from dataclasses import replace
 
 from ...replay.audit.report import ElectionReport
 from ...replay.audit.state import AuditedElection, AuditState, Progress, SchemeAudit
+from ...replay.trail import PublicationTrail
 from ...voting import tables as t
 from ...voting.election.roll import franchise_of
 from ...voting.tally import OpenedBallot
 from .voting import tables as own
 from .voting.ballot import plain_ballot
+from .voting.publishing import NamedBallotsPublished
+
+
+class NamedTrail(PublicationTrail):
+    publication = NamedBallotsPublished
+
+    def ballots_in(self, event: NamedBallotsPublished) -> list[bytes]:
+        return [ballot for _, ballot in event.ballots]
 
 
 class OpenAudit(SchemeAudit):
+    trail = NamedTrail
+
     def __init__(self, state: AuditState, election: AuditedElection) -> None:
         self._tables, self._election = state.tables, election
 

@@ -5,8 +5,8 @@ from falcon.asgi import Request, Response
 from ...http.actions.online_voting import VOTING_REFUSALS, CastReceipt
 from ...http.plumbing.describe import ELECTION, route
 from ...http.services import Routes
-from ...http.views.named_votes import NamedVoteList, named_votes
 from .actions.ballots import NamedBallotBody, cast_ballot
+from .views import NamedVoteList, named_votes
 
 
 class NamedVotes(Routes):

@@ -14,8 +14,9 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.checkpoint import Checkpoint, assemble, cosign
 from ballot.ledger.format.merkle import Tree
 from ballot.ledger.format.proof import leaf_hash
-from ballot.projections.trustees import TrusteeRow, _without_wrong_key
+from ballot.projections.trustees import TrusteeRow
 from ballot.schemes.blind.actions.trustee_keys import ReleaseBody, _check_key, _check_point
+from ballot.schemes.blind.projections.trustees import KeyProgress, with_key
 from ballot.schemes.blind.voting.definition import ListedTrustee, Registrar, with_keys
 from ballot.schemes.blind.voting.trustee import release_message
 from ballot.voting.definitions.definition import Roll, decode_definition, encode_definition
@@ -42,8 +43,7 @@ TRUSTEES = [row(1), row(2), row(3)]
 
 
 def released(number: int, of: int | None = None) -> TrusteeRow:
-    p, q = factors_of(of or number)
-    return replace(row(number), p=p, q=q, released_at=9)
+    return with_key(row(number), KeyProgress(*factors_of(of or number), released_at=9))
 
 
 # -- how many keys
@@ -78,7 +78,7 @@ def election_in(status: str, waits_for: str | None = None) -> Any:
 
 
 def test_the_count_waits_for_good_keys_and_only_between_board_and_count() -> None:
-    bad = _without_wrong_key(released(2, of=3))
+    bad = released(2, of=3)
     for trustees, state in (
         (TRUSTEES, KeysEvent(2, 0, 2)),
         ([released(1), row(2), row(3)], KeysEvent(2, 1, 1)),

@@ -148,7 +148,7 @@ async def test_trustees_come_by_number_with_the_release_that_makes_their_modulus
     connection: Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert not any(one.released_at for one in (await trustees.of(connection, [OPEN]))[OPEN]), "it is no good key"
-    monkeypatch.setattr(trustees, "key_problem", lambda n, p, q: "")
+    monkeypatch.setattr("ballot.schemes.blind.projections.trustees.key_problem", lambda n, p, q: "")
     found = await trustees.of(connection, [OPEN, DRAFT, b"x" * 16])
     assert [(one.number, one.name, one.user, one.released_at) for one in found[OPEN]] == [
         (1, "one", b"di here", 8),

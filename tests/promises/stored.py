@@ -27,7 +27,7 @@ from ballot.client.voting_code import sign_in_with_code
 from ballot.client.wallet import FolderStore, MemoryStore
 from ballot.ledger.format.base64url import b64
 from ballot.local.cluster import Cluster
-from ballot.people.trustee_key import make_key
+from ballot.schemes.blind.commands.trustee_key import make_key
 from tests.support.club import sitting
 from tests.support.hosting import backup_key, outside_world
 from tests.support.postgres import postgres_tool

@@ -18,7 +18,7 @@ from ballot.client.trustee import Trustee
 from ballot.ledger.format.base64url import unb64
 from ballot.local.cluster import Cluster
 from ballot.local.embedded import EmbeddedPostgres
-from ballot.people.trustee_key import read_key
+from ballot.schemes.blind.commands.trustee_key import read_key
 from tests.promises.stored import VOTERS, vote_for_all, vote_with_code, voter_with
 from tests.support.club import sitting
 from tests.support.hosting import needs_partners, outside_world

@@ -15,6 +15,7 @@ from ..counting.heads import is_by_heads
 from ..definitions.definition import Definition
 from ..definitions.draft import ElectionDraft
 from ..definitions.meeting import census, encode_census
+from ..scheme import is_named_vote
 from ..state import Place, View, put
 from .book import Changes, Violation, change, election_of, rule
 from .meetings import has_come, require_no_open_vote, require_running
@@ -45,7 +46,7 @@ def drops_weights(vote: ElectionDraft) -> bool:
     """Whether the roll of this vote of a meeting gives everybody the weight 1. Weights would decide nothing in it, and
     tell secret ballots apart.
     """
-    return vote.scheme != "open" and bool(vote.questions) and all(map(is_by_heads, vote.questions))
+    return not is_named_vote(vote.scheme) and bool(vote.questions) and all(map(is_by_heads, vote.questions))
 
 
 def roll_called(vote: bytes, definition: Definition, members: Sequence[bytes]) -> RollCalled | None:

@@ -40,7 +40,7 @@ async def prepare_blind_keys(
             "kind in an epoch would give its voter away. Take the epochs out of the draft",
         )
     invited = (await services.ask(trustees_of, [election]))[election]
-    if names := ", ".join(trustee.name for trustee in invited if trustee.key_scheme == "mixnet"):
+    if names := ", ".join(trustee.name for trustee in invited if trustee.key_scheme != "blind"):
         advice = "choose that scheme again, or withdraw these trustees and invite them again"
         raise Refused("TrusteeMissing", f"{names} enrolled for the mix-net: {advice}")
     enrolled = [ListedTrustee(trustee.name, trustee.n.hex()) for trustee in invited if trustee.n is not None]

@@ -8,10 +8,12 @@ from ....projections.trustees import of as trustees_of
 from ....voting import commands as c
 from ....voting.definitions.draft import ElectionDraft
 from ....voting.life_cycle import PUBLISHED
+from .keepsakes import kept_under
 from .opening import prepare_blind_keys
 
 
 class BlindActions(SchemeActions):
+    names_missing_keys = True
     prepare_keys = staticmethod(prepare_blind_keys)
 
     async def awaited_trustees(
@@ -26,6 +28,9 @@ class BlindActions(SchemeActions):
         if trustee.user and trustee.n:
             lost = c.LoseTrusteeKey(command, trustee.election, trustee.user, trustee.n, trustee.number or 0)
             await services.record(lost)
+
+    async def forget_user(self, services: Services, user: bytes) -> None:
+        await services.deps.redis.delete(kept_under(user))
 
 
 SCHEME = BlindActions()

@@ -7,9 +7,10 @@ from hashlib import sha256
 from msgspec import UNSET
 
 from ....ledger.format.entry import Entry
-from ....replay.audit.earlier import check_request
+from ....ledger.format.frame import frame
 from ....replay.audit.scratch import Spool
 from ....replay.audit.state import AuditState, checks
+from ....replay.audit.verify import check_pss
 from ....voting import events as e
 from ....voting import tables as t
 from ....voting.election.roll import franchise_of
@@ -30,11 +31,21 @@ def issued(state: AuditState, event: e.CredentialIssued, entry: Entry) -> None:
     election.issued_for[franchise] += 1
     election.span(entry)
     if event.identity is not UNSET:
-        check_request(state, event, entry.index)
+        _check_request(state, event, entry.index)
     if registrar := registrars_of(election.row.definition).keys.get(franchise):
         state.check(entry.index, check_issue, registrar, event.blinded, event.blind_sig)
     else:
         state.find("NoRegistrar", entry.index, f"no registrar key for {franchise}")
+
+
+def _check_request(state: AuditState, event: e.CredentialIssued, index: int) -> None:
+    """In earlier versions, the voter's own key signed the request for a credential."""
+    user = state.tables.get(t.User, event.voter)
+    if user is None or user.identity != event.identity:
+        state.find("WrongIdentityKey", index, "it was not asked for with the voter's identity key")
+    else:
+        message = frame("issue", event.eid, event.voter, user.identity, event.blinded)
+        state.check(index, check_pss, "IssueSignature", user.identity_n, event.identity_sig or b"", message)
 
 
 @checks

@@ -6,6 +6,7 @@ from dataclasses import replace
 from ....ledger.format.entry import Entry
 from ....replay.audit.report import ElectionReport, Minting
 from ....replay.audit.state import AuditedElection, AuditState, Progress
+from ....replay.trail import PublicationTrail
 from ....voting import events as e
 from ....voting.definitions import document
 from ....voting.franchise import Franchise
@@ -21,7 +22,16 @@ from .recount import BoardOpening
 _USING_CREDENTIALS = (e.BallotCast, e.BallotsPublished, e.CredentialUnused)
 
 
+class BoardTrail(PublicationTrail):
+    publication = e.BallotsPublished
+
+    def ballots_in(self, event: e.BallotsPublished) -> list[bytes]:
+        return event.ballots
+
+
 class BlindAudit(BlindRecords):
+    trail = BoardTrail
+
     def __init__(self, state: AuditState, election: AuditedElection) -> None:
         super().__init__(state, election)
         self._opening: BoardOpening | None = None

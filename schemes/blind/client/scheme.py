@@ -1,6 +1,6 @@
 """A voter's steps with blind signatures: get a credential, and cast a ballot with it or claim it as unused."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 from msgspec.structs import replace
@@ -17,6 +17,8 @@ from ....ledger.format.base64url import b64, unb64
 from ....voting.codes import request_message
 from ....voting.counting import Choice
 from ....voting.definitions.definition import Definition
+from ....voting.definitions.draft import MINUTE_US
+from ....voting.known_keys import key_hash
 from ..voting.casting import CredentialIssued
 from ..voting.definition import as_blind, is_numbered
 from . import board
@@ -25,6 +27,20 @@ from .ballot import begin, claim_fields, seal_ballot, sign_claim, unblind
 
 class BlindVoting(SchemeVoting):
     request = CredentialIssued
+
+    def describe_keys(self, election: bytes, definition: Definition) -> Iterator[str]:
+        blind = as_blind(definition)
+        if epochs := blind.epochs:
+            minutes = epochs.interval_us / MINUTE_US
+            pace = f"every {minutes:g} minutes, at least {epochs.ballots} at a time"
+            yield f"ballots are published while it is open: {pace}"
+        claims = f"for {blind.claims_s} seconds" if blind.claims_s else "for ever"
+        yield f"after the close, unused credentials can be claimed {claims}"
+        if blind.node_trustees:
+            yield "the servers hold the keys that open the ballots"
+            return
+        yield f"{blind.k} of these trustees open the ballots. Ask each whether this is their key's fingerprint:"
+        yield from (f"  {key_hash(bytes.fromhex(one.n)).hex()}  {one.name}" for one in blind.trustees)
 
     def has_sound_classes(self, definition: Definition) -> bool:
         blind = as_blind(definition)

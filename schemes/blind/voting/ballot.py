@@ -11,12 +11,13 @@ import msgspec
 
 from ....ledger.format.frame import FrameError, frame, parse_frame
 from ....ledger.format.rsa import BadSignature, verify, verify_once
+from ....voting.scheme import SchemeError
 from .envelope import ballot_id
 
 EID_BYTES, PREFIX_BYTES, CREDENTIAL_BYTES, BALLOT_KEY_BYTES = 32, 32, 384, 256
 
 
-class BallotError(ValueError):
+class BallotError(SchemeError, ValueError):
     """The ballot is malformed, or a signature is wrong. `name` is the refusal, the argument says more."""
 
     def __init__(self, name: str, detail: str) -> None:

@@ -20,6 +20,7 @@ from cryptography.hazmat.primitives.kdf.hkdf import HKDFExpand
 
 from ....ledger.format.frame import FrameError, frame, frame_hash, parse_frame, u16, u32
 from ....ledger.format.rsa import modulus
+from ....voting.scheme import SchemeError
 from . import oaep, shamir
 
 SEED_BYTES = 32
@@ -37,8 +38,10 @@ class InvalidEnvelope(Exception):
     """The ballot cannot be opened, whichever trustees try. It does not say more, because that would depend on them."""
 
 
-class EnvelopeError(InvalidEnvelope):
+class EnvelopeError(InvalidEnvelope, SchemeError):
     """The envelope has a wrong form, as anybody can see; or the choice is too long for one."""
+
+    name = "BadEnvelope"
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,12 @@
 """The blind-signature scheme's answers to the common rule book."""
 
+import hmac
+
 from msgspec import UNSET, UnsetType
 
+from ....ledger.format.entry import SALT_BYTES, private_digest
+from ....ledger.format.frame import parse_frame
+from ....ledger.format.receipt import Receipt
 from ....voting.definitions.definition import CommonDefinition
 from ....voting.definitions.draft import ElectionDraft
 from ....voting.election.book import also_reads
@@ -9,7 +14,7 @@ from ....voting.election.count import PublishTally, TallyPublished
 from ....voting.election.erasing import PrivateErased
 from ....voting.election.giving_up import ElectionGivenUp, GiveUp
 from ....voting.scheme import Scheme
-from . import opening
+from . import casting, opening, release, trustee_keys  # noqa: F401 Importing a topic writes it into the book.
 from .board import require_confirmed_board, verdict_rows
 from .definition import MODULUS_BYTES, BlindDefinition, ListedTrustee, Registrar, check_blind_fields, with_keys
 from .erasing import require_standing_board
@@ -20,6 +25,8 @@ class BlindScheme(Scheme[BlindDefinition]):
     definition = BlindDefinition
     cast_kind = "BallotCast"
     reserving_kinds = ("CredentialIssued",)
+    claim_kinds = ("CredentialUnused",)
+    trustee_key_bytes = MODULUS_BYTES
 
     check_definition = staticmethod(check_blind_fields)
     key_rows = staticmethod(opening.key_rows)
@@ -37,6 +44,10 @@ class BlindScheme(Scheme[BlindDefinition]):
 
     def claims_until(self, definition: BlindDefinition, closed_us: int) -> int | UnsetType:
         return UNSET if definition.claims_s is UNSET else closed_us + definition.claims_s * 1_000_000
+
+    def records_ballot(self, receipt: Receipt, ballot: bytes) -> bool:
+        *_, digest, _ = parse_frame("entry", receipt.header, 7)
+        return len(receipt.salt) == SALT_BYTES and hmac.compare_digest(digest, private_digest(ballot, receipt.salt))
 
 
 SCHEME = BlindScheme()

@@ -13,6 +13,7 @@ import gmpy2
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ....ledger.format import rsa
+from ....voting.scheme import SchemeError
 from .primitives import mgf1, public_operation, xor
 
 PREFIX_BYTES = 32
@@ -21,8 +22,10 @@ SALT_BYTES = 48
 _HASH_BYTES = 48
 
 
-class BlindError(ValueError):
+class BlindError(SchemeError, ValueError):
     """The other side's message is wrong: its size, its value, or its signature."""
+
+    name = "BadRequest"
 
 
 class SigningFault(RuntimeError):

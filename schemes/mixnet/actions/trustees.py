@@ -2,11 +2,13 @@
 
 from typing import NamedTuple
 
+from ....http.actions.scheme import actions_of
 from ....http.plumbing.parse import B64, Input, Text
 from ....http.plumbing.problems import Refused
 from ....http.services import Services
 from ....http.signin.permissions import seen_election
 from ....ledger.client import Answer
+from ....projections.trustees import TrusteeRow
 from ....projections.trustees import of as trustees_of
 from ....voting import commands as c
 from ....voting import tables as t
@@ -98,11 +100,12 @@ def _exactly(value: B64, length: int, field: str) -> bytes:
 
 
 async def enrol(services: Services, command: bytes, user: bytes, election: bytes, body: MixEnrolmentBody) -> Answer:
-    """A key that the trustee enrolled while the draft had the scheme `blind` is dropped."""
+    """A key that the trustee enrolled while the draft had another scheme is dropped."""
     enrolment = _exactly(body.enrolment, ENROLMENT_BYTES, "enrolment")
     invited, is_opened = await _trustee(services, user, election)
     if invited.n and not enrolment_of(invited) and not is_opened:
-        await services.record(c.LoseTrusteeKey(command, invited.election, invited.user_id, invited.n))
+        earlier = TrusteeRow(invited.election, None, invited.name, invited.n, invited.user_id, None, None)
+        await actions_of(earlier.key_scheme).report_lost_key(services, command, user, earlier)
     return await services.record(c.EnrolMixTrustee(invited.election, invited.user_id, body.name, enrolment))
 
 

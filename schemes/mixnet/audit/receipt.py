@@ -1,26 +1,26 @@
 """Whether the ballot of a receipt went into the count."""
 
-from ....ledger.format.entry import Entry, parse
+from ....ledger.format.entry import Entry
 from ....ledger.format.receipt import Receipt
-from ....replay.consistency import refused_as
 from ....replay.export.records import EntryRecord
-from ....voting.events import MixBallotCast, MixStarted, read_event
+from ....replay.trail import BallotTrail, event_in
+from ....voting.events import MixBallotCast, MixStarted
 from ..voting.ballots import extend_input
 
 
-class InputTrail:
+class InputTrail(BallotTrail):
     """Follows the hash of a mix-net's input from the receipt's ballot to the start of the count."""
 
-    def __init__(self, receipt: Receipt) -> None:
-        self._header, self._eid = receipt.header, b""
+    def __init__(self, receipt: Receipt, ballot: bytes | None) -> None:
+        super().__init__(receipt, ballot)
+        self._eid = b""
         self._inputs: list[bytes] = []  # Those that contain the ballot. A void ballot makes one that nothing continues.
         self._started: list[bytes] = []
 
     def take(self, entry: Entry, record: EntryRecord) -> None:
         if entry.kind not in ("MixBallotCast", "MixStarted") or not (self._eid or record.header == self._header):
             return
-        with refused_as("MalformedExport", "the export: "):
-            event = read_event(parse(record.header, record.public))
+        event = event_in(record)
         if isinstance(event, MixStarted) and event.eid == self._eid:
             self._started.append(event.input)
         elif isinstance(event, MixBallotCast) and (record.header == self._header or self._continues(event)):

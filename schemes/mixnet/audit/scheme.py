@@ -16,12 +16,15 @@ from ..voting.mix import Mix
 from ..voting.record import DecidedStep, MixRecord, plain_ballots
 from ..voting.steps import finish
 from ..voting.turns import opened_election
+from .receipt import InputTrail
 
 _OF_THE_COUNT = (e.MixBallotCast, e.MixPartSent, e.MixStepAttested)
 
 
 class MixnetAudit(SchemeAudit):
     """The entries wait on the disk, so only one election at a time is in memory."""
+
+    trail = InputTrail
 
     def __init__(self, state: AuditState, election: AuditedElection) -> None:
         self._state, self._election = state, election

@@ -1,6 +1,6 @@
 """The trustees' key as a node shows it in `GET .../mixnet`. Its fingerprints are computed here, never taken from it."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ....client.trust import doubting
@@ -53,3 +53,8 @@ def fingerprints(key: KeyAttempt | ElectionKeys) -> list[Fingerprint]:
 def own_fingerprint(scope: bytes, name: str, public_keys: bytes) -> Fingerprint:
     """That of one trustee, if all are needed."""
     return Fingerprint(trustee_fingerprint(scope, name, public_keys), 1, [name])
+
+
+def comparison(shown: Sequence[Fingerprint]) -> Iterator[str]:
+    yield "The servers and these trustees shuffle and decrypt the ballots. Ask each whether they see this fingerprint:"
+    yield from (f"  {fingerprint}" for fingerprint in shown)

@@ -1,23 +1,27 @@
 """A voter's steps in the mix-net: check the keys, encrypt, sign, and compare the receipt."""
 
+from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache
 from typing import Any
 
 from ....client.api import Api
 from ....client.log import Log
-from ....client.scheme import SignedInVoting
+from ....client.organiser import Organiser
+from ....client.scheme import NotReady, SignedInVoting
 from ....client.trust import Untrusted
 from ....client.vote import TrustedElection
 from ....ledger.format import receipt as receipts
-from ....ledger.format.base64url import b64
+from ....ledger.format.base64url import b64, unb64
 from ....ledger.format.entry import decode_map
 from ....voting.counting import Choice
 from ....voting.cryptography.ed25519 import SigningKey
+from ....voting.definitions.definition import Definition
 from ....voting.write_in import in_normal_form
 from ..voting.ballots import BallotContext, cast_message, make_ballot
 from ..voting.casting import MixBallotCast
 from ..voting.definition import as_mixnet, mixnet_election
 from ..voting.embedding import pack_choice
+from .key import Fingerprint, comparison, fingerprints, shown_attempt
 from .reader import input_names
 
 
@@ -28,6 +32,27 @@ class MixnetVoting(SignedInVoting):
 
     def check_keys(self, election: bytes, definition: bytes) -> None:
         _check_keys(election, definition)
+
+    def describe_keys(self, election: bytes, definition: Definition) -> Iterator[str]:
+        return comparison(fingerprints(as_mixnet(definition).keys(election)))
+
+    async def show_fingerprints(
+        self, organiser: Organiser, draft: Mapping[str, Any], tell: Callable[[str], None]
+    ) -> list[Fingerprint]:
+        status = await organiser.mixnet(unb64(draft["id"]))
+        attempt = shown_attempt(status)
+        if attempt is None or not attempt.is_complete:
+            waiting = ", ".join(status["waiting_for"])
+            reason = f"is waiting for {waiting}" if waiting else "needs trustees, and a `k` of more than half of them"
+            raise NotReady(f"it was not opened: the key of the mix-net {reason}")
+        shown = fingerprints(attempt)
+        tell("\n".join(comparison(shown)))
+        return shown
+
+    def fingerprints(self, election: bytes, definition: Definition) -> list[Fingerprint]:
+        keys = as_mixnet(definition).keys(election)
+        keys.check_servers()
+        return fingerprints(keys)
 
     def make_ballot(self, election: TrustedElection, answers: Choice) -> bytes:
         definition = as_mixnet(election.definition)

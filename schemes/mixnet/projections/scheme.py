@@ -5,15 +5,20 @@ from typing import Any
 from ....ledger.machine import Erased
 from ....ledger.node import Node
 from ....projections.jobs.duty import Duty
+from ....projections.queries import ElectionRow
 from ....projections.rows import Connection, column, select
 from ....projections.scheme import CallsToTrustees, NodeScheme
+from ....voting.definitions.draft import ElectionDraft
 from ....voting.events import ElectionOpened, PrivateErased
+from ....voting.life_cycle import Status
+from ..voting.ending import CancelInterrupted
 from .calls import TrusteeCalls
 from .checker import StepChecker
 from .key_making import KeyMaking
 from .mixing import Mixing, MixTallying
 from .progress import attempt_of
 from .servers_key import servers_seed
+from .state import is_interrupted_mix
 
 _OPENED_AT = "select opened_at from elections where election = %b"
 _UNFINISHED = """
@@ -26,6 +31,7 @@ from mix_attempts where election = %b"""
 
 class MixnetNodeScheme(NodeScheme):
     key_steps = ("CeremonyStarted", "KeyConfirmed")
+    endangered_by_restore = (Status.SCHEDULED, Status.OPEN, Status.CLOSED, Status.PUBLISHED)
 
     def jobs(self, node: Node, dsn: str, spare_keys: int) -> list[Duty[Any]]:
         checker = StepChecker(dsn, node.settings.node)
@@ -48,6 +54,11 @@ class MixnetNodeScheme(NodeScheme):
         for definition, opened_at in await select(connection, _UNFINISHED, (election,)):
             return bool(await servers_seed(node, election, definition, opened_at))
         return True
+
+    async def cancellation_after_restore(
+        self, connection: Connection, election: ElectionRow, draft: ElectionDraft
+    ) -> CancelInterrupted | None:
+        return CancelInterrupted(election.election) if await is_interrupted_mix(connection, election.election) else None
 
 
 SCHEME = MixnetNodeScheme()

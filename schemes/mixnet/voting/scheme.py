@@ -1,6 +1,7 @@
 """The mix-net's answers to the common rule book."""
 
-from ....ledger.format.entry import Entry
+from ....ledger.format.entry import Entry, parse
+from ....ledger.format.receipt import Receipt
 from ....voting import tables as t
 from ....voting.definitions.definition import CommonDefinition, decode_definition
 from ....voting.definitions.draft import ElectionDraft
@@ -13,6 +14,7 @@ from ....voting.franchise import Franchise
 from ....voting.scheme import Scheme
 from ....voting.state import Place, View, put
 from ....voting.trustee import threshold
+from . import casting, counting, enrolling  # noqa: F401 Importing a topic writes it into the book.
 from . import tables as own
 from .ceremony import ENROLMENT_BYTES, Ceremony
 from .definition import MixnetDefinition, check_mixnet_fields, listed_trustees, with_keys
@@ -39,6 +41,8 @@ def _servers_point(definition: MixnetDefinition) -> bytes:
 class MixnetScheme(Scheme[MixnetDefinition]):
     definition = MixnetDefinition
     cast_kind = "MixBallotCast"
+    trustee_key_bytes = ENROLMENT_BYTES
+    opening_has_key = True
     enrols_in_each_election = False
     require_erasable = staticmethod(require_counted)
 
@@ -85,6 +89,9 @@ class MixnetScheme(Scheme[MixnetDefinition]):
     def require_countable(self, view: View, election: t.Election) -> None:
         if not has_enough_shares(view, election):
             raise Violation("TalliedTooEarly", "the shares of too few trustees are accepted", refusal="NotPublished")
+
+    def records_ballot(self, receipt: Receipt, ballot: bytes) -> bool:
+        return parse(receipt.header, receipt.public).fields.get("ballot") == ballot
 
 
 SCHEME = MixnetScheme()

@@ -1,5 +1,9 @@
 """A named vote's answers to the common rule book."""
 
+from hashlib import sha256
+
+from ....ledger.format.entry import parse
+from ....ledger.format.receipt import Receipt
 from ....voting import tables as t
 from ....voting.definitions.definition import CommonDefinition
 from ....voting.definitions.draft import ElectionDraft
@@ -11,6 +15,7 @@ from ....voting.franchise import MAX_WEIGHT_CLASSES, Franchise
 from ....voting.life_cycle import Status
 from ....voting.scheme import Scheme
 from ....voting.state import View
+from . import casting, publishing  # noqa: F401 Importing a topic writes it into the book.
 from .definition import OpenDefinition, with_classes
 
 NO_TRUSTEES = "a named vote has no trustees: withdraw their invitations, or make the vote secret"
@@ -19,6 +24,7 @@ NO_TRUSTEES = "a named vote has no trustees: withdraw their invitations, or make
 class OpenScheme(Scheme[OpenDefinition]):
     definition = OpenDefinition
     cast_kind = "NamedBallotCast"
+    is_named = True
     enrols_in_each_election = False
     require_erasable = staticmethod(require_counted)
 
@@ -46,6 +52,9 @@ class OpenScheme(Scheme[OpenDefinition]):
             raise Violation("GivenUpWrongly", detail, refusal="Countable")
         closed = view.get(t.ClosingTime, event.election) or t.ClosingTime(event.election)
         require_trustees_overdue(election, closed.time_us, now_us)  # The leader gets as long as trustees would.
+
+    def records_ballot(self, receipt: Receipt, ballot: bytes) -> bool:
+        return parse(receipt.header, receipt.public).fields.get("digest") == sha256(ballot).digest()
 
 
 SCHEME = OpenScheme()

@@ -11,8 +11,9 @@ import pytest
 
 from ballot.host.backup import BackupHead, move_backups, new_key, recipient_of
 from ballot.host.config import Belongings, HostConfig, HostError, HostFolder
-from ballot.host.restore import may_go_on, restore
+from ballot.host.restore import restore
 from ballot.host.retention import KEPT, BackupRecord, ElectionSteps, is_due, outdated, records_in
+from ballot.projections.scheme import may_go_on
 from ballot.voting.definitions.draft import ElectionDraft
 from tests.support.hosting import store_backup
 

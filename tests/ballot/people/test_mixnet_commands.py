@@ -9,8 +9,8 @@ from ballot.client.trust import Untrusted
 from ballot.client.voter import NotReady
 from ballot.ledger.format.base64url import b64
 from ballot.people.key_comparison import require_same_key, show_fingerprints
-from ballot.people.trustee_mixnet import _awaits_trustees, _show
 from ballot.schemes.mixnet.client.trustee import CountApproval
+from ballot.schemes.mixnet.commands.visit import _awaits_trustees, _show
 from ballot.voting.franchise import Franchise
 from tests.support.mixnet import key_status
 from tests.world.mixnet import mix_vote

@@ -15,8 +15,9 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 from ballot.cli import main
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64
-from ballot.people import trustee_cli, trustee_key
-from ballot.people.trustee_key import KeyFileError, make_key, read_key
+from ballot.people import trustee_cli
+from ballot.schemes.blind.commands import trustee_key
+from ballot.schemes.blind.commands.trustee_key import KeyFileError, make_key, read_key
 from ballot.voting.known_keys import key_hash
 from tests.world.cluster import NAME, TrusteeCluster, TrusteeLine
 from tests.world.election import ELECTION

@@ -16,8 +16,8 @@ from cryptography.hazmat.primitives.serialization import (
     load_ssh_private_key,
 )
 
-from ..client.files import SHORTEST_PASSPHRASE, write_private
-from ..ledger.format import rsa
+from ....client.files import SHORTEST_PASSPHRASE, write_private
+from ....ledger.format import rsa
 
 KEY_BITS = 3072
 BCRYPT_ROUNDS = 100

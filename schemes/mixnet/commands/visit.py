@@ -10,17 +10,17 @@ from typing import Any
 
 import click
 
-from ..client.account import Account
-from ..client.chair import Chair
-from ..client.live import listen
-from ..client.log import Log
-from ..client.voter import NotReady
-from ..client.wallet import Store
-from ..ledger.format.base64url import b64, unb64
-from ..schemes.mixnet.client.key_file import TrusteeFile, make_trustee_file, read_trustee_file
-from ..schemes.mixnet.client.trustee import CountApproval, MixTrustee, SecondInput
-from ..voting.franchise import exposed
-from .prompts import confirm, tell
+from ....client.account import Account
+from ....client.chair import Chair
+from ....client.live import listen
+from ....client.log import Log
+from ....client.voter import NotReady
+from ....client.wallet import Store
+from ....ledger.format.base64url import b64, unb64
+from ....people.prompts import confirm, tell
+from ....voting.franchise import exposed
+from ..client.key_file import TrusteeFile, make_trustee_file, read_trustee_file
+from ..client.trustee import CountApproval, MixTrustee, SecondInput
 
 POLL_S = 1.0
 ACTIVITIES = {

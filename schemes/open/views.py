@@ -8,21 +8,22 @@ from typing import Annotated, NamedTuple
 
 import msgspec
 
+from ...http.plumbing.parse import B64, doc
+from ...http.plumbing.problems import Refused
+from ...http.services import Services
+from ...http.signin.permissions import known_election, seen_election
+from ...http.views.members import MemberView, member_views
 from ...ledger.turns import in_turns
 from ...projections import paper, queries
 from ...projections.rows import Connection
-from ...schemes.open.projections.ballots import BallotRow, published_ballots
-from ...schemes.open.voting.ballot import plain_ballot
-from ...schemes.open.voting.definition import OpenDefinition
 from ...voting.definitions.definition import Definition, decode_definition
 from ...voting.franchise import Franchise
 from ...voting.life_cycle import FINISHED, TALLIED
+from ...voting.scheme import is_named_vote
 from ...voting.weight import as_number, joined
-from ..plumbing.parse import B64, doc
-from ..plumbing.problems import Refused
-from ..services import Services
-from ..signin.permissions import known_election, seen_election
-from .members import MemberView, member_views
+from .projections.ballots import BallotRow, published_ballots
+from .voting.ballot import plain_ballot
+from .voting.definition import OpenDefinition
 
 
 class NamedMember(msgspec.Struct, frozen=True):
@@ -111,7 +112,7 @@ async def _has_secret_votes(connection: Connection, row: queries.ElectionRow) ->
     if (await known_election(connection, row.meeting)).status not in FINISHED:
         return True
     held = (vote.definition for vote in await queries.votes_of(connection, row.meeting) if vote.definition)
-    return not all(isinstance(decode_definition(document), OpenDefinition) for document in held)
+    return not all(is_named_vote(decode_definition(document).scheme) for document in held)
 
 
 async def _votes(connection: Connection, row: queries.ElectionRow, definition: Definition) -> list[_Vote]:

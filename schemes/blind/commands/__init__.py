@@ -1,0 +1,1 @@
+"""What blind signatures add to `ballot trustee` and `ballot operator`."""

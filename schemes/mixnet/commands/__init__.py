@@ -1,0 +1,1 @@
+"""What the mix-net adds to `ballot trustee`."""
