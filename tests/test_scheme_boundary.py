@@ -1,9 +1,11 @@
-"""A ballot scheme keeps to its folders. Common code asks it through the `scheme.py` beside them."""
+"""A ballot scheme keeps to its folder. Common code asks it through the `scheme.py` of each layer."""
 
 import ast
 import re
 from functools import cache
 from typing import get_args
+
+import pytest
 
 from ballot.voting import commands, events
 from ballot.voting.scheme import SchemeName, scheme_part
@@ -14,25 +16,18 @@ SCHEMES = get_args(SchemeName)
 FOR_ONE_SCHEME = ("ballot/aliases/", "ballot/demo/", "drills/", "web/protocol/")
 """Earlier names, and programs that hold an election of a scheme that they choose."""
 MAY_KNOW_A_SCHEME = {
+    "voting/scheme.py",  # The list of the schemes.
+    "voting/election/book.py",  # The order of the topics is part of the protocol.
+    # Every election's answers have had `opened`, `bucket_bits`, `board_attested` and `claims_until` since there was
+    # only one scheme.
+    *(f"http/views/{name}.py" for name in ("election_status", "elections", "results")),
+    "projections/queries.py",
     # They list the schemes.
-    *("voting/commands.py", "voting/events.py"),
     *(f"web/lib/scheme/{name}.mjs" for name in ("audit", "definition", "voter")),
     "web/trustee/schemes.mjs",
-    # Commands and screens for a scheme's trustees and keys.
-    *(f"ballot/people/{name}.py" for name in ("code_opening", "key_comparison", "trustee_cli", "trustee_mixnet")),
-    *(
-        "ballot/host/restore.py",
-        "ballot/node/operator.py",
-        "web/manage/codes/signing.mjs",
-        "web/manage/trustee-keys.mjs",
-    ),
-    # Answers of the API whose published fields or refusals are those of one scheme, and the rows that they show.
-    *(f"http/views/{name}.py" for name in ("election_status", "elections", "ledger", "named_votes", "results")),
-    *("http/plumbing/problems.py", "projections/queries.py", "projections/trustees.py"),
-    "http/signin/users.py",  # An account's voting files go with it.
-    "schemes/mixnet/actions/trustees.py",  # It drops a key that was enrolled while the draft had another scheme.
-    "replay/receipt.py",  # A receipt comes without its election's definition.
-    *("replay/audit/earlier.py", "web/lib/audit/earlier.mjs"),  # Earlier logs and programs had only one scheme.
+    # Screens for a scheme's trustees and keys.
+    *("web/manage/codes/signing.mjs", "web/manage/trustee-keys.mjs"),
+    "web/lib/audit/earlier.mjs",  # Earlier logs and programs had only one scheme.
     *("web/check/worker.mjs", "web/lib/audit/state.mjs"),  # The mix-net's workers.
 }
 """Before you add a file here, see whether it can ask the scheme instead."""
@@ -53,9 +48,16 @@ def owners():
     return kinds, {name: scheme_of(table.row) for name, table in TABLES.items()}
 
 
+def schemes_named_in(text, line):
+    """In a string on this line: by itself, in a topic's name, or in SQL. Many other things are called "open" too."""
+    names = re.findall(r"\bscheme\b[^'\n]{1,6}'(\w+)'", text) + re.findall(r"\A(\w+)\.\w+\Z", text)
+    names += [text] if text != "open" or "scheme" in line.lower() else []
+    return set(names) & set(SCHEMES)
+
+
 def known_to_python(path):
-    """Those whose modules a file imports, whose commands or events it names, or whose tables it reads."""
-    kinds, tables = owners()
+    """Those whose modules a file imports, whose name, commands or events it spells, or whose tables it reads."""
+    (kinds, tables), lines = owners(), path.read_text().split("\n")
     known = {scheme_in(module.split(".")) for module in imported(path)}
     for node in ast.walk(tree(path)):
         match node:
@@ -64,6 +66,7 @@ def known_to_python(path):
             case ast.Constant(value=str(text)):
                 known.add(kinds.get(text))
                 known.update(map(tables.get, re.findall(r"\b(?:from|join) (\w+)", text if "select" in text else "")))
+                known.update(schemes_named_in(text, lines[node.lineno - 1]))
     return known - {None}
 
 
@@ -94,7 +97,24 @@ def test_every_scheme_has_the_parts_that_are_imported_by_its_name():
 
 
 def test_an_import_an_event_and_a_table_of_a_scheme_are_all_noticed():
-    assert known_to_python(ROOT / "voting/events.py") == set(SCHEMES)
-    assert known_to_python(ROOT / "replay/audit/earlier.py") == {"blind"}
-    assert known_to_python(ROOT / "projections/queries.py") == {"blind", "mixnet"}
+    assert known_to_python(ROOT / "http/views/results.py") == {"blind"}
+    assert known_to_python(ROOT / "schemes/open/projections/ballots.py") == {"open"}
+    assert known_to_python(ROOT / "projections/queries.py") == {"blind"}
     assert known_to_javascript(ROOT / "web/lib/scheme/voter.mjs") == set(SCHEMES)
+
+
+@pytest.mark.parametrize(
+    ("line", "known"),
+    [
+        ('draft.scheme == "open"', {"open"}),
+        ('row.status == "open"', set()),
+        ('name in ("blind", "mixnet")', {"blind", "mixnet"}),
+        ("\"select 1 from elections where status = 'open' and scheme <> 'mixnet'\"", {"mixnet"}),
+        ("\"coalesce(scheme, 'blind')\"", {"blind"}),
+        ("e.NamedBallotCast", {"open"}),
+        ('kind == "CredentialIssued"', {"blind"}),
+    ],
+)
+def test_a_comparison_with_a_scheme_is_noticed(line, known, tmp_path):
+    (path := tmp_path / "module.py").write_text(line)
+    assert known_to_python(path) == known

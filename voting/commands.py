@@ -8,19 +8,6 @@ from operator import or_
 
 import msgspec
 
-from ..schemes.blind.voting.board import AttestBoard, EndEpoch, PublishBallots, RejectBoard
-from ..schemes.blind.voting.casting import CastBallot, ClaimUnused, IssueCredential
-from ..schemes.blind.voting.erasing import EraseCasts
-from ..schemes.blind.voting.lost_keys import LoseTrusteeKey
-from ..schemes.blind.voting.release import PublishSeeds, ReleaseTrusteeKey
-from ..schemes.blind.voting.trustee_keys import EnrolTrustee, OfferTrusteeKey
-from ..schemes.mixnet.voting.casting import CastMixBallot
-from ..schemes.mixnet.voting.counting import AttestMixStep, SendMixPart, StartMix
-from ..schemes.mixnet.voting.ending import CancelInterrupted, EraseServersKey, LoseMixKey
-from ..schemes.mixnet.voting.enrolling import DropMixKey, EnrolMixTrustee
-from ..schemes.mixnet.voting.key_making import ConfirmKey, DealKey, DisputeDeal, StartCeremony
-from ..schemes.open.voting.casting import CastNamedBallot
-from ..schemes.open.voting.publishing import EraseNamedBallots, PublishNamedBallots
 from .election.accounts import ChangePassword, GrantRole, RegisterUser, WithdrawRole
 from .election.agenda import WriteAgenda
 from .election.annulment import AnnulVote
@@ -56,6 +43,10 @@ from .election.trustees import InviteTrustee, WithdrawTrustee
 from .election.vote_opening import CallRoll, OpenMeetingVote
 from .election.voting_codes import GiveCodes
 from .election.withdrawals import WithdrawCandidate
+from .scheme import schemes
+
+schemes()  # Their commands are here at run time too. Typed code imports one from its topic.
+globals().update({kind.__name__: kind for kind in Command.__subclasses__()})
 
 _decoder = msgspec.msgpack.Decoder(reduce(or_, Command.__subclasses__()))
 

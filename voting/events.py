@@ -7,10 +7,6 @@ True
 # ruff: noqa: F401
 # mypy: implicit-reexport
 
-from ..schemes.blind.voting.board import BallotsPublished, BoardAttested, BoardRejected, EpochEnded
-from ..schemes.blind.voting.casting import BallotCast, CredentialIssued, CredentialUnused
-from ..schemes.blind.voting.lost_keys import TrusteeKeyDropped, TrusteeKeyLost
-from ..schemes.blind.voting.release import TallySeeds, TrusteeKeyReleased
 from .election.accounts import PasswordChanged, RoleGranted, RoleWithdrawn, UserRegistered
 from .election.addresses import ListedAddress, PrivateAddress, PrivateAddresses
 from .election.agenda import AgendaWritten
@@ -35,14 +31,6 @@ from .election.messages import KINDS, Event, EventError, PrivatePart, UnknownKin
 from .election.retraction import AttendanceRetracted
 
 from .election.messages import Count, Epoch, Hash, Id, Name, Node, P, Prime, Rsa2048, Rsa3072, Weight  # isort: skip
-from ..schemes.blind.voting.trustee_keys import TrusteeEnrolled, TrusteeKeyOffered
-from ..schemes.mixnet.voting.casting import MixBallotCast
-from ..schemes.mixnet.voting.counting import MixPartSent, MixStarted, MixStepAttested
-from ..schemes.mixnet.voting.ending import MixCancelled, MixKeyLost
-from ..schemes.mixnet.voting.enrolling import MixKeyDropped, MixTrusteeEnrolled
-from ..schemes.mixnet.voting.key_making import CeremonyStarted, DealDisputed, KeyConfirmed, KeyDealt
-from ..schemes.open.voting.casting import NamedBallotCast
-from ..schemes.open.voting.publishing import NamedBallotsPublished
 from .election.nodes import ClockSetBack, MembersAnnounced, MembersChanged, PagesPublished, TermOpened
 from .election.opening import ElectionOpened, ElectionStarted, RollFrozen
 from .election.paper import PaperBallotsConfirmed, PaperBallotsEntered, PaperVotersTicked, PaperVotersUnticked
@@ -54,9 +42,10 @@ from .election.roll_call import RollCalled
 from .election.trustees import TrusteeInvited, TrusteeWithdrawn
 from .election.voting_codes import CodesGiven
 from .election.withdrawals import CandidateReinstated, CandidateWithdrawn
+from .scheme import schemes
 
 # These modules have no events of their own, and add to the book for those above.
-from ..schemes.blind.voting import scheme as blind_scheme  # isort: skip
-from ..schemes.mixnet.voting import scheme as mixnet_scheme  # isort: skip
-from ..schemes.open.voting import scheme as open_scheme  # isort: skip
 from .election import acts, branding, history, listing, ordering  # isort: skip
+
+schemes()  # Their events are here at run time too. Typed code imports one from its topic.
+globals().update({kind.__name__: kind for kind in KINDS.values()})

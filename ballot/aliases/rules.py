@@ -10,6 +10,7 @@ from ..ledger.decision import Refusal
 from ..ledger.format.entry import decode_map
 from ..ledger.format.members import Membership, NodeRecord, membership_of
 from ..schemes.blind.voting import board, casting
+from ..schemes.blind.voting.casting import CredentialUnused
 from ..schemes.blind.voting.definition import BlindDefinition
 from ..schemes.blind.voting.trustee import node_name
 from ..voting import events as e
@@ -72,7 +73,7 @@ def refuse_unsigned(view: Any, command: Command) -> Refusal | None:
     return casting.refuse_unsigned(_Typed(view), command)
 
 
-def judge_claim(definition: bytes, claim: e.CredentialUnused) -> tuple[str, int]:
+def judge_claim(definition: bytes, claim: CredentialUnused) -> tuple[str, int]:
     try:
         return "", int(casting.franchise_claimed(t.Election(claim.election, definition=definition), claim).weight)
     except book.Violation as violation:

@@ -22,6 +22,7 @@ from ballot.local.cluster import Cluster
 from ballot.replay.audit.run import audit
 from ballot.replay.export.source import open_source
 from ballot.schemes.mixnet.client.trustee import MixTrustee
+from ballot.schemes.mixnet.voting.casting import CastMixBallot
 from ballot.schemes.mixnet.voting.definition import MixnetElection
 from ballot.voting import commands as c
 from ballot.voting.definitions.question import Question
@@ -69,7 +70,7 @@ async def _cast(town: Town, election: bytes, opened: MixnetElection, voters: lis
 
     async def cast(number: int) -> None:
         ballot = quick_ballot(opened, voters[number], int(number % 3 == 0))
-        command = c.CastMixBallot(election, opened.context.eid, voters[number], 0, ballot)
+        command = CastMixBallot(election, opened.context.eid, voters[number], 0, ballot)
         if refusal := (await ledger.submit(c.encode_command(command), receipt=False, tables=True)).refusal:
             raise SystemExit(f"A ballot was refused: {refusal}")
 

@@ -1,5 +1,7 @@
 """What only an audit checks before the voting: the roll's tree, and that a definition belongs to this log."""
 
+from collections.abc import Callable
+
 from msgspec import UNSET
 
 from ...ledger.format.entry import Entry
@@ -13,10 +15,12 @@ from ...voting.election.proxies import require_within_cap
 from ...voting.roll_leaf import voter_in
 from ...voting.scheme import SCHEME_NAMES, scheme_part
 from .scratch import Spool
-from .state import AuditedElection, AuditState, ListedRoll, checks
+from .state import AuditedElection, AuditState, ListedRoll, SchemeAudit, checks
 
 VOTER_BYTES = 16
-AUDITS = {name: scheme_part(name, "audit") for name in SCHEME_NAMES}
+AUDITS: dict[str, Callable[[AuditState, AuditedElection], SchemeAudit]] = {
+    name: scheme_part(name, "audit") for name in SCHEME_NAMES
+}
 """Each scheme's `SchemeAudit`. All are imported now, because they also check entries that come before an opening."""
 
 

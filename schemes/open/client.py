@@ -16,9 +16,11 @@ from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.entry import decode_map
 from ...voting.counting import Choice
 from ...voting.cryptography.ed25519 import SigningKey
-from ...voting.events import EventError, NamedBallotCast, NamedBallotsPublished, read_event
+from ...voting.events import EventError, read_event
 from ...voting.write_in import in_normal_form
 from .voting.ballot import SALT_BYTES, answers_in, cast_message, make_ballot
+from .voting.casting import NamedBallotCast
+from .voting.publishing import NamedBallotsPublished
 
 
 class NamedVoting(SignedInVoting):

@@ -8,8 +8,8 @@ from ....http.plumbing.parse import B64
 from ....http.services import Services
 from ....ledger.format.entry import decode_map
 from ....ledger.turns import take_turn
-from ....voting import commands as c
 from ....voting.franchise import Franchise
+from ..voting.casting import IssueCredential
 from .elections import blind_election
 
 
@@ -38,7 +38,7 @@ async def issue_credential(
         signer = await blind_election(opened).signer(services, Franchise(elector.weight, elector.group))
         await take_turn()  # It takes 3 ms. A thread would not help, because it holds the interpreter's lock.
         request = blinded, signer.sign(blinded), signature, elector.holder, meeting
-        issued = await services.record(c.IssueCredential(opened.election, opened.eid, elector.voter, *request))
+        issued = await services.record(IssueCredential(opened.election, opened.eid, elector.voter, *request))
     # The leader sees the entry and mails a note to the voter. We answer with the signature from the log, not with
     # our own: a signature that is not recorded never leaves the node.
     return IssuedView(B64(decode_map(issued.public)["blind_sig"]), issued.index), issued.new

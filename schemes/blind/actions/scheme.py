@@ -5,9 +5,9 @@ from ....http.services import Services
 from ....projections.queries import ElectionRow
 from ....projections.trustees import TrusteeRow
 from ....projections.trustees import of as trustees_of
-from ....voting import commands as c
 from ....voting.definitions.draft import ElectionDraft
 from ....voting.life_cycle import PUBLISHED
+from ..voting.lost_keys import LoseTrusteeKey
 from .keepsakes import kept_under
 from .opening import prepare_blind_keys
 
@@ -26,7 +26,7 @@ class BlindActions(SchemeActions):
 
     async def report_lost_key(self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow) -> None:
         if trustee.user and trustee.n:
-            lost = c.LoseTrusteeKey(command, trustee.election, trustee.user, trustee.n, trustee.number or 0)
+            lost = LoseTrusteeKey(command, trustee.election, trustee.user, trustee.n, trustee.number or 0)
             await services.record(lost)
 
     async def forget_user(self, services: Services, user: bytes) -> None:

@@ -17,11 +17,12 @@ from ....ledger.format.entry import decode_map
 from ....ledger.format.proof import ProofError, verify_consistency
 from ....projections import queries
 from ....projections import trustees as rows
-from ....voting import commands as c
 from ....voting.cryptography.keycheck import WeakKey, check_long_lived_key
 from ....voting.definitions.draft import decode_draft
 from ....voting.known_keys import key_hash
+from ..voting.release import ReleaseTrusteeKey
 from ..voting.trustee import PRIME_BYTES, enrolment_message, key_problem, product, release_message
+from ..voting.trustee_keys import EnrolTrustee
 
 ROOT_BYTES = 32
 
@@ -75,7 +76,7 @@ async def enrol_key(services: Services, user: bytes, election: bytes, body: Enro
         raise Refused("WeakKey", f"the trustee's key is refused: {error}") from error
     except (rsa.BadSignature, UnicodeEncodeError) as error:
         raise Refused("BadSignature", "the key did not sign its own enrolment under this name") from error
-    recorded = await services.record(c.EnrolTrustee(election, seen.trustee, body.name, n, proof))
+    recorded = await services.record(EnrolTrustee(election, seen.trustee, body.name, n, proof))
     return EnrolledView(decode_map(recorded.public)["number"], key_hash(n).hex(), recorded.index), recorded.new
 
 
@@ -87,7 +88,7 @@ async def release_key(services: Services, user: bytes, election: bytes, body: Re
     number = await _check_key(body, row.eid, trustees)
     await _check_point(services, body, row.published_at, applied)
     p, q, root, signature = map(bytes, (body.p, body.q, body.root, body.signature))
-    recorded = await services.record(c.ReleaseTrusteeKey(election, number, p, q, body.size, root, signature))
+    recorded = await services.record(ReleaseTrusteeKey(election, number, p, q, body.size, root, signature))
     row, trustees, _ = await _state(services, election, user)
     missing = KeysEvent.of(row, decode_draft(row.draft or b""), trustees).missing
     return ReleasedView(number, recorded.index, missing), recorded.new

@@ -9,7 +9,6 @@ from ....ledger.format.base64url import b64
 from ....ledger.format.frame import frame
 from ....ledger.rpc import size_of
 from ....ledger.turns import take_turn
-from ....voting import commands as c
 from ....voting.cryptography.keycheck import check_one_use_key
 from ..projections import boards
 from ..voting.ballot import (
@@ -21,6 +20,7 @@ from ..voting.ballot import (
     parse_ballot,
     verify_signature,
 )
+from ..voting.casting import CastBallot, ClaimUnused
 from ..voting.envelope import ballot_id, check_shape
 from .elections import BlindElection, blind_election
 
@@ -58,7 +58,7 @@ async def record_ballot(services: Services, body: bytes) -> tuple[Answer, Consis
         await take_turn()
         check_ballot(opened, ballot)
         async with services.mutex.hold(f"cast:{b64(ballot.eid)}:{b64(ballot.bid)}"):
-            cast = await services.record(c.CastBallot(opened.election, body), receipt=True)
+            cast = await services.record(CastBallot(opened.election, body), receipt=True)
     return cast, await services.proofs.since_opening(ballot.eid, size_of(cast.note))
 
 
@@ -75,4 +75,4 @@ async def record_claim(
         async with services.mutex.hold(f"cast:{b64(eid)}:{b64(bid)}"):
             if await services.ask(boards.is_spent, eid, bid):
                 raise Refused("AlreadyCast", "this credential was used for a ballot")
-            return await services.record(c.ClaimUnused(opened.election, eid, bpk, prefix, credential, signature))
+            return await services.record(ClaimUnused(opened.election, eid, bpk, prefix, credential, signature))

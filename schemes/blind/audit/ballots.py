@@ -11,13 +11,12 @@ from ....ledger.format.frame import frame
 from ....replay.audit.scratch import Spool
 from ....replay.audit.state import AuditState, checks
 from ....replay.audit.verify import check_pss
-from ....voting import events as e
 from ....voting import tables as t
 from ....voting.election.roll import franchise_of
 from ..voting import tables as own
 from ..voting.ballot import BallotError, parse_ballot
-from ..voting.board import batch_of, next_epoch
-from ..voting.casting import franchise_claimed
+from ..voting.board import BallotsPublished, BoardAttested, BoardRejected, batch_of, next_epoch
+from ..voting.casting import BallotCast, CredentialIssued, CredentialUnused, franchise_claimed
 from ..voting.envelope import ballot_id
 from ..voting.registrars import registrars_of
 from .records import AuditedBoard, records_of
@@ -25,7 +24,7 @@ from .verify import check_ballot, check_issue
 
 
 @checks
-def issued(state: AuditState, event: e.CredentialIssued, entry: Entry) -> None:
+def issued(state: AuditState, event: CredentialIssued, entry: Entry) -> None:
     election = records_of(state, event.election)
     franchise = franchise_of(state.tables.get(t.Voter, event.election, event.voter))
     election.issued_for[franchise] += 1
@@ -38,7 +37,7 @@ def issued(state: AuditState, event: e.CredentialIssued, entry: Entry) -> None:
         state.find("NoRegistrar", entry.index, f"no registrar key for {franchise}")
 
 
-def _check_request(state: AuditState, event: e.CredentialIssued, index: int) -> None:
+def _check_request(state: AuditState, event: CredentialIssued, index: int) -> None:
     """In earlier versions, the voter's own key signed the request for a credential."""
     user = state.tables.get(t.User, event.voter)
     if user is None or user.identity != event.identity:
@@ -49,14 +48,14 @@ def _check_request(state: AuditState, event: e.CredentialIssued, index: int) -> 
 
 
 @checks
-def cast(state: AuditState, event: e.BallotCast, entry: Entry) -> None:
+def cast(state: AuditState, event: BallotCast, entry: Entry) -> None:
     if not entry.private_digest:
         state.find("CastNotCommitted", entry.index, "it commits to no ballot, so nobody can have a receipt")
     records_of(state, event.election).span(entry)
 
 
 @checks
-def unused(state: AuditState, event: e.CredentialUnused, entry: Entry) -> None:
+def unused(state: AuditState, event: CredentialUnused, entry: Entry) -> None:
     election = records_of(state, event.election)
     election.claims.append(ballot_id(event.bpk))
     election.claimed_for[franchise_claimed(election.row, event)] += 1
@@ -65,7 +64,7 @@ def unused(state: AuditState, event: e.CredentialUnused, entry: Entry) -> None:
 
 
 @checks
-def published(state: AuditState, event: e.BallotsPublished, entry: Entry) -> None:
+def published(state: AuditState, event: BallotsPublished, entry: Entry) -> None:
     election = records_of(state, event.election)
     row, board = election.row, election.board
     election.span(entry)
@@ -113,7 +112,7 @@ def _is_spent(state: AuditState, row: t.Election, bid: bytes, keys: set[bytes]) 
 
 
 @checks
-def board_attested(state: AuditState, event: e.BoardAttested, entry: Entry) -> None:
+def board_attested(state: AuditState, event: BoardAttested, entry: Entry) -> None:
     if event.digest != records_of(state, event.election).board.names.digest():
         state.find("AttestationMisstated", entry.index, f"node {event.node} speaks of other ballots")
     if not event.agrees:
@@ -123,5 +122,5 @@ def board_attested(state: AuditState, event: e.BoardAttested, entry: Entry) -> N
 
 
 @checks
-def board_rejected(state: AuditState, event: e.BoardRejected, entry: Entry) -> None:
+def board_rejected(state: AuditState, event: BoardRejected, entry: Entry) -> None:
     records_of(state, event.election).board = AuditedBoard(Spool(state.scratch))

@@ -8,15 +8,16 @@ from ....voting.election.book import definition_of
 from ..voting.definition import as_blind
 from ..voting.registrars import registrars_of
 from ..voting.trustee import node_name
+from ..voting.trustee_keys import TrusteeEnrolled, TrusteeKeyOffered
 
 
 @checks
-def trustee_enrolled(state: AuditState, event: e.TrusteeEnrolled, entry: Entry) -> None:
+def trustee_enrolled(state: AuditState, event: TrusteeEnrolled, entry: Entry) -> None:
     state.own(entry.index, event.n, f"a trustee of election {event.election.hex()}")
 
 
 @checks
-def trustee_key_offered(state: AuditState, event: e.TrusteeKeyOffered, entry: Entry) -> None:
+def trustee_key_offered(state: AuditState, event: TrusteeKeyOffered, entry: Entry) -> None:
     state.own(entry.index, event.n, node_name(event.node))
 
 

@@ -11,8 +11,8 @@ from ....ledger.format.proof import ProofError
 from ....replay.audit.report import Flaw
 from ....replay.audit.state import AuditState, Progress, checks
 from ....replay.audit.verify import check_pss
-from ....voting import events as e
 from ....voting.tally import OpenedBallot
+from ..voting.release import TallySeeds, TrusteeKeyReleased
 from ..voting.trustee import key_problem, product, release_message
 from .records import BlindRecords, records_of
 from .verify import Primes, open_ballots
@@ -23,7 +23,7 @@ SPREAD_FROM = 1000
 
 
 @checks
-def released(state: AuditState, event: e.TrusteeKeyReleased, entry: Entry) -> None:
+def released(state: AuditState, event: TrusteeKeyReleased, entry: Entry) -> None:
     """Checks that the trustee saw this log, and that the factors are a key. A wrong one counts as missing."""
     election, modulus = records_of(state, event.election), product(event.p, event.q)
     message = release_message(event.eid, event.size, event.root)
@@ -36,7 +36,7 @@ def released(state: AuditState, event: e.TrusteeKeyReleased, entry: Entry) -> No
         election.released[event.number] = int.from_bytes(event.p, "big"), int.from_bytes(event.q, "big")
 
 
-def _is_of_this_log(state: AuditState, event: e.TrusteeKeyReleased) -> bool:
+def _is_of_this_log(state: AuditState, event: TrusteeKeyReleased) -> bool:
     try:
         return state.tree.root(event.size) == event.root
     except ProofError:
@@ -44,7 +44,7 @@ def _is_of_this_log(state: AuditState, event: e.TrusteeKeyReleased) -> bool:
 
 
 @checks
-def seeds_published(state: AuditState, event: e.TallySeeds, entry: Entry) -> None:
+def seeds_published(state: AuditState, event: TallySeeds, entry: Entry) -> None:
     election = records_of(state, event.election)
     election.seed_places.append((election.seeds.count, entry.index))
     election.seeds_ended = event.last

@@ -13,19 +13,21 @@ from ....voting.franchise import Franchise
 from ....voting.tally import OpenedBallot, valid_ballots
 from ....voting.weight import Weight, as_number
 from ..voting import tables as own
+from ..voting.board import BallotsPublished
+from ..voting.casting import BallotCast, CredentialUnused
 from . import ballots  # noqa: F401 Importing it registers its checks.
 from .accounting import check_claims, check_minted, find_minted
 from .keys import check_opening_keys
 from .records import BlindRecords
 from .recount import BoardOpening
 
-_USING_CREDENTIALS = (e.BallotCast, e.BallotsPublished, e.CredentialUnused)
+_USING_CREDENTIALS = (BallotCast, BallotsPublished, CredentialUnused)
 
 
 class BoardTrail(PublicationTrail):
-    publication = e.BallotsPublished
+    publication = BallotsPublished
 
-    def ballots_in(self, event: e.BallotsPublished) -> list[bytes]:
+    def ballots_in(self, event: BallotsPublished) -> list[bytes]:
         return event.ballots
 
 

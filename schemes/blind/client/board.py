@@ -11,7 +11,7 @@ from ....client.api import Api
 from ....client.trust import Untrusted
 from ....ledger.format.base64url import b64
 from ....ledger.format.entry import EntryError, decode_map
-from ....voting.events import BallotsPublished
+from ..voting.board import BallotsPublished
 
 NAME_BYTES = 32
 

@@ -10,8 +10,8 @@ from ....ledger.raft.core import LEADER
 from ....ledger.raft.quorum import majority
 from ....projections.jobs.duty import DueElection, Duty
 from ....projections.rows import Connection, column, select
-from ....voting import commands as c
 from ....voting.attestation import board_message
+from ..voting.board import AttestBoard, RejectBoard
 
 log = logging.getLogger("ballot.duties")
 
@@ -62,14 +62,14 @@ class Attesting(Duty[ToAttest]):
         if (said := await self._say(connection, election)) is not None:
             await self.record(said)
         elif self.leads(election) and self._is_majority(election.differ):
-            await self.record(c.RejectBoard(election.election, election.published_at))
+            await self.record(RejectBoard(election.election, election.published_at))
         else:
             await self._forsake(connection, election)
 
     def _is_majority(self, nodes: int) -> bool:
         return nodes >= majority(self._node.core.log.conf.voters)
 
-    async def _say(self, connection: Connection, election: ToAttest) -> c.AttestBoard | None:
+    async def _say(self, connection: Connection, election: ToAttest) -> AttestBoard | None:
         """What this node must still say about the published ballots. None if it said it, or cannot."""
         node, name, eid, board = self._node, election.election, election.eid, election.published_at
         number, closed_at = node.settings.node, election.closed_at
@@ -84,7 +84,7 @@ class Attesting(Duty[ToAttest]):
             node.metrics.disputes.labels("board").inc()
             log.error("this node recorded other ballots", extra={"election": name.hex()})
         signature = rsa.sign(node.cosigner.keys.rsa, board_message(eid, number, board, digest, agrees))
-        return c.AttestBoard(name, board, number, agrees, digest, signature)
+        return AttestBoard(name, board, number, agrees, digest, signature)
 
     async def _forsake(self, connection: Connection, election: ToAttest) -> None:
         """Stops following a leader that published other ballots than a majority recorded."""

@@ -16,9 +16,10 @@ from ....ledger.format.checkpoint import Checkpoint
 from ....ledger.store.vault import KEY_BYTES, Vault, VaultError
 from ....projections.queries import voting_nodes
 from ....projections.rows import Connection, select
-from ....voting import commands as c
 from ....voting.known_keys import key_hash
+from ..voting.release import ReleaseTrusteeKey
 from ..voting.trustee import PRIME_BYTES, factors, offer_message, release_message
+from ..voting.trustee_keys import OfferTrusteeKey
 
 BITS = 3072
 SPARE: LiteralString = """offered_keys where election is null
@@ -26,14 +27,12 @@ and offered_at > (select coalesce(max(index), 0) from ledger_entry where kind = 
 """Keys that may be used. One from before a recovery may have been released in the part of the log that was lost."""
 
 
-def make_offer(node: int, own: RSAPrivateKey) -> c.OfferTrusteeKey:
+def make_offer(node: int, own: RSAPrivateKey) -> OfferTrusteeKey:
     """Makes a new trustee key for this node, whose RSA key is `own`. Takes some tenths of a second."""
     key = rsa.generate(BITS)
     n, message = rsa.modulus(key), offer_message(node, rsa.modulus(key))
     sealed = _vault(own).seal(b"".join(factors(key)), n)
-    return c.OfferTrusteeKey(
-        node, n, key_hash(rsa.modulus(own)), rsa.sign(key, message), rsa.sign(own, message), sealed
-    )
+    return OfferTrusteeKey(node, n, key_hash(rsa.modulus(own)), rsa.sign(key, message), rsa.sign(own, message), sealed)
 
 
 def open_offered(owners: Iterable[RSAPrivateKey], n: bytes, sealed: bytes) -> RSAPrivateKey | None:
@@ -50,10 +49,10 @@ def open_offered(owners: Iterable[RSAPrivateKey], n: bytes, sealed: bytes) -> RS
 
 def make_release(
     election: bytes, eid: bytes, number: int, key: RSAPrivateKey, checkpoint: Checkpoint
-) -> c.ReleaseTrusteeKey:
+) -> ReleaseTrusteeKey:
     """The release of the key of trustee `number`. `checkpoint` must cover all published ballots."""
     signature = rsa.sign(key, release_message(eid, checkpoint.size, checkpoint.root))
-    return c.ReleaseTrusteeKey(election, number, *factors(key), checkpoint.size, checkpoint.root, signature)
+    return ReleaseTrusteeKey(election, number, *factors(key), checkpoint.size, checkpoint.root, signature)
 
 
 def _vault(own: RSAPrivateKey) -> Vault:

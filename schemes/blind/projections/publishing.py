@@ -16,6 +16,8 @@ from ....projections.jobs.duty import DueElection, Duty
 from ....projections.rows import Connection, column
 from ....voting import commands as c
 from ....voting.life_cycle import OPEN, PUBLISHED
+from ..voting.board import EndEpoch, PublishBallots
+from ..voting.erasing import EraseCasts
 
 CHUNK_BYTES = 100_000
 """About fifty ballots. The leader decides on a chunk in one step."""
@@ -57,7 +59,7 @@ async def publication(connection: Connection, table: LogTable, election: ToPubli
     """The commands that publish the ballots. `election` must be as new as the log."""
     name, status, ended_at = election.election, election.status, election.ended_at
     if status == OPEN and ended_at is None:
-        yield c.EndEpoch(name, election.epoch)
+        yield EndEpoch(name, election.epoch)
         return
     of_epoch = ended_at is not None and (status == OPEN or election.begun)
     before, total = election.closed_at, election.closed_count
@@ -68,7 +70,7 @@ async def publication(connection: Connection, table: LogTable, election: ToPubli
     attested = election.attested
     if attested and election.begun and await _is_broken(connection, election, before):
         # A dishonest leader began this. The nodes will reject it, and then all ballots are published again.
-        yield c.PublishBallots(name, number, not of_epoch, [], epoch)
+        yield PublishBallots(name, number, not of_epoch, [], epoch)
         return
     async with _listed(connection, _BOARD, (election.eid, before)) as casts:
         ballots = await _bodies(table, await _next(casts, 1))
@@ -80,10 +82,10 @@ async def publication(connection: Connection, table: LogTable, election: ToPubli
             left -= len(ballots)
             following = await _bodies(table, await _next(casts, a_chunk))
             is_last = not following if attested else not left
-            yield c.PublishBallots(name, number, not of_epoch and is_last, ballots, epoch)
+            yield PublishBallots(name, number, not of_epoch and is_last, ballots, epoch)
             number, ballots = number + 1, following
     if (is_empty or (of_epoch and left)) and (attested or not left):
-        yield c.PublishBallots(name, number, not of_epoch, [], epoch)
+        yield PublishBallots(name, number, not of_epoch, [], epoch)
 
 
 async def _is_broken(connection: Connection, election: ToPublish, before: int) -> bool:
@@ -92,7 +94,7 @@ async def _is_broken(connection: Connection, election: ToPublish, before: int) -
     return bool(broken)
 
 
-async def erasure(connection: Connection, election: DueElection) -> AsyncGenerator[c.EraseCasts, None]:
+async def erasure(connection: Connection, election: DueElection) -> AsyncGenerator[EraseCasts, None]:
     """The commands that erase the private parts. Each names a range if no other election's ballots are in it."""
     async with _listed(connection, _CASTS, (election.eid,)) as casts:
         places = await _next(casts, ERASED_AT_ONCE) or [election.opened_at]
@@ -100,7 +102,7 @@ async def erasure(connection: Connection, election: DueElection) -> AsyncGenerat
             following = await _next(casts, ERASED_AT_ONCE)
             [count] = await column(connection, _COUNTED, (places[0], places[-1]))
             single = places if count > len(places) else []
-            yield c.EraseCasts(election.election, places[0], places[-1], not following, single)
+            yield EraseCasts(election.election, places[0], places[-1], not following, single)
             places = following
 
 

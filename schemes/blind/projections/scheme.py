@@ -10,7 +10,8 @@ from ....projections import trustees
 from ....projections.jobs.duty import Duty
 from ....projections.rows import Connection
 from ....projections.scheme import NodeScheme, SignatureCheck
-from ....voting.events import BallotCast, PrivateErased
+from ....voting.events import PrivateErased
+from ..voting.casting import BallotCast
 from .attesting import Attesting
 from .publishing import Erasing, Publishing
 from .signatures import BallotSignatures

@@ -8,12 +8,12 @@ from ....ledger.format.entry import Entry
 from ....ledger.node import Node
 from ....projections.jobs.tallying import Tallying, ToCount
 from ....projections.rows import Connection, column, select
-from ....voting import commands as c
 from ....voting.definitions.definition import decode_definition
 from ....voting.fold import fold
 from ....voting.life_cycle import PUBLISHED
 from ..voting.definition import as_blind
 from ..voting.opener import SEEDS_A_CHUNK
+from ..voting.release import PublishSeeds
 from ..voting.trustee import usable
 from .counting import OPEN_AT_ONCE, BoardCounter, Part, Primes
 
@@ -81,7 +81,7 @@ class BlindTallying(Tallying):
                     chunk.append(seed)
                     done += 1
                     if len(chunk) == SEEDS_A_CHUNK or done == total:
-                        await self.record(c.PublishSeeds(election.election, number, done == total, chunk))
+                        await self.record(PublishSeeds(election.election, number, done == total, chunk))
                         chunk, number = [], number + 1
         if counts and not before:
             self._keep(election, await self._finish(connection, election, counts))

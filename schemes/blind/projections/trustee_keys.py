@@ -18,9 +18,9 @@ from ....ledger.node import Node
 from ....projections.count_gate import COUNT_MAY_START
 from ....projections.jobs.duty import SUBMIT_TIMEOUT_S, DueElection, DueWork, Duty, ask
 from ....projections.rows import Connection
-from ....voting.commands import OfferTrusteeKey
-from ....voting.events import ElectionOpened, TrusteeKeyOffered, read_private
+from ....voting.events import ElectionOpened, read_private
 from ....voting.known_keys import key_hash
+from ..voting.trustee_keys import OfferTrusteeKey, TrusteeKeyOffered
 from .node_keys import SPARE, make_offer, make_release, open_offered
 from .stocking import key_maker
 

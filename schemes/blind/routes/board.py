@@ -18,9 +18,9 @@ from ....ledger.format.base64url import b64, unb64
 from ....ledger.format.entry import decode_map
 from ....projections import queries
 from ....projections.rows import Connection
-from ....voting.events import BallotsPublished
 from ..projections import boards
 from ..projections.boards import Place, bucket_bits
+from ..voting.board import BallotsPublished
 
 NDJSON = "application/x-ndjson"
 NAMES_AT_ONCE = 1000

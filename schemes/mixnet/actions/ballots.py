@@ -5,7 +5,7 @@ from falcon.asgi import Request
 from ....http.actions.online_voting import CastReceipt, VoterBody, record_cast, voting
 from ....http.plumbing.parse import B64
 from ....http.services import Services
-from ....voting import commands as c
+from ..voting.casting import CastMixBallot
 from ..voting.messages import U32
 
 
@@ -25,4 +25,4 @@ async def cast_ballot(
     """The receipt, and whether the ballot is new. The rule book checks the ballot."""
     async with voting(services, req, user, election, body) as (opened, elector, signature, meeting):
         request = elector.voter, body.weight_class, bytes(body.ballot), signature, elector.holder, meeting
-        return await record_cast(services, opened.eid, c.CastMixBallot(election, opened.eid, *request))
+        return await record_cast(services, opened.eid, CastMixBallot(election, opened.eid, *request))

@@ -10,7 +10,6 @@ from ....http.signin.permissions import seen_election
 from ....ledger.client import Answer
 from ....projections.trustees import TrusteeRow
 from ....projections.trustees import of as trustees_of
-from ....voting import commands as c
 from ....voting import tables as t
 from ....voting.cryptography.ed25519 import KEY_BYTES, SIGNATURE_BYTES
 from ....voting.election.trustees import invitation_of
@@ -18,7 +17,10 @@ from ..projections.progress import scope_for
 from ..projections.state import load
 from ..views import require_mixnet
 from ..voting.ceremony import ENROLMENT_BYTES
-from ..voting.enrolling import enrolment_of
+from ..voting.counting import SendMixPart
+from ..voting.ending import LoseMixKey
+from ..voting.enrolling import DropMixKey, EnrolMixTrustee, enrolment_of
+from ..voting.key_making import ConfirmKey, DealKey, DisputeDeal
 from ..voting.messages import U32, Attempt
 from ..voting.parts import StepKind
 
@@ -106,24 +108,24 @@ async def enrol(services: Services, command: bytes, user: bytes, election: bytes
     if invited.n and not enrolment_of(invited) and not is_opened:
         earlier = TrusteeRow(invited.election, None, invited.name, invited.n, invited.user_id, None, None)
         await actions_of(earlier.key_scheme).report_lost_key(services, command, user, earlier)
-    return await services.record(c.EnrolMixTrustee(invited.election, invited.user_id, body.name, enrolment))
+    return await services.record(EnrolMixTrustee(invited.election, invited.user_id, body.name, enrolment))
 
 
 async def deal(services: Services, user: bytes, election: bytes, body: DealBody) -> Answer:
     scope = (await _trustee(services, user, election)).invited.election
-    return await services.record(c.DealKey(scope, body.attempt, body.trustee, bytes(body.deal)))
+    return await services.record(DealKey(scope, body.attempt, body.trustee, bytes(body.deal)))
 
 
 async def confirm(services: Services, user: bytes, election: bytes, body: ConfirmationBody) -> Answer:
     signature = _exactly(body.signature, SIGNATURE_BYTES, "signature")
     scope = (await _trustee(services, user, election)).invited.election
-    return await services.record(c.ConfirmKey(scope, body.attempt, body.trustee, signature))
+    return await services.record(ConfirmKey(scope, body.attempt, body.trustee, signature))
 
 
 async def complain(services: Services, user: bytes, election: bytes, body: ComplaintBody) -> Answer:
     signature = _exactly(body.signature, SIGNATURE_BYTES, "signature")
     scope = (await _trustee(services, user, election)).invited.election
-    return await services.record(c.DisputeDeal(scope, body.attempt, body.trustee, body.dealer, signature))
+    return await services.record(DisputeDeal(scope, body.attempt, body.trustee, body.dealer, signature))
 
 
 async def send_part(services: Services, user: bytes, election: bytes, body: PartBody) -> Answer:
@@ -136,13 +138,13 @@ async def send_part(services: Services, user: bytes, election: bytes, body: Part
     if body.author != await _number(services, invited):
         raise Refused("NotInvited", f"this account is not trustee {body.author}")
     part = body.kind, body.author, previous, body.part, bytes(body.data), signature
-    return await services.record(c.SendMixPart(election, *part))
+    return await services.record(SendMixPart(election, *part))
 
 
 async def report_lost_mix_key(services: Services, command: bytes, user: bytes, election: bytes) -> None:
     """Before the opening the key is dropped, and after it the loss is made public."""
     invited, is_opened = await _trustee(services, user, election)
     if is_opened:
-        await services.record(c.LoseMixKey(election, invited.user_id, await _number(services, invited), invited.name))
+        await services.record(LoseMixKey(election, invited.user_id, await _number(services, invited), invited.name))
     elif enrolment := enrolment_of(invited):
-        await services.record(c.DropMixKey(command, invited.election, invited.user_id, enrolment[:KEY_BYTES]))
+        await services.record(DropMixKey(command, invited.election, invited.user_id, enrolment[:KEY_BYTES]))

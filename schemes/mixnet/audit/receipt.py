@@ -4,8 +4,9 @@ from ....ledger.format.entry import Entry
 from ....ledger.format.receipt import Receipt
 from ....replay.export.records import EntryRecord
 from ....replay.trail import BallotTrail, event_in
-from ....voting.events import MixBallotCast, MixStarted
 from ..voting.ballots import extend_input
+from ..voting.casting import MixBallotCast
+from ..voting.counting import MixStarted
 
 
 class InputTrail(BallotTrail):

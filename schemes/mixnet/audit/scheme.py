@@ -11,6 +11,8 @@ from ....replay.audit.scratch import Spool
 from ....replay.audit.state import AuditedElection, AuditState, Progress, SchemeAudit
 from ....voting import events as e
 from ....voting.tally import OpenedBallot
+from ..voting.casting import MixBallotCast
+from ..voting.counting import MixPartSent, MixStepAttested
 from ..voting.errors import MixnetError
 from ..voting.mix import Mix
 from ..voting.record import DecidedStep, MixRecord, plain_ballots
@@ -18,7 +20,7 @@ from ..voting.steps import finish
 from ..voting.turns import opened_election
 from .receipt import InputTrail
 
-_OF_THE_COUNT = (e.MixBallotCast, e.MixPartSent, e.MixStepAttested)
+_OF_THE_COUNT = (MixBallotCast, MixPartSent, MixStepAttested)
 
 
 class MixnetAudit(SchemeAudit):

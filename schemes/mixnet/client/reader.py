@@ -14,6 +14,7 @@ from ....voting import tables as t
 from ....voting.election.book import Violation, enforce, objections
 from ....voting.fold import fold
 from ....voting.state import MemoryTables, Scope
+from ..voting.casting import MixBallotCast
 from ..voting.record import DecidedStep, MixRecord
 from ..voting.turns import opened_election
 
@@ -112,7 +113,7 @@ class ElectionReader:
             self.late_voters += len(event.voters)
         elif isinstance(event, e.VoterChanged):
             self.late_voters += event.step > 0
-        elif isinstance(event, e.MixBallotCast):
+        elif isinstance(event, MixBallotCast):
             self.names.add(sha256(event.ballot).digest())
         if self.record is not None and (decided := self.record.add(event, index)):
             self.decided.append(decided)

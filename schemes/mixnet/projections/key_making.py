@@ -7,9 +7,9 @@ from ....ledger.node import Node
 from ....ledger.raft.core import LEADER
 from ....projections.jobs.duty import DueWork, Duty
 from ....projections.rows import Connection, column
-from ....voting import commands as c
 from ....voting.trustee import asked_threshold, threshold
 from ..voting.ceremony import ENROLMENT_BYTES, is_threshold
+from ..voting.key_making import StartCeremony
 
 # Whatever ends an attempt, or changes the draft's `k`, also changes the election's row.
 _DUE = """
@@ -45,5 +45,5 @@ class KeyMaking(Duty[EnrolledScope]):
         trustees = await column(connection, _ENROLLED, (election.election,))
         k = threshold(asked_threshold(draft), len(trustees))
         if is_threshold(k, len(trustees)):  # Otherwise more trustees are still to be invited, or `k` must change.
-            await self.record(c.StartCeremony(election.election, k, trustees))
+            await self.record(StartCeremony(election.election, k, trustees))
         self._handled[election.election] = election.at

@@ -12,12 +12,12 @@ from ....ledger.node import Node
 from ....projections.jobs.duty import DueElection, Duty
 from ....projections.jobs.tallying import Tallying, ToCount
 from ....projections.rows import Connection
-from ....voting import commands as c
 from ....voting import tables as t
 from ....voting.election.book import election_of
 from ....voting.election.count_gate import count_waits_for
 from ....voting.life_cycle import CLOSED, FINISHED, PUBLISHED
-from ..voting.counting import step_message
+from ..voting.counting import AttestMixStep, SendMixPart, StartMix, step_message
+from ..voting.ending import CancelInterrupted, EraseServersKey
 from ..voting.keys import SERVERS
 from ..voting.parts import StepKind, extend_digest, step_start
 from ..voting.turns import MixTurns, is_interrupted, turn_rows
@@ -56,9 +56,9 @@ class Mixing(Duty[DueElection]):
         row, leads = election_of(view, name), self.leads(election)
         if row.status in FINISHED or is_interrupted(view, row):
             if leads:
-                await self.record(c.EraseServersKey(name) if row.status in FINISHED else c.CancelInterrupted(name))
+                await self.record(EraseServersKey(name) if row.status in FINISHED else CancelInterrupted(name))
         elif row.status is CLOSED and leads and not count_waits_for(row):
-            await self.record(c.StartMix(name, len(MixTurns.of(view, row).opened.classes)))
+            await self.record(StartMix(name, len(MixTurns.of(view, row).opened.classes)))
         elif row.status is PUBLISHED:
             turns = MixTurns.of(view, row)
             if leads and (kind := turns.turn_of(SERVERS)):
@@ -75,7 +75,7 @@ class Mixing(Duty[DueElection]):
                 fault = await self._checker.fault_of(connection, election, steps, step)
                 message = step_message(election.eid, node, step.step, step.digest, fault)
                 signature = rsa.sign(self._node.cosigner.keys.rsa, message)
-                await self.record(c.AttestMixStep(election.election, step.step, node, fault, signature))
+                await self.record(AttestMixStep(election.election, step.step, node, fault, signature))
                 return
 
     async def _send_step(self, connection: Connection, election: DueElection, kind: StepKind) -> None:
@@ -92,7 +92,7 @@ class Mixing(Duty[DueElection]):
             digest = extend_digest(digest, data)
             if number == len(parts) - 1:
                 self._checker.remember(digest)
-            await self.record(c.SendMixPart(name, kind, SERVERS, previous, number, data, signature))
+            await self.record(SendMixPart(name, kind, SERVERS, previous, number, data, signature))
         await self._node.applier.reached(self._node.core.commit)  # Otherwise the step would seem to be due again.
 
 

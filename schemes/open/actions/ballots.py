@@ -5,7 +5,7 @@ from falcon.asgi import Request
 from ....http.actions.online_voting import CastReceipt, VoterBody, record_cast, voting
 from ....http.plumbing.parse import B64
 from ....http.services import Services
-from ....voting import commands as c
+from ..voting.casting import CastNamedBallot
 
 
 class NamedBallotBody(VoterBody, frozen=True):
@@ -24,4 +24,4 @@ async def cast_ballot(
     """The receipt, and whether the ballot is new. The leader checks the ballot."""
     async with voting(services, req, user, election, body) as (opened, elector, signature, meeting):
         request = elector.voter, bytes(body.ballot), signature, elector.holder, meeting
-        return await record_cast(services, opened.eid, c.CastNamedBallot(election, opened.eid, *request))
+        return await record_cast(services, opened.eid, CastNamedBallot(election, opened.eid, *request))

@@ -10,10 +10,9 @@ from ....projections.jobs.counting import count_part
 from ....projections.jobs.duty import DueElection, Duty
 from ....projections.jobs.tallying import Tallying, ToCount
 from ....projections.rows import Connection, column, select
-from ....voting import commands as c
 from ....voting.definitions.definition import decode_definition
 from ..voting.ballot import plain_ballot
-from ..voting.publishing import MAX_PUBLISHED
+from ..voting.publishing import MAX_PUBLISHED, EraseNamedBallots, PublishNamedBallots
 from .ballots import BallotRow, published_ballots
 
 CHUNK_BYTES = 100_000
@@ -40,9 +39,9 @@ class NamedPublishing(Duty[DueElection]):
         if not self.leads(election):
             return
         ballots = await self._chunk(connection, election, b"")
-        await self.record(c.PublishNamedBallots(election.election, election.eid, ballots))
+        await self.record(PublishNamedBallots(election.election, election.eid, ballots))
         while ballots and (ballots := await self._chunk(connection, election, ballots[-1][0])):
-            await self.record(c.PublishNamedBallots(election.election, election.eid, ballots))
+            await self.record(PublishNamedBallots(election.election, election.eid, ballots))
 
     async def _chunk(self, connection: Connection, election: DueElection, after: bytes) -> list[tuple[bytes, bytes]]:
         """The next ballots that are not published yet, in the order of their voters' ids."""
@@ -97,4 +96,4 @@ class NamedErasing(Duty[DueElection]):
         casts = await column(connection, _CASTS, (election.eid,)) if self.leads(election) else []
         for start in range(0, len(casts), ERASED_AT_ONCE):
             part = casts[start : start + ERASED_AT_ONCE]
-            await self.record(c.EraseNamedBallots(election.election, part[0], part[-1], part[-1] == casts[-1]))
+            await self.record(EraseNamedBallots(election.election, part[0], part[-1], part[-1] == casts[-1]))

@@ -9,7 +9,8 @@ from ....projections.jobs.duty import Duty
 from ....projections.private import named_in
 from ....projections.rows import Connection, select
 from ....projections.scheme import NodeScheme
-from ....voting.events import NamedBallotCast, PrivateErased
+from ....voting.events import PrivateErased
+from ..voting.casting import NamedBallotCast
 from .jobs import NamedErasing, NamedPublishing, NamedTallying
 
 _OF_KIND = "select index, public from ledger_entry where kind = %b and index between %b and %b order by index"
