@@ -38,7 +38,7 @@ assert {"named-votes", "spoken-votes"} <= paths
 def renamed(source):
     """The scheme's name, and the names of its commands, events, table and routes."""
     source = re.sub(r"""(?<=["'])open(?=["'])|(?<=schemes\.)open""", "spoken", source)
-    return re.sub(r"(?<!is_)named(?=[-_](ballot|cast|log|vote))", "spoken", source).replace("Named", "Spoken")
+    return re.sub(r"(?<!is_)named(?=[-_](ballot|cast|log|vote))", "spoken", re.sub("Named(?!Tuple)", "Spoken", source))
 
 
 def test_a_copy_of_a_scheme_under_another_name_holds_a_vote_that_passes_the_audit(tmp_path):

@@ -34,7 +34,7 @@ from ..projections.copying import START, voters_after
 from ..projections.machine import ElectionMachine
 from ..projections.private import PrivateReader, addresses_in
 from ..projections.rows import Connection, column, select
-from ..projections.scheme import NodeScheme, node_scheme
+from ..projections.scheme import node_scheme
 from ..voting import commands as c
 from ..voting.definitions.draft import decode_draft, encode_draft
 from ..voting.election.mail import CANCELLATION
@@ -141,9 +141,9 @@ async def _go_on(settings: Settings, *, force: bool) -> list[str]:
         _without_duties(replace(settings, peers={}, listen=(HOST, free_port())), entry.index),
         await AsyncConnection.connect(settings.dsn, autocommit=True) as connection,
     ):
-        for election, name, status in await select(connection, _ELECTIONS):
-            if Status(status) in (scheme := node_scheme(name or DEFAULT_SCHEME)).endangered_by_restore:
-                said.append(await _settle(settings, connection, scheme, election))
+        for election, scheme, status in await select(connection, _ELECTIONS):
+            if Status(status) in node_scheme(scheme or DEFAULT_SCHEME).endangered_by_restore:
+                said.append(await _settle(settings, connection, election))
     return said
 
 
@@ -163,7 +163,7 @@ async def _without_duties(settings: Settings, last: int) -> AsyncIterator[None]:
         await node.stop()
 
 
-async def _settle(settings: Settings, connection: Connection, scheme: NodeScheme, name: bytes) -> str:
+async def _settle(settings: Settings, connection: Connection, name: bytes) -> str:
     """Lets an election go on, makes it a draft, or cancels and copies it. Says which."""
     election, now_us = await queries.election(connection, name), time.time_ns() // 1000
     assert election is not None and election.draft is not None, "an opening shows the draft"
@@ -173,6 +173,7 @@ async def _settle(settings: Settings, connection: Connection, scheme: NodeScheme
         # codes, this would need the code file.
         await record(settings, c.TakeOpeningBack(secrets.token_bytes(ID_BYTES), name, election.organiser))
         return f'"{draft.title}" had not begun, and is a draft again: ITS ORGANISER MUST OPEN IT AGAIN.'
+    scheme = node_scheme(draft.scheme or DEFAULT_SCHEME)
     if (cancellation := await scheme.cancellation_after_restore(connection, election, draft)) is None:
         return f'"{draft.title}" goes on: nobody can have voted in it after the backup.'
     await record(settings, cancellation)

@@ -47,6 +47,9 @@ class PlainScheme(scheme.Scheme):
         if election.invited_count:
             raise book.Violation("TrusteesDiffer", "this scheme has no trustees")
 
+    def records_ballot(self, receipt, ballot):
+        return False
+
     def require_uncountable(self, view, event, now_us):
         raise book.Violation("GivenUpWrongly", "plain ballots can always be counted")
 
