@@ -1,43 +1,27 @@
-"""What only an operator can do, on the node's own machine: give the first roles, change the members, release a lost
-node's key.
-"""
+"""What only an operator can do, on the node's own machine: give the first roles, and change the members."""
 
 import asyncio
 import hmac
 import secrets
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from contextlib import closing
 from dataclasses import replace
 from typing import Any
 
 import psycopg
-from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ..ledger.client import Answer, LedgerClient
-from ..ledger.format import rsa
-from ..ledger.format.checkpoint import read_note
 from ..ledger.format.members import ANNOUNCED, NodeRecord
 from ..ledger.members import orders as members
 from ..mail.address import BadAddress, normal_address
 from ..mail.bounce import Bounce
-from ..projections.private import PrivateReader
 from ..projections.rows import Values, select
-from ..schemes.blind.projections.node_keys import make_release, open_offered
 from ..voting import commands as c
-from ..voting.events import TrusteeKeyOffered
-from ..voting.known_keys import key_hash
 from .config import Settings
 
 CATCH_UP_POLL_S = 0.5
 ANNOUNCED_POLL_S = 0.05
 SIGNING_TIMEOUT_S = 15.0
-
-
-_HELD = """
-select eid, erased_at, number, offered.n, offered_at, (
-    select note from ledger_checkpoint where size >= published_at order by size limit 1)
-from offered_keys as offered join elections using (election) join trustees using (election, n)
-where signer = any(%s) and election = %s"""
 
 
 class OperatorError(Exception):
@@ -93,24 +77,6 @@ async def record(settings: Settings, command: c.Command) -> int:
     """Records a command, and returns its entry. Raises OperatorError, Unavailable."""
     with closing(LedgerClient(settings.socket)) as client:
         return _accepted(await client.submit(c.encode_command(command))).index
-
-
-async def release_key(settings: Settings, election: bytes, owners: Sequence[RSAPrivateKey]) -> int:
-    """Releases a lost node's trustee key, with its RSA keys `owners`. Raises OperatorError, Unavailable."""
-    async with await psycopg.AsyncConnection.connect(settings.dsn) as connection:
-        signers = [key_hash(rsa.modulus(own)) for own in owners]
-        row = await (await connection.execute(_HELD, (signers, election), binary=True)).fetchone()
-        if row is None:
-            raise OperatorError("this node's key is not one of that election's trustee keys")
-        eid, erased_at, number, n, offered_at, note = row
-        if erased_at is None or note is None:
-            raise OperatorError("wait: a majority of the nodes must check all published ballots first")
-        reader = PrivateReader(settings.vault())
-        hidden = await reader.read(connection, offered_at, TrusteeKeyOffered.Private)
-    key = None if hidden is None else open_offered(owners, n, hidden.sealed)
-    if key is None:
-        raise OperatorError("this file does not open the key: is it that node's rsa_private?")
-    return await record(settings, make_release(election, eid, number, key, read_note(note)))
 
 
 async def add_node(

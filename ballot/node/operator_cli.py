@@ -6,7 +6,7 @@ from typing import BinaryIO
 import click
 
 from ..errors import in_one_line
-from ..people.prompts import ElectionCommand, election_argument
+from ..people.scheme_commands import GroupWithSchemes
 from .config import settings_or_exit
 
 MOST_MESSAGE = 1 << 20
@@ -18,7 +18,7 @@ NO_ADMIN = (
 role_argument = click.argument("role", type=click.Choice(["admin", "organiser", "trustee"]))
 
 
-@click.group()
+@click.group(cls=GroupWithSchemes)
 def operator() -> None:
     """Give roles, and look after a running node. Run these commands on its machine, with its environment."""
 
@@ -72,25 +72,6 @@ def operator_clock(accept: bool) -> None:
             raise click.ClickException(f"{trouble}: repair the clock, and if this stays, add --accept")
         else:
             click.echo("the node's time is in order")
-
-
-@operator.command("release", cls=ElectionCommand)
-@election_argument
-@click.argument("file", type=click.File("rb"))
-def operator_release(election: bytes, file: BinaryIO) -> None:
-    """Release a lost node's trustee key for ELECTION.
-
-    This is needed only if too few nodes are left to open the ballots, in an election without invited trustees. All
-    ballots must be published. FILE is the lost node's secret `rsa_private`.
-    """
-    from ..keys.pem import private_pems
-    from ..ledger.format import rsa
-    from .operator import release_key
-
-    with in_one_line(ValueError):
-        owners = [rsa.load_private(pem, checked=True) for pem in private_pems(file.read())]
-        index = asyncio.run(release_key(settings_or_exit(), election, owners))
-    click.echo(f"released, entry {index}")
 
 
 @operator.command("bounce")
