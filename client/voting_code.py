@@ -6,9 +6,12 @@ from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.entry import Entry
 from ..voting import orders
 from ..voting.codes import Link, fingerprint_in, is_made_by, read_code, read_link, sign_in_message, voter_key
-from .api import Api
+from ..voting.cryptography.ed25519 import SigningKey
+from .api import Api, Refused, Reply
 from .trust import Untrusted, doubting
 from .vote import TrustedElection
+
+SIGN_IN_TRIES = 3
 
 
 class PlaceOfCode(NamedTuple):
@@ -32,11 +35,7 @@ async def sign_in_with_code(api: Api, text: str, election: bytes = b"") -> list[
     """
     link = read_code_or_link(text)
     key, wanted, api.bearer = voter_key(link.code), election or link.election, ""
-    asked = (await api.ask("POST", "/api/auth/voting-code/challenge", {})).json()
-    with doubting("the challenge does not parse"):
-        signature = key.sign(sign_in_message(unb64(asked["challenge"])))
-    fields = {"key": b64(key.public), "challenge": asked["challenge"], "signature": b64(signature)}
-    reply = await api.ask("POST", "/api/auth/voting-code", fields | ({"election": b64(wanted)} if wanted else {}))
+    reply = await _answer_challenge(api, key, wanted)
     with doubting("the answer to a code does not parse"):
         answer = reply.json()
         api.bearer = str(answer["access_token"])
@@ -44,6 +43,21 @@ async def sign_in_with_code(api: Api, text: str, election: bytes = b"") -> list[
     if not places:
         raise Untrusted("the node took the code, and names no election for it")
     return sorted(places, key=lambda place: place.election != wanted)
+
+
+async def _answer_challenge(api: Api, key: SigningKey, election: bytes, tries: int = SIGN_IN_TRIES) -> Reply:
+    asked = (await api.ask("POST", "/api/auth/voting-code/challenge", {})).json()
+    with doubting("the challenge does not parse"):
+        signature = key.sign(sign_in_message(unb64(asked["challenge"])))
+    fields = {"key": b64(key.public), "challenge": asked["challenge"], "signature": b64(signature)}
+    fields |= {"election": b64(election)} if election else {}
+    try:
+        return await api.ask("POST", "/api/auth/voting-code", fields)
+    except Refused as refused:
+        # A challenge works once, and the answer of the first node may have been lost.
+        if refused.refusal != "SignInExpired" or tries == 1:
+            raise
+    return await _answer_challenge(api, key, election, tries - 1)
 
 
 def check_organiser(link: Link, election: TrustedElection, opening: Entry, *, accepts_unsigned: bool = False) -> None:

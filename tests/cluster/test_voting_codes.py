@@ -6,10 +6,12 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from ballot.client.api import Api
 from ballot.client.code_file import CodeHolder, new_code_file
 from ballot.client.code_keeper import CodeKeeper
 from ballot.client.organiser import Organiser
 from ballot.client.trust import Untrusted
+from ballot.client.voting_code import sign_in_with_code
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.ledger.format.proof import root_of
 from ballot.voting import codes, orders
@@ -102,9 +104,22 @@ async def test_a_challenge_is_ours_is_signed_by_the_key_and_works_once(town: Tow
 async def test_a_hall_signs_in_from_one_address_while_somebody_there_guesses(town: Town) -> None:
     """Each is more than the hundred that one address may try with mailed codes or passwords."""
     made = await Coded.drafted(town)
-    right, wrong = made.voter_key(made.voters[0]), made.voter_key(made.voters[0], 2)
-    ends = await asyncio.gather(*(refusal(signed_in(town, key)) for key in [wrong] * 110 + [right] * 110))
-    assert ends == ["UnknownCode"] * 110 + [""] * 110
+    right, wrong = (codes.make_code(made.seed, made.id, made.voters[0], issue, bytes(32)) for issue in (1, 2))
+    hall = [sign_in_with_code(Api(town.line), code) for code in [wrong] * 110 + [right] * 110]
+    assert await asyncio.gather(*map(refusal, hall)) == ["UnknownCode"] * 110 + [""] * 110
+
+
+async def test_a_sign_in_whose_answer_was_lost_begins_again_with_a_new_challenge(town: Town, monkeypatch) -> None:
+    made, api, lost = await Coded.drafted(town), Api(town.line), []
+
+    async def losing_an_answer(method, path, fields):
+        if path == SIGN_IN and not lost:
+            lost.append(await Api.ask(api, method, path, fields))
+        return await Api.ask(api, method, path, fields)
+
+    monkeypatch.setattr(api, "ask", losing_an_answer)
+    [place] = await sign_in_with_code(api, codes.make_code(made.seed, made.id, made.voters[0], 1, bytes(32)))
+    assert lost and place.election == made.id
 
 
 async def test_the_token_of_a_code_serves_its_places_and_nothing_else(town: Town) -> None:
