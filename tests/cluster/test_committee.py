@@ -126,9 +126,13 @@ async def test_an_erasure_waits_while_the_records_are_kept_and_says_until_when(t
 
 
 async def test_an_erasure_that_waited_happens_by_itself(town: Town) -> None:
-    member, committee = await on_a_cancelled_roll(town)
-    await committee.keep_records(datetime.now(UTC) + timedelta(seconds=5))
-    await member.erase()
+    for seconds in (1, 4, 16, 64):  # On a busy machine the time may have come before the erasure is asked for.
+        member, committee = await on_a_cancelled_roll(town)
+        kept_until = datetime.now(UTC).replace(microsecond=0) + timedelta(seconds=seconds + 1)
+        if not await refusal(committee.keep_records(kept_until)) and await member.erase() == kept_until:
+            break
+    else:
+        raise AssertionError("no erasure had to wait")
 
     async def is_erased() -> bool:
         return (await town.ask("GET", "/api/auth/me", member)).status == 401
