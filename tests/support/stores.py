@@ -87,13 +87,16 @@ class PostgresStore:
         self._relays: dict[str, Relay] = {}
         self._tables: dict[str, LogTable] = {}
         self._holds: psycopg.Connection[Any] | None = None
+        self._onlooker = self._connect()
         self.ask(STRIKE.format(pause=PAUSE))
         install_genesis(self.dsn, genesis)
 
+    def _connect(self) -> psycopg.Connection[Any]:
+        return psycopg.connect(self.superuser, autocommit=True, prepare_threshold=None)
+
     def ask(self, query: str, *values: Any) -> list[Any]:
-        with psycopg.connect(self.superuser, autocommit=True) as connection:
-            cursor = connection.execute(query.encode(), values or None)
-            return cursor.fetchall() if cursor.description else []
+        cursor = self._onlooker.execute(query.encode(), values or None)
+        return cursor.fetchall() if cursor.description else []
 
     async def table(self, process: str) -> LogTable:
         """A new process's way to the table, not yet open."""
@@ -113,6 +116,7 @@ class PostgresStore:
         if self._holds is not None:
             self._holds.close()
         self.ask("drop schema script cascade")
+        self._onlooker.close()
         empty(self.superuser)
 
     def contents(self) -> Contents:
@@ -176,7 +180,9 @@ class PostgresStore:
     def lose_power(self) -> None:
         """The server ends without notice and starts again; what it had not synced may be gone."""
         os.kill(self._server.pid, signal.SIGKILL)
+        self._onlooker.close()
         self._server.start()
+        self._onlooker = self._connect()
 
     def erase(self, first: int, last: int, by: int) -> None:
         """Deletes private parts of Notes as the entry at `by` says."""

@@ -57,6 +57,16 @@ def true_root(size: int) -> bytes:
     return root_of([entry.header for entry in whole_log()[:size]])
 
 
+@cache
+def replayed(size: int) -> tuple[dict[str, Any], list[Any]]:
+    """The rows of each table, and the complete tiles of the tree, after so many entries."""
+    replay, tree = State(), Tree()
+    for entry in whole_log()[:size]:
+        replay.apply(entry)
+        tree.append(leaf_hash(entry.header))
+    return replay.rows(), tree.completed_tiles()
+
+
 class Machine(Storage):
     """Processes of a node over one database. They have no network and no clock."""
 
@@ -165,17 +175,14 @@ class Machine(Storage):
     def position(self) -> int:
         """How far the tables are, which must be what a fresh replay makes of the log up to there."""
         [(position,)] = self.store.ask("select index from ledger_applied")
-        replay, tree = State(), Tree()
-        for entry in whole_log()[:position]:
-            replay.apply(entry)
-            tree.append(leaf_hash(entry.header))
-        for name, wanted in replay.rows().items():
+        tables, tiles = replayed(position)
+        for name, wanted in tables.items():
             columns = (*TABLES[name].columns, "at")
             rows = [
                 dict(zip(columns, row, strict=True)) for row in self.store.ask(f"select {quoted(columns)} from {name}")
             ]
             assert {tuple(row[column] for column in TABLES[name].key): row for row in rows} == wanted, name
-        assert self.store.ask("select level, number, hashes from ledger_tile order by 1, 2") == tree.completed_tiles()
+        assert self.store.ask("select level, number, hashes from ledger_tile order by 1, 2") == tiles
         return int(position)
 
 
