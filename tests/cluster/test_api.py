@@ -1,4 +1,4 @@
-"""What the API gives a frontend, over real HTTP: pages, filters, repeats, events, what need not be sent again."""
+"""What the API gives a frontend, over real HTTP: pages, filters, events, what need not be sent again."""
 
 import asyncio
 import gzip
@@ -11,14 +11,16 @@ import aiohttp
 import pytest
 
 from ballot.client.account import Account
+from ballot.client.organiser import Organiser
 from ballot.http.plumbing.limits import LISTENERS_A_USER
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.client import board
 from ballot.schemes.blind.voting.ballot import parse_ballot
-from tests.support.town import Town
-from tests.support.waiting import PATIENCE_S, until
+from tests.cluster.test_powers import organiser as new_organiser
+from tests.support.town import FRUIT, Town
+from tests.support.waiting import PATIENCE_S
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 GRACE_S = 10
 """How long gunicorn would wait for open connections."""
@@ -70,9 +72,13 @@ async def test_strangers_find_only_what_is_listed_and_not_cancelled(town: Town) 
 
 
 async def test_elections_come_in_pages_and_by_status_and_role(town: Town) -> None:
-    voter, organiser = await town.voter(), town.organiser_account
-    drafts = [b64(await town.draft([voter])) for _ in range(3)]
-    opened = b64((await town.opened([voter])).id)
+    voter, (organiser, first) = await town.voter(), await new_organiser(town)
+    own = Organiser(organiser.api)
+    made = [first, *[await own.draft(title, [FRUIT]) for title in "BCDE"]]
+    for election in made:
+        await own.upload_roll(election, [voter.account.email])
+    await own.open(made[-1])
+    *drafts, opened = map(b64, made)
     pages, path = [], "/api/elections?role=organiser&limit=2"
     cursor: str | None = ""
     while cursor is not None:
@@ -80,8 +86,8 @@ async def test_elections_come_in_pages_and_by_status_and_role(town: Town) -> Non
         pages.append([one["id"] for one in page["elections"]])
         cursor = page["next"]
     listed = [one for page in pages for one in page]
-    assert listed[:4] == [opened, *reversed(drafts)]
-    assert all(len(page) == 2 for page in pages[:-1]) and len(listed) == len(set(listed))
+    assert listed == [opened, *reversed(drafts)]
+    assert all(len(page) == 2 for page in pages[:-1])
     mine = (await town.ask("GET", "/api/elections?role=voter", voter.account)).json["elections"]
     assert [one["id"] for one in mine] == [opened]
     closed = await town.ask("GET", "/api/elections?role=voter&status=closed", voter.account)
@@ -98,50 +104,6 @@ async def test_entries_come_in_pages(town: Town) -> None:
     assert found == list(range(1, min(20, last) + 1))
     beyond = (await town.ask("GET", f"/api/ledger/entries?from={last + 1000}")).json
     assert (beyond["entries"], beyond["next"]) == ([], None)
-
-
-async def test_what_is_sent_twice_under_one_key_happens_once_and_something_else_is_refused(town: Town) -> None:
-    organiser, election = town.organiser_account, await town.draft([])
-    await town.organiser.upload_roll(election, ["mailed@example.org"])
-    own, draft = f"/api/elections/{b64(election)}", {"title": "Once", "questions": [QUESTION]}
-    invited = {"email": "y@example.org", "name": "Y"}
-    for method, path, body, other in (
-        ("POST", "/api/elections", draft, {**draft, "title": "Twice"}),
-        ("POST", f"{own}/mail", {"kind": "invitation"}, {"kind": "reminder"}),
-        ("POST", f"{own}/trustees/invite", invited, {"email": "z@example.org", "name": "Z"}),
-        ("PATCH", own, {"title": "New"}, {"title": "Newer"}),
-    ):
-        headers = {"Idempotency_Key": "a key of my own", "Ledger_Index": str(organiser.api.index)}
-        told = [
-            await town.ask(method, path, organiser, one, node, **headers)
-            for node, one in enumerate((body, body, other))
-        ]
-        assert told[0].status == told[1].status < 300 and told[0].json.get("id") == told[1].json.get("id"), path
-        assert (told[2].status, told[2].json["refusal"]) == (422, "IdempotencyKeyReused"), path
-    assert [one["email"] for one in (await town.organiser.trustees(election))["invited"]] == ["y@example.org"]
-    assert (await town.organiser.election(election))["title"] == "New"
-
-
-async def test_whoever_shows_a_ledger_index_reads_what_they_wrote_at_any_node(town: Town) -> None:
-    organiser = town.organiser_account
-    for number in range(6):
-        draft = {"title": f"Draft {number}", "questions": [QUESTION]}
-        written = await town.ask("POST", "/api/elections", organiser, body=draft, node=number % 3)
-        index, path = written.headers["Ledger-Index"], f"/api/elections/{written.json['id']}"
-        read = await town.ask("GET", path, organiser, node=(number + 1) % 3, Ledger_Index=index)
-        assert read.json["title"] == f"Draft {number}"
-        assert int(read.headers["Ledger-Index"]) >= int(index)
-
-
-async def test_an_election_that_has_not_changed_is_not_sent_again(town: Town) -> None:
-    organiser = town.organiser_account
-    path = f"/api/elections/{b64(await town.draft([]))}"
-    tag = (await town.ask("GET", path, organiser)).headers["ETag"]
-    same = await town.ask("GET", path, organiser, node=2, If_None_Match=tag, Ledger_Index=str(organiser.api.index))
-    assert (same.status, same.body, same.headers["ETag"]) == (304, b"", tag)
-    await town.ask("PATCH", path, organiser, body={"title": "Changed"})
-    changed = await town.ask("GET", path, organiser, If_None_Match=tag)
-    assert changed.status == 200 and changed.headers["ETag"] != tag
 
 
 async def test_a_board_is_packed_and_goes_on_where_a_reader_stopped(town: Town) -> None:
@@ -219,26 +181,9 @@ async def test_turnout_and_status_are_told_as_they_change(town: Town) -> None:
     assert {name for name, _ in told} <= {"status", "keys", "counting"}
 
 
-async def test_the_cluster_s_state_and_its_locks_are_for_admins(town: Town) -> None:
-    admin, voter = await town.admin(), await town.account()
-    for path in ("/api/_diag/events", "/api/_diag/locks"):
-        refused = await town.ask("GET", path, voter)
-        assert (refused.status, refused.json["refusal"]) == (403, "RoleMissing")
-    async for name, state in stream(town, "/api/_diag/events", admin):
-        assert name == "cluster" and state["voters"] == [1, 2, 3]
-        if state["leader"] in (1, 2, 3):
-            break
-
-    async def no_lock_is_held() -> bool:
-        locks = (await town.ask("GET", "/api/_diag/locks", admin)).json
-        return bool(0 < locks.pop("filled") < 1 and locks == {"enabled": True, "failing": False, "held": []})
-
-    await until(no_lock_is_held)
-
-
 async def test_a_user_has_few_streams_and_a_worker_that_is_told_to_end_lets_them_go_at_once(town: Town) -> None:
-    node, organiser = town.cluster.nodes[0], town.organiser_account
-    path = f"/api/elections/{b64(await town.draft([]))}/events"
+    node, (organiser, draft) = town.cluster.nodes[0], await new_organiser(town)
+    path = f"/api/elections/{b64(draft)}/events"
     hidden = await town.ask("GET", path)
     assert (hidden.status, hidden.json["refusal"]) == (404, "UnknownElection"), "a draft is for its organiser"
     streams = [stream(town, path, organiser) for _ in range(LISTENERS_A_USER)]

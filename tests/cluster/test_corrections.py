@@ -1,4 +1,4 @@
-"""Corrections on three real nodes: back to a draft, an early start, a later deadline, a notice, and giving up."""
+"""Corrections on a real node: back to a draft, an early start, a later deadline, a notice, and giving up."""
 
 import json
 from datetime import UTC, datetime, timedelta
@@ -14,7 +14,7 @@ from tests.support.mail import text_of
 from tests.support.town import FRUIT, Town, refusal
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 DAY = timedelta(days=1)
 
@@ -49,7 +49,7 @@ async def test_a_misspelt_name_is_corrected_and_the_vote_begins_at_once_and_last
     organiser, voter, title = town.organiser, await town.voter(), "Corrected fruit"
     election, closes = await scheduled(town, title, voter)
     first = await voter.fetch_election(election)
-    for _ in town.cluster.nodes:
+    for _ in range(2):
         assert await refusal(voter.ask_credential(first)) == "ElectionNotOpen"
     await organiser.show_notice(election, "About the first ballot")
     draft = await organiser.back_to_draft(election)

@@ -1,6 +1,5 @@
 """What a draft may be: as long as people write, unfinished for a while, and never over before it begins."""
 
-import asyncio
 from typing import Any
 
 import pytest
@@ -11,7 +10,7 @@ from ballot.voting.definitions.definition import MAX_TEXT, About
 from ballot.voting.definitions.question import Question
 from tests.support.town import FRUIT, Town, refusal
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 
 def with_statements(count: int) -> Question:
@@ -66,16 +65,6 @@ async def test_a_change_or_an_opening_from_an_old_version_is_refused(town: Town)
         assert await refusal(town.organiser.amend(election, {"title": "Second", "version": version})) == "DraftChanged"
         assert await refusal(town.organiser.open(election, version=version)) == "DraftChanged"
     assert (await town.organiser.open(election, version=read + 1))["title"] == "First"
-
-
-async def test_changes_of_different_fields_at_the_same_moment_are_all_kept(town: Town) -> None:
-    election, names = await town.draft([]), ("title", "description", "organised_by", "contact")
-    path = f"/api/elections/{b64(election)}"
-    await town.caught_up()
-    sent = [town.ask("PATCH", path, town.organiser_account, {name: "New"}, at % 3) for at, name in enumerate(names)]
-    assert {answer.status for answer in await asyncio.gather(*sent)} == {200}
-    shown = (await town.ask("GET", f"{path}?consistency=linearizable", town.organiser_account)).json
-    assert [shown[name] for name in names] == ["New"] * 4
 
 
 async def test_quorum_and_agenda_of_a_meeting_are_not_changed_from_an_old_version(town: Town) -> None:

@@ -9,7 +9,7 @@ import pytest
 from ballot.client.voter import Voter
 from tests.support.town import Town
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 
 async def test_the_example_of_a_voter_casts_a_ballot(town: Town) -> None:

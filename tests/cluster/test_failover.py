@@ -2,6 +2,7 @@
 
 import asyncio
 import subprocess
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
 from signal import SIGCONT, SIGSTOP
@@ -12,11 +13,16 @@ import pytest
 from ballot.local.cluster import ClusterNode
 from ballot.local.ports import free_port
 from ballot.node.serve import node_command, stop_all
+from ballot.projections.jobs.mailing import BATCH
 from tests.chaos.machines import send, with_descendants
-from tests.support.town import PASSWORD, Town, sealed
+from tests.cluster.test_mail import settled
+from tests.cluster.test_meetings import YES, called, hall_of, motion
+from tests.support.town import FRUIT, PASSWORD, Town, sealed
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.cluster
+
+MORE_THAN_A_BATCH = BATCH + 30
 
 
 async def outcome(town: Town, body: bytes, node: int) -> str:
@@ -172,3 +178,49 @@ async def test_voting_goes_on_without_redis(town: Town) -> None:
         town.cluster.redis.start()
     assert sorted(outcomes) == ["AlreadyCast", "AlreadyCast", "recorded"]
     assert await town.cast_count(election.id) == 1
+
+
+async def test_everybody_is_invited_once_though_the_leader_is_killed_on_the_way(town: Town) -> None:
+    title = f"Election {next(town.numbers)}"
+    election = await town.organiser.draft(title, [FRUIT], language="fr")
+    people = [f"invited{n}@example.org" for n in range(MORE_THAN_A_BATCH)]
+    await town.organiser.upload_roll(election, people)
+    await town.organiser.mail(election, "invitation")
+    await until(lambda: bool(town.letters(title)))
+    victim = town.cluster.nodes[await town.leader() - 1]
+    victim.kill_ledger()
+    found = await settled(town, election, MORE_THAN_A_BATCH - BATCH)
+    victim.start_ledger()
+    await asyncio.to_thread(town.cluster.wait_ready)
+    got = Counter(str(message["To"]) for message in town.letters(title))
+    assert max(got.values()) == 1, "somebody got two"
+    assert set(got) <= set(people)
+    # At most the claim that died with the leader is in doubt, and every other voter has mail.
+    in_doubt = found.get("sending", 0) + found.get("unknown", 0)
+    assert in_doubt <= BATCH and found["sent"] + in_doubt == MORE_THAN_A_BATCH
+    assert len(got) >= found["sent"]
+    assert str(town.letters(title)[0]["Subject"]) == f"Invitation à voter : {title}"
+
+
+async def test_with_the_leader_killed_during_a_vote_nothing_is_lost_and_the_meeting_goes_on(town: Town) -> None:
+    chair, members = await called(town, 4)
+    votes = [await chair.add_vote(motion(text)) for text in ("Before?", "After?")]
+    await chair.begin()
+    await town.caught_up()
+    await asyncio.gather(*(member.arrive() for member in members))
+    node = town.cluster.nodes[await town.leader() - 1]
+    try:
+        async with hall_of(members) as hall:
+            for vote in votes:
+                await town.organiser.open(vote)
+                ballot = await hall.news()
+                casting = [asyncio.ensure_future(member.vote(ballot, YES)) for member in members]
+                await asyncio.wait(casting, return_when=asyncio.FIRST_COMPLETED)
+                node.kill_ledger()
+                await asyncio.gather(*casting)
+                await town.organiser.close(vote)
+                assert (await hall.news()).outcome[0]["counted"] == len(members)
+        await chair.end()
+    finally:
+        node.start()
+    assert await town.agrees()

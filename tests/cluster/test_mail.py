@@ -1,6 +1,5 @@
-"""Mail to a roll by a real cluster, its leader killed on the way: everybody once, nobody twice."""
+"""Mail to a roll by a real node: what is sent, what comes back, and what the organiser sees of it."""
 
-import asyncio
 from collections import Counter
 from email.message import EmailMessage
 
@@ -10,14 +9,11 @@ import pytest
 from ballot.ledger.format.base64url import b64
 from ballot.mail.bounce import read_bounce
 from ballot.node.operator import OperatorError, record_bounce
-from ballot.projections.jobs.mailing import BATCH
 from tests.support.mail import text_of
 from tests.support.town import FRUIT, Town, refusal
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.cluster
-
-MORE_THAN_A_BATCH = 230
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 
 async def settled(town: Town, election: bytes, sent: int) -> Counter[str]:
@@ -36,28 +32,6 @@ async def settled(town: Town, election: bytes, sent: int) -> Counter[str]:
 
     await until(are_settled)
     return found
-
-
-async def test_everybody_is_invited_once_though_the_leader_is_killed_on_the_way(town: Town) -> None:
-    title = f"Election {next(town.numbers)}"
-    election = await town.organiser.draft(title, [FRUIT], language="fr")
-    people = [f"invited{n}@example.org" for n in range(MORE_THAN_A_BATCH)]
-    await town.organiser.upload_roll(election, people)
-    await town.organiser.mail(election, "invitation")
-    await until(lambda: bool(town.letters(title)))
-    victim = town.cluster.nodes[await town.leader() - 1]
-    victim.kill_ledger()
-    found = await settled(town, election, MORE_THAN_A_BATCH - BATCH)
-    victim.start_ledger()
-    await asyncio.to_thread(town.cluster.wait_ready)
-    got = Counter(str(message["To"]) for message in town.letters(title))
-    assert max(got.values()) == 1, "somebody got two"
-    assert set(got) <= set(people)
-    # At most the claim that died with the leader is in doubt, and every other voter has mail.
-    in_doubt = found.get("sending", 0) + found.get("unknown", 0)
-    assert in_doubt <= BATCH and found["sent"] + in_doubt == MORE_THAN_A_BATCH
-    assert len(got) >= found["sent"]
-    assert str(town.letters(title)[0]["Subject"]) == f"Invitation à voter : {title}"
 
 
 async def test_an_organiser_sees_every_voters_mail_and_nobody_else_does(town: Town) -> None:

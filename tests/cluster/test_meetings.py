@@ -1,4 +1,4 @@
-"""Meetings on a real cluster: who is entitled, what the hall is told, and what a dead leader changes."""
+"""Meetings on a real node: who is entitled, and what the hall is told."""
 
 import asyncio
 from collections.abc import AsyncIterator, Sequence
@@ -18,7 +18,7 @@ from ballot.schemes.blind.client.meeting_trustee import MeetingTrustee
 from tests.support.town import Town, refusal
 from tests.support.waiting import PATIENCE_S, beside, until
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 YES, NO = [[0]], [[1]]
 
@@ -269,27 +269,3 @@ async def test_a_member_is_erased_after_the_meeting_from_all_its_rolls(town: Tow
         listed = (await town.organiser_account.api.ask("GET", f"/api/elections/{b64(election)}/roll")).json()["voters"]
         assert {one["email"] for one in listed} == {None, bob.voter.account.email}
     assert (await chair.minutes())["held"][0]["presence"]["present"] == 2
-
-
-async def test_with_the_leader_killed_during_a_vote_nothing_is_lost_and_the_meeting_goes_on(town: Town) -> None:
-    chair, members = await called(town, 6)
-    votes = [await chair.add_vote(motion(text)) for text in ("Before?", "After?")]
-    await chair.begin()
-    await town.caught_up()
-    await asyncio.gather(*(member.arrive() for member in members))
-    node = town.cluster.nodes[await town.leader() - 1]
-    try:
-        async with hall_of(members) as hall:
-            for vote in votes:
-                await town.organiser.open(vote)
-                ballot = await hall.news()
-                casting = [asyncio.ensure_future(member.vote(ballot, YES)) for member in members]
-                await asyncio.wait(casting, return_when=asyncio.FIRST_COMPLETED)
-                node.kill_ledger()
-                await asyncio.gather(*casting)
-                await town.organiser.close(vote)
-                assert (await hall.news()).outcome[0]["counted"] == len(members)
-        await chair.end()
-    finally:
-        node.start()
-    assert await town.agrees()

@@ -9,7 +9,7 @@ from ballot.voting.counting import Choice, Tally
 from ballot.voting.definitions.question import Question
 from tests.support.town import Town
 
-pytestmark = pytest.mark.cluster
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 QUESTIONS = [
     Question("Board?", "stv", ["Ada", "Bo", "Cy"], 3, {"seats": 2}),

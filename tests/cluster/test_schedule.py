@@ -1,7 +1,6 @@
 """Opening and closing at their times, by whichever node leads then, exactly once."""
 
 import asyncio
-from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
@@ -10,14 +9,13 @@ import pytest
 
 from ballot.client.api import Refused
 from ballot.ledger.format.entry import Entry
-from tests.support.town import FRUIT, Town
+from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.cluster
 
 ENDED = ("closed", "published", "tallied")
-ELECTIONS = 2
-OPENS_IN_S, LASTS_S = 5.0, 4.0
+DUE_IN_S, LASTS = 6.0, timedelta(seconds=1)
 SLOWER = (1, 2, 4, 8)
 """By so much more time it is tried again, where the machine was too slow to do anything before a time had come."""
 
@@ -26,38 +24,35 @@ class TooSlow(Exception):
     """A time came before the test had done what comes before it."""
 
 
-async def test_elections_open_and_close_at_their_times_once_with_the_leader_killed_at_each(town: Town) -> None:
+async def test_elections_open_and_close_at_their_times_once_though_the_leader_is_killed_just_then(town: Town) -> None:
     for times in SLOWER:
         with suppress(TooSlow):
-            await hold(town, OPENS_IN_S * times, LASTS_S * times)
+            await hold(town, DUE_IN_S * times)
             return
     raise AssertionError("this machine is too slow for anything")
 
 
-async def hold(town: Town, opens_in_s: float, lasts_s: float) -> None:
+async def hold(town: Town, due_in_s: float) -> None:
+    """One election opens at the moment at which another closes."""
     voter = await town.voter()
-    opens = datetime.now(UTC) + timedelta(seconds=opens_in_s)
-    closes = opens + timedelta(seconds=lasts_s)
-    times = {"opens_at": opens.isoformat(), "closes_at": closes.isoformat()}
-    with in_time(opens):
-        elections = [await town.organiser.draft(f"Timed {n}", [FRUIT], **times) for n in range(ELECTIONS)]
-        for election in elections:
-            await town.organiser.upload_roll(election, [voter.account.email])
+    opening, closing = [await town.draft([voter]) for _ in range(2)]
+    due = datetime.now(UTC) + timedelta(seconds=due_in_s)
+    earlier = due - LASTS
+    with in_time(earlier):
+        for election, opens, closes in ((closing, earlier, due), (opening, due, due + timedelta(days=1))):
+            await town.organiser.amend(election, {"opens_at": opens.isoformat(), "closes_at": closes.isoformat()})
             assert (await town.organiser.open(election))["status"] == "scheduled"
         await town.caught_up()
-        early = await voter.fetch_election(elections[0])
+        early = await voter.fetch_election(opening)
         with pytest.raises(Refused, match="ElectionNotOpen"):
             await voter.ask_credential(early)
-    await killed_at(town, opens)
-    with in_time(closes):
-        for election in elections:
-            assert (await town.organiser.wait_for(election, [*ENDED, "open"], PATIENCE_S))["status"] == "open"
-        await town.caught_up()
-        await town.ready_to_cast(voter, early)
-    await killed_at(town, closes)
-    for election in elections:
-        await town.organiser.wait_for(election, ENDED, PATIENCE_S)
-    check_log(await town.entries(), elections, opens, closes)
+    await killed_at(town, due)
+    await town.organiser.wait_for(opening, ["open"], PATIENCE_S)
+    await town.organiser.wait_for(closing, ENDED, PATIENCE_S)
+    await town.caught_up()
+    await town.ready_to_cast(voter, early)
+    times = {("ElectionStarted", closing): earlier, ("ElectionClosed", closing): due, ("ElectionStarted", opening): due}
+    check_log(await town.entries(), times)
 
 
 @contextmanager
@@ -80,12 +75,11 @@ async def killed_at(town: Town, due: datetime) -> None:
     await asyncio.to_thread(town.cluster.wait_ready)
 
 
-def check_log(entries: list[Entry], elections: list[bytes], opens: datetime, closes: datetime) -> None:
-    """Each election has one start and one end in the log, neither before its time, neither by a person."""
-    due = {"ElectionStarted": opens, "ElectionClosed": closes}
-    found = [one for one in entries if one.kind in due and one.fields["election"] in elections]
+def check_log(entries: list[Entry], times: dict[tuple[str, bytes], datetime]) -> None:
+    """Each of these starts and ends is in the log once, not before its time, and not by a person."""
+    kinds, elections = zip(*times, strict=True)
+    found = [entry for entry in entries if entry.kind in kinds and entry.fields["election"] in elections]
+    assert sorted((entry.kind, entry.fields["election"]) for entry in found) == sorted(times)
     for entry in found:
-        assert entry.time_us >= int(due[entry.kind].timestamp() * 1_000_000)
+        assert entry.time_us >= int(times[entry.kind, entry.fields["election"]].timestamp() * 1_000_000)
         assert not entry.fields.get("by")
-    said = Counter((entry.kind, entry.fields["election"]) for entry in found)
-    assert said == Counter((kind, one) for kind in due for one in elections)

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+from contextlib import aclosing
 from pathlib import Path
 from typing import Any
 
@@ -78,14 +79,15 @@ class Stage:
         await self.town.organiser.wait_for(self.election, ["published"], PATIENCE_S)
 
 
-@pytest.fixture(scope="module")
-def stage(town: Town, tmp_path_factory: pytest.TempPathFactory) -> Stage:
-    stage = Stage(town, tmp_path_factory.mktemp("trustee"))
-    town.run(stage.begin())
-    return stage
+async def test_two_of_three_trustees_open_the_ballots(town: Town, tmp_path: Path) -> None:
+    stage = Stage(town, tmp_path)
+    await stage.begin()
+    await the_invited_are_mailed_see_the_draft_and_enrol_each_one_key(stage)
+    await the_count_waits_for_two_good_keys_and_says_so(stage)
+    await with_the_second_key_it_is_counted_and_a_third_changes_nothing(stage)
 
 
-async def test_the_invited_are_mailed_see_the_draft_and_enrol_each_one_key(stage: Stage) -> None:
+async def the_invited_are_mailed_see_the_draft_and_enrol_each_one_key(stage: Stage) -> None:
     town, election, (tess, tom) = stage.town, stage.election, stage.trustees
     stranger = await town.account()
     own = f"/api/elections/{b64(election)}"
@@ -111,8 +113,40 @@ async def test_the_invited_are_mailed_see_the_draft_and_enrol_each_one_key(stage
         assert town.letters("You are asked to be a trustee: Trusted", to=address)
 
 
-async def test_what_is_wrong_with_an_enrolment_is_named(stage: Stage) -> None:
-    town, tess, key = stage.town, stage.accounts[0], long_key(7)
+async def the_count_waits_for_two_good_keys_and_says_so(stage: Stage) -> None:
+    await stage.vote()
+    before = await stage.view()
+    assert (before["keys_needed"], before["keys_missing"]) == (2, 2)
+    path = f"/api/elections/{b64(stage.election)}/events"
+    async with aclosing(stream(stage.town, path, stage.town.organiser_account)) as events:
+        keys = await anext(data async for name, data in events if name == "keys")
+    assert keys == {"needed": 2, "released": 0, "missing": 2}
+    tess = stage.trustees[0]
+    board = await tess.board(stage.election)
+    released = await tess.release(board)
+    assert released.missing == 1
+    assert (await tess.release(board)).index == released.index
+    after = await stage.view()
+    assert (after["status"], after["keys_missing"]) == ("published", 1)
+    assert [one["status"] for one in after["trustees"]] == ["released", "enrolled", "enrolled"]
+
+
+async def with_the_second_key_it_is_counted_and_a_third_changes_nothing(stage: Stage) -> None:
+    town, election, tom = stage.town, stage.election, stage.trustees[1]
+    assert (await stage.ballot_trustee("release"))["keys_missing"] == 0
+    await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
+    results = await town.attested(election)
+    assert (await tom.release(await tom.board(election))).missing == 0
+    assert [one["status"] for one in (await stage.view())["trustees"]] == ["released"] * 3
+    assert (await town.organiser.results(election))["tally"] == results["tally"] and not results["disputed"]
+    report = await town.audit()
+    (counted,) = [one for one in report.elections if one.title == "Trusted"]
+    assert report.findings == [] and counted.recounted
+    assert (counted.accounting.valid, counted.outcomes[0].names) == (3, ["Apple"])
+
+
+async def test_what_is_wrong_with_an_enrolment_is_named(town: Town) -> None:
+    tess, key = await town.account(), long_key(7)
     other = await town.organiser.draft("Another", [FRUIT])
 
     async def enrolling(**changes: str) -> str:
@@ -132,35 +166,3 @@ async def test_what_is_wrong_with_an_enrolment_is_named(stage: Stage) -> None:
     [again] = (await town.organiser.invite_trustee(other, tess.email, "Tess"))["invited"]
     assert await refusal(town.organiser.withdraw_trustee(other, tess.id)) == "UnknownTrustee", "the account's id"
     assert (await town.organiser.withdraw_trustee(other, user=unb64(again["trustee"]["user"])))["invited"] == []
-
-
-async def test_the_count_waits_for_two_good_keys_and_says_so(stage: Stage) -> None:
-    await stage.vote()
-    before = await stage.view()
-    assert (before["keys_needed"], before["keys_missing"]) == (2, 2)
-    path = f"/api/elections/{b64(stage.election)}/events"
-    events = stream(stage.town, path, stage.town.organiser_account)
-    keys = await anext(data async for name, data in events if name == "keys")
-    assert keys == {"needed": 2, "released": 0, "missing": 2}
-    tess = stage.trustees[0]
-    board = await tess.board(stage.election)
-    released = await tess.release(board)
-    assert released.missing == 1
-    assert (await tess.release(board)).index == released.index
-    after = await stage.view()
-    assert (after["status"], after["keys_missing"]) == ("published", 1)
-    assert [one["status"] for one in after["trustees"]] == ["released", "enrolled", "enrolled"]
-
-
-async def test_with_the_second_key_it_is_counted_and_a_third_changes_nothing(stage: Stage) -> None:
-    town, election, tom = stage.town, stage.election, stage.trustees[1]
-    assert (await stage.ballot_trustee("release"))["keys_missing"] == 0
-    await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
-    results = await town.attested(election)
-    assert (await tom.release(await tom.board(election))).missing == 0
-    assert [one["status"] for one in (await stage.view())["trustees"]] == ["released"] * 3
-    assert (await town.organiser.results(election))["tally"] == results["tally"] and not results["disputed"]
-    report = await town.audit()
-    (counted,) = [one for one in report.elections if one.title == "Trusted"]
-    assert report.findings == [] and counted.recounted
-    assert (counted.accounting.valid, counted.outcomes[0].names) == (3, ["Apple"])
