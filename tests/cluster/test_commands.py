@@ -1,10 +1,11 @@
-"""An election by commands alone, each a process of its own, on three real nodes: from the draft to the board."""
+"""An election by commands alone, on three real nodes: from the draft to the board."""
 
 import asyncio
 import json
 import sys
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from click.testing import CliRunner
@@ -13,6 +14,7 @@ from ballot.cli import main
 from ballot.ledger.format.base64url import unb64
 from ballot.ledger.format.frame import frame
 from ballot.people.election_file import EXAMPLE
+from ballot.replay import terminal
 from ballot.voting.franchise import MAX_WEIGHT_CLASSES
 from tests.support.town import PASSWORD, Town
 
@@ -23,7 +25,7 @@ class Shell:
     """Somebody who runs `command` and types the mailed code."""
 
     def __init__(self, town: Town, folder: Path, email: str, *command: str) -> None:
-        self.town, self.email, self._command = town, email, command
+        self.town, self.folder, self.email, self._command = town, folder, email, command
         (folder / "password").write_text(PASSWORD + "\n")
         nodes = [part for node in town.cluster.nodes for part in ("--node", node.url)]
         self.introduction = ["--email", email, "--password-file", str(folder / "password"), *nodes]
@@ -44,21 +46,30 @@ class Shell:
 
 
 class QuickShell(Shell):
-    """Spares the start of Python: only a command that asks for a mailed code gets a process of its own."""
+    """The same in this process, which spares the start of Python."""
 
     async def run(self, command: str, *more: str, status: int = 0, code: bool = False) -> tuple[str, str]:
-        if code:
-            return await super().run(command, *more, status=status, code=code)
         who, option, file = self._command
-        arguments = [who, command, option, file, *more]
-        done = await asyncio.to_thread(CliRunner().invoke, main, arguments, catch_exceptions=False)
+        arguments, loop = [who, command, option, file, *more], asyncio.get_running_loop()
+
+        def mailed_code(email: str) -> str:
+            assert code and email == self.email, f"{command} asks for a code for {email}"
+            return asyncio.run_coroutine_threadsafe(self.town.postbox.code(email), loop).result()
+
+        with patch.object(terminal, "ask_code", mailed_code):
+            done = await asyncio.to_thread(CliRunner().invoke, main, arguments, catch_exceptions=False)
         assert done.exit_code == status, (command, done.output)
         return done.stdout, done.stderr
 
+    @property
+    def in_new_process(self) -> Shell:
+        """A new process shows that a command loads all that it needs, and reads the code from its input."""
+        return Shell(self.town, self.folder, self.email, *self._command)
+
 
 async def test_an_election_is_held_by_commands_alone(town: Town, tmp_path: Path) -> None:
-    olga = Shell(town, tmp_path, "olga@example.org", "organiser", "--login", str(tmp_path / "login"))
-    vera = Shell(town, tmp_path, "vera@example.org", "voter", "--wallet", str(tmp_path / "wallet"))
+    olga = QuickShell(town, tmp_path, "olga@example.org", "organiser", "--login", str(tmp_path / "login"))
+    vera = QuickShell(town, tmp_path, "vera@example.org", "voter", "--wallet", str(tmp_path / "wallet"))
     name = await opened(town, olga, vera.email, tmp_path)
     await town.caught_up()
     genesis = town.cluster.genesis
@@ -67,7 +78,7 @@ async def test_an_election_is_held_by_commands_alone(town: Town, tmp_path: Path)
     assert await vera.json("register", *known, code=True) == {"logged_in": vera.email}
     [listed] = (await vera.json("elections"))["elections"]
     assert (listed["id"], listed["status"], listed["you"]) == (name, "open", "nothing yet")
-    out, err = await vera.run("cast", name, "--vote", "Ada, 2", "--within", "0.02", "--yes", "--json")
+    out, err = await vera.in_new_process.run("cast", name, "--vote", "Ada, 2", "--within", "0.02", "--yes", "--json")
     recorded = json.loads(out)
     assert recorded["recorded"] > 0 and not recorded["again"] and "1. Ada (1)" in err
     assert "no result yet" in (await olga.run("results", name, status=1))[1]
@@ -85,13 +96,13 @@ async def test_an_election_is_held_by_commands_alone(town: Town, tmp_path: Path)
     assert (state["entry"], state["receipt_verifies"], state["on_board"]) == (recorded["recorded"], True, True)
 
 
-async def opened(town: Town, olga: Shell, voter: str, folder: Path) -> str:
+async def opened(town: Town, olga: QuickShell, voter: str, folder: Path) -> str:
     """The name of the election in the example file, with this voter."""
     await town.account(olga.email, password=True)
     await town.cluster.grant(olga.email, "organiser")
     file, voters = folder / "election.json", folder / "voters.csv"
     file.write_text(json.dumps(json.loads(EXAMPLE) | {"trustees": [], "closes_at": None}))
-    name = str((await olga.json("draft", str(file), *olga.introduction, code=True))["election"])
+    name = str((await olga.in_new_process.json("draft", str(file), *olga.introduction, code=True))["election"])
     voters.write_text(f"{voter}\nrubbish\n")
     out, err = await olga.run("roll", name, str(voters), "--json")
     assert json.loads(out) == {"accepted": 1, "refused": 1, "roll": 1} and "line 2" in err
@@ -99,7 +110,7 @@ async def opened(town: Town, olga: Shell, voter: str, folder: Path) -> str:
     assert "line 5: the address is on the roll already" in (await olga.run("roll", name, str(voters)))[1]
     voters.write_text("".join(f"w{weight}@example.org,{weight}\n" for weight in range(1, MAX_WEIGHT_CLASSES + 2)))
     assert "nobody was added" in (await olga.run("roll", name, str(voters), status=1))[1]
-    assert await olga.json("open", name, "--yes") == {"status": "open", "invited": 1}
+    assert await olga.in_new_process.json("open", name, "--yes") == {"status": "open", "invited": 1}
     assert (await olga.json("remind", name))["reminded"] == 1
     again = (await olga.run("remind", name, status=1))[1]
     assert "once an hour" in again or "still being sent" in again

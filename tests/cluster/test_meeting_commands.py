@@ -10,38 +10,30 @@ import pytest
 from ballot.client import code_file
 from ballot.client.chair import Chair
 from ballot.ledger.format.base64url import unb64
+from ballot.people import trustee_key
 from ballot.people.meeting_file import EXAMPLE
 from tests.cluster.test_code_commands import Club
-from tests.cluster.test_commands import QuickShell
+from tests.cluster.test_commands import QuickShell, Shell
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 
-async def keys_due(town: Town, folder: Path, meeting: str, email: str) -> dict[str, int]:
+async def keys_due(trustee: Shell, meeting: str) -> dict[str, int]:
     """What `ballot trustee attend --once` did."""
-    (folder / "passphrase").write_text("a passphrase for the meeting\n")
+    town, passphrase = trustee.town, trustee.folder / "passphrase"
+    passphrase.write_text("a passphrase for the meeting\n")
     await town.caught_up()
-    options = [
-        "--url",
-        town.cluster.nodes[0].url,
-        f"--election={meeting}",
-        "--email",
-        email,
-        "--yes",
-        "--once",
-        "--json",
-    ]
-    options += ["--passphrase-file", str(folder / "passphrase"), "--genesis", town.cluster.genesis.hash.hex()]
-    command, pipe = [sys.executable, "-m", "ballot", "trustee", "attend", str(folder / "keys")], asyncio.subprocess.PIPE
-    process = await asyncio.create_subprocess_exec(*command, *options, stdin=pipe, stdout=pipe, stderr=pipe)
-    out, err = await process.communicate(f"{await town.postbox.code(email)}\n".encode())
-    assert process.returncode == 0, err
-    return {name: count for name, count in json.loads(out).items() if count}
+    options = [f"--election={meeting}", "--email", trustee.email, "--yes", "--once"]
+    options += ["--passphrase-file", str(passphrase), "--genesis", town.cluster.genesis.hash.hex()]
+    done = await trustee.json("attend", str(trustee.folder / "keys"), *options, code=True)
+    return {name: count for name, count in done.items() if count}
 
 
-async def test_a_meeting_is_held_by_commands_alone(town: Town, tmp_path: Path) -> None:
+async def test_a_meeting_is_held_by_commands_alone(town: Town, tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr(trustee_key, "BCRYPT_ROUNDS", 1)
+    tom = QuickShell(town, tmp_path, "tom@example.org", "trustee", "--url", town.cluster.nodes[0].url)
     chair = QuickShell(town, tmp_path, "chris@example.org", "meeting", "--login", str(tmp_path / "login"))
     clerk = QuickShell(town, tmp_path, chair.email, "organiser", "--login", str(tmp_path / "login"))
     await town.account(chair.email)
@@ -59,12 +51,12 @@ async def test_a_meeting_is_held_by_commands_alone(town: Town, tmp_path: Path) -
     assert (
         "1 of 2 members are present: a quorum" in (await chair.run("attendance", meeting, "--present", "mia berg"))[0]
     )
-    assert await keys_due(town, tmp_path, meeting, "tom@example.org") == {"enrolled": 1}
+    assert await keys_due(tom, meeting) == {"enrolled": 1}
     opened = await chair.json("open", meeting, "--yes")
     assert opened["entitled"] == 1
     closing = asyncio.ensure_future(chair.run("close", meeting, "--yes"))
     await town.organiser.wait_for(unb64(opened["vote"]), ["published"], PATIENCE_S)
-    assert await keys_due(town, tmp_path, meeting, "tom@example.org") == {"released": 1}
+    assert await keys_due(tom.in_new_process, meeting) == {"released": 1}
     assert "Are the accounts approved? Not carried" in (await closing)[0]
     await chair.run("end", meeting, "--yes")
     assert "Vote 1: Are the accounts approved?" in (await chair.run("minutes", meeting))[0]

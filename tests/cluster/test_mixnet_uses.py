@@ -17,7 +17,7 @@ from ballot.replay.cli import replay
 from ballot.schemes.mixnet.voting.parts import sign_parts, step_start
 from ballot.schemes.mixnet.voting.steps import finish
 from ballot.voting.definitions.question import Question
-from tests.cluster.test_commands import Shell
+from tests.cluster.test_commands import QuickShell
 from tests.support.mix_town import count_mixnet, invite_trustees, make_keys, open_mixnet
 from tests.support.mixnet import ORDER_8, put, shifted
 from tests.support.town import refusal
@@ -27,14 +27,14 @@ pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 
 async def test_a_voter_casts_by_command_and_finds_the_ballot_in_the_count(town, tmp_path):
-    vera = Shell(town, tmp_path, "vera.mixed@example.org", "voter", "--wallet", str(tmp_path / "wallet"))
+    vera = QuickShell(town, tmp_path, "vera.mixed@example.org", "voter", "--wallet", str(tmp_path / "wallet"))
     election, trustees = await open_mixnet(town, [vera.email], n=1)
     [shown] = await show_fingerprints(town.organiser, opened := await town.organiser.election(election))
     assert shown == await trustees[0].fingerprint()
     require_same_key(election, opened, [shown])
     (tmp_path / "genesis").write_bytes(frame("genesis-file", town.cluster.genesis.header, town.cluster.genesis.public))
     await vera.run("register", *vera.introduction, "--genesis", str(tmp_path / "genesis"), code=True)
-    recorded = await vera.json("cast", b64(election), "--vote", "Cherry", "--yes")
+    recorded = await vera.in_new_process.json("cast", b64(election), "--vote", "Cherry", "--yes")
     assert (await count_mixnet(town, election, trustees))["tally"]["questions"][0]["winners"] == [2]
     [state] = (await vera.json("status"))["elections"]
     assert (state["entry"], state["receipt_verifies"], state["on_board"]) == (recorded["recorded"], True, True)

@@ -1,14 +1,11 @@
 """Where nobody is invited as a trustee the nodes are, each with a key of its own: two of three open the ballots."""
 
-import asyncio
-import subprocess
-import sys
-
 import psycopg
 import pytest
 
 from ballot.ledger.format.base64url import b64
 from ballot.local.cluster import ClusterNode
+from tests.support.ledgers import ballot_at
 from tests.support.town import Town
 from tests.support.waiting import until
 
@@ -31,7 +28,7 @@ async def test_a_node_that_is_away_is_a_trustee_too_and_the_others_open_the_ball
     for voter in voters:
         await town.vote(voter, election)
     await town.counted(election.id)
-    said = await asyncio.to_thread(release, town.cluster.nodes[leader - 1], election.id, away)
+    said = await release(town.cluster.nodes[leader - 1], election.id, away)
     assert said.startswith("released, entry"), said
     away.start_ledger()
     results = await town.attested(election.id)
@@ -46,9 +43,7 @@ def all_offer(town: Town) -> bool:
     return found == (3,)
 
 
-def release(at: ClusterNode, election: bytes, lost: ClusterNode) -> str:
+async def release(at: ClusterNode, election: bytes, lost: ClusterNode) -> str:
     """What the operator of one node does with the secret of another that is gone."""
     secret = lost.settings.secret_file("rsa_private")
-    command = [sys.executable, "-m", "ballot", "operator", "release", b64(election), str(secret)]
-    done = subprocess.run(command, env=at.environment, capture_output=True, text=True, check=False)
-    return done.stdout or done.stderr
+    return (await ballot_at(at, "operator", "release", b64(election), str(secret)))[1]

@@ -16,7 +16,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.mail.bounce import read_bounce
 from ballot.node.operator import record_bounce
-from tests.cluster.test_commands import Shell
+from tests.cluster.test_commands import QuickShell
 from tests.cluster.test_mail import returned, settled
 from tests.support.town import FRUIT, Town, refusal
 
@@ -143,7 +143,7 @@ async def test_a_corrected_address_and_a_late_member_get_the_invitation(town: To
 
 
 async def test_a_list_replaces_the_roll_by_command(town: Town, tmp_path: Path) -> None:
-    olga = Shell(town, tmp_path, "replacer@example.org", "organiser", "--login", str(tmp_path / "login"))
+    olga = QuickShell(town, tmp_path, "replacer@example.org", "organiser", "--login", str(tmp_path / "login"))
     account, file = await town.account(olga.email, password=True), tmp_path / "members.csv"
     await town.cluster.grant(olga.email, "organiser")
     await town.caught_up()

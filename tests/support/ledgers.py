@@ -4,13 +4,15 @@ import asyncio
 import subprocess
 import sys
 import time
-from collections.abc import AsyncIterator, Iterator, Sequence
+from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
 import psycopg
+from click.testing import CliRunner
 
+from ballot.cli import main
 from ballot.ledger.client import Answer
 from ballot.ledger.errors import Unavailable
 from ballot.ledger.format.checkpoint import verify_note
@@ -21,7 +23,7 @@ from ballot.voting import commands as c
 from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S, POLL_S, until
 
-LOAD_PAUSE_S = 0.04
+LOAD_PAUSE_S = 0.1
 """Between two registrations: enough of them to meet every change, and too few to keep the processors busy."""
 
 
@@ -136,29 +138,31 @@ async def leader_of(cluster: Cluster) -> ClusterNode:
 
 async def operate(at: ClusterNode, *arguments: str, typed: str = "") -> str:
     """Runs `ballot node ...` as the operator of a node does; what it prints."""
-    status, output = await _run(at, arguments, typed)
-    assert status == 0, output
-    return output
-
-
-async def refused(at: ClusterNode, *arguments: str, typed: str = "") -> str:
-    """The same, when it must fail."""
-    status, output = await _run(at, arguments, typed)
-    assert status == 1, output
-    return output
-
-
-async def _run(at: ClusterNode, arguments: Sequence[str], typed: str) -> tuple[int, str]:
     done = await asyncio.to_thread(
         subprocess.run,
         [sys.executable, "-m", "ballot", "node", *arguments],
         env=at.environment,
-        input=typed.encode(),
+        input=typed,
+        text=True,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         timeout=PATIENCE_S,
     )
-    return done.returncode, done.stdout.decode()
+    assert done.returncode == 0, done.stdout
+    return done.stdout
+
+
+async def refused(at: ClusterNode, *arguments: str, typed: str = "") -> str:
+    """The same, when it must fail."""
+    status, output = await ballot_at(at, "node", *arguments, typed=typed)
+    assert status == 1, output
+    return output
+
+
+async def ballot_at(node: ClusterNode, *arguments: str, typed: str = "") -> tuple[int, str]:
+    """Exit status and output of `ballot ...` with a node's environment. It runs in this process, which is quicker."""
+    done = await asyncio.to_thread(CliRunner().invoke, main, arguments, typed, node.environment, catch_exceptions=False)
+    return done.exit_code, done.output
 
 
 async def answers(node: ClusterNode) -> None:
