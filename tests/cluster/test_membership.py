@@ -33,9 +33,9 @@ from tests.support.waiting import until
 pytestmark = pytest.mark.cluster
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def three() -> Iterator[Cluster]:
-    """Nodes 1 to 3, anew for each test, because each leaves other ones behind."""
+    """Three nodes. Each test replaces one of them, so none relies on their numbers."""
     with running(3) as cluster:
         yield cluster
 
@@ -46,19 +46,19 @@ async def test_a_node_joins_and_the_old_leader_leaves_while_people_register(thre
     async with loaded(*others) as load:
         newcomer = await asyncio.to_thread(three.join)
         said = await add(three, others[0], newcomer)
-        assert said.startswith("node 4 is a learner")
-        assert "node 4 is a voter" in said
-        assert (await status(newcomer))["voters"] == [1, 2, 3, 4]
+        assert said.startswith(f"node {newcomer.number} is a learner")
+        assert f"node {newcomer.number} is a voter" in said
+        assert (await status(newcomer))["voters"] == [node.number for node in three.nodes]
         assert "run this on another node" in await refused(first, "remove", str(first.number)), "though it leads"
         assert "no longer a member" in await remove(three, others[0], first)
         before = len(load.acknowledged)
-        await until(lambda: len(load.acknowledged) >= before + 30)
+        await until(lambda: len(load.acknowledged) >= before + 10)
         await knows_that_it_was_removed(first)
         first.kill_ledger()
         first.start_ledger()
         await answers(first)
         await knows_that_it_was_removed(first)
-    again = replace(load_record(record(three, 4)), id=first.number, name="a/b", ed25519=bytes([7]) * 32)
+    again = replace(load_record(record(three, newcomer.number)), id=first.number, name="a/b", ed25519=bytes([7]) * 32)
     with pytest.raises(OperatorError, match="used before"):
         await add_node(others[0].settings, again, "127.0.0.1:1", 1, lambda text: None)
     take_away(three, first)

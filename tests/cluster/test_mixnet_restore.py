@@ -1,5 +1,7 @@
 """A restore ends the mix-net elections that it may have lost a part of."""
 
+import asyncio
+
 import pytest
 
 from ballot.host import restore
@@ -29,6 +31,7 @@ def test_a_restore_cancels_and_copies_an_election_that_waits_for_its_trustees(lo
         report = await restore._go_on(node.settings, force=True)
         assert '"Board" is cancelled, because it may have been counted after the backup' in report[-1]
         node.start_ledger()
+        await asyncio.to_thread(town.cluster.wait_ready)
 
         async def is_erased():
             return "PrivateErased" in {entry.kind for entry in await town.entries()}
