@@ -11,9 +11,12 @@ from ballot.ledger.decision import NewEvent
 from ballot.ledger.errors import Unavailable
 from ballot.ledger.format.entry import Entry
 from ballot.ledger.raft.core import LEADER
+from ballot.ledger.store.lane import Lane
+from ballot.projections.projector import statements
 from ballot.voting import commands as c
+from ballot.voting.fold import fold
 from tests.support.stores import VAULT
-from tests.support.views import connect, project
+from tests.support.views import connect
 from tests.world.keys import key
 from tests.world.life import VOTING_US, Ledger
 
@@ -55,8 +58,13 @@ class Leader:
     async def _apply(self) -> None:
         new = self.ledger.entries[self._applied :]
         self._applied += len(new)
-        async with await connect(self.dsn) as connection:
-            await project(connection, new)
+        if not new:
+            return
+        lane = Lane(await connect(self.dsn))
+        try:
+            await lane.run(statements((entry.index, fold(entry)) for entry in new))
+        finally:
+            await lane.close()
 
     async def read_some(self, indexes: Sequence[int]) -> list[Entry]:
         return [self.ledger.entries[index - 1] for index in sorted(indexes)]

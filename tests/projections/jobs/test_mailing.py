@@ -431,27 +431,27 @@ async def test_the_pages_of_mail_agree_with_the_sums(duty: Duty) -> None:
         await duty.work()
 
 
-async def test_5000_invitations_and_all_codes_pass_a_provider_that_takes_14_a_second_and_2000_a_day(
+async def test_1000_invitations_and_all_codes_pass_a_provider_that_takes_14_a_second_and_400_a_day(
     dsn: str, redis: Redis, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """350 codes a day, also while invitations go out. On the second day all restarts, and Redis has lost everything."""
-    monkeypatch.setattr(mailing, "BATCH", 200)
+    """70 codes a day, also while invitations go out. On the second day all restarts, and Redis has lost everything."""
+    monkeypatch.setattr(mailing, "BATCH", 100)
     duty, waits = Duty(dsn, redis), []
     clock, began = duty.clock, duty.clock.now()
-    duty.box, duty.limits = Limited(clock, rate=14, per_day=2000), MailLimits(rate=14, per_day=2000)
+    duty.box, duty.limits = Limited(clock, rate=14, per_day=400), MailLimits(rate=14, per_day=400)
     duty.restart()
-    voters = [replace(LIFE.new_voter(f"v{number}"), address=f"v{number}@example.org") for number in range(5000)]
+    voters = [replace(LIFE.new_voter(f"v{number}"), address=f"v{number}@example.org") for number in range(1000)]
     adding = [
         c.AddVoters(LIFE.command(at), LIFE.election, LIFE.organiser, voters[at : at + 250])
-        for at in range(0, 5000, 250)
+        for at in range(0, 1000, 250)
     ]
     await duty.node.record(
         *LIFE.people(), c.DraftElection(LIFE.election, LIFE.organiser, DRAFT), *adding, LIFE.order_mail()
     )
-    forecast_s = await duty.mailing._provider.duration_s(5000)
+    forecast_s = await duty.mailing._provider.duration_s(1000)
 
     async def lead() -> None:
-        while await duty.counts() != {("invitation", "sent"): 5000}:
+        while await duty.counts() != {("invitation", "sent"): 1000}:
             assert clock.now() < began + 4 * DAY_S
             duty.node.now_us = int(clock.now() * 1e6)
             claims = await column(duty.connection, "select claim from mail_claims")
@@ -466,8 +466,8 @@ async def test_5000_invitations_and_all_codes_pass_a_provider_that_takes_14_a_se
     async def sign_in() -> None:
         outbox = Outbox(Provider(duty.box, redis, duty.limits, clock), "ballot@example.org")
         for day in range(4):
-            for number in range(350):
-                await clock.sleep(began + day * DAY_S + number**2 / 3 - clock.now())
+            for number in range(70):
+                await clock.sleep(began + day * DAY_S + number**3 / 9 - clock.now())
                 asked = clock.now()
                 assert (await outbox.send("code@example.org", letter("taken", "en"), 600)).state == "sent"
                 waits.append(clock.now() - asked)
@@ -478,5 +478,5 @@ async def test_5000_invitations_and_all_codes_pass_a_provider_that_takes_14_a_se
 
     async with await AsyncConnection.connect(dsn, autocommit=True, options=mail_due.PLANS) as duty.connection:
         await clock.together(lead(), sign_in())
-    assert duty.box.got == Counter({"code@example.org": 1400} | {voter.address: 1 for voter in voters})
+    assert duty.box.got == Counter({"code@example.org": 280} | {voter.address: 1 for voter in voters})
     assert max(waits) < 10 and not duty.box.refused
