@@ -10,8 +10,8 @@ import pytest
 from ballot.client import code_file
 from ballot.client.chair import Chair
 from ballot.ledger.format.base64url import unb64
-from ballot.people import trustee_key
 from ballot.people.meeting_file import EXAMPLE
+from ballot.schemes.blind.commands import trustee_key
 from tests.cluster.test_code_commands import Club
 from tests.cluster.test_commands import QuickShell, Shell
 from tests.support.town import Town

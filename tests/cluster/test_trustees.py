@@ -12,8 +12,9 @@ from click.testing import CliRunner
 from ballot.cli import main
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.people import trustee_cli, trustee_key
+from ballot.people import trustee_cli
 from ballot.schemes.blind.client.trustee import Trustee
+from ballot.schemes.blind.commands import trustee_key
 from ballot.schemes.blind.voting.trustee import enrolment_message
 from tests.cluster.test_api import stream
 from tests.support.town import FRUIT, PASSWORD, Town, refusal

@@ -16,11 +16,7 @@ from ....client.log import Log
 from ....client.trust import Untrusted
 from ....errors import in_one_line
 from ....ledger.format import rsa
-from ....people.prompts import (
-    confirm,
-    run,
-    tell,
-)
+from ....people.prompts import confirm, run, tell
 from ....people.trustee_cli import (
     ask_passphrase,
     at_a_node,

@@ -8,16 +8,8 @@ from typing import Any
 
 import click
 
-from ....people.prompts import (
-    run,
-)
-from ....people.trustee_cli import (
-    ask_passphrase,
-    at_a_node,
-    memory_of,
-    once_option,
-    with_log,
-)
+from ....people.prompts import run
+from ....people.trustee_cli import ask_passphrase, at_a_node, memory_of, once_option, with_log
 from .visit import Visit
 
 NEW_KEY = "`ballot trustee join`, in a new file"
