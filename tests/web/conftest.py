@@ -5,6 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.support.town import Town
+from tests.web.console import Console
 from tests.web.polls import Polls
 from tests.web.shots import MISSING, PROGRAM, Pages, browser
 
@@ -16,6 +17,13 @@ def pages(town: Town) -> Iterator[Pages]:
     opened = browser()
     yield Pages(town, town.run(opened.__aenter__()))
     town.run(opened.__aexit__(None, None, None))
+
+
+@pytest.fixture(scope="session")
+def console(pages: Pages) -> Iterator[Console]:
+    console = Console(pages)
+    yield console
+    pages.town.run(console.close())
 
 
 @pytest.fixture(scope="module")

@@ -13,7 +13,7 @@ from ballot.voting.definitions.attachment import MAX_ATTACHMENT_BYTES, PART_BYTE
 from ballot.voting.definitions.definition import decode_definition
 from ballot.voting.definitions.question import About, Question
 from tests.support.town import FRUIT, refusal
-from tests.web.test_console import Club
+from tests.web.polls import Polls
 from tests.web.test_drafts import look
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -115,8 +115,9 @@ async def test_a_meetings_votes_share_its_files(town):
     await api.ask("POST", f"/api/elections/{vote['id']}/cancel", {})
 
 
-async def test_an_organiser_attaches_a_file_and_a_voter_reads_it(polls):
-    town, email = polls.town, "reader@attached.example"
+async def test_an_organiser_attaches_a_file_and_a_voter_reads_it(pages, console):
+    polls = Polls(pages.town, pages.chromium)
+    town, email = pages.town, "reader@attached.example"
     statement = "I have rowed for ten years. " * 20 + "More at www.example.org/ada_(rower)."
     chair = Question("Who shall chair?", "plurality", ["Ada", "Grace"], 1, about=[About(statement), About("Hello.")])
     description = "Read <b>this</b> (https://example.org/a?b=c), and not javascript:alert(1)"
@@ -126,7 +127,7 @@ async def test_an_organiser_attaches_a_file_and_a_voter_reads_it(polls):
     def file(name, content):
         return {"name": name, "mimeType": "application/pdf", "buffer": content}
 
-    async with Club(town, polls.chromium).hands(f"/manage/#{b64(election)}/about") as hands:
+    async with console.at(f"{b64(election)}/about") as hands:
         page = hands.page
         await page.fill("#contact", "Sue")
         await page.click("summary >> text=Attach a PDF")

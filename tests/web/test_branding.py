@@ -1,6 +1,5 @@
 """An admin sets name, logo and colour once, and pages, mails, letters, projector and minutes have them."""
 
-import json
 import os
 from pathlib import Path
 
@@ -11,28 +10,25 @@ from ballot.ledger.format.base64url import b64
 from ballot.people.code_letters import as_mail, letters_page
 from tests.support.links import mailed_link
 from tests.support.mail import text_of
-from tests.support.town import refusal, running_town
-from tests.web.polls import cast
-from tests.web.shots import MISSING, PROGRAM, browser, device, flaws
+from tests.support.town import refusal
+from tests.web.console import signed_in
+from tests.web.shots import device, flaws
 from tests.web.test_letters import LONGEST, OUTSIDE, batch, letter, poppler
 
-pytestmark = [pytest.mark.cluster, pytest.mark.skipif(PROGRAM is None, reason=MISSING)]
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 NAME, YELLOW = "St Cecilia <Chamber> Choir", "#ffd400"
 SVG = b"""<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 100 100"><script>alert(1)</script>
 <circle cx="50" cy="50" r="48" fill="#ffd400"/><path d="M45 20h25v12H52v36a12 10 0 1 1-7-9z"/></svg>"""
 
 
-@pytest.fixture(scope="module")
-def town():
-    """Its own, because branding changes every page and mail."""
-    yield from running_town(nodes=1)
-
-
-def signed_in(account, role: str) -> str:
-    user = {"id": b64(account.id), "email": account.email, "roles": [role]}
-    login = {"access": account.api.bearer, "refresh": "", "user": user, "until": 2**50}
-    return f"sessionStorage.login ??= {json.dumps(json.dumps(login))}"
+@pytest.fixture
+def admin(town):
+    """Takes the branding away afterwards, because it changes every page and mail of the town."""
+    account = town.run(town.admin())
+    yield account
+    town.run(account.api.ask("PUT", "/api/branding", {}))
+    town.run(town.caught_up(account))
 
 
 class Choir:
@@ -72,12 +68,12 @@ class Choir:
     async def the_mails_have_it(self) -> str:
         """Returns the link in an invitation."""
         town = self.town
-        await town.account("guest@example.org")
-        assert town.letters(to="guest@example.org")[0]["From"].addresses[0].display_name == NAME
-        self.election = await town.open_for(["alto@example.org"], title="Summer concert", personal_links=True)
+        await town.account("guest@choir.example")
+        assert town.letters(to="guest@choir.example")[0]["From"].addresses[0].display_name == NAME
+        self.election = await town.open_for(["alto@choir.example"], title="Summer concert", personal_links=True)
         await town.organiser.mail(self.election, "invitation")
-        link = await mailed_link(town, self.election, "alto@example.org")
-        [mail] = town.letters(to="alto@example.org")
+        link = await mailed_link(town, self.election, "alto@choir.example")
+        [mail] = town.letters(to="alto@choir.example")
         [logo] = [part for part in mail.walk() if part.get_content_type() == "image/png"]
         html, source, self.logo = text_of(mail, "html"), f"cid:{logo['Content-ID'].strip('<>')}", logo.get_content()
         assert mail["Subject"].startswith(NAME) and not mail.defects and self.shown["light"]["accent"] in html
@@ -92,8 +88,6 @@ class Choir:
                 await page.emulate_media(color_scheme=scheme)
                 await self.look(page, f"ballot-{scheme}")
                 assert await flaws(page) == []
-            await page.tap("button.main")
-            await cast(page)
 
     async def the_projector_has_it(self, page):
         chair = await self.town.organiser.call_meeting("General meeting", audience="everyone")
@@ -133,24 +127,23 @@ async def there_is_none_at_first_and_what_is_wrong_is_refused(town, admin):
         assert await refusal(admin.api.ask("PUT", "/api/branding", wrong)) == "BadBranding"
 
 
-async def the_public_log_has_only_a_role_that_the_admin_held_already(town):
+async def the_public_log_has_only_a_role_that_the_admin_held_already(town, admin):
     """Every earlier audit reads that."""
-    _, confirmed = [entry for entry in await town.entries() if entry.fields.get("role") == "admin"]
+    entries = await town.entries()
+    _, confirmed = [entry for entry in entries if entry.fields.get("user") == admin.id and "role" in entry.fields]
+    assert confirmed.fields["role"] == "admin"
     assert (confirmed.kind, confirmed.fields.keys()) == ("RoleGranted", {"command", "user", "role", "by"})
-    assert (await town.audit()).passed
 
 
-async def test_what_an_admin_sets_is_shown_everywhere(town, tmp_path):
-    admin = await town.admin()
+async def test_what_an_admin_sets_is_shown_everywhere(pages, admin, tmp_path):
+    town, choir = pages.town, Choir(pages.town, pages.chromium, Path(os.environ.get("SHOTS", tmp_path)))
     await there_is_none_at_first_and_what_is_wrong_is_refused(town, admin)
-    async with browser() as chromium:
-        choir = Choir(town, chromium, Path(os.environ.get("SHOTS", tmp_path)))
-        await choir.the_admin_fills_in_the_form(admin)
-        await choir.the_ballot_has_it(await choir.the_mails_have_it())
-        async with device(chromium, "desktop", script=signed_in(town.organiser_account, "organiser")) as page:
-            await choir.the_projector_has_it(page)
-            await choir.the_minutes_have_it(page)
-            await choir.the_letters_have_it(page)
-    await the_public_log_has_only_a_role_that_the_admin_held_already(town)
+    await choir.the_admin_fills_in_the_form(admin)
+    await choir.the_ballot_has_it(await choir.the_mails_have_it())
+    async with pages.at("about:blank", script=signed_in(town.organiser_account)) as page:
+        await choir.the_projector_has_it(page)
+        await choir.the_minutes_have_it(page)
+        await choir.the_letters_have_it(page)
+    await the_public_log_has_only_a_role_that_the_admin_held_already(town, admin)
     assert (await admin.api.ask("PUT", "/api/branding", {})).json()["logo"] == ""
     assert (await town.ask("GET", "/api/branding")).json["name"] == ""

@@ -20,10 +20,10 @@ SECOND_ROUND = """async () => {
 }"""
 
 
-async def test_an_observer_is_added_on_the_page_signs_in_by_code_and_is_offered_no_change(club):
+async def test_an_observer_is_added_on_the_page_signs_in_by_code_and_is_offered_no_change(club, console):
     name = await club.draft("ada@example.org")
     await club.town.organiser.open(unb64(name))
-    async with club.hands(f"/manage/#{name}/committee") as sue:
+    async with console.at(f"{name}/committee") as sue:
         page = sue.page
         await page.get_by_label("E-mail address").fill(OBSERVER)
         await page.get_by_label("Observer").check()

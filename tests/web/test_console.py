@@ -2,7 +2,6 @@
 
 import csv
 import itertools
-import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
@@ -10,12 +9,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.async_api import Page, Route
+from playwright.async_api import Route
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
 from tests.support.lists import CASES, A, B, workbook
 from tests.support.waiting import PATIENCE_S, until
+from tests.web.console import LOADED, Console, Hands, signed_in
 from tests.web.shots import SMALL, Pages, flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -23,34 +23,8 @@ pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 CHAIR = Question("Who shall chair?", "irv", ["=Ada", "Grace", "Katherine"], 3)
 DRAFT = ["about", "questions", "voters", "trustees", "dates", "try", "open"]
 PASSPHRASE = "four words nobody guesses"  # noqa: S105
-WITHIN = "(selector) => document.activeElement?.matches(selector)"
-NEVER_MS = 4_000_000_000_000
-MOST_TABS = 90
 
 numbers = itertools.count(1)
-
-
-class Hands:
-    """Somebody at a keyboard, without a mouse."""
-
-    def __init__(self, page: Page) -> None:
-        self.page = page
-
-    async def reach(self, selector: str) -> None:
-        await self.page.wait_for_selector(selector, state="attached")  # The page may still be working.
-        for _ in range(MOST_TABS):
-            if await self.page.evaluate(WITHIN, selector):
-                return
-            await self.page.keyboard.press("Tab")
-        raise AssertionError(f"the keyboard does not get to {selector}")
-
-    async def write(self, selector: str, text: str) -> None:
-        await self.reach(selector)
-        await self.page.keyboard.insert_text(text)
-
-    async def press(self, selector: str, key: str = "Enter") -> None:
-        await self.reach(selector)
-        await self.page.keyboard.press(key)
 
 
 class Club(Pages):
@@ -67,12 +41,9 @@ class Club(Pages):
 
     @asynccontextmanager
     async def hands(self, path: str, account: Any = None, **more: Any) -> AsyncIterator[Hands]:
-        """The organiser at a page, or somebody else of the committee."""
-        account = account or self.town.organiser_account
-        user = {"id": b64(account.id), "email": account.email, "roles": ["organiser"]}
-        login = {"access": account.api.bearer, "refresh": "", "user": user, "until": NEVER_MS}
-        async with self.at(path, script=f"sessionStorage.login ??= {json.dumps(json.dumps(login))}", **more) as page:
-            await page.wait_for_selector("h1:not(:has(+ .progress))")
+        """The organiser, or somebody else, in a browser of their own. The `console` fixture is much quicker."""
+        async with self.at(path, script=signed_in(account or self.town.organiser_account), **more) as page:
+            await page.wait_for_selector(LOADED)
             yield Hands(page)
 
 
@@ -81,12 +52,9 @@ def club(pages: Pages) -> Club:
     return Club(pages.town, pages.chromium)
 
 
-async def test_a_new_election_is_written_down_and_a_closed_tab_loses_nothing(club: Club) -> None:
-    async with club.hands("/manage/#new") as sue:
+async def test_a_new_election_is_written_down(club: Club, console: Console) -> None:
+    async with console.at("new") as sue:
         await sue.write("#title", "Board of the rowing club")
-        await sue.page.reload()
-        await sue.page.wait_for_selector("#title")
-        assert await sue.page.input_value("#title") == "Board of the rowing club"
         await sue.press("main button.main")
         await sue.page.wait_for_selector("#text-0")
         await sue.write("#text-0", "Who shall sit on the board?")
@@ -102,9 +70,9 @@ async def test_a_new_election_is_written_down_and_a_closed_tab_loses_nothing(clu
     assert (question["options"], question["rules"]) == (["Ada", "Grace", "Katherine"], {"seats": 2})
 
 
-async def test_voters_are_read_before_they_are_sent_and_can_be_mended(club: Club) -> None:
+async def test_voters_are_read_before_they_are_sent_and_can_be_mended(club: Club, console: Console) -> None:
     name = await club.draft()
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         await sue.write("#roll", "Ada <ada@example.org>\nnobody\ngrace@example.org\n-dot@example.org")
         assert "2 voters found" in await sue.page.inner_text("main")
         assert "No e-mail address" in await sue.page.inner_text(".refusals")
@@ -120,12 +88,14 @@ async def test_voters_are_read_before_they_are_sent_and_can_be_mended(club: Club
         assert (await club.town.organiser.election(unb64(name)))["roll_size"] == 1
 
 
-async def test_a_workbook_is_read_in_the_browser_and_its_columns_are_chosen_and_corrected(club: Club) -> None:
+async def test_a_workbook_is_read_in_the_browser_and_its_columns_are_chosen_and_corrected(
+    club: Club, console: Console
+) -> None:
     name = await club.draft()
     rows = [["Name", "E-mail", "Shares"], ["Ada", A, 12], ["Bo", B, 3]]
     files = {"old.xlsx": CASES["a damaged workbook"].data}
     files["members.xlsx"] = workbook(Members=rows, Notes=[[f"note {number}"] for number in range(12_000)])
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         for file, said in zip(files, ("cannot be read", "each person has: Shares"), strict=True):
             await sue.page.set_input_files("input[type=file]", {"name": file, "mimeType": "", "buffer": files[file]})
             await sue.page.wait_for_selector(f"text={said}")
@@ -146,14 +116,16 @@ async def test_a_workbook_is_read_in_the_browser_and_its_columns_are_chosen_and_
     assert {voter["email"]: voter["weight"] for voter in listed} == {A: 12, B: 4}
 
 
-async def test_a_draft_goes_on_on_another_computer_and_the_first_undoes_nothing(club: Club) -> None:
+async def test_a_draft_survives_a_reload_and_goes_on_on_another_computer(club: Club, console: Console) -> None:
     async with club.hands("/manage/#new") as tuesday:
         await tuesday.write("#title", "Begun on Tuesday")
+        await tuesday.page.reload()
+        assert await tuesday.page.input_value("#title") == "Begun on Tuesday"
         await tuesday.press("main button.main")
         await tuesday.write("#text-0", "Half a question")
         name = tuesday.page.url.partition("#")[2].partition("/")[0]
         await tuesday.page.wait_for_selector("text=are not saved yet")
-        async with club.hands(f"/manage/#{name}/about") as wednesday:
+        async with console.at(f"{name}/about") as wednesday:
             assert await wednesday.page.input_value("#title") == "Begun on Tuesday"
             await wednesday.page.fill("#title", "Finished on Wednesday")
             await wednesday.press("main button.main")
@@ -168,55 +140,59 @@ async def test_a_draft_goes_on_on_another_computer_and_the_first_undoes_nothing(
     assert (fields["title"], fields["questions"][0]["options"]) == ("Finished on Wednesday", ["Ada", "Grace"])
 
 
-async def test_a_far_closing_date_is_asked_about_and_any_address_leads_to_a_screen(club: Club) -> None:
+async def test_a_far_closing_date_is_asked_about_and_any_address_leads_to_a_screen(
+    club: Club, console: Console
+) -> None:
     name = await club.draft("ada@example.org")
     title = (await club.town.organiser.amend(unb64(name), {"closes_at": "2207-06-18T12:00:00Z"}))["title"]
     await club.town.caught_up()
-    async with club.hands(f"/manage/#{name}/constructor") as sue:
+    async with console.at(f"{name}/constructor") as sue:
         await sue.write("#typed", title)
         await sue.press("main .actions button.main")
         await sue.page.wait_for_selector("text=Please confirm that")
         await sue.page.get_by_label("close in the year 2207").check()
         await sue.press("main .actions button.main")
         await sue.page.wait_for_selector("h1:has-text('The vote is open')")
-        await sue.page.goto(f"{club.url}/manage/#{name}/result")
+        await sue.show(f"{name}/result")
         await sue.page.wait_for_selector("h1:has-text('The result')")
 
 
-async def test_a_slow_screen_does_not_cover_the_one_that_was_asked_for_after_it(club: Club) -> None:
+async def test_a_slow_screen_does_not_cover_the_one_that_was_asked_for_after_it(club: Club, console: Console) -> None:
     name = await club.draft("ada@example.org")
-    async with club.hands(f"/manage/#{name}/about") as sue:
+    async with console.at(f"{name}/about") as sue:
         held: list[Route] = []
         await sue.page.route("**/acts", lambda route: held.append(route), times=1)
         await sue.page.goto(f"{club.url}/manage/#{name}/committee")
         await until(lambda: bool(held))
-        await sue.page.goto(f"{club.url}/manage/#{name}/open")
+        await sue.show(f"{name}/open")
         await sue.page.wait_for_selector("#typed")
         async with sue.page.expect_request_finished(lambda request: request.url.endswith("/acts")):
             await held[0].continue_()
         await sue.write("#typed", "still here")
 
 
-async def test_more_keys_than_there_are_trustees_are_named_and_can_be_lowered(club: Club) -> None:
+async def test_more_keys_than_there_are_trustees_are_named_and_can_be_lowered(club: Club, console: Console) -> None:
     name = await club.draft("ada@example.org")
     await club.town.organiser.amend(unb64(name), {"k": 2})
     await club.town.organiser.invite_trustee(unb64(name), "only@example.org", "Only One")
     await club.town.caught_up()
-    async with club.hands(f"/manage/#{name}/trustees") as sue:
+    async with console.at(f"{name}/trustees") as sue:
         await sue.page.wait_for_selector("text=2 keys are needed, and fewer trustees are invited")
         await sue.page.select_option("#k", "1")
         await sue.page.wait_for_selector("text=One lost key would end this election")
     assert (await club.town.organiser.election(unb64(name)))["keys_needed"] == 1
 
 
-async def test_a_roll_above_8_mib_goes_in_pieces_and_goes_on_after_a_lost_network(club: Club, tmp_path: Path) -> None:
+async def test_a_roll_above_8_mib_goes_in_pieces_and_goes_on_after_a_lost_network(
+    club: Club, console: Console, tmp_path: Path
+) -> None:
     name, roll, pieces = await club.draft(), tmp_path / "roll.csv", itertools.count()
     roll.write_text("".join(f"member{number}@example.org;{'x' * 14_000}\n" for number in range(600)))
 
     async def only_the_first(route: Route) -> None:
         await (route.abort() if next(pieces) else route.continue_())
 
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         await sue.page.route("**/roll", only_the_first)
         await sue.page.set_input_files("input[type=file]", roll)
         await sue.page.wait_for_selector("text=600 voters found")
@@ -228,10 +204,12 @@ async def test_a_roll_above_8_mib_goes_in_pieces_and_goes_on_after_a_lost_networ
         await sue.page.wait_for_selector("text=The roll: 600 voters")
 
 
-async def test_the_vote_opens_when_its_name_is_typed_and_voters_can_be_reminded_at_once(club: Club) -> None:
+async def test_the_vote_opens_when_its_name_is_typed_and_voters_can_be_reminded_at_once(
+    club: Club, console: Console
+) -> None:
     name = await club.draft("late@example.org")
     title = (await club.town.organiser.election(unb64(name)))["title"]
-    async with club.hands(f"/manage/#{name}/open") as sue:
+    async with console.at(f"{name}/open") as sue:
         await sue.write("#typed", "something else")
         await sue.press("main .actions button.main")
         await sue.page.wait_for_selector("#typed-error")
@@ -260,8 +238,6 @@ async def hold_a_key(tess: Hands, folder: Path) -> None:
 
 
 async def sign_in(club: Club, somebody: Hands, email: str) -> None:
-    await somebody.page.add_init_script("sessionStorage.removeItem('login')")
-    await somebody.page.reload()
     await somebody.write("#email", email)
     await somebody.page.keyboard.press("Enter")
     await somebody.page.wait_for_selector("#code")
@@ -276,18 +252,21 @@ async def open_key(tess: Hands, folder: Path) -> None:
     await tess.press("main .actions button.main")
 
 
-async def test_a_trustee_holds_the_key_and_the_result_is_told_and_taken_along(club: Club, tmp_path: Path) -> None:
+async def test_a_trustee_holds_the_key_and_the_result_is_told_and_taken_along(
+    club: Club, console: Console, tmp_path: Path
+) -> None:
     """Both leave their pages open, and each sees what the other has done."""
     voter, email = await club.town.voter(), f"tess{next(numbers)}@example.org"
     name = await club.draft(voter.account.email)
     organiser, election = club.town.organiser, unb64(name)
     await organiser.invite_trustee(election, email, "Tess Teller")  # Through the API, it stays with blind signatures.
     await club.town.caught_up()
-    async with club.hands(f"/manage/#{name}/trustees") as sue, club.hands(f"/trustee/#{name}") as tess:
+    async with console.at(f"{name}/trustees") as sue, club.at(f"/trustee/#{name}") as page:
+        tess = Hands(page)
         await sue.page.wait_for_selector("text=trustees only keep the votes locked until the close")
         await sign_in(club, tess, email)
         await hold_a_key(tess, tmp_path)
-        await sue.page.goto(f"{club.url}/manage/#{name}/open")
+        await sue.show(f"{name}/open")
         await sue.page.click("form .notice.warn:has-text('One lost key would end this election') a")
         await organiser.open(election)
         await club.town.caught_up()
@@ -300,11 +279,11 @@ async def test_a_trustee_holds_the_key_and_the_result_is_told_and_taken_along(cl
         await tess.page.wait_for_selector("text=You are done")
     await organiser.wait_for(election, ["tallied"], PATIENCE_S)
     await club.town.caught_up()
-    await tell(club, name, tmp_path)
+    await tell(console, name, tmp_path)
 
 
-async def tell(club: Club, name: str, folder: Path) -> None:
-    async with club.hands(f"/manage/#{name}/results", accept_downloads=True) as sue:
+async def tell(console: Console, name: str, folder: Path) -> None:
+    async with console.at(f"{name}/results") as sue:
         assert "=Ada" in await sue.page.inner_text(".winner")
         assert await flaws(sue.page) == []
         async with sue.page.expect_download() as download:
@@ -317,20 +296,20 @@ async def tell(club: Club, name: str, folder: Path) -> None:
         await sue.page.wait_for_selector("text=The mails are on their way.")
 
 
-async def test_every_screen_of_a_draft_is_without_flaws_narrow_and_in_the_dark(club: Club) -> None:
+async def test_every_screen_of_a_draft_is_without_flaws_narrow_and_in_the_dark(club: Club, console: Console) -> None:
     name = await club.draft("ada@example.org")
     found: dict[str, Any] = {}
-    async with club.hands(f"/manage/#{name}/about", **SMALL, color_scheme="dark") as sue:
+    async with console.at() as sue:
+        await sue.page.set_viewport_size(SMALL["viewport"])
+        await sue.page.emulate_media(color_scheme="dark")
         for screen in DRAFT:
-            await sue.page.goto(f"{club.url}/manage/#{name}/{screen}")
+            await sue.show(f"{name}/{screen}")
             await sue.page.wait_for_selector(f"[aria-current=page][href$={screen}]", state="attached")
-            await sue.page.wait_for_load_state("networkidle")
             found[screen] = await flaws(sue.page)
     assert found == {screen: [] for screen in DRAFT}
 
 
-@pytest.mark.parametrize("place", ["/manage/#{}/results", "/e/#{}"])
-async def test_a_long_count_shows_how_far_it_is(club: Club, place: str) -> None:
+async def test_a_long_count_shows_how_far_it_is(club: Club, console: Console) -> None:
     name = await club.draft("ada@example.org")
     await club.town.organiser.open(unb64(name))
     await club.town.caught_up()
@@ -339,25 +318,28 @@ async def test_a_long_count_shows_how_far_it_is(club: Club, place: str) -> None:
         shown = await (await route.fetch()).json()
         await route.fulfill(json=shown | {"status": "published", "published": 8000, "opened": 2000})
 
-    async with club.hands("/manage/") as sue:
-        await sue.page.route(f"**/api/elections/{name}", counting)
-        await sue.page.goto(club.url + place.format(name))
-        await sue.page.wait_for_selector("progress[value='0.25']")
-        assert await flaws(sue.page) == []
-        await sue.page.unroute_all(behavior="ignoreErrors")
+    async with console.at() as sue, club.at("about:blank") as public:
+        for page, place in ((sue.page, f"/manage/#{name}/results"), (public, f"/e/#{name}")):
+            await page.route(f"**/api/elections/{name}", counting)
+            await page.goto(club.url + place)
+            await page.wait_for_selector("progress[value='0.25']")
+            assert await flaws(page) == []
+            await page.unroute_all(behavior="ignoreErrors")
     await club.town.organiser.cancel(unb64(name))
 
 
-async def test_the_organiser_sees_how_long_the_mail_takes_what_it_says_and_gets_a_test_mail(club: Club) -> None:
+async def test_the_organiser_sees_how_long_the_mail_takes_what_it_says_and_gets_a_test_mail(
+    club: Club, console: Console
+) -> None:
     name = await club.draft("ada@example.org")
 
     async def three_days(route: Route) -> None:
         await route.fulfill(json={"mails": 5000, "seconds": 259_600, "per_day": 1500, "paused": None})
 
-    async with club.hands(f"/manage/#{name}/dates") as sue:
+    async with console.at(f"{name}/dates") as sue:
         assert "Sending 1 invitation takes about 1 minute." in await sue.page.inner_text("main")
         await sue.page.route("**/mail/forecast", three_days)
-        await sue.page.reload()
+        await sue.show(f"{name}/dates")
         await sue.page.check("[name=closes_at][value=time]")
         await sue.page.fill("#closes_at", f"{datetime.now(UTC) + timedelta(days=4):%Y-%m-%dT%H:%M}")
         await sue.page.wait_for_selector(".notice.warn:has-text('5,000 invitations takes about 3 days')")
@@ -374,7 +356,9 @@ async def test_the_organiser_sees_how_long_the_mail_takes_what_it_says_and_gets_
     assert [letter["To"] for letter in club.town.letters(title)] == [club.town.organiser_account.email]
 
 
-async def test_the_console_says_how_many_mails_did_not_arrive_though_it_lists_only_some(club: Club) -> None:
+async def test_the_console_says_how_many_mails_did_not_arrive_though_it_lists_only_some(
+    club: Club, console: Console
+) -> None:
     name = await club.draft("ada@example.org")
     await club.town.organiser.open(unb64(name))
     await club.town.caught_up()
@@ -384,9 +368,9 @@ async def test_the_console_says_how_many_mails_did_not_arrive_though_it_lists_on
         counts = [{"kind": "invitation", "state": "bounced", "count": 200}]
         await route.fulfill(json={"counts": counts, "mail": lost if "bounced" in route.request.url else []})
 
-    async with club.hands(f"/manage/#{name}/live") as sue:
+    async with console.at() as sue:
         await sue.page.route("**/mail?*", many_lost)
-        await sue.page.reload()
+        await sue.show(f"{name}/live")
         await sue.page.wait_for_selector("text=200 mails did not arrive")
         assert "The first 50 of 200" in await sue.page.inner_text("main")
         await sue.page.press("button:has-text('Send again to all')", "Enter")

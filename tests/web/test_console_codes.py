@@ -6,7 +6,12 @@ import io
 
 import pytest
 
+from ballot.client.account import Account
+from ballot.client.api import Api
 from ballot.client.code_file import unseal_codes
+from ballot.client.voter import Voter
+from ballot.client.voting_code import sign_in_with_code
+from ballot.client.wallet import MemoryStore
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.client.trustee import Trustee
@@ -17,7 +22,7 @@ from tests.support.town import FRUIT
 from tests.web.shots import flaws
 from tests.web.test_console import PASSPHRASE, Club
 from tests.web.test_single_file import made
-from tests.web.test_voting_with_a_letter import vote
+from tests.world.keys import quick_ballot_key
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -58,7 +63,6 @@ async def give_file(page, file, passphrase=PASSPHRASE):
 async def make_file(page):
     await page.fill("#passphrase", PASSPHRASE)
     await page.fill("#again", PASSPHRASE)
-    assert await flaws(page) == []
     file = await saved(page, page.click("#prompt button.main"))
     await give_file(page, file)
     await page.wait_for_selector("text=Your code file is saved")
@@ -101,33 +105,43 @@ async def print_letters(page, selector):
     return await page.locator("#printed article").all_text_contents()
 
 
-async def test_with_codes_alone_no_request_names_a_member_and_a_deputy_goes_on_with_the_file(club, tmp_path):
+async def vote(town, name, link):
+    """With the link in a letter."""
+    store, api = MemoryStore(), Api(town.line)
+    await sign_in_with_code(api, link)
+    voter = Voter(Account(api, "", "", town.postbox.code), town.log(store=store), store, quick_ballot_key, code=link)
+    await town.vote(voter, await voter.fetch_election(unb64(name)))
+    await town.all_applied()
+
+
+async def test_with_codes_alone_no_request_names_a_member_and_a_deputy_goes_on_with_the_file(club, console, tmp_path):
     name, sent = await drafted(club), []
-    _, console = made(tmp_path, "manage", *(node.url for node in club.town.cluster.nodes))
+    _, single_file = made(tmp_path, "manage", *(node.url for node in club.town.cluster.nodes))
 
-    def listen(page):
-        page.on("request", lambda asked: sent.append(f"{asked.url} {asked.post_data}"))
-        return page
+    def listen(request):
+        sent.append(f"{request.url} {request.post_data}")
 
-    async with club.hands(f"{console.as_uri()}#{name}/voters") as sue:
-        page = listen(sue.page)
+    async with club.hands(f"{single_file.as_uri()}#{name}/voters") as sue:
+        page = sue.page
+        page.on("request", listen)
         file = await make_codes_for_the_list(page)
         await open_and_print_the_letters(page)
         first = await links(page)
     assert unseal_codes(file, PASSPHRASE).members[11].email == "quist11@example.org"
-    async with club.at(first["Zofia Quist3"], "phone") as phone:
-        await vote(phone)
+    await vote(club.town, name, first["Zofia Quist3"])
 
-    async with club.hands(f"/manage/#{name}/letters") as deputy:
-        page = listen(deputy.page)
+    async with console.at(f"{name}/letters") as deputy:
+        page = deputy.page
+        page.on("request", listen)
         await open_the_file_at_the_third_try(page, file)
         await remind_and_replace_a_code(page, first)
-        await add_a_late_voter_who_votes(club, page)
+        await vote(club.town, name, await add_a_late_voter(page))
         await show_a_notice_and_close(page)
         shown = await club.town.organiser.wait_for(unb64(name), ["tallied"], 60)
         await go(page, "results")
         await page.click(".notice:has-text('Now destroy the code file') a")
         await page.wait_for_selector("table >> text=Zofia Quistlate")
+        page.remove_listener("request", listen)
     assert (shown["roll_size"], shown["cast"], shown["codes_replaced"], shown["orders"]["number"]) == (13, 2, 1, 5)
     assert not [request for request in sent if any(word in request.lower() for word in ("quist", "oxbridge", "quay"))]
 
@@ -137,6 +151,8 @@ async def make_codes_for_the_list(page):
     await page.wait_for_selector("text=This list is read on this computer")
     assert await flaws(page) == []
     await send_list(page, LIST)
+    await page.wait_for_selector("#again")
+    assert await flaws(page) == []
     file = await make_file(page)
     await page.fill("#find", "quist11")
     await page.wait_for_selector(".roll .people li:only-child:has-text('7011 Zofia Quist11')")
@@ -177,15 +193,14 @@ async def remind_and_replace_a_code(page, first):
     assert "Zofia Quist0" in letter and (await links(page))["Zofia Quist0"] != first["Zofia Quist0"]
 
 
-async def add_a_late_voter_who_votes(club, page):
+async def add_a_late_voter(page):
+    """Returns the link in the letter."""
     await go(page, "voters")
     newer = await saved(page, send_list(page, LATE))
     assert unseal_codes(newer, PASSPHRASE).members[-1].name == "Zofia Quistlate"
     await page.click("text=Letters and lost codes")
     await page.wait_for_selector("text=Print 1 letter")
-    late = await links(page)
-    async with club.at(late["Zofia Quistlate"], "phone") as phone:
-        await vote(phone)
+    return (await links(page))["Zofia Quistlate"]
 
 
 async def show_a_notice_and_close(page):
@@ -204,9 +219,9 @@ def links_without(links, name):
     return {other: link for other, link in links.items() if other != name}
 
 
-async def test_letters_are_offered_for_just_the_members_without_an_address(club, tmp_path):
+async def test_letters_are_offered_for_just_the_members_without_an_address(club, console, tmp_path):
     name = await drafted(club)
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await send_list(page, LIST)
         await page.wait_for_selector("text=2 members have no e-mail address")
@@ -225,16 +240,12 @@ async def test_letters_are_offered_for_just_the_members_without_an_address(club,
         _, link = scanned(pdf)
         assert link == (await links(page))["Zofia Quist1"]
         await go(page, "open")
-        await page.reload()  # The opening by mail needs no file.
         await page.wait_for_selector("text=Sending 10 invitations takes")
-        await page.uncheck("[name=invites]")
-        await ask_to_open(page)
-        await page.wait_for_selector("text=Letters and lost codes")
-    async with club.at(link, "phone") as phone:
-        await vote(phone)
+    await club.town.organiser.open(unb64(name))
+    await vote(club.town, name, link)
 
 
-async def test_an_opening_that_is_not_what_was_shown_is_not_signed_and_a_corrected_member_keeps_the_code(club):
+async def test_an_opening_that_is_not_what_was_shown_is_not_signed_and_a_corrected_member_keeps_the_code(club, console):
     town, name = club.town, await drafted(club)
     tess = Trustee(await town.account(), town.log(), await asyncio.to_thread(rsa.generate, 3072))
     await town.organiser.invite_trustee(unb64(name), tess.account.email, "Tess")
@@ -242,7 +253,7 @@ async def test_an_opening_that_is_not_what_was_shown_is_not_signed_and_a_correct
     await tess.enrol(await tess.invitation(unb64(name)))
     (enrolled,) = (await town.organiser.trustees(unb64(name)))["invited"]
 
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await choose_way(page, "both")
         await page.wait_for_selector("#way summary >> text=With both")
@@ -303,9 +314,9 @@ async def no_forged_opening_is_signed(page):
     await page.unroute("**/opening")
 
 
-async def test_a_member_who_is_added_again_with_another_address_has_that_one_and_a_new_code(club):
+async def test_a_member_who_is_added_again_with_another_address_has_that_one_and_a_new_code(club, console):
     name, lines = await drafted(club), []
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await choose_way(page, "both")
         await page.wait_for_selector("#way summary >> text=With both")

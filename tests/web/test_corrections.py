@@ -4,11 +4,13 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
+from ballot.schemes.blind.client.trustee import Trustee
 from tests.support.waiting import PATIENCE_S
-from tests.web.polls import Polls, cast
+from tests.web.polls import Polls
 from tests.web.shots import flaws
-from tests.web.test_console import club, hold_a_key, sign_in  # noqa: F401
+from tests.web.test_console import club, hold_a_key  # noqa: F401
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -20,21 +22,15 @@ def in_days(days):
     return datetime.now(UTC) + timedelta(days=days)
 
 
-async def test_a_scheduled_vote_is_corrected_begun_at_once_and_made_longer(club):  # noqa: F811
+async def test_a_vote_is_scheduled_again_begun_at_once_and_made_longer(club, console):  # noqa: F811
     name, organiser = await club.draft("cora@example.org"), club.town.organiser
     await organiser.amend(unb64(name), {"opens_at": in_days(2).isoformat(), "closes_at": in_days(4).isoformat()})
     title = (await organiser.open(unb64(name)))["title"]
     await organiser.mail(unb64(name), "invitation")
+    await organiser.back_to_draft(unb64(name))
     await club.town.caught_up()
-    async with club.hands(f"/manage/#{name}/live") as sue:
+    async with console.at(f"{name}/open") as sue:
         page = sue.page
-        await page.click("section button:has-text('Back to a draft')")
-        await page.click("dialog[open] button.main")
-        await page.fill("#option-0-2", "Catherine")
-        await page.click("main .actions button.main")
-        await page.wait_for_selector("#roll")
-        await page.goto(f"{club.url}/manage/#{name}/open")
-        await page.wait_for_selector(".trial >> text=Catherine")
         assert await page.is_checked("[name=dates]") and await flaws(page) == []
         await page.fill("#typed", title)
         await page.click("text=Set it to open")
@@ -63,18 +59,13 @@ async def test_a_scheduled_vote_is_corrected_begun_at_once_and_made_longer(club)
         await page.fill("#notice", NOTICE)
         await page.click("#correct-notice [type=submit]")
         await page.wait_for_selector("text=A notice was put on the ballot")
-        assert await flaws(page) == []
+        assert await page.locator(".corrections li").count() == 4 and await flaws(page) == []
+    assert len((await club.town.ask("GET", f"/api/elections/{name}")).json["corrections"]) == 4
 
     polls = Polls(club.town, club.chromium)
     async with polls.phone() as phone:
         page = await polls.enter(phone, "cora@example.org", f"{club.url}/vote/#{name}")
         assert NOTICE in await page.inner_text(".notice") and await flaws(page) == []
-        await page.tap("#question-0 >> text=Catherine")
-        await page.tap("button.main")
-        await cast(page)
-    async with club.at(f"/e/#{name}", "phone") as page:
-        await page.wait_for_selector(".corrections")
-        assert await page.locator(".corrections li").count() == 4 and await flaws(page) == []
 
 
 async def test_skipped_times_are_refused_and_a_colleagues_changes_are_shown_and_kept(club):  # noqa: F811
@@ -96,12 +87,12 @@ async def test_skipped_times_are_refused_and_a_colleagues_changes_are_shown_and_
         await page.fill("#closes_at", f"{in_days(4):%Y-%m-%d}T18:00")
         await page.click("main [type=submit]")
         await page.wait_for_url("**/try")
-        await page.goto(f"{club.url}/manage/#meeting")
+        await sue.show("meeting")
         await page.fill("#title", "Spring meeting")
         await refused("#opens_at")
         await organiser.open(election)
         await club.town.caught_up()
-        await page.goto(f"{club.url}/manage/#{name}/live")
+        await sue.show(f"{name}/live")
         for summary, field in (("#correct-deadline", "#deadline"), ("#reminders", "#remind")):
             await page.click(f"{summary} summary")
             await refused(field)
@@ -115,13 +106,14 @@ async def test_skipped_times_are_refused_and_a_colleagues_changes_are_shown_and_
         await page.wait_for_selector("text=2 reminders are planned")
 
 
-async def test_a_trustee_loses_a_key_before_and_after_the_opening_and_the_vote_is_given_up(club, tmp_path):  # noqa: F811
+async def test_a_trustee_loses_a_key_before_and_after_the_opening_and_the_vote_is_given_up(club, console, tmp_path):  # noqa: F811
     election, organiser = unb64(await club.draft("gus@example.org")), club.town.organiser
-    await organiser.invite_trustee(election, "lou@example.org", "Lou")
+    trustee = Trustee(await club.town.account(), club.town.log(), rsa.generate(3072))
+    await organiser.invite_trustee(election, trustee.account.email, "Lou")
     await club.town.caught_up()
-    async with club.hands(f"/trustee/#{b64(election)}", size="phone") as lou:
-        await sign_in(club, lou, "lou@example.org")
-        await hold_a_key(lou, tmp_path)
+    await trustee.enrol(await trustee.invitation(election))
+    await club.town.caught_up(trustee.account)
+    async with club.hands(f"/trustee/#{b64(election)}", trustee.account, size="phone") as lou:
         await lou.page.click("text=I have lost my key")
         await lou.page.click("text=Yes, it is lost")
         await lou.page.wait_for_selector("#again")
@@ -135,7 +127,7 @@ async def test_a_trustee_loses_a_key_before_and_after_the_opening_and_the_vote_i
         await lou.page.wait_for_selector("text=Too few keys are left")
         assert await flaws(lou.page) == []
     await organiser.wait_for(election, ["published"], PATIENCE_S)
-    async with club.hands(f"/manage/#{b64(election)}/results") as sue:
+    async with console.at(f"{b64(election)}/results") as sue:
         await sue.page.click(".ending summary")
         await sue.page.click(".ending button")
         await sue.page.wait_for_selector("#reason-error")

@@ -8,6 +8,7 @@ import pytest
 from playwright.async_api import Page, expect
 
 from ballot.ledger.format.base64url import b64, unb64
+from tests.web.console import Console
 from tests.web.shots import SIZES, Pages, flaws
 from tests.web.test_console import Club
 
@@ -15,6 +16,11 @@ pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 SAVE = "main form .actions button.main"
 MOTION = {"text": "Buy a boat?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}
+LOOK_AT_ANOTHER_TAB = """() => {
+  Object.defineProperty(document, "hidden", { value: true, configurable: true });
+  document.dispatchEvent(new Event("visibilitychange"));
+  delete document.hidden;
+}"""
 
 
 @pytest.fixture(scope="module")
@@ -29,17 +35,19 @@ async def look(page: Page, name: str) -> None:
     assert await flaws(page) == []
 
 
-async def test_two_tabs_edit_one_draft_and_nobody_opens_what_they_have_not_read(club: Club) -> None:
+async def test_two_tabs_edit_one_draft_and_nobody_opens_what_they_have_not_read(club: Club, console: Console) -> None:
     name, organiser = await club.draft("ada@example.org"), club.town.organiser
-    async with club.hands(f"/manage/#{name}/questions") as hands:
-        first, second = hands.page, await hands.page.context.new_page()
-        await second.goto(first.url)
+    async with console.at(f"{name}/questions") as hands:
+        first, second = await hands.page.context.new_page(), hands.page
+        await first.goto(second.url)
+        await first.wait_for_selector("#option-0-0")
         await second.fill("#option-0-1", "Grace Hopper")
         await first.fill("#option-0-0", "Ada Lovelace")
         for page in (first, second):
             await page.click(SAVE)
             await page.wait_for_selector("#roll")
-            await page.go_back()
+        await first.go_back()
+        await hands.show(f"{name}/questions")
         await expect(second.locator("#option-0-0")).to_have_value("Ada Lovelace")
         await expect(second.locator("#option-0-1")).to_have_value("Grace Hopper")
 
@@ -72,26 +80,33 @@ async def test_two_tabs_edit_one_draft_and_nobody_opens_what_they_have_not_read(
     assert (await organiser.election(unb64(name)))["status"] == "draft"
 
 
-async def test_tabs_that_still_show_the_draft_learn_that_the_vote_is_open(club: Club) -> None:
+async def test_the_checklist_learns_that_the_vote_is_open(club: Club, console: Console) -> None:
     name = await club.draft("ada@example.org")
-    async with club.hands(f"/manage/#{name}/questions") as hands:
-        editor, checklist = hands.page, await hands.page.context.new_page()
-        await checklist.goto(f"{club.url}/manage/#{name}/open")
-        await checklist.wait_for_selector("#typed")
-        await editor.wait_for_selector("#option-0-0")
+    async with console.at(f"{name}/open") as sue:
+        await sue.page.wait_for_selector("#typed")
         await club.town.organiser.open(unb64(name))
-
-        await checklist.wait_for_url(f"**/#{name}/live")
-        await editor.fill("#option-0-0", "Ada Lovelace")
-        await editor.wait_for_selector("text=The vote is open already")
-        await look(editor, "edited-too-late")
+        await sue.page.wait_for_url(f"**/#{name}/live")
 
 
-async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_deleted(club: Club, tmp_path: Path) -> None:
+async def test_the_editor_learns_that_the_vote_is_open_when_it_saves_in_the_background(
+    club: Club, console: Console
+) -> None:
+    name = await club.draft("ada@example.org")
+    async with console.at(f"{name}/questions") as sue:
+        await club.town.organiser.open(unb64(name))
+        await sue.page.fill("#option-0-0", "Ada Lovelace")
+        await sue.page.evaluate(LOOK_AT_ANOTHER_TAB)
+        await sue.page.wait_for_selector("text=The vote is open already")
+        await look(sue.page, "edited-too-late")
+
+
+async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_deleted(
+    club: Club, console: Console, tmp_path: Path
+) -> None:
     question = {"text": "Who?", "method": "plurality", "options": ["Ada", "Bo"], "max_choices": 1}
     fields = {"title": "From last year", "questions": [question, MOTION], "closes_at": "2020-06-18T18:00:00Z"}
     file, statement = tmp_path / "election.json", "I have rowed for thirty years. " * 35
-    async with club.hands("/manage/") as hands:
+    async with console.at("") as hands:
         page = hands.page
         for text, outcome in (("name,email", "text=cannot be read as an election"), (json.dumps(fields), "#title")):
             file.write_text(text)
@@ -99,7 +114,8 @@ async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_delet
                 await page.click("text=Open an election file")
             await (await chooser.value).set_files(file)
             await page.wait_for_selector(outcome)
-            await look(page, f"file-{outcome[1:5]}")
+            if outcome != "#title":
+                await look(page, "file-refused")
         election = unb64(page.url.partition("#")[2].partition("/")[0])
         await page.click(SAVE)
         await page.click(".options .tools .quiet")
@@ -120,7 +136,7 @@ async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_delet
         first, second = (await club.town.organiser.election(election))["questions"]
         assert (first["about"][0]["text"], second["rules"]) == ("I row.\n\nI steer.", {"quorum": "1/4"})
 
-        await page.goto(f"{club.url}/manage/#{b64(election)}/about")
+        await hands.show(f"{b64(election)}/about")
         await page.click("text=Delete this draft")
         await page.click("dialog[open] button.danger")
         await page.wait_for_selector("text=Open an election file")
@@ -128,11 +144,11 @@ async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_delet
     assert (await club.town.organiser.election(election))["status"] == "cancelled"
 
 
-async def test_two_chairs_edit_one_meeting(club: Club) -> None:
+async def test_two_chairs_edit_one_meeting(club: Club, console: Console) -> None:
     chair, organiser = await club.town.organiser.call_meeting("Spring"), club.town.organiser
     vote = await chair.add_vote({"questions": [MOTION]})
     await club.town.caught_up()
-    async with club.hands(f"/manage/#{b64(chair.meeting)}/meeting") as hands:
+    async with console.at(f"{b64(chair.meeting)}/meeting") as hands:
         page = hands.page
         await page.fill("#title", "Spring meeting")
         await page.fill("#quorum", "50%")
@@ -143,7 +159,7 @@ async def test_two_chairs_edit_one_meeting(club: Club) -> None:
         await look(page, "meeting")
         await page.click(SAVE)
         await page.wait_for_selector("#roll")
-        await page.goto(f"{club.url}/manage/#{b64(chair.meeting)}/agenda")
+        await hands.show(f"{b64(chair.meeting)}/agenda")
         await page.click(".agenda .tools button")
         await page.fill("#text-0", "Buy two boats?")
         await organiser.amend(vote, {"questions": [MOTION | {"rules": {"needs": ">=2/3"}}]})

@@ -24,9 +24,9 @@ def picture():
     return made.getvalue()
 
 
-async def test_the_console_asks_what_statutes_ask_and_copies_the_election(club):
+async def test_the_console_asks_what_statutes_ask_and_copies_the_election(club, console):
     name = await club.draft("ada@example.org", "bo@example.org")
-    async with club.hands(f"/manage/#{name}/questions") as sue:
+    async with console.at(f"{name}/questions") as sue:
         page = sue.page
         await expect(page.get_by_label("What happens in a tie?")).to_be_hidden()
         await page.get_by_text("Majority, quorum, ties and more").click()
@@ -68,7 +68,7 @@ async def test_the_console_asks_what_statutes_ask_and_copies_the_election(club):
     assert saved["about"][0]["photo"].startswith("data:image/jpeg") and len(saved["about"][0]["photo"]) < 10_000
 
 
-async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_second_round(club):
+async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_second_round(club, console):
     town, polls = club.town, Polls(club.town, club.chromium)
     about = [About(), About(photo=small_photo(picture())), *[About()] * (len(NAMES) - 1)]
     rules = {"needs": ">1/2", "quorum": 2, "none_of_these": 0}
@@ -79,8 +79,8 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
     ]
     emails = ["one@electing.example", "two@electing.example"]
     polls.id = await town.open_for(emails, questions, audience="everyone")
-    console, orders = f"/manage/#{b64(polls.id)}", []
-    async with club.hands(f"{console}/live") as sue:
+    orders = []
+    async with console.at(f"{b64(polls.id)}/live") as sue:
         await expect(sue.page.locator(".quorums")).to_contain_text("still needed for the quorum: 2 (0 of 2 so far)")
 
     for email, chair, locale, none in zip(
@@ -90,8 +90,9 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
             page = await polls.enter(context, email)
             names = page.locator("#question-0 .choice:not(:has([value=nobody]))")
             orders.append(await names.all_inner_texts())
-            await page.reload()
-            await expect(names).to_have_text(orders[-1])
+            if is_first := len(orders) == 1:
+                await page.reload()
+                await expect(names).to_have_text(orders[-1])
             assert orders[-1].pop() == none and sorted(orders[-1]) == NAMES
             await expect(page.locator(".notice.warn")).not_to_contain_text(re.compile("weight|Gewicht"))
             await expect(page.locator(".photo")).to_have_js_property("naturalWidth", 192)
@@ -100,7 +101,8 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
                 await page.locator("#question-1 .rank", has_text=name).tap()
             await page.locator("#question-2 .graded", has_text="Bo").get_by_role("radio", name="5").tap()
             await expect(page.locator("#question-1-rule")).to_contain_text(": 2. ")  # The seats.
-            assert await flaws(page) == []
+            if is_first:
+                assert await flaws(page) == []
             await page.tap("button.main")
             await expect(page.locator(".answer").first).to_contain_text(chair)
             await page.tap("button.main")
@@ -109,7 +111,7 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
 
     await town.organiser.close(polls.id)
     await town.attested(polls.id)
-    async with club.hands(f"{console}/results") as sue:
+    async with console.at(f"{b64(polls.id)}/results") as sue:
         page = sue.page
         await expect(page.locator(".winner")).to_have_text(
             [

@@ -4,6 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.support.lists import A
+from tests.web.console import Console
 from tests.web.shots import Pages, flaws
 from tests.web.test_console import Club
 
@@ -12,10 +13,10 @@ pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 LIST = f"Name;Street;E-mail;Votes\nBo Holt;Ring 1;;120\nBo Holt;Weg 9;;85\nAda Berg;Ring 3;{A};50\nJumla;;;255"
 
 
-async def test_a_total_is_left_out_and_namesakes_are_kept_apart(pages: Pages) -> None:
+async def test_a_total_is_left_out_and_namesakes_are_kept_apart(pages: Pages, console: Console) -> None:
     club = Club(pages.town, pages.chromium)
     name = await club.draft()
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await page.fill("#roll", f"Name;E-mail\nAda Berg;{A}\nBo Holt bo@example.org")
         await expect(page.locator(".refusals")).to_contain_text("The address is not in the same column")

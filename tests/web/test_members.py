@@ -9,9 +9,11 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from tests.support.lists import ROLLS, A, B
 from tests.support.town import FRUIT
+from tests.web.console import Console
 from tests.web.polls import HARBOUR, Polls, cast, choose
 from tests.web.shots import flaws
 from tests.web.test_console import Club
+from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -24,13 +26,8 @@ KEPT = """() => new Promise((done) => indexedDB.databases().then(([{ name }]) =>
 """The fields of all records in the browser's store."""
 
 
-@pytest.fixture(scope="module")
-def club(polls: Polls) -> Club:
-    return Club(polls.town, polls.chromium)
-
-
-async def test_a_clubs_list_is_read_searched_filtered_and_corrected(club: Club) -> None:
-    async with club.hands(f"/manage/#{await club.draft()}/voters") as sue:
+async def test_a_clubs_list_is_read_searched_filtered_and_corrected(club: Club, console: Console) -> None:
+    async with console.at(f"{await club.draft()}/voters") as sue:
         page, people = sue.page, sue.page.locator(".people li")
         await page.set_input_files("input[type=file]", ROLLS / "rowing-club.csv")
         await expect(page.locator("section.card")).to_contain_text("60 voters found")
@@ -54,9 +51,9 @@ async def test_a_clubs_list_is_read_searched_filtered_and_corrected(club: Club) 
         await expect(page.locator("#off").get_by_role("button", name="Cancel")).to_be_focused()
 
 
-async def test_the_page_asks_for_the_decimal_mark_and_shows_what_it_added_up(club: Club) -> None:
+async def test_the_page_asks_for_the_decimal_mark_and_shows_what_it_added_up(club: Club, console: Console) -> None:
     name = await club.draft()
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         await sue.write("#roll", f"Flat;Owner;E-mail;Votes\n1;Ada;{A};1,250\n2;Bo;{B};3\n3;Ada;{A};1,250")
         await sue.page.select_option("#list-decimal", "comma")
         await expect(sue.page.locator(".refusals")).to_contain_text(f"Ada {A} (2.5 votes)")
@@ -68,7 +65,8 @@ async def test_the_page_asks_for_the_decimal_mark_and_shows_what_it_added_up(clu
     }
 
 
-async def test_two_members_vote_on_one_phone_and_both_are_on_the_list(polls: Polls, club: Club) -> None:
+async def test_two_members_vote_on_one_phone_and_both_are_on_the_list(club: Club, console: Console) -> None:
+    polls = Polls(club.town, club.chromium)
     email, organiser = "the.smiths@example.org", polls.town.organiser
     election = await organiser.draft("Annual vote", [FRUIT, HARBOUR], audience="everyone")
     smiths = [
@@ -95,7 +93,7 @@ async def test_two_members_vote_on_one_phone_and_both_are_on_the_list(polls: Pol
         await expect(page.locator("h1")).to_have_text("You have already voted")
         await expect(page.locator("text=Save my receipt")).to_have_count(0)
     assert await polls.town.cast_count(election) == 2
-    async with club.hands(f"/manage/#{b64(election)}/attendance") as sue:
+    async with console.at(f"{b64(election)}/attendance") as sue:
         await expect(sue.page.locator("tbody tr")).to_contain_text(["Ida Smith", "Jonas Smith"])
         await expect(sue.page.locator(".lead")).to_contain_text("2 of 3 took part")
         assert await flaws(sue.page) == []

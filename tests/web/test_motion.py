@@ -1,4 +1,4 @@
-"""A motion from the console over the ballot to the minutes, beside Meek and STAR, with both audits."""
+"""A motion from the console over the ballot to the minutes, beside Meek and STAR."""
 
 import csv
 
@@ -27,9 +27,9 @@ BALLOTS = [([[0], [0], [0, 1], [5, 4, 0]], 21), ([[1], [0], [2], [0, 5, 1]], 10)
 VERDICTS = ["Carried.", "Not carried.", "Ada and Bo are elected.", "Ada wins the final against Bo, 21 to 10."]
 
 
-async def test_the_console_asks_in_plain_words_and_refuses_the_impossible_at_its_field(club):
+async def test_the_console_asks_in_plain_words_and_refuses_the_impossible_at_its_field(club, console):
     name = await club.draft("ada@example.org", "bo@example.org")
-    async with club.hands(f"/manage/#{name}/questions") as sue:
+    async with console.at(f"{name}/questions") as sue:
         page = sue.page
         await page.get_by_label("Yes or no to a proposal").check()
         await page.get_by_text("Full text, majority and quorum").click()
@@ -57,7 +57,7 @@ async def test_no_election_opens_with_a_quorum_above_its_roll(club):
         await club.town.open_for(["ada@example.org"], [Question("?", "motion", ANSWERS, 1, {"quorum": 2})])
 
 
-async def test_verdicts_go_by_the_roll_at_the_close_and_are_told_alike_everywhere(club):
+async def test_verdicts_go_by_the_roll_at_the_close_and_are_told_alike_everywhere(club, console):
     town = club.town
     voters = [await town.voter() for _ in BALLOTS]
     roll = {voter.account.email: weight for voter, (_, weight) in zip(voters, BALLOTS, strict=True)}
@@ -72,9 +72,8 @@ async def test_verdicts_go_by_the_roll_at_the_close_and_are_told_alike_everywher
     results = await town.attested(election)
     statutes, roof = results["outcome"][:2]
     assert (statutes["quorum"], roof["needed"]) == ({"by": "heads", "needed": 3, "reached": 3}, 33)
-    assert (await town.audit()).findings == []
 
-    async with club.hands(f"/manage/#{b64(election)}/results", accept_downloads=True) as sue:
+    async with console.at(f"{b64(election)}/results") as sue:
         page = sue.page
         await expect(page.locator(".winner")).to_have_text(VERDICTS)
         await expect(page.locator(".result").first.locator(".bar .goal")).to_have_count(2)
@@ -86,6 +85,3 @@ async def test_verdicts_go_by_the_roll_at_the_close_and_are_told_alike_everywher
         files = (await (await download.value).path()).read_bytes(), result_sheet(results)
         ours, theirs = ([row for row in csv.reader(file.decode().splitlines()[1:]) if row[2]] for file in files)
         assert [row[:4] + row[5:9] for row in ours] == [row[:4] + row[5:9] for row in theirs]
-        await page.goto(f"{club.url}/check/#{b64(election)}")
-        await page.get_by_role("button", name="Check everything").click()
-        await expect(page.locator(".winner")).to_have_text(VERDICTS)

@@ -15,7 +15,6 @@ from tests.cluster.test_meetings import motion
 from tests.support.town import refusal
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.test_chair import add_vote, cast, look, save_vote
-from tests.web.test_console import club as club
 from tests.web.test_console_codes import go
 from tests.web.test_meeting import RECORDED, arrive, sign_in, vote
 from tests.world.paper import batch
@@ -84,7 +83,7 @@ async def test_members_see_who_voted_how_after_the_count_and_strangers_never(pag
         await page.click("text=Review")
         await page.click("text=Cast my vote")
         await page.wait_for_selector(".recorded")
-        assert [url for url in loaded if "/lib/mixnet/vot" in url or "/lib/blind/vot" in url] == []
+        assert [url for url in loaded if "/mixnet/vot" in url or "/blind/vot" in url] == []
         await town.organiser.close(election)
         assert await refusal(names(election)) == "NotPublished"
         assert not any(b"answers" in entry.public for entry in await town.entries() if election in entry.public)
@@ -127,14 +126,14 @@ async def raise_hand_and_close(town, vote, member):
     await town.organiser.wait_for(vote, ["tallied"], PATIENCE_S)
 
 
-async def test_a_meeting_votes_by_name_and_once_in_secret(pages, club, tmp_path):
+async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_path):
     town = pages.town
     chair = await town.organiser.call_meeting("Owners' meeting")
     roof = await chair.add_vote(motion("Shall the roof be mended?"))
     ann, *others = await listed(town, chair.meeting, weight=[12.5, 30, 7.25, 4])
     bo, cy, di = (Attendee(voter, chair.meeting) for voter in others)
     name = b64(chair.meeting)
-    async with club.hands(f"/manage/#{name}/room") as sue, pages.at(f"/meeting/#{name}", "phone") as phone:
+    async with console.at(f"{name}/room") as sue, pages.at(f"/meeting/#{name}", "phone") as phone:
         page = sue.page
         await page.wait_for_selector("text=Most votes could be told from their weights")
         await look(page, "suggested")

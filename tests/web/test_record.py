@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
+from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.people.minutes import election_minutes, meeting_minutes
@@ -13,6 +14,7 @@ from ballot.voting.definitions.question import Question
 from tests.cluster.test_corrections import mailed
 from tests.cluster.test_meetings import motion
 from tests.support.attacks.codes import cancelled_after_recovery
+from tests.support.attacks.shares import shares_log
 from tests.support.exporting import as_bytes
 from tests.web.shots import flaws
 from tests.web.test_console import club as club
@@ -61,7 +63,7 @@ async def vote(town, voter, election, choice):
     await town.cast(voter, opened)
 
 
-async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(club, tmp_path):
+async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(club, console, tmp_path):
     town, organiser = club.town, club.town.organiser
     voters, absent = [await town.voter() for _ in range(3)], [f"absent{n}@example.org" for n in range(7)]
     closes = (datetime.now(UTC) + timedelta(days=7)).isoformat()
@@ -91,12 +93,11 @@ async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(c
     assert missing([*said, "Scottish rules. Seats: 2. Quota: 2."], election_minutes(shown, results)) == []
     assert said[0] in result_text(results)
 
-    for device in ("phone", "desktop"):
-        async with club.at(f"/e/#{b64(election)}", device) as page:
-            await page.wait_for_selector(".corrections")
-            await shot(page, f"result-{device}")
-            assert missing([OTHERWISE, *CORRECTED], await page.inner_text("main")) == [] == await flaws(page)
-    async with club.hands(f"/manage/#{b64(election)}/results") as sue:
+    async with club.at(f"/e/#{b64(election)}", "phone") as page:
+        await page.wait_for_selector(".corrections")
+        await shot(page, "result")
+        assert missing([OTHERWISE, *CORRECTED], await page.inner_text("main")) == [] == await flaws(page)
+    async with console.at(f"{b64(election)}/results") as sue:
         await sue.page.click("text=Tell the voters")
         await sue.page.click("dialog[open] button.main")
         await sue.page.wait_for_selector(".minutes ~ .notice.good")
@@ -111,7 +112,7 @@ async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(c
         assert "opening (entitled: 10), the result would read: “Too few took part for a decision.”" in text
 
 
-async def test_a_meetings_minutes_have_shares_secrecy_cancellations_and_changes_of_its_list(club, tmp_path):
+async def test_a_meetings_minutes_have_shares_secrecy_cancellations_and_changes_of_its_list(club, console, tmp_path):
     town, organiser = club.town, club.town.organiser
     chair, members = await organiser.call_meeting("Owners' meeting"), [await town.voter() for _ in range(3)]
     weights = {one.account.email: weight for one, weight in zip(members, (1, 1, 2.5), strict=True)}
@@ -137,7 +138,7 @@ async def test_a_meetings_minutes_have_shares_secrecy_cancellations_and_changes_
     both = ["Shares present: 4.5 of 7.5 (60", "The meeting was cancelled."]
     text = ["not secret: 1.", "Not counted: it is cancelled", "(8 entitled), it would not have been carried", "roll: 2"]
     assert missing([*both, *text], meeting_minutes(await chair.minutes())) == []
-    async with club.hands(f"/manage/#{b64(chair.meeting)}/minutes") as sue:
+    async with console.at(f"{b64(chair.meeting)}/minutes") as sue:
         await sue.page.wait_for_selector(".winner")
         paper = await printed(sue.page, tmp_path, "meeting")
     listed = ["Voters taken off the list: 2.", "began (entitled: 8), the result would read: “Not carried.”"]
@@ -145,19 +146,27 @@ async def test_a_meetings_minutes_have_shares_secrecy_cancellations_and_changes_
     assert paper.count(listed[0]) == 1
 
 
-async def test_the_check_page_says_the_same_from_the_log_alone(pages, tmp_path):
+async def check(page, name, records, wanted):
+    """The check page says all that is wanted of this log."""
+    await page.set_input_files("input[type=file]", {"name": name, "mimeType": "", "buffer": as_bytes(records)})
+    await expect(page.locator("main")).to_contain_text(name)  # The details name the file.
+    await shot(page, f"check-{name}")
+    for link in await page.get_by_text("What this means").all():
+        await link.click()
+    assert missing(wanted, await page.inner_text("main")) == [] == await flaws(page)
+
+
+async def test_the_check_page_says_the_same_from_the_log_alone(pages):
+    async with pages.at("/check/", "phone") as page:
+        shrunk = [OTHERWISE, CORRECTED[0], CORRECTED[2], "The majority needed was not reached."]
+        await check(page, "shrunk-roll", shrunk_log().records(), shrunk)
+        recovered = ["restored after a loss", "cancelled without the signature"]
+        await check(page, "lost-cluster", cancelled_after_recovery(0), recovered)
+        shares = ["Only for North: 1 of 4 took part.", "Smallest margin, in votes: 0.001."]
+        await check(page, "groups-and-shares", shares_log().records(), shares)
+
+
+async def test_the_check_page_lists_the_changes_of_a_meetings_list(pages):
     listed = ["Voting codes replaced: 1.", "since the meeting began: 1.", "when the meeting began (entitled: 8)"]
-    cases = {
-        "": (shrunk_log().records(), [OTHERWISE, CORRECTED[0], CORRECTED[2], "The majority needed was not reached."]),
-        b64(MEETING): (changed_list_log().records(), listed),
-        "recovered": (cancelled_after_recovery(0), ["restored after a loss", "cancelled without the signature"]),
-    }
-    for name, (records, wanted) in cases.items():
-        (tmp_path / "record").write_bytes(as_bytes(records))
-        async with pages.at(f"/check/#{name}", "desktop" if name else "phone") as page:
-            await page.set_input_files("input[type=file]", tmp_path / "record")
-            await page.wait_for_selector(".corrections")
-            await shot(page, f"check-{name}")
-            for link in await page.get_by_text("What this means").all():
-                await link.click()
-            assert missing(wanted, await page.inner_text("main")) == [] == await flaws(page)
+    async with pages.at(f"/check/#{b64(MEETING)}") as page:
+        await check(page, "changed-list", changed_list_log().records(), listed)

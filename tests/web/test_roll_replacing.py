@@ -23,12 +23,12 @@ def address(name):
     return f"{name.split()[0].lower()}@club.example"
 
 
-async def test_this_years_list_replaces_last_years_and_a_spouse_is_added(club):
+async def test_this_years_list_replaces_last_years_and_a_spouse_is_added(club, console):
     name, organiser = await club.draft(), club.town.organiser
     await organiser.upload_roll(unb64(name), [RollMember(name=one, email=address(one)) for one in LAST_YEAR])
     await club.town.caught_up()
     lines = [f"{one};{address(one)}" for one in (*LAST_YEAR[1:5], "Ida Berg", "Jo Sand")]
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await sue.write("#roll", "\n".join(["Name;E-mail", "Ada Berg;ada@new.example", *lines]))
         await expect(page.locator(".comparison summary")).to_have_text(["New: 2", "Changed: 1", "Not in your list: 3"])
@@ -55,14 +55,14 @@ async def test_this_years_list_replaces_last_years_and_a_spouse_is_added(club):
     assert roll == {one: address(one) for one in kept} | dict.fromkeys(("Ada Berg", "Joon Berg"), "ada@new.example")
 
 
-async def test_a_member_with_a_proxy_is_named_and_does_not_stop_the_rest_of_the_list(club):
+async def test_a_member_with_a_proxy_is_named_and_does_not_stop_the_rest_of_the_list(club, console):
     name, organiser = await club.draft(), club.town.organiser
     await organiser.amend(unb64(name), {"proxies": 1})
     await organiser.upload_roll(unb64(name), [RollMember(name=one, email=address(one)) for one in LAST_YEAR])
     await club.town.caught_up()
     await organiser.proxies(unb64(name)).record("Ada Berg", "Bo Lind")
     await club.town.caught_up()
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         lines = [f"{one};{address(one)}" for one in LAST_YEAR[3:]]
         await sue.page.fill("#roll", "\n".join(["Name;E-mail", "Bo Lind;bo@new.example", *lines]))
         for member in LAST_YEAR[:2]:
@@ -72,9 +72,9 @@ async def test_a_member_with_a_proxy_is_named_and_does_not_stop_the_rest_of_the_
         await sue.page.wait_for_selector("text=Taken off: 1.")
 
 
-async def test_with_codes_alone_the_code_file_is_compared_and_corrected(club):
+async def test_with_codes_alone_the_code_file_is_compared_and_corrected(club, console):
     name = await drafted(club)
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await choose_way(page, "code")
         await expect(page.locator("#way summary")).not_to_contain_text("By e-mail")

@@ -1,4 +1,4 @@
-"""Groups and shares on the pages: the console before the opening, the ballot, and the result counted again."""
+"""Groups and shares on the pages: the console before the opening, the ballot, and the result."""
 
 from decimal import Decimal
 
@@ -18,26 +18,26 @@ HALF = {"quorum": "1/2", "quorum_by": "weight"}
 QUESTIONS = [Question(text, "plurality", ["Ada", "Bo"], 1, HALF) for text in ("Delegate?", "Chair?")]
 
 
-async def test_a_voter_gets_the_questions_of_the_group_and_is_told_that_the_share_shows(club):
+async def test_a_voter_gets_the_questions_of_the_group_and_is_told_that_the_share_shows(club, console):
     town, emails = club.town, [f"flat{number}@shares.example.org" for number in (1, 2)]
     election = await town.organiser.draft("Owners", QUESTIONS, audience="everyone")
     owners = zip(emails, (Decimal("8.1255"), 3), ("South", "North"), strict=True)
     await town.organiser.upload_roll(election, [RollMember(email=a, weight=w, group=g) for a, w, g in owners])
     await town.caught_up()
     name = b64(election)
-    async with club.hands(f"/manage/#{name}/voters") as sue:
+    async with console.at(f"{name}/voters") as sue:
         await sue.page.get_by_role("link", name="Choose who may answer each").click()
         await sue.page.get_by_label("North").first.check()
         assert await flaws(sue.page) == []
         await sue.page.click("form .button.main")
         await sue.page.wait_for_selector(".roll .people")
-        await sue.page.goto(f"{club.url}/manage/#{name}/try")
+        await sue.show(f"{name}/try")
         await expect(sue.page.locator(".trial .only")).to_have_text("Only for North:")
         await sue.page.get_by_text("Let colleagues try it too").click()
         await sue.page.fill("#colleagues", "colleague@shares.example.org")
         await sue.page.get_by_role("button", name="Send the trial").click()
         await expect(sue.page.get_by_text("The trial is open")).to_be_visible()
-        await sue.page.goto(f"{club.url}/manage/#{name}/open")
+        await sue.show(f"{name}/open")
         await expect(sue.page.get_by_text("2 voters have that in common with nobody")).to_be_visible()
     await town.organiser.open(election)
     await town.caught_up()
@@ -53,7 +53,7 @@ async def test_a_voter_gets_the_questions_of_the_group_and_is_told_that_the_shar
         await page.click("button.main")
         await cast(page)
 
-    async with club.hands(f"/manage/#{name}/live") as sue:
+    async with console.at(f"{name}/live") as sue:
         said = [
             "Only for North:",
             "still needed for the quorum: 1.5 (0 of 1.5 so far)",
@@ -62,8 +62,6 @@ async def test_a_voter_gets_the_questions_of_the_group_and_is_told_that_the_shar
         await expect(sue.page.locator(".quorums p")).to_contain_text(said)
 
     await town.counted(election)
-    async with club.at(f"/check/#{name}") as page:
-        await page.get_by_role("button", name="Check everything").click()
-        await expect(page.locator(".winner").last).to_contain_text("Bo wins with 8.1255 votes")
-        await expect(page.get_by_text("Only for North: 0 of 1 took part.")).to_be_visible()
-        await expect(page.locator(".trust")).to_contain_text("Smallest margin, in votes: 1.5.")
+    async with console.at(f"{name}/results") as sue:
+        await expect(sue.page.locator(".winner").last).to_contain_text("Bo wins with 8.1255 votes")
+        await expect(sue.page.locator("main")).to_contain_text("Only for North: 0 of 1 took part.")

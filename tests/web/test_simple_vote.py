@@ -9,6 +9,7 @@ from playwright.async_api import Page, Route, expect
 from ballot.ledger.format.base64url import unb64
 from tests.support.town import PASSWORD, Town
 from tests.support.waiting import until
+from tests.web.console import Console
 from tests.web.shots import SMALL, flaws
 from tests.web.test_console import Club
 from tests.web.test_console import club as club
@@ -16,7 +17,7 @@ from tests.web.test_signin import sign_in
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
-FORM = "/manage/#new/start"
+FORM = "new/start"
 
 
 async def look(page: Page, name: str) -> None:
@@ -42,7 +43,7 @@ async def lose_the_answer(page: Page, pattern: str) -> None:
 
 async def test_lost_answers_a_reload_and_double_taps_leave_one_election_and_one_invitation_each(club: Club) -> None:
     voters, question = ["ann@lost.example", "bo@lost.example"], "Shall we buy a new piano?"
-    async with club.hands(FORM, size="phone") as sue:
+    async with club.hands(f"/manage/#{FORM}", size="phone") as sue:
         page = sue.page
         await page.fill("#text-0", "Shall we buy a piano?")
         await page.fill("#roll", f"Name;E-mail;Shares\nAnn;{voters[0]};3\nBo;{voters[1]};4\nCy;cy@;1")
@@ -72,10 +73,12 @@ async def test_lost_answers_a_reload_and_double_taps_leave_one_election_and_one_
     assert [len(club.town.letters(to=voter)) for voter in voters] == [1, 1]
 
 
-async def test_starting_points_and_the_full_editor_lose_no_typing(club: Club) -> None:
+async def test_starting_points_and_the_full_editor_lose_no_typing(club: Club, console: Console) -> None:
     members = {"name": "members.csv", "mimeType": "", "buffer": b"E-mail\nann@kept.example\nbo@kept.example\n"}
-    async with club.hands(FORM, **SMALL, color_scheme="dark") as sue:
+    async with console.at(FORM) as sue:
         page = sue.page
+        await page.set_viewport_size(SMALL["viewport"])
+        await page.emulate_media(color_scheme="dark")
         await look(page, "empty")
         await sue.write("#text-0", "Who conducts?")
         await page.set_input_files("input[type=file]", members)
@@ -100,9 +103,9 @@ async def test_starting_points_and_the_full_editor_lose_no_typing(club: Club) ->
     assert draft["personal_links"]
 
 
-async def test_a_list_with_weights_and_a_meeting_take_over_what_was_typed(club: Club) -> None:
+async def test_a_list_with_weights_and_a_meeting_take_over_what_was_typed(club: Club, console: Console) -> None:
     members, question = "E-mail;Votes\nann@weights.example;3\nbo@weights.example;4", "Shall we mend the roof?"
-    async with club.hands(FORM) as sue:
+    async with console.at(FORM) as sue:
         page = sue.page
 
         async def fill_in() -> None:
@@ -121,14 +124,14 @@ async def test_a_list_with_weights_and_a_meeting_take_over_what_was_typed(club: 
         await press(page, "Go on")
         election = await add_the_voters()
 
-        await page.goto(club.url + FORM)
+        await sue.show(FORM)
         await fill_in()
         await page.get_by_role("link", name="Meeting", exact=True).click()
         await expect(page.locator("main")).to_contain_text("What you have typed is kept")
         await page.fill("#title", "Owners' meeting")
         await press(page, "Save and go on")
         meeting = await add_the_voters()
-        await page.goto(f"{club.url}/manage/#{meeting}/agenda")
+        await sue.show(f"{meeting}/agenda")
         await expect(page.locator("#text-0")).to_have_value(question)
         await page.click("main .actions button.main")
         await expect(page.locator(".agenda h2")).to_have_text([question])

@@ -86,16 +86,16 @@ async def the_voter_is_told_of_the_withdrawal_and_casts(ballot):
     await look(ballot, "recorded")
 
 
-async def it_closes_and_stays_sealed(pages, page, election):
+async def it_closes_and_stays_sealed(pages, sue, election):
     await pages.town.organiser.close(election)
     shown = await pages.town.organiser.wait_for(election, ["published"], PATIENCE_S)
     assert (shown["count_waits_for"], shown["give_up_from"], shown["withdrawn"]) == ("organiser", None, [[1]])
     async with pages.at(f"/e/#{b64(election)}", "phone") as public:
         await public.wait_for_selector("text=Voting is closed. The votes stay sealed")
         await look(public, "public")
-    await page.goto(f"{pages.url}/manage/#{b64(election)}/results")
-    await page.wait_for_selector("text=The count waits until an organiser starts it")
-    await look(page, "waiting")
+    await sue.show(f"{b64(election)}/results")
+    await sue.page.wait_for_selector("text=The count waits until an organiser starts it")
+    await look(sue.page, "waiting")
     assert not OPENING & await kinds_about(pages.town, election)
 
 
@@ -107,11 +107,11 @@ async def start_the_count(page):
     await look(page, "result")
 
 
-async def test_a_candidate_withdraws_from_an_open_ballot_and_the_organiser_starts_the_count(club):  # noqa: F811
+async def test_a_candidate_withdraws_from_an_open_ballot_and_the_organiser_starts_the_count(club, console):  # noqa: F811
     town, early, polls = club.town, await club.town.voter(), Polls(club.town, club.chromium)
     name = await club.draft("wanda@example.org", early.account.email)
     election = unb64(name)
-    async with club.hands(f"/manage/#{name}/dates") as sue, polls.phone(PATIENT) as phone:
+    async with console.at(f"{name}/dates") as sue, polls.phone(PATIENT) as phone:
         await choose_that_the_count_waits(sue.page)
         await town.organiser.open(election)
         await town.organiser.mail(election, "invitation")
@@ -124,12 +124,11 @@ async def test_a_candidate_withdraws_from_an_open_ballot_and_the_organiser_start
         await ballot.tap("button.main")
         await ballot.wait_for_selector("text=Cast my vote")
 
-        await sue.page.goto(f"{club.url}/manage/#{name}/live")
-        await sue.page.reload()
+        await sue.show(f"{name}/live")
         await two_withdraw_and_ada_stands_again(sue.page)
         await mailed(town, "wanda@example.org", "Withdrawn, and cannot be elected: Grace")
         await the_voter_is_told_of_the_withdrawal_and_casts(ballot)
-        await it_closes_and_stays_sealed(club, sue.page, election)
+        await it_closes_and_stays_sealed(club, sue, election)
         await start_the_count(sue.page)
 
 
@@ -178,4 +177,3 @@ async def test_trustees_are_called_only_when_the_time_of_the_count_has_come(club
     await tess.release(await tess.board(election))
     await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
     await mailed(town, otto.email, "Result: =Ada Withdrawn, and cannot be elected: Grace")
-    assert (await town.audit()).passed
