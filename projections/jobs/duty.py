@@ -130,8 +130,10 @@ class Duty(ABC, Generic[R]):
             self._news.set()
 
     async def _pause(self) -> None:
+        """All duties pause until the same moment, so that an idle process wakes up once for all of them."""
+        now = asyncio.get_running_loop().time()
         with suppress(TimeoutError):
-            async with asyncio.timeout(POLL_S):
+            async with asyncio.timeout_at((round(now / POLL_S) + 1) * POLL_S):
                 await self._news.wait()
         self._news.clear()
 
