@@ -3,7 +3,7 @@
 // Prints one line a vector with a salt of 48 bytes: its name, and whether all of it agrees.
 
 import { readFileSync } from "node:fs";
-import { blind, unblind } from "../../web/lib/blind/signatures.mjs";
+import { blind, unblind } from "../../web/schemes/blind/signatures.mjs";
 import { inverse } from "../../web/lib/cryptography/numbers.mjs";
 import { equal, toBigInt, unhex } from "../../web/lib/format/bytes.mjs";
 

@@ -28,7 +28,7 @@ def test_a_sealed_voting_file_leads_to_the_same_secrets() -> None:
 
 
 KEEPSAKE = """
-import { open, seal } from "./web/lib/blind/keepsake.mjs";
+import { open, seal } from "./web/schemes/blind/keepsake.mjs";
 const [eid, other] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
 const { code, data } = await seal("the file, Größe 1", eid);
 const typed = code.toLowerCase().replaceAll("-", " ").replaceAll("0", "o").replaceAll("1", "l");
@@ -59,7 +59,7 @@ WORDS = "four words nobody guesses"
 KEY_FILE = f"""
 import {{ readKeyFile, writeKeyFile }} from "./web/lib/cryptography/keyfile.mjs";
 import {{ newKey }} from "./web/lib/cryptography/keys.mjs";
-import {{ fingerprint }} from "./web/lib/blind/trustee.mjs";
+import {{ fingerprint }} from "./web/schemes/blind/trustee.mjs";
 const text = await writeKeyFile(await newKey(3072), "{WORDS}");
 console.log(JSON.stringify([text, fingerprint(await readKeyFile(text, "{WORDS}"))]));
 for (const [file, words] of [[text, "other words"], ["-----BEGIN OPENSSH PRIVATE KEY-----", ""], ["Dear Tess", ""]])

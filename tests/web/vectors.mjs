@@ -5,8 +5,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { audit } from "../../web/lib/audit/run.mjs";
-import { ballotFlaws, parseBallot } from "../../web/lib/blind/ballot.mjs";
-import { Context, openWithKeys, openWithSeed } from "../../web/lib/blind/envelope.mjs";
+import { ballotFlaws, parseBallot } from "../../web/schemes/blind/ballot.mjs";
+import { Context, openWithKeys, openWithSeed } from "../../web/schemes/blind/envelope.mjs";
 import { countQuestion, drawLot } from "../../web/lib/counting/index.mjs";
 import { isSound } from "../../web/lib/cryptography/ed25519.mjs";
 import { longLivedFlaw, oneUseFlaw } from "../../web/lib/cryptography/keycheck.mjs";

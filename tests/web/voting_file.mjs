@@ -1,7 +1,7 @@
 // A voting file, sealed for another device, leads to the same secrets there. Prints one line: whether it does.
 
-import { open, seal } from "../../web/lib/blind/keepsake.mjs";
-import { readFile, votingFile } from "../../web/lib/blind/wallet.mjs";
+import { open, seal } from "../../web/schemes/blind/keepsake.mjs";
+import { readFile, votingFile } from "../../web/schemes/blind/wallet.mjs";
 import { BALLOT_BITS, newKey } from "../../web/lib/cryptography/keys.mjs";
 import { equal, utf8 } from "../../web/lib/format/bytes.mjs";
 

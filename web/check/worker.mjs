@@ -8,14 +8,14 @@ import { send } from "/lib/client/nodes.mjs";
 import { outcomesOf } from "/lib/counting/outcome.mjs";
 import { concat, fromUtf8 } from "/lib/format/bytes.mjs";
 import { ExportError, readExport } from "/lib/format/export.mjs";
-import { workerPool } from "/lib/mixnet/worker-pool.mjs";
+import { workerPool } from "/lib/parallel/worker-pool.mjs";
 import { poolSize, runOnAll } from "./pool.mjs";
 import { start } from "./start.mjs";
 
 const TOLD_MS = 250;
 const PATIENCE_MS = 3_600_000;
 
-const runner = workerPool(() => start("../lib/mixnet/worker.mjs"), poolSize());
+const runner = workerPool(() => start("../schemes/mixnet/worker.mjs"), poolSize());
 
 let state = null;
 let toldAt = 0;

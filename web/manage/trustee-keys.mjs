@@ -11,7 +11,7 @@ import { Stopped } from "./codes/prompt.mjs";
 import { keep, kept } from "./keep.mjs";
 
 /**
- * @import { Fingerprint, Progress } from "../lib/mixnet/trustee/key-making.mjs"
+ * @import { Fingerprint, Progress } from "../schemes/mixnet/trustee/key-making.mjs"
  * @typedef {{progress: Progress, fingerprints: Fingerprint[], fault: string}} Known
  * @typedef {{id: string, scheme?: string}} Election
  */
@@ -22,7 +22,7 @@ const TURNS = ["enrol", "deal", "confirm", "shuffle", "shares"];
 /** @param {{scheme?: string}} election */
 export const isMixnet = ({ scheme }) => scheme === "mixnet";
 
-const keyMaking = () => import("../lib/mixnet/trustee/key-making.mjs");
+const keyMaking = () => import("../schemes/mixnet/trustee/key-making.mjs");
 
 /** @param {Fingerprint[]} fingerprints */
 const recordOf = (fingerprints) => `compared:${fingerprints.map(({ text }) => text).sort()}`;

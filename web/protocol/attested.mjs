@@ -1,3 +1,3 @@
 export { ATTESTED as HANDLERS, isFound, requireBoard, takeCount } from "../lib/audit/earlier.mjs";
 export { unheard } from "../lib/audit/recount.mjs";
-export { areTheNodes } from "../lib/blind/audit/keys.mjs";
+export { areTheNodes } from "../schemes/blind/audit/keys.mjs";

@@ -1,1 +1,1 @@
-export { ballotFlaws, contextOf, judgeClaim, openBallot, parseBallot } from "../lib/blind/ballot.mjs";
+export { ballotFlaws, contextOf, judgeClaim, openBallot, parseBallot } from "../schemes/blind/ballot.mjs";

@@ -1,2 +1,2 @@
 export { BALLOTS as HANDLERS } from "../lib/audit/earlier.mjs";
-export { findMinted, noCredentialIsCastAndClaimed as finish } from "../lib/blind/audit/casting.mjs";
+export { findMinted, noCredentialIsCastAndClaimed as finish } from "../schemes/blind/audit/casting.mjs";

@@ -1,2 +1,2 @@
-export { BlindError, blind, unblind } from "../lib/blind/signatures.mjs";
+export { BlindError, blind, unblind } from "../schemes/blind/signatures.mjs";
 export { random } from "../lib/format/bytes.mjs";

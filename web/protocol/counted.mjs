@@ -1,1 +1,1 @@
-export { countedAnswers } from "../lib/blind/counted.mjs";
+export { countedAnswers } from "../schemes/blind/counted.mjs";

@@ -1,1 +1,1 @@
-export { Context, openWithKeys, openWithSeed, parseEnvelope, seal } from "../lib/blind/envelope.mjs";
+export { Context, openWithKeys, openWithSeed, parseEnvelope, seal } from "../schemes/blind/envelope.mjs";

@@ -1,1 +1,1 @@
-export { KeepsakeError, open, seal } from "../lib/blind/keepsake.mjs";
+export { KeepsakeError, open, seal } from "../schemes/blind/keepsake.mjs";

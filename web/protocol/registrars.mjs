@@ -1,1 +1,1 @@
-export { groupOf, leadOf, registrarFor, signerOf } from "../lib/blind/registrars.mjs";
+export { groupOf, leadOf, registrarFor, signerOf } from "../schemes/blind/registrars.mjs";

@@ -1,2 +1,2 @@
 export { allMembers, electorates, isOnRoll, rollLeaf, voterIn, votersOf } from "../lib/audit/roll.mjs";
-export { registrarOf } from "../lib/blind/audit/casting.mjs";
+export { registrarOf } from "../schemes/blind/audit/casting.mjs";

@@ -1,1 +1,1 @@
-export { enrolKey, fingerprint, releaseKey, wholeBoard } from "../lib/blind/trustee.mjs";
+export { enrolKey, fingerprint, releaseKey, wholeBoard } from "../schemes/blind/trustee.mjs";

@@ -1,1 +1,1 @@
-export { Voter } from "../lib/blind/voter.mjs";
+export { Voter } from "../schemes/blind/voter.mjs";

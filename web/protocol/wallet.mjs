@@ -1,1 +1,1 @@
-export { readFile, receiptFile, votingFile, WalletError } from "../lib/blind/wallet.mjs";
+export { readFile, receiptFile, votingFile, WalletError } from "../schemes/blind/wallet.mjs";

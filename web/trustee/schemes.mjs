@@ -1,7 +1,7 @@
 // @ts-check
 // What a trustee has to do depends on the ballot scheme, so each scheme with trustees has a folder here.
 
-import { schemeOf } from "../lib/scheme/definition.mjs";
+import { schemeOf } from "../schemes/definitions.mjs";
 
 /**
  * Gives the election or the meeting's list, and the screen. Throws Error("stranger") for who is no trustee of it.
@@ -12,10 +12,10 @@ import { schemeOf } from "../lib/scheme/definition.mjs";
 
 /** @type {Record<string, () => Promise<{openDuties: OpenDuties}>>} */
 const SCHEMES = {
-  blind: () => import("./blind/index.mjs"),
-  mixnet: () => import("./mixnet/index.mjs"),
+  blind: () => import("../schemes/blind/ui/trustee/index.mjs"),
+  mixnet: () => import("../schemes/mixnet/ui/trustee/index.mjs"),
   // A meeting of named votes has trustees only for its secret ones.
-  open: () => import("./blind/index.mjs"),
+  open: () => import("../schemes/blind/ui/trustee/index.mjs"),
 };
 
 /** @type {OpenDuties} */

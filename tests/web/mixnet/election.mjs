@@ -3,10 +3,10 @@
 import { signingKey } from "../../../web/lib/cryptography/signing.mjs";
 import { unhex, unsigned, utf8 } from "../../../web/lib/format/bytes.mjs";
 import { frameHash } from "../../../web/lib/format/frame.mjs";
-import { encryptBallot } from "../../../web/lib/mixnet/ballot.mjs";
-import { hashToScalar } from "../../../web/lib/mixnet/group.mjs";
-import { checkKeys } from "../../../web/lib/mixnet/keys.mjs";
-import { TrusteeKey } from "../../../web/lib/mixnet/trustee-key.mjs";
+import { encryptBallot } from "../../../web/schemes/mixnet/ballot.mjs";
+import { hashToScalar } from "../../../web/schemes/mixnet/group.mjs";
+import { checkKeys } from "../../../web/schemes/mixnet/keys.mjs";
+import { TrusteeKey } from "../../../web/schemes/mixnet/trustee-key.mjs";
 
 /** The servers and the trustees, from their seeds. */
 export async function holdersOf(keys, election, [ofServers, ...ofTrustees]) {

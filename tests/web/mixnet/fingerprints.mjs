@@ -5,7 +5,7 @@
 
 import { readFileSync } from "node:fs";
 import { unhex } from "../../../web/lib/format/bytes.mjs";
-import { ownFingerprint } from "../../../web/lib/mixnet/trustee/key-making.mjs";
+import { ownFingerprint } from "../../../web/schemes/mixnet/trustee/key-making.mjs";
 
 for (const progress of JSON.parse(readFileSync(0, "utf8"))) {
   const found = await ownFingerprint(progress, unhex(process.argv[2])).catch(({ fault }) => fault);

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { unhex } from "../../../web/lib/format/bytes.mjs";
 import { ExportReader } from "../../../web/lib/format/export.mjs";
-import { AuditedLog } from "../../../web/lib/mixnet/trustee/audited-log.mjs";
+import { AuditedLog } from "../../../web/schemes/mixnet/trustee/audited-log.mjs";
 
 const [file, genesis, ...followed] = process.argv.slice(2);
 const data = new Uint8Array(readFileSync(file));

@@ -5,9 +5,9 @@
 import { readFileSync } from "node:fs";
 import { memoryStore } from "../../../web/lib/client/store.mjs";
 import { unbase64url, unhex } from "../../../web/lib/format/bytes.mjs";
-import { AuditedLog } from "../../../web/lib/mixnet/trustee/audited-log.mjs";
-import { Counter } from "../../../web/lib/mixnet/trustee/counter.mjs";
-import { TrusteeKey } from "../../../web/lib/mixnet/trustee-key.mjs";
+import { AuditedLog } from "../../../web/schemes/mixnet/trustee/audited-log.mjs";
+import { Counter } from "../../../web/schemes/mixnet/trustee/counter.mjs";
+import { TrusteeKey } from "../../../web/schemes/mixnet/trustee-key.mjs";
 
 const [file, genesis, election, seed, ...followed] = process.argv.slice(2);
 const key = await TrusteeKey.derive({ scope: unbase64url(election), seed: unhex(seed) });

@@ -1,4 +1,4 @@
-// Holds web/lib/mixnet/ against the mix-net's vectors: node vectors.mjs FOLDER
+// Holds web/schemes/mixnet/ against the mix-net's vectors: node vectors.mjs FOLDER
 //
 // Prints one line a file: its name, how many cases agree, and those that do not. Valid cases are also made again, byte
 // for byte, and the others must be refused with the fault that they name.
@@ -10,20 +10,20 @@ import { sha256 } from "../../../web/lib/cryptography/sha256.mjs";
 import { isSigned, signingKey } from "../../../web/lib/cryptography/signing.mjs";
 import { readQuestion } from "../../../web/lib/definitions/definition.mjs";
 import { hex, u32, unhex, utf8 } from "../../../web/lib/format/bytes.mjs";
-import { castMessage, encryptBallot } from "../../../web/lib/mixnet/ballot.mjs";
-import { ballotFaults } from "../../../web/lib/mixnet/ballot-check.mjs";
-import { Count } from "../../../web/lib/mixnet/count.mjs";
-import * as group from "../../../web/lib/mixnet/group.mjs";
-import { checkKeys, complaintMessage, fingerprint } from "../../../web/lib/mixnet/keys.mjs";
-import { widthOf } from "../../../web/lib/mixnet/limits.mjs";
-import { checkPart, PART_LENGTH, signParts } from "../../../web/lib/mixnet/parts.mjs";
-import { decodePlaintext, encodePlaintext } from "../../../web/lib/mixnet/plaintext.mjs";
-import { checkShares, makeShares } from "../../../web/lib/mixnet/shares.mjs";
-import { shuffleList } from "../../../web/lib/mixnet/shuffle.mjs";
-import { checkShuffle } from "../../../web/lib/mixnet/shuffle-check.mjs";
-import { generator } from "../../../web/lib/mixnet/shuffle-statement.mjs";
-import { TrusteeKey } from "../../../web/lib/mixnet/trustee-key.mjs";
-import { inThisThread } from "../../../web/lib/mixnet/work.mjs";
+import { castMessage, encryptBallot } from "../../../web/schemes/mixnet/ballot.mjs";
+import { ballotFaults } from "../../../web/schemes/mixnet/ballot-check.mjs";
+import { Count } from "../../../web/schemes/mixnet/count.mjs";
+import * as group from "../../../web/schemes/mixnet/group.mjs";
+import { checkKeys, complaintMessage, fingerprint } from "../../../web/schemes/mixnet/keys.mjs";
+import { widthOf } from "../../../web/schemes/mixnet/limits.mjs";
+import { checkPart, PART_LENGTH, signParts } from "../../../web/schemes/mixnet/parts.mjs";
+import { decodePlaintext, encodePlaintext } from "../../../web/schemes/mixnet/plaintext.mjs";
+import { checkShares, makeShares } from "../../../web/schemes/mixnet/shares.mjs";
+import { shuffleList } from "../../../web/schemes/mixnet/shuffle.mjs";
+import { checkShuffle } from "../../../web/schemes/mixnet/shuffle-check.mjs";
+import { generator } from "../../../web/schemes/mixnet/shuffle-statement.mjs";
+import { TrusteeKey } from "../../../web/schemes/mixnet/trustee-key.mjs";
+import { inThisThread } from "../../../web/lib/parallel/work.mjs";
 import { holdersOf } from "./election.mjs";
 
 const [folder] = process.argv.slice(2);

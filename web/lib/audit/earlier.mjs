@@ -1,8 +1,8 @@
 // The names that /protocol/ published before the audit had a rule book. Nothing of ours uses them.
 
-import { aMajorityAttestedTheBoard } from "../blind/audit/board.mjs";
-import { aLateVoterHasARegistrar, aVoterWithACodeSignsTheRequest } from "../blind/audit/casting.mjs";
-import { rowsOf } from "../blind/audit/tables.mjs";
+import { aMajorityAttestedTheBoard } from "../../schemes/blind/audit/board.mjs";
+import { aLateVoterHasARegistrar, aVoterWithACodeSignsTheRequest } from "../../schemes/blind/audit/casting.mjs";
+import { rowsOf } from "../../schemes/blind/audit/tables.mjs";
 import { equal, hex, unhex } from "../format/bytes.mjs";
 import { ensure, ensureSigned, holds, Violation } from "./book.mjs";
 import * as checks from "./checks.mjs";

@@ -83,7 +83,7 @@ export class AuditState {
   waiting = [];
   /** The records that are being read. */
   records = new Lookahead([]);
-  /** @type {import("../mixnet/work.mjs").Work} Where the checks run that are too long to be jobs. */
+  /** @type {import("../parallel/work.mjs").Work} Where the checks run that are too long to be jobs. */
   work = {};
 
   /** @param {string} [only] The id in hex of the one election or meeting to check in full. */

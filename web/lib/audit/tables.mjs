@@ -8,7 +8,7 @@ import { NO_ORDER } from "../format/orders.mjs";
 
 /**
  * @import { SchemeAudit } from "../scheme/audit.mjs"
- * @import { Definition } from "../scheme/definition.mjs"
+ * @import { Definition } from "../../schemes/definitions.mjs"
  * @import { Act, Correction } from "./history.mjs"
  * @import { Status } from "./life-cycle.mjs"
  * @import { Voter } from "./roll.mjs"

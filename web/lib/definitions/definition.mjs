@@ -6,7 +6,7 @@ import { MOST_POINTS } from "../counting/limits.mjs";
 import { isSound } from "../cryptography/ed25519.mjs";
 import { unhex } from "../format/bytes.mjs";
 import { NEWER } from "../format/newer.mjs";
-import { SCHEMES, schemeOf } from "../scheme/definition.mjs";
+import { SCHEMES, schemeOf } from "../../schemes/definitions.mjs";
 import { DefinitionError, demand, hasExactly, isHex, isInt, isObject, isText, MAX_NAME } from "./checking.mjs";
 import { DocumentError, decode } from "./document.mjs";
 import { isShown, OTHER, textsFit, writeInFlaw } from "./names.mjs";

@@ -10,7 +10,7 @@ import { DocumentError, decode, encode } from "../definitions/document.mjs";
 import { textsFit } from "../definitions/names.mjs";
 
 /**
- * @import { Definition } from "../scheme/definition.mjs"
+ * @import { Definition } from "../../schemes/definitions.mjs"
  * @typedef {(number | string)[]} Answer
  * @typedef {{answers: {answer: Answer, ballots: number}[], spoilt: number}} QuestionCount
  * @typedef {{voters: string[], weight: number, group: string, questions: QuestionCount[]}} Batch

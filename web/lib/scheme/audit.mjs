@@ -1,9 +1,9 @@
 // @ts-check
 // What a ballot scheme gives an audit. Its events are always known; its rules are loaded once the log needs them.
 
-import * as blind from "../blind/events.mjs";
-import * as mixnet from "../mixnet/events.mjs";
-import * as open from "../open/events.mjs";
+import * as blind from "../../schemes/blind/events.mjs";
+import * as mixnet from "../../schemes/mixnet/events.mjs";
+import * as open from "../../schemes/open/events.mjs";
 
 /**
  * @import { Step, Topic } from "../audit/book.mjs"
@@ -31,9 +31,9 @@ import * as open from "../open/events.mjs";
 
 /** @type {Record<string, {kinds: object, load: () => Promise<{AUDIT: SchemeAudit}>}>} */
 const SCHEMES = {
-  blind: { kinds: blind.KINDS, load: () => import("../blind/audit/index.mjs") },
-  mixnet: { kinds: mixnet.KINDS, load: () => import("../mixnet/audit/index.mjs") },
-  open: { kinds: open.KINDS, load: () => import("../open/audit/index.mjs") },
+  blind: { kinds: blind.KINDS, load: () => import("../../schemes/blind/audit/index.mjs") },
+  mixnet: { kinds: mixnet.KINDS, load: () => import("../../schemes/mixnet/audit/index.mjs") },
+  open: { kinds: open.KINDS, load: () => import("../../schemes/open/audit/index.mjs") },
 };
 export const SCHEME_KINDS = { ...blind.KINDS, ...mixnet.KINDS, ...open.KINDS };
 export const SCHEME_LIFE_CYCLE = { ...blind.LIFE_CYCLE, ...mixnet.LIFE_CYCLE, ...open.LIFE_CYCLE };

@@ -4,7 +4,7 @@
 import { DefinitionError } from "../definitions/checking.mjs";
 import { fromUtf8, unbase64url } from "../format/bytes.mjs";
 import { NEWER } from "../format/newer.mjs";
-import { schemeOf } from "./definition.mjs";
+import { schemeOf } from "../../schemes/definitions.mjs";
 
 /**
  * @import { Log } from "../client/log.mjs"
@@ -36,9 +36,9 @@ import { schemeOf } from "./definition.mjs";
 
 /** @type {Record<string, () => Promise<{VOTING: SchemeVoting}>>} */
 const SCHEMES = {
-  blind: () => import("../blind/voting.mjs"),
-  mixnet: () => import("../mixnet/voting.mjs"),
-  open: () => import("../open/voting.mjs"),
+  blind: () => import("../../schemes/blind/voting.mjs"),
+  mixnet: () => import("../../schemes/mixnet/voting.mjs"),
+  open: () => import("../../schemes/open/voting.mjs"),
 };
 
 /** The scheme that a document names. `believe` decides whether the document is right. @param {Uint8Array} definition */

@@ -7,7 +7,7 @@ import { decode, encode } from "../../lib/definitions/document.mjs";
 import { base64url, compare, equal, hex, unbase64url, unhex } from "../../lib/format/bytes.mjs";
 import { frameHash, keyHash } from "../../lib/format/frame.mjs";
 import { Tree } from "../../lib/format/merkle.mjs";
-import { SCHEMES, schemeOf, weightClassesOf } from "../../lib/scheme/definition.mjs";
+import { SCHEMES, schemeOf, weightClassesOf } from "../../schemes/definitions.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { asWritten, choice, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
@@ -56,7 +56,7 @@ export async function openSigned(desk, shown) {
 
 /** Those of a mix-net's keys, computed from the very definition that is signed. Throws Stopped. */
 async function fingerprintsIn({ id }, definition) {
-  const { fingerprintsInDefinition } = await import("../../lib/mixnet/trustee/key-making.mjs");
+  const { fingerprintsInDefinition } = await import("../../schemes/mixnet/trustee/key-making.mjs");
   const fingerprints = await fingerprintsInDefinition(id, definition);
   if (!fingerprints.length) throw new Stopped(`${t("codes.unlike.trustees")} ${t("codes.unsigned")}`);
   return fingerprints;

@@ -4,7 +4,7 @@
 import { readDefinition } from "../../lib/definitions/definition.mjs";
 import { base64url, unbase64url } from "../../lib/format/bytes.mjs";
 import { paperDigest } from "../../lib/format/paper.mjs";
-import { weightClassesOf } from "../../lib/scheme/definition.mjs";
+import { weightClassesOf } from "../../schemes/definitions.mjs";
 import { api } from "../../ui/api.mjs";
 import { act } from "../codes/acts.mjs";
 import { named } from "../codes/names.mjs";

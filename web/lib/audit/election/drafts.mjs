@@ -4,7 +4,7 @@
 import { DocumentError, decode, encode } from "../../definitions/document.mjs";
 import { equal, hex } from "../../format/bytes.mjs";
 import { frameHash } from "../../format/frame.mjs";
-import { SCHEMES, schemeOf } from "../../scheme/definition.mjs";
+import { SCHEMES, schemeOf } from "../../../schemes/definitions.mjs";
 import { ensure } from "../book.mjs";
 import { Election, NO_BYTES } from "../tables.mjs";
 import { definitionIn } from "./opening.mjs";

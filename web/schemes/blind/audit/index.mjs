@@ -1,0 +1,22 @@
+// @ts-check
+// What an audit checks of an election with blind signatures.
+
+import { isBlindSignature } from "../../../lib/cryptography/rsa.mjs";
+import { ballotFlaws, openBallot } from "../ballot.mjs";
+import { BOARD } from "./board.mjs";
+import { CASTING } from "./casting.mjs";
+import { COUNT, requireUncountable } from "./count.mjs";
+import { KEYS } from "./keys.mjs";
+import { recount } from "./recount.mjs";
+import { rowsOf } from "./tables.mjs";
+
+/** @type {import("../../../lib/scheme/audit.mjs").SchemeAudit} */
+export const AUDIT = {
+  topics: [KEYS, CASTING, BOARD, COUNT],
+  jobs: { signature: isBlindSignature, ballot: ballotFlaws, open: openBallot },
+  ballots: (election) => rowsOf(election).board.ballots,
+  recount,
+  requireUncountable,
+  unused: (election) => rowsOf(election).credentials.claimed.size,
+  awaits: (election, node) => election.isAttested && !rowsOf(election).board.attestations.has(node),
+};

@@ -1,0 +1,19 @@
+// @ts-check
+// What an audit checks of a mix-net election (section 13).
+
+import { CASTING } from "./casting.mjs";
+import { CEREMONY } from "./ceremony.mjs";
+import { OPENING, requireUncountable } from "./opening.mjs";
+import { recount, rejectedSteps } from "./recount.mjs";
+import { STEPS } from "./steps.mjs";
+import { openingOf } from "./tables.mjs";
+
+/** @type {import("../../../lib/scheme/audit.mjs").SchemeAudit} */
+export const AUDIT = {
+  topics: [CEREMONY, OPENING, CASTING, STEPS],
+  jobs: {},
+  ballots: (election) => (election.publishedAt ? openingOf(election).casts.map(({ ballot }) => ballot) : []),
+  recount,
+  requireUncountable,
+  rejectedSteps,
+};

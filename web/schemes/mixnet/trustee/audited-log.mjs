@@ -1,0 +1,159 @@
+// @ts-check
+// The log as a trustee sees it: audited from its first entry on, and followed as it grows. It is read as it
+// arrives, and other elections are forgotten when they are over.
+
+import { ChainCheck } from "../../../lib/audit/chain.mjs";
+import { runHere } from "../../../lib/audit/checks.mjs";
+import { leftASeatOpen } from "../../../lib/audit/election/opening.mjs";
+import { FINISHED } from "../../../lib/audit/life-cycle.mjs";
+import { readRecords } from "../../../lib/audit/run.mjs";
+import { AuditState } from "../../../lib/audit/state.mjs";
+import { NoAnswer } from "../../../lib/client/nodes.mjs";
+import { demand } from "../../../lib/client/reader.mjs";
+import { hex, unbase64url } from "../../../lib/format/bytes.mjs";
+import { ExportError, ExportReader } from "../../../lib/format/export.mjs";
+import { unpack } from "../../../lib/format/msgpack.mjs";
+
+/**
+ * @import { Level } from "../../../lib/audit/life-cycle.mjs"
+ * @import { Account } from "../../../lib/client/account.mjs"
+ * @import { Log } from "../../../lib/client/log.mjs"
+ * @import { Work } from "../../../lib/parallel/work.mjs"
+ */
+
+const SILENCE_MS = 20_000;
+/** Ballots are checked faster the more there are at once. */
+const BATCH_BYTES = 2 << 20;
+
+/** A void entry of another election must not stop this count, so only what concerns it or the whole log is kept. */
+class TrusteeState extends AuditState {
+  fault = "";
+  /** @type {Map<number, Uint8Array>} The public parts of the entries that are being read. */
+  reading = new Map();
+
+  /** @param {Level} level @param {string} name @param {number} index */
+  find(level, name, index) {
+    if (level === "structure" || level === "chain" || this.#concerns(index)) this.fault ||= `${name}, entry ${index}`;
+  }
+
+  /** What later entries say about a forgotten election is void here, and concerns no other. */
+  forgetOthers() {
+    for (const [id, election] of this.elections) {
+      const isOver = FINISHED.includes(election.status);
+      if (isOver && !this.covers(election) && !leftASeatOpen(election)) this.elections.delete(id);
+    }
+  }
+
+  /** @param {number} index */
+  #concerns(index) {
+    const publicPart = this.reading.get(index);
+    if (!publicPart) return true;
+    const id = unpack(publicPart, { textKeys: true }).get("election");
+    const election = id instanceof Uint8Array && this.elections.get(hex(id));
+    return Boolean(election && this.covers(election));
+  }
+}
+
+export class AuditedLog {
+  #account;
+  #log;
+  #chain;
+  #batchBytes;
+  /** @type {Promise<unknown>} */
+  #reading = Promise.resolve();
+  /** @type {Uint8Array | null} The newest checkpoint, until it is known to continue what this browser saw before. */
+  #unproven = null;
+
+  /** @param {Account} account @param {Log} log @param {string} id Of the election or the meeting. @param {Work} work */
+  constructor(account, log, id, work, batchBytes = BATCH_BYTES) {
+    this.#batchBytes = batchBytes;
+    this.#account = account;
+    this.#log = log;
+    this.state = new TrusteeState(hex(unbase64url(id)));
+    this.state.work = work;
+    this.#chain = new ChainCheck(this.state, hex(log.genesis));
+  }
+
+  /** Reads what is new. Throws Untrusted, Refused, NoAnswer. @param {(fraction: number) => void} [onProgress] */
+  catchUp(onProgress = () => {}) {
+    const read = () => this.#read(onProgress);
+    this.#reading = this.#reading.then(read, read);
+    return this.#reading;
+  }
+
+  /** @param {(fraction: number) => void} onProgress */
+  async #read(onProgress) {
+    const { state } = this;
+    const before = state.tree.size;
+    demand(!state.fault, state.fault);
+    for await (const { batch, last } of this.#download(before)) {
+      await this.#audit(batch);
+      onProgress(Math.min(1, (state.tree.size - before) / Math.max(1, last - before)));
+      if (state.fault) break;
+    }
+    demand(!state.fault, state.fault);
+    demand(this.#chain.covered === state.tree.size, "the end of the log is not signed");
+    if (this.#unproven) await this.#log.follow(this.#unproven);
+    this.#unproven = null;
+  }
+
+  /** @param {any[]} batch */
+  async #audit(batch) {
+    const { state } = this;
+    const entries = batch.filter(({ type }) => type === "entry");
+    state.reading = new Map(entries.map((entry, offset) => [state.tree.size + offset + 1, entry.public]));
+    await readRecords(batch, state, this.#chain).catch((error) => {
+      state.fault = error.message; // An entry was only half applied, so nothing can follow it.
+      throw error;
+    });
+    // The last checkpoint covers all earlier ones, and is verified when the download has ended.
+    state.waiting = state.waiting.filter(({ job }) => job[0] !== "note");
+    await state.settle(runHere);
+    this.#unproven = batch.findLast(({ type }) => type === "checkpoint")?.note ?? this.#unproven;
+    state.forgetOthers();
+  }
+
+  /**
+   * The records after entry `before`. A batch ends with a checkpoint or the end, so a download that was cut off can be
+   * continued. `last` is roughly the length of the log.
+   * @param {number} before
+   */
+  async *#download(before) {
+    const stalled = new AbortController();
+    /** A download may take long, but is given up when it stalls, as it does under a closed lid. @template T @param {Promise<T>} waiting */
+    const watched = (waiting) => {
+      const timer = setTimeout(() => stalled.abort(), SILENCE_MS);
+      return waiting.finally(() => clearTimeout(timer));
+    };
+    try {
+      const path = `/api/ledger/export?from=${before + 1}`;
+      const response = await watched(this.#account.ask("GET", path, undefined, {}, { signal: stalled.signal }));
+      const last = Number(response.headers.get("Ledger-Index"));
+      const [body, reader] = [
+        /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader(),
+        new ExportReader(before),
+      ];
+      let [batch, bytes] = [/** @type {any[]} */ ([]), 0];
+      for (let read = await watched(body.read()); !read.done; read = await watched(body.read())) {
+        for (const record of reader.read(read.value)) {
+          batch.push(copied(record));
+          bytes += (record.header?.length ?? 0) + (record.public?.length ?? 0);
+          if (record.type !== "checkpoint" || bytes < this.#batchBytes) continue;
+          yield { batch, last };
+          [batch, bytes] = [[], 0];
+        }
+      }
+      reader.end();
+      yield { batch, last };
+    } catch (/** @type {any} */ error) {
+      const isCutOff = error instanceof ExportError || error instanceof TypeError || error.name === "AbortError";
+      throw isCutOff || error.refusal === "BadRange" ? new NoAnswer(error.message) : error;
+    } finally {
+      stalled.abort(); // After a fault, the rest is not wanted.
+    }
+  }
+}
+
+/** Whatever the audit keeps of a view would keep the whole piece of the download in memory. @param {any} record */
+const copied = (record) =>
+  record.type === "entry" ? { ...record, header: record.header.slice(), public: record.public.slice() } : record;

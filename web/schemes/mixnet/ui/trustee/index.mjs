@@ -1,0 +1,12 @@
+// @ts-check
+// A trustee's page for the mix-net: the trustees make a key together, and after the close they shuffle and decrypt.
+
+import { Session } from "./session.mjs";
+import { stepsView } from "./steps.mjs";
+
+/** @type {import("../../../../trustee/schemes.mjs").OpenDuties} */
+export async function openDuties(page, shown) {
+  const session = new Session(page, shown);
+  await Promise.all([page.learn("trustee-mixnet"), session.start()]);
+  return { election: session.election, view: () => stepsView(session) };
+}

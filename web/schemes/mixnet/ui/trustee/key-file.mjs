@@ -1,0 +1,83 @@
+// @ts-check
+// A trustee's key file on this page. The browser keeps a copy under the same passphrase, so that a reload needs no file.
+
+import { KeyFileError, SHORTEST_PASSPHRASE } from "../../../../lib/cryptography/keyfile.mjs";
+import { base64url } from "../../../../lib/format/bytes.mjs";
+import { readTrusteeFile, writeTrusteeFile } from "../../key-file.mjs";
+import { bytesOf, enrol, hasEnrolled } from "../../trustee/key-making.mjs";
+import { newSeed, TrusteeKey } from "../../trustee-key.mjs";
+import { api } from "../../../../ui/api.mjs";
+import { saveFile } from "../../../../ui/files.mjs";
+import { t } from "../../../../ui/i18n.mjs";
+import { Work } from "../../../../ui/work.mjs";
+
+export class KeyFile extends Work {
+  passphrase = "";
+  again = "";
+  /** @type {File | null} */
+  file = null;
+  /** Whether a file was saved, and waits to be tested. */
+  isMade = false;
+  /** @type {{text: string, publicKeys: Uint8Array} | undefined} The copy in this browser. */
+  kept;
+  /** @type {TrusteeKey | null} Once the passphrase has opened it. */
+  key = null;
+  #session;
+
+  /** @param {import("./session.mjs").Session} session */
+  constructor(session) {
+    super(session.page);
+    this.#session = session;
+  }
+
+  get #recordName() {
+    return `trustee key of ${api.user?.id} for ${this.#session.progress.scope}`;
+  }
+
+  async load() {
+    this.kept = await this.#session.store.load(this.#recordName);
+  }
+
+  make() {
+    if (this.passphrase.length < SHORTEST_PASSPHRASE) return this.refuse("passphrase", t("trustee.short"));
+    if (this.passphrase !== this.again) return this.refuse("again", t("trustee.differ"));
+    return this.try(async () => {
+      const { progress, election } = this.#session;
+      const text = await writeTrusteeFile({ scope: bytesOf(progress.scope), seed: newSeed() }, this.passphrase);
+      saveFile(`${t("trustee.filename")} ${election.title}.json`, text, "application/json");
+      [this.isMade, this.passphrase, this.again] = [true, "", ""];
+    });
+  }
+
+  /** Opens the chosen file, or else the copy. Only a key that was read back from its file is enrolled. */
+  open() {
+    return this.try(async () => {
+      const { id, progress, own, store } = this.#session;
+      const text = (await this.file?.text()) ?? (own.enrolment ? this.kept?.text : undefined);
+      if (text === undefined) throw new KeyFileError("nofile");
+      const content = await readTrusteeFile(text, this.passphrase);
+      const key = await TrusteeKey.derive(content);
+      const isOwn = base64url(content.scope) === progress.scope && (!own.enrolment || hasEnrolled(own, key.publicKeys));
+      if (!isOwn) throw new KeyFileError("another");
+      if (!own.enrolment) await enrol(api, id, own.name, key);
+      this.kept = { text, publicKeys: key.publicKeys };
+      await store.save(this.#recordName, this.kept);
+      [this.key, this.passphrase, this.file] = [key, "", null];
+      await this.#session.refresh();
+    });
+  }
+
+  /** Removes the key from this page and from this browser. */
+  async forget() {
+    [this.key, this.kept, this.isMade, this.file] = [null, undefined, false, null];
+    await this.#session.store.remove(this.#recordName);
+  }
+
+  /** @param {any} error */
+  explain(error) {
+    const { reason } = error;
+    if (reason === "another") return { field: "file", text: t("trustee.another") };
+    if (reason) return { field: reason === "passphrase" ? reason : "file", text: t(`trustee.file.${reason}`) };
+    return super.explain(error);
+  }
+}

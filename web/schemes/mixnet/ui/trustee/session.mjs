@@ -1,0 +1,236 @@
+// @ts-check
+// What keeps a trustee's page going: it asks whose turn it is, and takes this trustee's turns while their key is open.
+// Everything that matters is in the log or in the key file, so it can begin again at any point.
+
+import { Log } from "../../../../lib/client/log.mjs";
+import { Untrusted } from "../../../../lib/client/reader.mjs";
+import { bestStore, memoryStore } from "../../../../lib/client/store.mjs";
+import { NoteError } from "../../../../lib/format/checkpoint.mjs";
+import { AuditedLog } from "../../trustee/audited-log.mjs";
+import { advanceKey, hasEnrolled, mixnetPath, ownFingerprint } from "../../trustee/key-making.mjs";
+import { workerPool } from "../../../../lib/parallel/worker-pool.mjs";
+import { api, explain, isSingleFile, NoAnswer } from "../../../../ui/api.mjs";
+import { annulment } from "../../../../ui/corrections.mjs";
+import { t } from "../../../../ui/i18n.mjs";
+import { Counting } from "./counting.mjs";
+import { KeyFile } from "./key-file.mjs";
+
+/**
+ * @import { Fingerprint, Listed, Progress } from "../../trustee/key-making.mjs"
+ * @import { Shown } from "../../../../trustee/schemes.mjs"
+ */
+
+/** The booth's: whoever was shown one log, on whatever page, is held to it. */
+const STORE = "ballots";
+const PAUSE_MS = { least: 80, attending: 700, idle: 3000 };
+const READ_AHEAD_MS = 2000;
+const MAX_WORKERS = 8;
+/** Another trustee, or another tab, was faster. */
+const OVERTAKEN = ["StepOutOfTurn", "CeremonyOutOfTurn"];
+
+/** A node that is cut off from the others must not keep the page waiting. @param {string} id */
+const readProgress = (id) => api.get(`${mixnetPath(id)}?consistency=linearizable`);
+
+export class Session {
+  store = memoryStore();
+  /** @type {Progress} Of the key and, unless this is a meeting, of the count. */
+  progress = /** @type {any} */ (null);
+  /** @type {Listed} */
+  own = /** @type {any} */ (null);
+  /** @type {{state: string, list: Shown, votes: Shown[]} | null} */
+  meeting = null;
+  /** @type {Map<string, Counting>} The elections that are closed and have no result yet, unless they were annulled. */
+  counts = new Map();
+  /** @type {Fingerprint | undefined} What this trustee compares with the organiser, once it is known. */
+  fingerprint;
+  /** Why the page cannot go on at the moment. It tries again. */
+  trouble = "";
+  /** Why the page refuses to go on. */
+  refusal = "";
+  /** @type {AuditedLog | null} */
+  #log = null;
+  #readAt = 0;
+  #fingerprinted = "";
+  #wake = () => {};
+  /** @type {Promise<unknown>} */
+  #refreshing = Promise.resolve();
+
+  /** @param {{update: () => void, turn: () => void}} page @param {Shown} shown */
+  constructor(page, shown) {
+    this.page = page;
+    this.election = shown;
+    this.id = shown.meeting ?? shown.id;
+    this.keyFile = new KeyFile(this);
+  }
+
+  get isOver() {
+    return this.meeting
+      ? this.meeting.state === "ended" && !this.counts.size
+      : ["done", "cancelled"].includes(this.progress.stage);
+  }
+
+  /** Throws Error("stranger") for who is no trustee of it, Refused, NoAnswer. */
+  async start() {
+    this.store = await bestStore(STORE);
+    await this.#read();
+    if (!this.own) throw new Error("stranger");
+    await this.keyFile.load();
+    await this.#checkKey();
+    document.addEventListener("visibilitychange", () => this.#wake());
+    addEventListener("online", () => this.#wake());
+    this.#run();
+  }
+
+  /** Reads how far everybody is, and goes on at once. Throws Refused, NoAnswer. */
+  async refresh() {
+    await this.#refresh();
+    this.#wake();
+  }
+
+  /** One after the other, so that an older answer never replaces a newer one. */
+  #refresh() {
+    const read = () => this.#read().then(() => this.#checkKey());
+    this.#refreshing = this.#refreshing.then(read, read);
+    return this.#refreshing;
+  }
+
+  /** @param {Counting} count */
+  approve(count) {
+    return this.#attempt(() => count.approve()).then(() => this.#wake());
+  }
+
+  /** In a draft the steps begin again. */
+  lose() {
+    return this.keyFile.try(async () => {
+      const open = (this.meeting?.votes ?? []).filter(
+        ({ scheme, status, trustees }) =>
+          scheme === "mixnet" && status === "open" && trustees.some(({ name }) => name === this.own.name),
+      );
+      for (const id of new Set([...open.map((vote) => vote.id), ...this.counts.keys(), this.id]))
+        await api.post(`/api/elections/${id}/trustee-key/lost`, {});
+      this.election = await api.get(`/api/elections/${this.id}`);
+      await this.refresh();
+    });
+  }
+
+  async #run() {
+    while (!this.isOver && !this.refusal) {
+      const pause = new Promise((resolve) => {
+        this.#wake = () => resolve(undefined);
+        setTimeout(resolve, this.#pauseMs);
+      });
+      await pause;
+      if (!api.user) return location.reload(); // The login has ended, and the page asks for a new one.
+      await this.#attempt(async () => {
+        await this.#refresh();
+        await this.#act();
+        if (!this.counts.size) this.trouble = "";
+      });
+    }
+  }
+
+  get #pauseMs() {
+    if (!this.keyFile.key || this.trouble) return PAUSE_MS.idle;
+    const running = [...this.counts.values()].filter((count) => count.isRunning || count.review);
+    if (!running.length) return PAUSE_MS.attending;
+    // A step may take a moment or, if its trustee is away, days. Either way, the pauses add a twentieth to it.
+    const quietMs = Date.now() - Math.max(...running.map((count) => count.changedAt));
+    const longest = this.meeting ? PAUSE_MS.attending : PAUSE_MS.idle;
+    return Math.min(longest, Math.max(PAUSE_MS.least, quietMs / 20));
+  }
+
+  async #read() {
+    /** @type {Progress} */
+    const progress = await readProgress(this.id);
+    if (this.election.meeting) {
+      this.meeting = await api.get(`/api/meetings/${this.id}`);
+      this.election = this.meeting?.list ?? this.election;
+    } else if (progress.stage !== this.progress?.stage) {
+      this.election = await api.get(`/api/elections/${this.id}`);
+    }
+    this.progress = progress;
+    this.own = progress.trustees.find(({ own }) => own) ?? this.own;
+    await this.#readCounts();
+  }
+
+  async #readCounts() {
+    const closed = (this.meeting?.votes ?? [this.election]).filter(
+      (vote) => vote.scheme === "mixnet" && ["closed", "published"].includes(vote.status) && !annulment(vote),
+    );
+    const counts = new Map();
+    for (const { id } of closed) {
+      const progress = this.meeting ? await readProgress(id) : this.progress;
+      const count = this.counts.get(id) ?? new Counting(this, id, progress);
+      count.take(progress);
+      // A trustee who lost their key during a meeting cannot count the earlier votes with the new one.
+      if (count.progress.trustees.some(({ own, enrolment }) => own && enrolment === this.own?.enrolment))
+        counts.set(id, count);
+    }
+    this.counts = counts;
+  }
+
+  /** Forgets a key that is no longer needed. A fingerprint is shown only for a list that has this trustee's real key. */
+  async #checkKey() {
+    const { keyFile, own, progress } = this;
+    const isStale = keyFile.kept && !hasEnrolled(own, keyFile.kept.publicKeys) && this.election.status === "draft";
+    if (keyFile.kept && (this.isOver || (isStale && !keyFile.busy))) await keyFile.forget();
+    const publicKeys = keyFile.kept?.publicKeys;
+    const sent = progress.trustees.map(({ enrolment, deal }) => [enrolment, deal]);
+    const shown = JSON.stringify([publicKeys, progress.k, sent]);
+    if (shown === this.#fingerprinted) return;
+    this.fingerprint = publicKeys && (await ownFingerprint(progress, publicKeys));
+    this.#fingerprinted = shown;
+  }
+
+  async #act() {
+    const { key } = this.keyFile;
+    if (!key) return;
+    const log = await this.#openLog();
+    if (await advanceKey(api, this.id, this.progress, key)) await this.#refresh();
+    // Long work is not awaited, so that the page keeps learning what the others do.
+    for (const count of this.counts.values()) {
+      this.#attempt(async () => {
+        await count.advance({ account: api, log, store: this.store, key });
+        this.trouble = "";
+      });
+    }
+    const isVoting = (this.meeting?.votes ?? [this.election]).some(({ status }) => status === "open");
+    if (isVoting && Date.now() > this.#readAt + READ_AHEAD_MS) {
+      this.#readAt = Infinity;
+      this.#attempt(() => log.catchUp()).then(() => (this.#readAt = Date.now()));
+    }
+  }
+
+  async #openLog() {
+    if (this.#log) return this.#log;
+    const log = await Log.open(api.nodes, null, this.store, api);
+    await log.follow(await log.reader.checkpoint());
+    this.#log = new AuditedLog(api, log, this.id, { runner: await runner() });
+    return this.#log;
+  }
+
+  /** @param {() => Promise<unknown>} work */
+  async #attempt(work) {
+    try {
+      await work();
+    } catch (/** @type {any} */ error) {
+      if (error.fault === "SecondInput") this.refusal = t("mix.refused.second");
+      else if (error.fault === "CountedTooEarly") this.trouble = t("mix.clock");
+      else if (error.fault || error instanceof Untrusted || error instanceof NoteError) {
+        this.refusal = t("mix.refused", { detail: error.message });
+      } else if (error instanceof NoAnswer) this.trouble = t("mix.offline");
+      else if (!OVERTAKEN.includes(error.refusal ?? "")) this.trouble = explain(error).text;
+    }
+    this.page.update();
+  }
+}
+
+/** A page in one file can start no workers, so it pauses between small pieces of work instead. */
+async function runner() {
+  if (isSingleFile) return undefined;
+  const { start } = await import("../../../../check/start.mjs");
+  const lanes = Math.min(navigator.hardwareConcurrency || 1, MAX_WORKERS);
+  const pool = workerPool(() => start("../schemes/mixnet/worker.mjs"), lanes);
+  pool.warmUp();
+  return pool;
+}

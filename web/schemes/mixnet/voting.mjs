@@ -1,0 +1,9 @@
+// @ts-check
+// Voting in a mix-net election, as pages and programs reach it through scheme/voter.mjs.
+
+import { SIGNED_IN_VOTING } from "../../lib/client/signed-in-voter.mjs";
+import { isCounted } from "./counted.mjs";
+import { Voter } from "./voter.mjs";
+
+/** @type {import("../../lib/scheme/voter.mjs").SchemeVoting} */
+export const VOTING = { ...SIGNED_IN_VOTING, Voter, isCounted };

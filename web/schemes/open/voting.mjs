@@ -1,0 +1,43 @@
+// @ts-check
+// Voting in a named vote, as pages and programs reach it through scheme/voter.mjs.
+
+import { demand } from "../../lib/client/reader.mjs";
+import { SIGNED_IN_VOTING, SignedInVoter } from "../../lib/client/signed-in-voter.mjs";
+import { sha256 } from "../../lib/cryptography/sha256.mjs";
+import { readDefinition } from "../../lib/definitions/definition.mjs";
+import { equal } from "../../lib/format/bytes.mjs";
+import { unpack } from "../../lib/format/msgpack.mjs";
+import { answersIn, castMessage, makeBallot } from "./ballot.mjs";
+
+/** @import { Ids, Kept } from "../../lib/client/signed-in-voter.mjs" */
+
+export class Voter extends SignedInVoter {
+  path = "named-votes";
+
+  /** @param {Kept} kept @param {Ids} ids @param {(number | string)[][]} answers */
+  seal({ eid }, ids, answers) {
+    const ballot = makeBallot(answers);
+    return { ballot, message: castMessage({ eid, ...ids, digest: sha256(ballot) }) };
+  }
+}
+
+/**
+ * The answers of one's own ballot as it was published, or null if it was not. Throws Untrusted, NoAnswer.
+ * @param {import("../../lib/client/log.mjs").Log} log @param {string} _id @param {Kept & {recorded: {index: number}}} kept
+ */
+async function countedAnswers(log, _id, { eid, body, definition, recorded }) {
+  for await (const { kind, index, leaf, publicPart } of log.reader.entries(recorded.index)) {
+    if (kind !== "NamedBallotsPublished") continue;
+    const event = Object.fromEntries(unpack(publicPart, { textKeys: true }));
+    if (!equal(event.eid, eid)) continue;
+    if (event.ballots.some((/** @type {Uint8Array[]} */ [, ballot]) => equal(ballot, body))) {
+      demand(equal(/** @type {any} */ (await log.entry(Number(index))).leaf, leaf), "these ballots are not in the log");
+      return answersIn(readDefinition(definition).questions, body);
+    }
+    if (event.last) break;
+  }
+  return null;
+}
+
+/** @type {import("../../lib/scheme/voter.mjs").SchemeVoting} */
+export const VOTING = { ...SIGNED_IN_VOTING, Voter, countedAnswers };
