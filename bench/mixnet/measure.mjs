@@ -2,16 +2,17 @@
 
 import { electionWith } from "../../tests/web/mixnet/election.mjs";
 import { concat, unsigned } from "../../web/lib/format/bytes.mjs";
+import { workerPool } from "../../web/lib/parallel/worker-pool.mjs";
 import { ballotStatement } from "../../web/schemes/mixnet/ballot.mjs";
 import { ballotFaults } from "../../web/schemes/mixnet/ballot-check.mjs";
 import { Count } from "../../web/schemes/mixnet/count.mjs";
 import { BASE, fixedBase } from "../../web/schemes/mixnet/fast-points.mjs";
 import { encodePoints, multiplySecret, randomScalar } from "../../web/schemes/mixnet/group.mjs";
 import { proveKnowledge } from "../../web/schemes/mixnet/knowledge.mjs";
-import { workerPool } from "../../web/lib/parallel/worker-pool.mjs";
 
 const TICK_MS = 20;
-const startWorker = () => new Worker(new URL("../../web/schemes/mixnet/worker.mjs", import.meta.url), { type: "module" });
+const startWorker = () =>
+  new Worker(new URL("../../web/schemes/mixnet/worker.mjs", import.meta.url), { type: "module" });
 
 /** All encrypt one point, because finding a point for a vote takes most of a voter's time and none of the count's. */
 function quickBallots(setup, length) {

@@ -22,6 +22,8 @@ _DECLARED = re.compile(
     r"^export (?=(?:async )?(?:const|var|class|function\*?) (?:(?P<name>\w+)|\[(?P<names>[\w, ]+)\]))", re.M
 )
 _LATER = re.compile(r'(?:(?<==> )|(?<=await ))import\("([^"]+)"\)')
+_LATER_BY_NAME = re.compile(r"(?<=await )import\(`(?P<before>[\w./-]+)/(?P<name>\$\{\w+\})/(?P<after>[\w./-]+)`\)")
+"""An import whose folder is chosen when the page runs. The module is packed from every folder that has it."""
 _LEFT = re.compile(r"^(?:import|export)\b(?! let ).*", re.M)
 _LINK = re.compile(r' *<link rel="(?P<rel>\w+)" href="(?P<href>[^"]+)" />\n')
 _SCRIPT = re.compile(r' *<script type="module" src="(?P<src>[^"]+)"></script>\n')
@@ -75,6 +77,12 @@ class _Modules:
             self._later.append(normpath(PurePosixPath(path).parent / found[1]))
             return f'$load("{self._later[-1]}")'
 
+        def later_by_name(found: re.Match[str]) -> str:
+            before = normpath(PurePosixPath(path).parent / found["before"])
+            modules = self._folder.glob(f"{before}/*/{found['after']}")
+            self._later += sorted(module.relative_to(self._folder).as_posix() for module in modules)
+            return f"$load(`{before}/{found['name']}/{found['after']}`)"
+
         def taken(found: re.Match[str]) -> str:
             source = beside(found["path"])
             names = found["all"] or f"{{ {self._taken(source, found['names'])} }}"
@@ -94,7 +102,7 @@ class _Modules:
         code = _LIST.sub(listed, _PASSED_ON.sub(passed_on, _IMPORT.sub(taken, code)))
         declared = [found["name"] or found["names"] for found in _DECLARED.finditer(code)]
         given.update(_pairs(", ".join(declared)))
-        code = _LATER.sub(later, _DECLARED.sub("", code))
+        code = _LATER_BY_NAME.sub(later_by_name, _LATER.sub(later, _DECLARED.sub("", code)))
         if left := _LEFT.search(code):
             raise PackError(f"{path}: {left[0]}")
         self._exports[path] = set(given)

@@ -3,9 +3,9 @@
 // Prints one line a vector with a salt of 48 bytes: its name, and whether all of it agrees.
 
 import { readFileSync } from "node:fs";
-import { blind, unblind } from "../../web/schemes/blind/signatures.mjs";
 import { inverse } from "../../web/lib/cryptography/numbers.mjs";
 import { equal, toBigInt, unhex } from "../../web/lib/format/bytes.mjs";
+import { blind, unblind } from "../../web/schemes/blind/signatures.mjs";
 
 for (const vector of JSON.parse(readFileSync(process.argv[2], "utf8"))) {
   const bytesOf = (name) => unhex(vector[name].replace(/^0x/, ""));

@@ -3,10 +3,10 @@
 // FILE has `shown`, the election as a node shows it, and the trustee's key `n` in hex. Prints what each of them says.
 
 import { readFileSync } from "node:fs";
-import { wholeBoard } from "../../web/schemes/blind/trustee.mjs";
-import { Voter } from "../../web/schemes/blind/voter.mjs";
 import { Log } from "../../web/lib/client/log.mjs";
 import { unhex } from "../../web/lib/format/bytes.mjs";
+import { wholeBoard } from "../../web/schemes/blind/trustee.mjs";
+import { Voter } from "../../web/schemes/blind/voter.mjs";
 
 const [node, file] = process.argv.slice(2);
 const { shown, n } = JSON.parse(readFileSync(file, "utf8"));

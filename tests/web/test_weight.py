@@ -12,14 +12,14 @@ WEB = Path(__file__).parents[2] / "web"
 BOOTH = WEB / "vote" / "index.html"
 RECOVERY = WEB / "ui" / "recovery.mjs"
 STATIC = re.compile(r"""^(?:import|export)\b[^;]*?\bfrom "([^"]+)"|^import "([^"]+)";""", re.MULTILINE)
-LATER = re.compile(r"""\bimport\("([^"#]+)"\)""")
+LATER = re.compile(r"""\bimport\(["`]([^"`#]+)["`]\)""")
 LINKED = re.compile(
     r"""<(?:link rel="(stylesheet|icon|modulepreload)" href|script type="module" (async src|src))="([^"]+)\""""
 )
 MOST_BYTES = 150_000
 SELDOM = {"voting-code.mjs", "corrections.mjs", "letter.mjs", "onward.mjs", "proxy.mjs", "qr.mjs", "noble-ed25519.mjs"}
 """What the page fetches only for some elections, browsers or mishaps."""
-SCHEMES = {path.parent.name for path in WEB.glob("lib/*/voting.mjs")}
+SCHEMES = {path.parent.name for path in WEB.glob("schemes/*/voting.mjs")}
 """A page loads only the folder of its election's ballot scheme."""
 
 
@@ -29,8 +29,9 @@ def reached(start: Path, patterns: list[re.Pattern[str]], without: set[str] = fr
     while waiting:
         module = waiting.pop(0)
         for pattern in patterns:
-            for names in pattern.findall(module.read_text()):
-                path = (module.parent / "".join(names)).resolve()
+            names = ["".join(groups) for groups in pattern.findall(module.read_text())]
+            for name in {name.replace("${name}", scheme) for name in names for scheme in SCHEMES}:
+                path = (module.parent / name).resolve()
                 if path not in found and not (pattern is LATER and {path.name, path.parent.name} & without):
                     found.append(path)
                     waiting.append(path)

@@ -5,8 +5,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { audit } from "../../web/lib/audit/run.mjs";
-import { ballotFlaws, parseBallot } from "../../web/schemes/blind/ballot.mjs";
-import { Context, openWithKeys, openWithSeed } from "../../web/schemes/blind/envelope.mjs";
 import { countQuestion, drawLot } from "../../web/lib/counting/index.mjs";
 import { isSound } from "../../web/lib/cryptography/ed25519.mjs";
 import { longLivedFlaw, oneUseFlaw } from "../../web/lib/cryptography/keycheck.mjs";
@@ -26,6 +24,8 @@ import { isConsistent, isIncluded, leafHash, Tree } from "../../web/lib/format/m
 import { Foreign, unpack } from "../../web/lib/format/msgpack.mjs";
 import * as orders from "../../web/lib/format/orders.mjs";
 import { checkReceipt, foundersOf } from "../../web/lib/format/receipt.mjs";
+import { ballotFlaws, parseBallot } from "../../web/schemes/blind/ballot.mjs";
+import { Context, openWithKeys, openWithSeed } from "../../web/schemes/blind/envelope.mjs";
 
 const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 const sameDocument = (one, other) => equal(encode(one), encode(other));

@@ -1,9 +1,9 @@
 // A voting file, sealed for another device, leads to the same secrets there. Prints one line: whether it does.
 
-import { open, seal } from "../../web/schemes/blind/keepsake.mjs";
-import { readFile, votingFile } from "../../web/schemes/blind/wallet.mjs";
 import { BALLOT_BITS, newKey } from "../../web/lib/cryptography/keys.mjs";
 import { equal, utf8 } from "../../web/lib/format/bytes.mjs";
+import { open, seal } from "../../web/schemes/blind/keepsake.mjs";
+import { readFile, votingFile } from "../../web/schemes/blind/wallet.mjs";
 
 const bytes = (length) => crypto.getRandomValues(new Uint8Array(length));
 const [eid, definition] = [bytes(32), utf8("{}")];

@@ -1,6 +1,7 @@
 // What an audit found, in words for people.
 
 import { hex, unbase64url } from "../lib/format/bytes.mjs";
+import { traitsOf } from "../schemes/index.mjs";
 import { questionResult, storiesOf } from "../ui/charts.mjs";
 import { asWritten, notice } from "../ui/components.mjs";
 import { correctionList } from "../ui/corrections.mjs";
@@ -93,14 +94,15 @@ const result = ({
 }) => html`
   ${tally && title === questions[0].text ? nothing : html`<h3>${asWritten(title)}</h3>`}
   ${tally ? storiesOf({ annulled: corrections.find(({ kind }) => kind === "annulled")?.text, questions, tally, outcome, at_opening }).map((story) => questionResult(story, { title, brief: true })) : nothing}
-  ${tally && scheme === "mixnet" ? proofs(trustees, audited) : nothing}
+  ${tally ? proofs(traitsOf({ scheme }).trust, trustees, audited) : nothing}
   ${unheard.map((node) => html`<p class="soft">${t("check.unheard", { node })}</p>`)}
   ${correctionList(corrections)}
 `;
 
-/** What was checked of a mix-net's count, and which wrong steps the servers refused on the way. */
-function proofs(trustees, { rejected_steps: rejected = [] }) {
+/** What was checked beside the count, and which wrong steps the servers refused on the way. */
+function proofs({ proven = "" }, trustees, { rejected_steps: rejected = [] }) {
+  if (!proven) return nothing;
   const line = ({ index, author }) =>
     html`<p class="soft">${t("check.rejected", { index, name: trustees[author - 1] ?? t("check.rejected.servers") })}</p>`;
-  return html`<p class="soft">${t("check.mixnet")}</p>${rejected.map(line)}`;
+  return html`<p class="soft">${t(proven)}</p>${rejected.map(line)}`;
 }

@@ -1,6 +1,7 @@
 // Whom the checked elections had to trust: their columns of the table with which docs/security.md begins.
 
-import { waySentence } from "../e/state.mjs";
+import { trustSentence } from "../e/trust.mjs";
+import { traitsOf } from "../schemes/index.mjs";
 import { asWritten, field, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
@@ -35,7 +36,13 @@ export function trusted(elections, typed, onInput) {
 /** Those with the same way, key and shufflers, such as the votes of a meeting, had to trust the same people. */
 function alike(elections) {
   const kindOf = ({ audited, isUnsigned, scheme, k, trustees }) =>
-    JSON.stringify([audited.way, audited.fingerprint, isUnsigned, scheme, scheme === "mixnet" && [k, trustees]]);
+    JSON.stringify([
+      audited.way,
+      audited.fingerprint,
+      isUnsigned,
+      scheme,
+      traitsOf({ scheme }).takesTurns && [k, trustees],
+    ]);
   return [...new Set(elections.map(kindOf))].map((kind) => elections.filter((one) => kindOf(one) === kind));
 }
 
@@ -43,16 +50,16 @@ function trustOf(elections, digits) {
   const { way, fingerprint } = elections[0].audited;
   const answers = { ...ANSWERS[way], ...(way === "mail" && fingerprint ? { absent: "server.codes" } : {}) };
   const { isUnsigned, scheme, k, trustees } = elections[0];
-  if (scheme === "mixnet") answers.learn = "mixnet";
-  if (scheme === "open") answers.learn = "named";
   if (isUnsigned) answers.change = "organiser.server";
+  const { couldLearn } = traitsOf({ scheme }).trust;
+  const keyOf = (question, who) => (question === "learn" && couldLearn) || `trust.${who}`;
   const answer = ([question, who]) =>
-    html`<dt>${t(`trust.${question}`)}</dt><dd>${t(`trust.${who}`, { k, n: trustees.length })}</dd>`;
+    html`<dt>${t(`trust.${question}`)}</dt><dd>${t(keyOf(question, who), { k, n: trustees.length })}</dd>`;
   const line = (one) => html`<li><strong>${asWritten(one.title)}</strong> ${figuresOf(one)}</li>`;
   const isSame = fingerprint === digits;
   const compared = notice({ kind: isSame ? "good" : "warn", text: t(isSame ? "trust.key.same" : "trust.key.hint") });
   return html`
-    <p>${waySentence({ scheme, way, organiser_key: fingerprint })}</p>
+    <p>${trustSentence({ scheme, way, organiser_key: fingerprint })}</p>
     ${isUnsigned ? notice({ kind: "warn", text: t("trust.lost") }) : nothing}
     <details><summary>${t("e.way.more")}</summary>
       <p>${t(`trust.way.${way}`)}</p>

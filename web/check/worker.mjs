@@ -15,7 +15,13 @@ import { start } from "./start.mjs";
 const TOLD_MS = 250;
 const PATIENCE_MS = 3_600_000;
 
-const runner = workerPool(() => start("../schemes/mixnet/worker.mjs"), poolSize());
+/** By ballot scheme. @type {Record<string, ReturnType<typeof workerPool>>} */
+const pools = {};
+
+function workFor(scheme) {
+  pools[scheme] ??= workerPool(() => start(`../schemes/${scheme}/worker.mjs`), poolSize());
+  return { runner: pools[scheme] };
+}
 
 let state = null;
 let toldAt = 0;
@@ -57,8 +63,8 @@ async function download(nodes, token) {
 async function check(data, only = "") {
   const started = performance.now();
   const records = counted(readExport(data), data.length);
-  const { report, state: read } = await auditAll(records, "", tell, runOnAll, [], only, { runner });
-  runner.close();
+  const { report, state: read } = await auditAll(records, "", tell, runOnAll, [], only, workFor);
+  for (const pool of Object.values(pools)) pool.close();
   if (only && !read.elections.has(only)) return check(data);
   state = read;
   return {

@@ -25,12 +25,5 @@ export function methodSentence(question) {
   return [method, doMostWin && t("method.most"), conditions(question)].filter(Boolean).join(" ");
 }
 
-/** Whom an election has to trust, which follows from its ballot scheme and from how its voters sign in. */
-export function waySentence({ scheme = "blind", way = "mail", organiser_key: key }) {
-  const signIn = way === "mail" && key ? "mail.codes" : way;
-  if (scheme === "open") return `${t("e.named.trust")} ${t(`e.mixnet.${signIn}`)}`;
-  return scheme === "mixnet" ? `${t("e.mixnet")} ${t(`e.mixnet.${signIn}`)}` : t(`e.way.${signIn}`);
-}
-
 /** How its tag looks: amber for nothing here, since nothing needs the reader. */
 export const stateTag = ({ status }) => t(`tag.${status}`);

@@ -1,5 +1,6 @@
 // A draft as it is typed, and as the API wants it.
 
+import { DEFAULT_SCHEME } from "../lib/scheme/name.mjs";
 import { branding } from "../ui/branding.mjs";
 import { currentLanguage } from "../ui/i18n.mjs";
 import { inAWeek, ownZone } from "./clock.mjs";
@@ -30,7 +31,7 @@ export const blank = (contact = "") => ({
     personal_links: true,
     paper: false,
     k: 0,
-    scheme: "blind",
+    scheme: DEFAULT_SCHEME,
     count_waits: false,
     counts_at: null,
     opens_at: null,

@@ -21,7 +21,7 @@ import { hasEverybodyVoted } from "./next.mjs";
 import { Quorums } from "./quorum.mjs";
 import { Reminders } from "./reminders.mjs";
 import { RollList } from "./roll-list.mjs";
-import { isMixnet } from "./trustee-keys.mjs";
+import { takesTurns } from "./trustee-keys.mjs";
 import { turnoutOf } from "./turnout.mjs";
 
 const AGAIN_MS = 5000;
@@ -126,7 +126,7 @@ export class Screen {
 
   #trustees() {
     const { election, trusteeKeys } = this.desk;
-    return isMixnet(election) ? trusteeKeys.waiting(election) : html`<p>${t("live.keys")}</p>`;
+    return takesTurns(election) ? trusteeKeys.waiting(election) : html`<p>${t("live.keys")}</p>`;
   }
 
   #turnout() {

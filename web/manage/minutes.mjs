@@ -1,6 +1,6 @@
 // Minutes of a vote or a meeting, which only paper shows: what a club keeps in its folder, with room for signatures.
 
-import { waySentence } from "../e/state.mjs";
+import { trustSentence } from "../e/trust.mjs";
 import { isNamed } from "../lib/scheme/name.mjs";
 import { branding, logo } from "../ui/branding.mjs";
 import { percentBeside } from "../ui/charts/story.mjs";
@@ -208,7 +208,7 @@ function sheet(election, facts, parts, references, schemes = [election.scheme]) 
 function annex(election, references, schemes) {
   const hasKeys = schemes.some((scheme) => !isNamed({ scheme }));
   const label = (scheme) => (hasKeys && isNamed({ scheme }) ? `${t("vote.named")}: ` : "");
-  const trust = [...schemes].sort().map((scheme) => label(scheme) + waySentence({ ...election, scheme }));
+  const trust = [...schemes].sort().map((scheme) => label(scheme) + trustSentence({ ...election, scheme }));
   const { id, way, organiser_key: key, fingerprint } = election;
   const facts = [
     ["minutes.way", t(way === "mail" && key ? "minutes.way.mail.codes" : `minutes.way.${way}`)],

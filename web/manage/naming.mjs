@@ -1,7 +1,7 @@
 // @ts-check
 // Named votes in the console: the choice, which is folded away, its suggestion, and who voted how.
 
-import { isNamed } from "../lib/scheme/name.mjs";
+import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { button, choice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
@@ -18,20 +18,21 @@ import { lacksNames, membersOf, openFirst } from "./codes/names.mjs";
  * @param {{scheme?: string}} draft @param {(scheme: string) => void} onChange
  * @param {{secret?: string, hint?: string}} [options] `secret` is the scheme that the vote has if it is not named.
  */
-export function namingField(draft, onChange, { secret = "blind", hint = "" } = {}) {
+export function namingField(draft, onChange, { secret = DEFAULT_SCHEME, hint = "" } = {}) {
   if (!isNamed(draft) && draft.scheme && draft.scheme !== secret) return nothing; // Its trustees have made it a mix-net.
   const box = choice({
     ...{ name: "named", value: "yes", type: "checkbox", checked: isNamed(draft), label: t("naming.choose") },
     about: `${t("naming.hint")} ${hint}`,
-    onChange: (isOn) => onChange(isOn ? "open" : secret),
+    onChange: (isOn) => onChange(isOn ? NAMED_SCHEME : secret),
   });
   return html`<details class="rare" id="naming"><summary>${t(isNamed(draft) ? "naming.named" : "naming.secret")}</summary>${box}</details>`;
 }
 
 /** @param {Desk} desk @param {{id: string, scheme: string}} vote An election, a meeting's list, or one of its votes. */
 export function namingSuggestion(desk, { id, scheme }) {
-  if (desk.isObserver || (id === desk.election.id && scheme !== "blind")) return nothing;
-  const onClick = () => desk.try(() => api.patch(`/api/elections/${id}`, { scheme: "open" }).then(() => desk.reload()));
+  if (desk.isObserver || (id === desk.election.id && scheme !== DEFAULT_SCHEME)) return nothing;
+  const onClick = () =>
+    desk.try(() => api.patch(`/api/elections/${id}`, { scheme: NAMED_SCHEME }).then(() => desk.reload()));
   return html`<p>${t("naming.suggested")}</p><p>${button(t("naming.choose"), { busy: desk.busy, onClick })}</p>`;
 }
 

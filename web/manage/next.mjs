@@ -1,10 +1,12 @@
 // What an election needs next: the screen to go to, and the sentence that says so (a key of the messages).
 
+import { traitsOf } from "../schemes/index.mjs";
+
 /** @typedef {{screen: string, key: string, values?: Record<string, string | number>, kind?: "good" | "warn" | ""}} Step */
 
-/** A mix-net's second round uses the key of the first, so nobody has to make one. */
+/** Where a second round uses the key of the first, nobody has to make one. */
 export const trusteesWithoutKey = ({ trustees, scheme, first_round: first }) =>
-  scheme === "mixnet" && first ? 0 : trustees.filter(({ status }) => status === "invited").length;
+  traitsOf({ scheme }).takesTurns && first ? 0 : trustees.filter(({ status }) => status === "invited").length;
 
 /** Online and on paper. @param {{cast: number, on_paper?: number}} election */
 export const votesIn = ({ cast, on_paper: onPaper = 0 }) => cast + onPaper;
@@ -15,6 +17,7 @@ export const hasEverybodyVoted = (election) => election.status === "open" && vot
 /** What is missing before a draft can open, first things first. @returns {Step[]} */
 export function missing(election) {
   const count = trusteesWithoutKey(election);
+  const { trustees: wanted } = traitsOf(election);
   const isLate = election.closes_at && Date.parse(election.closes_at) < Date.now();
   const isShort = election.trustees.length > 0 && election.keys_needed > election.trustees.length;
   const isHigh = ({ rules }) => rules.quorum_by !== "weight" && rules.quorum > election.roll_size;
@@ -22,10 +25,8 @@ export function missing(election) {
     ...(election.questions.length ? [] : [{ screen: "questions", key: "next.questions" }]),
     ...(election.roll_size ? [] : [{ screen: "voters", key: "next.voters" }]),
     ...(election.roll_size && election.questions.some(isHigh) ? [{ screen: "questions", key: "next.quorum" }] : []),
-    ...(election.scheme === "mixnet" && !election.trustees.length ? [{ screen: "trustees", key: "next.nobody" }] : []),
-    ...(election.scheme === "open" && election.trustees.length
-      ? [{ screen: "trustees", key: "next.named_trustees" }]
-      : []),
+    ...(wanted === "required" && !election.trustees.length ? [{ screen: "trustees", key: "next.nobody" }] : []),
+    ...(wanted === "none" && election.trustees.length ? [{ screen: "trustees", key: "next.named_trustees" }] : []),
     ...(count ? [{ screen: "trustees", key: "next.trustees", values: { count } }] : []),
     ...(election.trustees.some(({ lost }) => lost) ? [{ screen: "trustees", key: "next.lost" }] : []),
     ...(isShort ? [{ screen: "trustees", key: "next.threshold", values: { needed: election.keys_needed } }] : []),

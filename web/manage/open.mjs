@@ -1,6 +1,7 @@
 // The last look: what is there, what is missing, what can no longer be changed. Then the vote is opened.
 
-import { countSentence, waySentence } from "../e/state.mjs";
+import { countSentence } from "../e/state.mjs";
+import { trustSentence } from "../e/trust.mjs";
 import { isNamed } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { asWritten, button, choice, field, notice } from "../ui/components.mjs";
@@ -175,7 +176,7 @@ export class Screen {
     });
     return html`
       <form novalidate @submit=${(event) => this.#open(event)}>
-        ${this.#doubts()} <p>${waySentence(election)} <a href="/check/" target="_blank">${t("e.way.more")}</a></p>
+        ${this.#doubts()} <p>${trustSentence(election)} <a href="/check/" target="_blank">${t("e.way.more")}</a></p>
         ${notice({ title: t("open.freezes"), text: t(whatStays(election)) })}
         ${election.organiser_key ? notice({ title: t("stage.letters"), text: aboutLetters(election) }) : nothing}
         ${closesFarAway(election) ? this.#far() : nothing} ${this.desk.mails ? [invites, this.forecast.before(election)] : nothing} ${this.#dates()}

@@ -2,6 +2,7 @@
 // Opens an election or a meeting's vote: with the organiser's signature where its voters have codes.
 
 import { act } from "./codes/acts.mjs";
+import { loadScheme } from "./scheme.mjs";
 
 /** @import { Desk } from "./desk.mjs" */
 
@@ -12,7 +13,7 @@ const needsSignature = ({ meeting }, { way }) => way !== "mail" && !meeting?.cod
 
 /** Loads all that `openVote` will need. A screen that offers it calls this first. @param {Desk} desk @param {any} vote */
 export async function prepareOpening(desk, vote) {
-  if (needsSignature(desk, vote)) await loadSigning();
+  if (needsSignature(desk, vote)) await Promise.all([loadSigning(), loadScheme(vote)]);
 }
 
 /** Returns what the node answers. Throws Stopped, Refused, NoAnswer. @param {Desk} desk @param {any} vote As it was shown. */

@@ -18,7 +18,7 @@ import { minutes } from "./minutes.mjs";
 import { namedVotesOf, namesIn, whoVotedHow } from "./naming.mjs";
 import { proxyLines, readProxies } from "./proxy-list.mjs";
 import { address } from "./route.mjs";
-import { isMixnet } from "./trustee-keys.mjs";
+import { takesTurns } from "./trustee-keys.mjs";
 
 export class Screen {
   #results = null;
@@ -88,7 +88,7 @@ export class Screen {
     }
     if (count) {
       const text = html`<a href=${address(this.desk.election.id, "trustees")}>${t("results.keys")}</a>`;
-      if (isMixnet(this.desk.election)) return this.desk.trusteeKeys.waiting(this.desk.election, text);
+      if (takesTurns(this.desk.election)) return this.desk.trusteeKeys.waiting(this.desk.election, text);
       return notice({ kind: "warn", title: t("next.keys", { count }), text });
     }
     if (status === "open" || status === "scheduled") return notice({ text: t("results.early") });

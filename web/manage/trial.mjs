@@ -1,6 +1,6 @@
 // The ballot tried out: here, marked as a trial, and by colleagues in a vote of their own.
 
-import { isNamed } from "../lib/scheme/name.mjs";
+import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../lib/scheme/name.mjs";
 import { ALL } from "../lists/columns.mjs";
 import { readRoll } from "../lists/roll.mjs";
 import { api } from "../ui/api.mjs";
@@ -120,7 +120,7 @@ export class Screen {
       closes_at,
       opens_at: null,
       k: 0,
-      scheme: isNamed(draft) ? "open" : "blind",
+      scheme: isNamed(draft) ? NAMED_SCHEME : DEFAULT_SCHEME,
       audience: "signed-in",
     });
     await api.post(`/api/elections/${id}/roll`, { voters: voters.map(({ email }) => ({ email })) });

@@ -1,7 +1,8 @@
 // @ts-check
-// The trustees of a mix-net, on every screen that shows them: whom everybody is waiting for, and the fingerprints that
+// Trustees who take turns, on every screen that shows them: whom everybody is waiting for, and the fingerprints that
 // the organiser compares with them. This browser computes the fingerprints itself.
 
+import { traitsOf } from "../schemes/index.mjs";
 import { api } from "../ui/api.mjs";
 import { asWritten, choice, notice, progress as progressBar } from "../ui/components.mjs";
 import { fingerprintView } from "../ui/fingerprint.mjs";
@@ -11,8 +12,8 @@ import { Stopped } from "./codes/prompt.mjs";
 import { keep, kept } from "./keep.mjs";
 
 /**
- * @import { Fingerprint, Progress } from "../schemes/mixnet/trustee/key-making.mjs"
- * @typedef {{progress: Progress, fingerprints: Fingerprint[], fault: string}} Known
+ * @import { Fingerprint, TrusteeProgress, Turns } from "../schemes/interface.mjs"
+ * @typedef {{progress: TrusteeProgress, fingerprints: Fingerprint[], fault: string}} Known
  * @typedef {{id: string, scheme?: string}} Election
  */
 
@@ -20,9 +21,13 @@ const AGAIN_MS = 1500;
 const TURNS = ["enrol", "deal", "confirm", "shuffle", "shares"];
 
 /** @param {{scheme?: string}} election */
-export const isMixnet = ({ scheme }) => scheme === "mixnet";
+export const takesTurns = (election) => Boolean(traitsOf(election).takesTurns);
 
-const keyMaking = () => import("../schemes/mixnet/trustee/key-making.mjs");
+/** @param {{scheme?: string}} election */
+async function loadTurns(election) {
+  const { loadScheme } = await import("./scheme.mjs");
+  return /** @type {Turns} */ ((await loadScheme(election)).turns);
+}
 
 /** @param {Fingerprint[]} fingerprints */
 const recordOf = (fingerprints) => `compared:${fingerprints.map(({ text }) => text).sort()}`;
@@ -52,10 +57,10 @@ export class TrusteeKeys {
 
   /** Throws Refused, NoAnswer. @param {Election} election */
   async load({ id, scheme }) {
-    if (!isMixnet({ scheme })) return;
-    const { fingerprintsIn, mixnetPath } = await keyMaking();
+    if (!takesTurns({ scheme })) return;
+    const { fingerprintsIn, path } = await loadTurns({ scheme });
     this.#messages ??= this.page.learn("trustee-keys");
-    const [progress] = await Promise.all([api.get(mixnetPath(id)), this.#messages]);
+    const [progress] = await Promise.all([api.get(path(id)), this.#messages]);
     if (JSON.stringify(progress) === JSON.stringify(this.#known.get(id)?.progress)) return;
     /** @type {Known} */
     const known = { progress, fingerprints: [], fault: "" };
@@ -70,7 +75,7 @@ export class TrusteeKeys {
   /** The newest that is known. It is read again for as long as a screen keeps asking. @param {Election} election */
   of(election) {
     const { id } = election;
-    if (!isMixnet(election)) return undefined;
+    if (!takesTurns(election)) return undefined;
     if (!this.#scheduled.has(id)) {
       this.#scheduled.add(id);
       const again = async () => {
@@ -130,7 +135,7 @@ export class TrusteeKeys {
 
   /** Call it right before an opening. Throws Stopped, Refused, NoAnswer. @param {Election} election */
   async requireCompared(election) {
-    if (!isMixnet(election)) return;
+    if (!takesTurns(election)) return;
     await this.load(election);
     if (this.of(election)?.progress.stage !== "ready") throw new Stopped(t("prints.unready"));
     if (!this.isCompared(election)) throw new Stopped(t("prints.missing"));
@@ -142,8 +147,8 @@ export class TrusteeKeys {
    * @param {Election} draft @param {{definition: string}} opened
    */
   async requireSameKey(draft, opened) {
-    if (!isMixnet(draft)) return;
-    const { fingerprintsInDefinition } = await keyMaking();
+    if (!takesTurns(draft)) return;
+    const { fingerprintsInDefinition } = await loadTurns(draft);
     const fingerprints = await fingerprintsInDefinition(draft.id, opened.definition);
     if (!this.wereCompared(fingerprints)) throw new Stopped(t("prints.changed"));
   }

@@ -1,6 +1,6 @@
 // Who holds the keys: invited by name and address, each with what they have done so far.
 
-import { isNamed } from "../lib/scheme/name.mjs";
+import { DEFAULT_SCHEME, isNamed, TRUSTEE_SCHEME } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { ask, button, dialog, field, notice } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
@@ -8,7 +8,7 @@ import { html, nothing } from "../ui/page.mjs";
 import { needsEveryTrustee } from "./doubts.mjs";
 import { lostKeys } from "./giving-up.mjs";
 import { isOneServer } from "./servers.mjs";
-import { isMixnet } from "./trustee-keys.mjs";
+import { takesTurns } from "./trustee-keys.mjs";
 
 const MOST = 9;
 
@@ -44,7 +44,7 @@ export class Screen {
     const isEditable = isDraft && (this.#progress?.scope ?? desk.election.id) === desk.election.id;
     return html`
       <h1>${t("trustees")}</h1>
-      <p class="lead">${t(this.#invited.length && !isMixnet(desk.election) ? "trustees.blind" : "trustees.why")}</p>
+      <p class="lead">${t(this.#invited.length && !takesTurns(desk.election) ? "trustees.blind" : "trustees.why")}</p>
       ${isDraft ? nothing : lostKeys(desk.election)}
       ${this.#invited.length ? this.#list(isEditable) : this.#nobody()}
       ${desk.trusteeKeys.waiting(desk.election)} ${this.#isWaiting ? this.#reminding() : nothing}
@@ -216,8 +216,9 @@ export class Screen {
     const { desk } = this;
     await desk.reload();
     const [{ scheme, k }, count] = [desk.election, this.#invited.length];
-    const wanted = scheme === "blind" && isFirst ? "mixnet" : scheme === "mixnet" && !count ? "blind" : scheme;
-    const isTooFew = wanted === "mixnet" && k > 0 && 2 * k <= count;
+    const [gains, loses] = [scheme === DEFAULT_SCHEME && isFirst, scheme === TRUSTEE_SCHEME && !count];
+    const wanted = gains ? TRUSTEE_SCHEME : loses ? DEFAULT_SCHEME : scheme;
+    const isTooFew = wanted === TRUSTEE_SCHEME && k > 0 && 2 * k <= count;
     if (wanted === scheme && !isTooFew) return;
     try {
       await api.patch(desk.path, { scheme: wanted, ...(isTooFew && { k: 0 }) });

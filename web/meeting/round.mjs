@@ -11,6 +11,8 @@ import { pauseMs } from "../ui/live.mjs";
 import { mayPass, online } from "../vote/paper.mjs";
 import { Slip } from "./slip.mjs";
 
+/** @import { SchemeVoting } from "../schemes/interface.mjs" */
+
 /** The phones of a hall ask for their part in a vote one after the other, so many milliseconds apart. */
 const APART_MS = 2;
 
@@ -18,7 +20,7 @@ export class Round {
   /** @type {Slip[]} */
   slips = [];
   definition = null;
-  /** @type {import("../lib/scheme/voter.mjs").SchemeVoting | null} */
+  /** @type {SchemeVoting | null} */
   scheme = null;
   /** What a node shows this login of the vote, once it has. */
   shown = null;

@@ -3,6 +3,7 @@
 import { Log } from "../lib/client/log.mjs";
 import { bestStore } from "../lib/client/store.mjs";
 import { signAttendance } from "../lib/client/voting-code.mjs";
+import { isNamed } from "../lib/scheme/name.mjs";
 import { loadVoting } from "../lib/scheme/voter.mjs";
 import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { ask } from "../ui/components.mjs";
@@ -73,7 +74,7 @@ export class Seat extends Work {
 
   /** Who voted how. Its module is loaded only for a named vote. @param {any} vote */
   namesIn({ id, scheme, questions }) {
-    if (scheme !== "open") return "";
+    if (!isNamed({ scheme })) return "";
     this.#namedVotesLoading ??= import("../ui/named-votes.mjs").then(({ NamedVotes }) => {
       this.#namedVotes = new NamedVotes(this.page, (error) => this.startOver(explain(error).text));
       this.page.update();

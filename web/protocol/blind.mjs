@@ -1,2 +1,2 @@
-export { BlindError, blind, unblind } from "../schemes/blind/signatures.mjs";
 export { random } from "../lib/format/bytes.mjs";
+export { BlindError, blind, unblind } from "../schemes/blind/signatures.mjs";

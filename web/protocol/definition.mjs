@@ -1,2 +1,2 @@
-export { padLength } from "../schemes/blind/definition.mjs";
 export { DefinitionError, readChoice, readDefinition, readQuestion } from "../lib/definitions/definition.mjs";
+export { padLength } from "../schemes/blind/definition.mjs";

@@ -1,26 +1,14 @@
 // @ts-check
-// What a trustee has to do depends on the ballot scheme, so each scheme with trustees has a folder here.
+// What a trustee has to do depends on the ballot scheme, which has the screens for it.
 
-import { schemeOf } from "../schemes/definitions.mjs";
+import { secretSchemeOf } from "../lib/scheme/name.mjs";
+import { SCHEMES } from "../schemes/index.mjs";
 
-/**
- * Gives the election or the meeting's list, and the screen. Throws Error("stranger") for who is no trustee of it.
- * @typedef {import("#api").Schemas["ElectionView"] & {scheme?: string}} Shown
- * @typedef {(page: {update: () => void, turn: () => void, learn: (area: string) => Promise<unknown>}, shown: Shown) =>
- *   Promise<{election: Shown, view: () => unknown}>} OpenDuties
- */
-
-/** @type {Record<string, () => Promise<{openDuties: OpenDuties}>>} */
-const SCHEMES = {
-  blind: () => import("../schemes/blind/ui/trustee/index.mjs"),
-  mixnet: () => import("../schemes/mixnet/ui/trustee/index.mjs"),
-  // A meeting of named votes has trustees only for its secret ones.
-  open: () => import("../schemes/blind/ui/trustee/index.mjs"),
-};
+/** @import { OpenDuties } from "../schemes/interface.mjs" */
 
 /** @type {OpenDuties} */
 export const openDuties = async (page, shown) => {
-  const load = SCHEMES[schemeOf(shown)];
-  if (!load) throw new Error("stranger"); // The scheme has no trustees.
-  return (await load()).openDuties(page, shown);
+  const name = secretSchemeOf(shown); // A meeting of named votes has trustees only for its secret ones.
+  if (!Object.hasOwn(SCHEMES, name) || SCHEMES[name].trustees === "none") throw new Error("stranger");
+  return (await import(`../schemes/${name}/ui/trustee/index.mjs`)).openDuties(page, shown);
 };

@@ -1,5 +1,6 @@
 // The screens that show a ballot: to fill in, to read through before the cast, and as it was counted.
 
+import { isNamed } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
@@ -23,8 +24,8 @@ const isOwnTitle = ({ title, questions }) => questions.length === 1 && questions
 const whose = (booth) => `${booth.id} ${booth.member || api.user?.id}`;
 
 /** A named vote says so before anything else. @param {{scheme?: string}} definition */
-export const namedNotice = ({ scheme }) =>
-  scheme === "open" ? notice({ kind: "warn", title: t("vote.named"), text: t("vote.named.text") }) : nothing;
+export const namedNotice = (definition) =>
+  isNamed(definition) ? notice({ kind: "warn", title: t("vote.named"), text: t("vote.named.text") }) : nothing;
 
 /** @param {Paper} booth */
 function choose(booth) {
@@ -65,7 +66,7 @@ const firstWarnedIn = new Map();
 function franchise({ id: vote, shown, member, definition }) {
   const { weight = 1, alike = CROWD } = shown?.voters?.find(({ id }) => !member || id === member) ?? {};
   const weighs = weight === 1 ? nothing : html`<p>${t("vote.weight", { weight })}</p>`;
-  if (alike >= CROWD || definition.scheme === "open") return weighs;
+  if (alike >= CROWD || isNamed(definition)) return weighs;
   const reason = `vote.exposed.${alike >= shown.roll_size ? "all" : alike < 2 ? "alone" : "few"}`;
   const warning = `${member} ${reason}`;
   if (!firstWarnedIn.has(warning)) firstWarnedIn.set(warning, vote);

@@ -5,6 +5,8 @@ import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
 import { loadChoices, removeChoices, saveChoices } from "./choices.mjs";
 
+/** @import { SchemeVoting } from "../schemes/interface.mjs" */
+
 const WAITS_S = [1, 2, 4, 8, 15];
 
 /** What is needed only once somebody signs in: it comes while they type. */
@@ -43,7 +45,7 @@ export class Paper {
   store;
   /** What `protocol.mjs` gives, from the first screen on that shows a ballot. */
   kit = null;
-  /** @type {import("../lib/scheme/voter.mjs").SchemeVoting | null} The election's, once it is loaded. */
+  /** @type {SchemeVoting | null} The election's, once it is loaded. */
   scheme = null;
 
   /**

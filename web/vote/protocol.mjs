@@ -16,10 +16,12 @@ export { answerOf, isAnswered, isReadable, unmarked, withoutCandidates, written 
 export { PrivateLink, waysOut } from "./devices.mjs";
 export { isHolder, memberLine, nameOf, storeOf, voteOf } from "./whose.mjs";
 
+/** @import { SchemeVoting } from "../schemes/interface.mjs" */
+
 /** By the name that the booth knows a screen by. */
 export const SCREENS = { ...BALLOT_SCREENS, ...DEVICE_SCREENS, ...INCLUSION_SCREENS, ...MEMBER_SCREENS };
 
-/** @param {import("../lib/scheme/voter.mjs").SchemeVoting} [scheme] The default one, unless it is given. */
+/** @param {SchemeVoting} [scheme] The default one, unless it is given. */
 export async function voter(account, store, casting, scheme) {
   const { Voter } = scheme ?? (await loadVoting());
   const log = await Log.open(account.nodes, null, store, account);

@@ -4,13 +4,13 @@
 
 import { readFileSync } from "node:fs";
 import { toBigInt, unhex } from "../../../web/lib/format/bytes.mjs";
+import { inThisThread } from "../../../web/lib/parallel/work.mjs";
 import { ballotFaults } from "../../../web/schemes/mixnet/ballot-check.mjs";
 import { linearCombination, validPoints } from "../../../web/schemes/mixnet/batch.mjs";
 import { Count } from "../../../web/schemes/mixnet/count.mjs";
 import { BASE } from "../../../web/schemes/mixnet/fast-points.mjs";
 import * as group from "../../../web/schemes/mixnet/group.mjs";
 import { readTrusteeFile, writeTrusteeFile } from "../../../web/schemes/mixnet/key-file.mjs";
-import { inThisThread } from "../../../web/lib/parallel/work.mjs";
 import { electionWith } from "./election.mjs";
 
 const BALLOTS = 60;

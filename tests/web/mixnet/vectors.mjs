@@ -10,6 +10,7 @@ import { sha256 } from "../../../web/lib/cryptography/sha256.mjs";
 import { isSigned, signingKey } from "../../../web/lib/cryptography/signing.mjs";
 import { readQuestion } from "../../../web/lib/definitions/definition.mjs";
 import { hex, u32, unhex, utf8 } from "../../../web/lib/format/bytes.mjs";
+import { inThisThread } from "../../../web/lib/parallel/work.mjs";
 import { castMessage, encryptBallot } from "../../../web/schemes/mixnet/ballot.mjs";
 import { ballotFaults } from "../../../web/schemes/mixnet/ballot-check.mjs";
 import { Count } from "../../../web/schemes/mixnet/count.mjs";
@@ -23,7 +24,6 @@ import { shuffleList } from "../../../web/schemes/mixnet/shuffle.mjs";
 import { checkShuffle } from "../../../web/schemes/mixnet/shuffle-check.mjs";
 import { generator } from "../../../web/schemes/mixnet/shuffle-statement.mjs";
 import { TrusteeKey } from "../../../web/schemes/mixnet/trustee-key.mjs";
-import { inThisThread } from "../../../web/lib/parallel/work.mjs";
 import { holdersOf } from "./election.mjs";
 
 const [folder] = process.argv.slice(2);

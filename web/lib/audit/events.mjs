@@ -1,10 +1,10 @@
 // @ts-check
 // All kinds of events, those of every ballot scheme included, and how one is read from an entry.
 
+import { SCHEME_KINDS, SCHEME_LIFE_CYCLE } from "../../schemes/events.mjs";
 import { COMMON_KINDS, SHARED_FIELDS } from "../format/events.mjs";
 import { UnpackError, unpack } from "../format/msgpack.mjs";
 import { NEWER } from "../format/newer.mjs";
-import { SCHEME_KINDS, SCHEME_LIFE_CYCLE } from "../scheme/audit.mjs";
 import { COMMON_LIFE_CYCLE } from "./life-cycle.mjs";
 
 /** @import { Field } from "../format/fields.mjs" */

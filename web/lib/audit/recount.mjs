@@ -12,7 +12,7 @@ import { readPaper, votesOf } from "../format/paper.mjs";
 import { allMembers } from "./roll.mjs";
 
 /**
- * @import { Definition } from "../../schemes/definitions.mjs"
+ * @import { Definition } from "../../schemes/interface.mjs"
  * @import { Batch } from "../format/paper.mjs"
  * @import { Run } from "./checks.mjs"
  * @import { AuditState } from "./state.mjs"

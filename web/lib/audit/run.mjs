@@ -36,7 +36,7 @@ export const audit = async (records, pinned, tell, organisers) =>
  * @param {string[]} [organisers]
  * @param {string} [only] The id in hex of an election or a meeting. The whole log is still read, but the keys, ballots
  *   and counts of other elections are not checked, and the report leaves those elections out.
- * @param {AuditState["work"]} [work]
+ * @param {AuditState["workFor"]} [workFor]
  */
 export async function auditAll(
   records,
@@ -45,10 +45,10 @@ export async function auditAll(
   run = runHere,
   organisers = [],
   only = "",
-  work = {},
+  workFor = () => ({}),
 ) {
   const state = new AuditState(only);
-  state.work = work;
+  state.workFor = workFor;
   const chain = new ChainCheck(state, pinned);
   await readAll(records, state, chain);
   await state.settle(run, (done, total) => tell("check", done, total));

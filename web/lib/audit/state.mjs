@@ -83,8 +83,8 @@ export class AuditState {
   waiting = [];
   /** The records that are being read. */
   records = new Lookahead([]);
-  /** @type {import("../parallel/work.mjs").Work} Where the checks run that are too long to be jobs. */
-  work = {};
+  /** @type {(scheme: string) => import("../parallel/work.mjs").Work} Where a scheme's checks run that are too long to be jobs. */
+  workFor = () => ({});
 
   /** @param {string} [only] The id in hex of the one election or meeting to check in full. */
   constructor(only = "") {

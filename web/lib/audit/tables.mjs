@@ -7,8 +7,8 @@ import { Tree } from "../format/merkle.mjs";
 import { NO_ORDER } from "../format/orders.mjs";
 
 /**
- * @import { SchemeAudit } from "../scheme/audit.mjs"
- * @import { Definition } from "../../schemes/definitions.mjs"
+ * @import { SchemeAudit } from "../../schemes/interface.mjs"
+ * @import { Definition } from "../../schemes/interface.mjs"
  * @import { Act, Correction } from "./history.mjs"
  * @import { Status } from "./life-cycle.mjs"
  * @import { Voter } from "./roll.mjs"

@@ -3,7 +3,7 @@
 
 import { equal } from "../format/bytes.mjs";
 import { loadAudit, schemesWith } from "../scheme/audit.mjs";
-import { schemeOf } from "../../schemes/definitions.mjs";
+import { schemeOf } from "../scheme/name.mjs";
 import { ensure, holds } from "./book.mjs";
 import { ACCOUNTS } from "./election/accounts.mjs";
 import { ATTESTATION } from "./election/attestation.mjs";

@@ -9,6 +9,8 @@ import { Refused } from "./nodes.mjs";
 import { alone } from "./store.mjs";
 import { BaseVoter, loadVotingCode } from "./voter.mjs";
 
+/** @import { SchemeVoting } from "../../schemes/interface.mjs" */
+
 /**
  * @typedef {object} Entitlement
  * @property {string} castFor The id of the voter whose ballot it is. Only their login, or their proxy's, can send it.
@@ -121,7 +123,7 @@ export class SignedInVoter extends BaseVoter {
   }
 }
 
-/** What such schemes have in common. @type {Omit<import("../scheme/voter.mjs").SchemeVoting, "Voter">} */
+/** What such schemes have in common. @type {Omit<SchemeVoting, "Voter">} */
 export const SIGNED_IN_VOTING = {
   prepare: () => {},
   // Nothing lies between "not voted" and "voted".

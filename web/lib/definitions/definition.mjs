@@ -1,12 +1,13 @@
 // The election definition: what is voted on, by whom, under which keys (section 7).
 
+import { DEFINITIONS } from "../../schemes/definitions.mjs";
 import { conditionsFlaw } from "../counting/conditions.mjs";
 import { FORMS } from "../counting/forms.mjs";
 import { MOST_POINTS } from "../counting/limits.mjs";
 import { isSound } from "../cryptography/ed25519.mjs";
 import { unhex } from "../format/bytes.mjs";
 import { NEWER } from "../format/newer.mjs";
-import { SCHEMES, schemeOf } from "../../schemes/definitions.mjs";
+import { schemeOf } from "../scheme/name.mjs";
 import { DefinitionError, demand, hasExactly, isHex, isInt, isObject, isText, MAX_NAME } from "./checking.mjs";
 import { DocumentError, decode } from "./document.mjs";
 import { isShown, OTHER, textsFit, writeInFlaw } from "./names.mjs";
@@ -53,8 +54,8 @@ const isTexts = (value) => Array.isArray(value) && value.every(isText);
 
 /** Whether it has a higher version, or a scheme, a field or a method that this version does not know. */
 function isNewer(value) {
-  if (!Object.hasOwn(SCHEMES, schemeOf(value))) return true;
-  const { fields, optional } = SCHEMES[schemeOf(value)];
+  if (!Object.hasOwn(DEFINITIONS, schemeOf(value))) return true;
+  const { fields, optional } = DEFINITIONS[schemeOf(value)];
   const known = [...FIELDS, ...LATER, ...fields, ...optional];
   const methods = Array.isArray(value.questions) ? value.questions.map((question) => question?.method) : [];
   return (
@@ -74,7 +75,7 @@ export function readDefinition(data) {
   }
   demand(isObject(value), "fields are missing or unknown");
   demand(!isNewer(value), NEWER);
-  const scheme = SCHEMES[schemeOf(value)];
+  const scheme = DEFINITIONS[schemeOf(value)];
   const later = [...LATER, ...scheme.optional].filter((name) => Object.hasOwn(value, name));
   demand(hasExactly(value, [...FIELDS, ...scheme.fields, ...later]), "fields are missing or unknown");
   const { version, title, questions, opens_us: opens, closes_us: closes, roll, origin, genesis } = value;

@@ -8,9 +8,10 @@ import { sha256 } from "../cryptography/sha256.mjs";
 import { hasExactly, isInt, isText } from "../definitions/checking.mjs";
 import { DocumentError, decode, encode } from "../definitions/document.mjs";
 import { textsFit } from "../definitions/names.mjs";
+import { isNamed } from "../scheme/name.mjs";
 
 /**
- * @import { Definition } from "../../schemes/definitions.mjs"
+ * @import { Definition } from "../../schemes/interface.mjs"
  * @typedef {(number | string)[]} Answer
  * @typedef {{answers: {answer: Answer, ballots: number}[], spoilt: number}} QuestionCount
  * @typedef {{voters: string[], weight: number, group: string, questions: QuestionCount[]}} Batch
@@ -80,11 +81,10 @@ export function isPossible(definition, batch) {
   const fits = (question, at) =>
     ballotsIn(counts[at]) === (isFor(question, group) ? voters.length : 0) &&
     counts[at].answers.every(({ answer }) => isAnswer(question, answer));
-  const isNamed = /** @type {{scheme?: string}} */ (definition).scheme === "open";
   return (
     counts.length === definition.questions.length &&
     definition.questions.every(fits) &&
-    (!isNamed || isUnanimous(batch))
+    (!isNamed(definition) || isUnanimous(batch))
   );
 }
 

@@ -15,7 +15,7 @@ import { turns } from "../client/turns.mjs";
  * @property {Runner} [runner] By default, `inThisThread`.
  * @property {(fraction: number) => void} [onProgress] Is told how much is done, from 0 to 1.
  * @property {AbortSignal} [signal] Stops the work after the current slices, and throws the signal's reason.
- * @property {import("../../schemes/mixnet/group.mjs").Random} [random]
+ * @property {() => bigint} [random] Only tests replace the source of random numbers.
  */
 
 const YIELDS_PER_TURN = 4;

@@ -1,5 +1,5 @@
 // @ts-check
-// Runs the mix-net's tasks in workers that execute worker.mjs.
+// Runs a ballot scheme's tasks in workers that execute its worker.mjs.
 
 import { inThisThread } from "./work.mjs";
 

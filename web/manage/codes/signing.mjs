@@ -4,17 +4,18 @@
 import { rollLeaf } from "../../lib/audit/roll.mjs";
 import { readDefinition } from "../../lib/definitions/definition.mjs";
 import { decode, encode } from "../../lib/definitions/document.mjs";
-import { base64url, compare, equal, hex, unbase64url, unhex } from "../../lib/format/bytes.mjs";
-import { frameHash, keyHash } from "../../lib/format/frame.mjs";
+import { base64url, compare, equal, hex, unbase64url } from "../../lib/format/bytes.mjs";
+import { frameHash } from "../../lib/format/frame.mjs";
 import { Tree } from "../../lib/format/merkle.mjs";
-import { SCHEMES, schemeOf, weightClassesOf } from "../../schemes/definitions.mjs";
-import { isNamed } from "../../lib/scheme/name.mjs";
+import { isNamed, schemeOf } from "../../lib/scheme/name.mjs";
+import { DEFINITIONS, weightClassesOf } from "../../schemes/definitions.mjs";
 import { asWritten, choice, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { onlyFor } from "../groups.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
-import { fingerprintList, isMixnet } from "../trustee-keys.mjs";
+import { loadScheme } from "../scheme.mjs";
+import { fingerprintList } from "../trustee-keys.mjs";
 import { act, patiently } from "./acts.mjs";
 import { compared } from "./compared.mjs";
 import { someOf } from "./names.mjs";
@@ -22,7 +23,6 @@ import { digitsOf } from "./orders.mjs";
 import { Prompt, Stopped } from "./prompt.mjs";
 
 const DIGEST_BYTES = 32;
-const MINUTE_US = 60_000_000;
 /** A vote in a meeting gets its closing time as it opens: a day later, by a clock that may differ from this one. */
 const LONGEST_VOTE_MS = 25 * 3_600_000;
 
@@ -35,6 +35,7 @@ export async function openSigned(desk, shown) {
   const prepared = await patiently(`${path}/opening`, {});
   const data = unbase64url(prepared.definition);
   const definition = readDefinition(data);
+  const scheme = await loadScheme(definition);
   const entitled = desk.meeting ? await presentOf(holders, desk, path) : holders;
   const voting = (people) => (definition.meeting?.entitled ? people.map(withOneVote) : people);
   const roll = { size: entitled.length, root: rootOf(voting(entitled), unbase64url(prepared.digests)) };
@@ -42,21 +43,20 @@ export async function openSigned(desk, shown) {
   const { guests = [], excluded = [] } = definition.meeting ?? {};
   const members = holders.filter((holder) => !guests.some(({ id }) => id === idOf(holder)));
   const unlike =
-    difference(decode(data), draft, roll, desk.meeting ? members : []) ??
+    difference(scheme, decode(data), draft, roll, desk.meeting ? members : []) ??
     (hasClassesFor(voting(members), definition) && areInFile(holders, guests, excluded) ? "" : "roll");
   if (unlike) throw new Stopped(`${t(`codes.unlike.${unlike}`)} ${t("codes.unsigned")}`);
-  const fingerprints = isMixnet(definition) ? await fingerprintsIn(shown, prepared.definition) : [];
+  const fingerprints = scheme.turns ? await fingerprintsIn(scheme.turns, shown, prepared.definition) : [];
   const mustCompare = !isNamed(definition) && !definition.node_trustees && !desk.trusteeKeys.wereCompared(fingerprints);
   if (guests.length || excluded.length) await confirmPeople(desk, holders, guests, excluded);
   // The chair has the vote before them, and is asked only what no program can know.
   if (!desk.meeting || leftOut.length || mustCompare)
-    await new Signing(desk, definition, leftOut, { fingerprints, mustCompare }).ask();
+    await new Signing(desk, definition, leftOut, { fingerprints, mustCompare, scheme }).ask();
   return act(desk, "open", { eid: base64url(frameHash("election", data)) }, shown);
 }
 
-/** Those of a mix-net's keys, computed from the very definition that is signed. Throws Stopped. */
-async function fingerprintsIn({ id }, definition) {
-  const { fingerprintsInDefinition } = await import("../../schemes/mixnet/trustee/key-making.mjs");
+/** Those of the trustees' shared keys, computed from the very definition that is signed. Throws Stopped. */
+async function fingerprintsIn({ fingerprintsInDefinition }, { id }, definition) {
   const fingerprints = await fingerprintsInDefinition(id, definition);
   if (!fingerprints.length) throw new Stopped(`${t("codes.unlike.trustees")} ${t("codes.unsigned")}`);
   return fingerprints;
@@ -138,7 +138,7 @@ function hasClassesFor(holders, definition) {
   const wanted = new Set(terms.map(([digits, places, group]) => `${digits * 10 ** (decimals - places)} ${group}`));
   return (
     decimals === terms.reduce((most, [, places]) => Math.max(most, places), 0) &&
-    (SCHEMES[schemeOf(definition)].hasSoundClasses?.(definition) ?? true) &&
+    (DEFINITIONS[schemeOf(definition)].hasSoundClasses?.(definition) ?? true) &&
     classes.length === wanted.size &&
     classes.every(({ weight, group = "" }) => wanted.has(`${weight} ${group}`))
   );
@@ -157,15 +157,15 @@ function rootOf(holders, digests) {
 }
 
 /** The first part in which a definition is not the draft with this roll and these members of its meeting; or undefined. */
-function difference(definition, draft, roll, members) {
+function difference(scheme, definition, draft, roll, members) {
   const { id: meeting = "", members: census = [] } = definition.meeting ?? {};
   const counted = census
     .map(({ voters, weight, decimals, group }) => [voters, weight, decimals, group].join(" "))
     .sort();
   const { description = "", organised_by: by = "", contact = "", late_voters: late = false } = definition;
   const ms = (time) => (time ? Date.parse(time) : 0);
-  const { epochs, mixnet } = definition;
-  const people = definition.node_trustees || isNamed(definition) ? [] : (mixnet ?? definition).trustees;
+  const people = draft.trustees.filter(({ node }) => !node);
+  const { times = [[], []], trustees } = scheme.terms(definition, draft, people);
   const parts = {
     texts: [
       [definition.title, description, by, contact, definition.first_round ?? "", meeting],
@@ -187,31 +187,13 @@ function difference(definition, draft, roll, members) {
         Math.floor(definition.opens_us / 1000),
         Math.floor(definition.closes_us / 1000),
         definition.counts_us === undefined ? [] : [Math.floor(definition.counts_us / 1000)],
-        definition.claims_s ?? 0,
-        epochs ? [epochs.interval_us, epochs.ballots] : [],
+        times[0],
       ],
-      [
-        ms(draft.opens_at),
-        ms(draft.closes_at),
-        draft.count_waits ? [ms(draft.counts_at)] : [],
-        definition.scheme ? 0 : draft.claims_s,
-        draft.epochs ? [draft.epochs.minutes * MINUTE_US, draft.epochs.ballots] : [],
-      ],
+      [ms(draft.opens_at), ms(draft.closes_at), draft.count_waits ? [ms(draft.counts_at)] : [], times[1]],
     ],
     trustees: [
-      [
-        schemeOf(definition),
-        definition.k ?? draft.keys_needed,
-        people.map((one) => `${mixnet ? "" : printOf(one)} ${one.name}`).sort(),
-      ],
-      [
-        schemeOf(draft),
-        definition.node_trustees ? Math.floor(definition.trustees.length / 2) + 1 : draft.keys_needed,
-        draft.trustees
-          .filter(({ node }) => !node)
-          .map((one) => `${mixnet ? "" : one.fingerprint} ${one.name}`)
-          .sort(),
-      ],
+      [schemeOf(definition), trustees[0]],
+      [schemeOf(draft), trustees[1]],
     ],
     roll: [
       [
@@ -228,8 +210,6 @@ function difference(definition, draft, roll, members) {
   };
   return Object.keys(parts).find((name) => !equal(encode(parts[name][0]), encode(parts[name][1])));
 }
-
-const printOf = ({ n }) => hex(keyHash(unhex(n)));
 
 /** Shows what is signed, from the definition itself, and asks what no program can know. */
 class Signing extends Prompt {
@@ -266,11 +246,11 @@ class Signing extends Prompt {
     const { trustees, k: needed, node_trustees: areNodes } = this.definition;
     if (isNamed(this.definition)) return notice({ title: t("vote.named"), text: t("naming.no_trustees") });
     if (areNodes) return notice({ kind: "warn", text: t("codes.sign.nodes") });
-    const { fingerprints, mustCompare } = this.keys;
+    const { fingerprints, mustCompare, scheme } = this.keys;
     const holders = t("trustees.needed", { needed, count: trustees.length });
     if (!mustCompare) return notice({ kind: "good", title: holders, text: t("codes.sign.compared") });
     const line = (trustee) =>
-      html`<li>${asWritten(trustee.name)} <code translate="no">${printOf(trustee).slice(0, 16)}</code></li>`;
+      html`<li>${asWritten(trustee.name)} <code translate="no">${scheme.fingerprintOf(trustee).slice(0, 16)}</code></li>`;
     return html`<p>${holders} ${t("codes.sign.prints")}</p>
       ${fingerprints.length ? fingerprintList(fingerprints) : html`<ul>${trustees.map(line)}</ul>`}${this.#agreement("trustees")}`;
   }

@@ -1,5 +1,6 @@
 // How voters sign in: a plain question, folded away for a club whose members all have an address.
 
+import { traitsOf } from "../../schemes/index.mjs";
 import { api } from "../../ui/api.mjs";
 import { ask, button, choice, dialog, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -19,8 +20,8 @@ export function wayQuestion(desk, onChosen) {
     /** @type {HTMLInputElement} */ (document.querySelector(`[name=sign-in][value=${desk.election.way}]`)).checked =
       true;
   };
-  // Only with blind signatures does the way also decide who could learn a vote.
-  const trust = (desk.election.scheme ?? "blind") === "blind" ? "trust" : "absent";
+  // In some ballot schemes, the way also decides who could learn a vote.
+  const trust = traitsOf(desk.election).trust.couldLearn ? "absent" : "trust";
   const line = (value) =>
     choice({
       ...{ name: "sign-in", value, label: t(`codes.way.${value}`), checked: value === way },

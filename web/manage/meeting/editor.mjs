@@ -1,6 +1,6 @@
 // A vote on the agenda, new or amended, in the editor that elections have. Until it is saved it stays in this browser.
 
-import { isNamed } from "../../lib/scheme/name.mjs";
+import { secretSchemeOf } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -86,7 +86,7 @@ export class Editor extends Questions {
       this.typed();
     };
     return namingField(this.edit?.draft ?? this.vote, onChange, {
-      secret: isNamed(election) ? "blind" : election.scheme,
+      secret: secretSchemeOf(election),
     });
   }
 

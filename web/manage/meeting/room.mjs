@@ -38,7 +38,7 @@ export class Screen {
 
   async load() {
     const { desk } = this;
-    await Promise.all([this.#loadParts(), prepareOpening(desk, desk.election)]); // Also for votes from the floor.
+    await this.#loadParts();
     const onLink = (isLive, refusal) => {
       this.#isLive = isLive;
       if (refusal) desk.problem = desk.explain(refusal);
@@ -85,7 +85,8 @@ export class Screen {
     const { meeting } = this.desk;
     const [next] = meeting.state === "running" ? waiting(meeting) : [];
     const forNextVote = this.voting.isOpen ? [] : [this.classes.load(next), this.#loadOffers()];
-    return Promise.all([this.voting.load(), this.members.load(), ...forNextVote]);
+    const opening = prepareOpening(this.desk, next ?? this.desk.election);
+    return Promise.all([this.voting.load(), this.members.load(), opening, ...forNextVote]);
   }
 
   async #loadOffers() {

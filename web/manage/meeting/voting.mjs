@@ -12,7 +12,7 @@ import { Withdrawals } from "../dashboard/withdrawals.mjs";
 import { openVote } from "../opening.mjs";
 import { hasQuorumRule, Quorums } from "../quorum.mjs";
 import { address } from "../route.mjs";
-import { isMixnet } from "../trustee-keys.mjs";
+import { takesTurns } from "../trustee-keys.mjs";
 import { Annulling } from "./annulling.mjs";
 import { Closing, unfinishedNote } from "./closing.mjs";
 import { Exclusions } from "./exclusions.mjs";
@@ -89,7 +89,7 @@ export class Voting {
   #next(vote, warnings) {
     const { desk } = this;
     const { present, has_quorum: hasQuorum } = desk.meeting.presence;
-    const keyless = isMixnet(vote) ? [] : vote.trustees.filter(({ status }) => status === "invited");
+    const keyless = takesTurns(vote) ? [] : vote.trustees.filter(({ status }) => status === "invited");
     const open = () =>
       this.#do(async () => {
         await desk.trusteeKeys.requireCompared(vote);
@@ -164,7 +164,7 @@ export class Voting {
     if (status === "cancelled") return html`${notice({ text: t("chair.void.done") })} ${this.#again(vote)}`;
     if (!count || trustees.some(({ node }) => node)) return progress({ label: t("next.counting") });
     const never = html`<a href=${address(id, "results")}>${t("chair.keys.never")}</a>`;
-    if (isMixnet(vote)) return this.desk.trusteeKeys.waiting(vote, never);
+    if (takesTurns(vote)) return this.desk.trusteeKeys.waiting(vote, never);
     const late = names(trustees.filter((one) => one.status !== "released"));
     const text = html`${t("chair.keys.release", { names: late })} ${never}`;
     return notice({ kind: "warn", title: t("next.keys", { count }), text });

@@ -2,6 +2,7 @@
 // The ballot paper, which only the printer shows. It is in the election's language, whatever the console's is.
 
 import { STARS } from "../../lib/counting/forms.mjs";
+import { isNamed } from "../../lib/scheme/name.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { askWords, t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
@@ -51,7 +52,7 @@ function lines(question, withdrawn, say) {
  * @param {boolean} hasClasses Whether members differ in weight or group, which the committee then notes on the paper.
  */
 export function ballotPaper(election, say, hasClasses) {
-  const { language, title, organised_by: organisation, questions, notice, scheme } = election;
+  const { language, title, organised_by: organisation, questions, notice } = election;
   /** @param {any} question @param {number} at */
   const part = (question, at) => html`<section>
     <h2>${questions.length > 1 ? `${at + 1}. ` : ""}${asWritten(question.text)}</h2>
@@ -59,12 +60,11 @@ export function ballotPaper(election, say, hasClasses) {
     <p>${question.groups?.length ? say("groups", { groups: question.groups.join(", ") }) : ""} ${instruction(question, say)}</p>
     ${lines(question, election.withdrawn?.[at] ?? [], say)}
   </section>`;
-  const isNamed = scheme === "open";
-  const toFillIn = isNamed ? "name" : hasClasses && "class";
+  const toFillIn = isNamed(election) ? "name" : hasClasses && "class";
   return html`<article class="ballot-paper" lang=${language} dir=${language === "ar" ? "rtl" : "ltr"}>
     <p>${asWritten(organisation)}</p>
     <h1>${say("title")}: ${asWritten(title)}</h1>
-    <p>${say(isNamed ? "named" : "secret")} ${say("once")}</p>
+    <p>${say(isNamed(election) ? "named" : "secret")} ${say("once")}</p>
     ${toFillIn ? html`<p class="blank-line">${say(toFillIn)}</p>` : nothing}
     ${notice ? html`<p><strong>${asWritten(notice)}</strong></p>` : nothing} ${questions.map(part)}
   </article>`;

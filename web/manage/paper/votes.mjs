@@ -4,6 +4,7 @@
 import { readDefinition } from "../../lib/definitions/definition.mjs";
 import { base64url, unbase64url } from "../../lib/format/bytes.mjs";
 import { paperDigest } from "../../lib/format/paper.mjs";
+import { isNamed } from "../../lib/scheme/name.mjs";
 import { weightClassesOf } from "../../schemes/definitions.mjs";
 import { api } from "../../ui/api.mjs";
 import { act } from "../codes/acts.mjs";
@@ -24,7 +25,7 @@ export class PaperVotes {
     const definition = readDefinition(unbase64url(election.definition));
     /** @type {any[]} */
     this.questions = definition.questions;
-    this.isNamed = definition.scheme === "open";
+    this.isNamed = isNamed(definition);
     /** Whether members differ in weight or group. */
     this.hasClasses = weightClassesOf(definition).length > 1;
   }

@@ -1,7 +1,7 @@
 // @ts-check
 // The one confirmation of a simple vote: the ballot as voters will see it, who gets it, and whom one trusts.
 
-import { waySentence } from "../../e/state.mjs";
+import { trustSentence } from "../../e/trust.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { labelOf } from "../../lists/members.mjs";
 import { api } from "../../ui/api.mjs";
@@ -74,7 +74,7 @@ export class Screen {
           ${this.#voters(count)} ${refused.length ? refusals(refused) : nothing}
           <p>${t("open.closes", { time: moment(desk.draft.closes_at) })}</p>
           ${this.#sender()}
-          <p class="small soft">${waySentence(desk.election)} ${link}</p>
+          <p class="small soft">${trustSentence(desk.election)} ${link}</p>
           <p class="small" id="final">${t("simple.final")}</p>
           ${this.#refused.length ? notice({ kind: "warn", text: t("simple.refused") }) : nothing} ${desk.problems()}
           <div class="actions">

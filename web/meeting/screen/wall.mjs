@@ -2,6 +2,7 @@
 
 import { readDefinition } from "../../lib/definitions/definition.mjs";
 import { unbase64url } from "../../lib/format/bytes.mjs";
+import { isNamed } from "../../lib/scheme/name.mjs";
 import { branding, logo } from "../../ui/branding.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -74,7 +75,7 @@ function stage({ known: { vote, opening } }) {
     return [askedView(question), names.length ? withdrawn : nothing];
   };
   const count = meeting.excluded?.length;
-  return html`${scheme === "open" ? html`<p><strong>${t("vote.named")}</strong></p>` : nothing}
+  return html`${isNamed({ scheme }) ? html`<p><strong>${t("vote.named")}</strong></p>` : nothing}
     ${isTitled ? nothing : html`<p class="soft"><bdi>${title}</bdi></p>`}
     ${description ? html`<p class="lines" dir="auto">${description}</p>` : nothing} ${questions.map(asked)}
     ${count ? html`<p class="hint">${t("meeting.excluded.count", { count })}</p>` : nothing}`;

@@ -8,7 +8,7 @@ import { isShown, longestWithNames } from "../../lib/definitions/names.mjs";
 import { checkWeightClasses, MAX_WEIGHT_CLASSES } from "../../lib/definitions/weight-classes.mjs";
 
 /**
- * @import { Definition, SchemeDefinition } from "../definitions.mjs"
+ * @import { Definition, SchemeDefinition } from "../interface.mjs"
  * @typedef {object} BlindFields
  * @property {{name: string, n: string}[]} trustees
  * @property {number} k

@@ -7,7 +7,7 @@ import { groupOf } from "./registrars.mjs";
 import { Voter } from "./voter.mjs";
 import { receiptFile, votingFile } from "./wallet.mjs";
 
-/** @import { SchemeVoting } from "../../lib/scheme/voter.mjs" */
+/** @import { SchemeVoting } from "../interface.mjs" */
 
 /** @type {SchemeVoting} */
 export const VOTING = {

@@ -1,12 +1,12 @@
 // @ts-check
 // Checking the words and proofs of encrypted ballots.
 
+import { runSlices } from "../../lib/parallel/work.mjs";
 import { ballotStatement } from "./ballot.mjs";
 import { linearCombination, randomFactor, validPoints } from "./batch.mjs";
 import { BASE } from "./fast-points.mjs";
 import { areValidScalars, checkWords, decodeScalars, ensure, join, MixError, splitWords, WORD } from "./group.mjs";
 import { knowledgeChallenge, provesKnowledge } from "./knowledge.mjs";
-import { runSlices } from "../../lib/parallel/work.mjs";
 
 /**
  * @typedef {import("./ballot.mjs").Election} Election

@@ -3,6 +3,7 @@
 
 import { equal } from "../../lib/format/bytes.mjs";
 import { frameHash } from "../../lib/format/frame.mjs";
+import { stage } from "../../lib/parallel/work.mjs";
 import { pieceOf } from "./ballot.mjs";
 import { hashToPoint, IDENTITY, trustedPoint } from "./fast-points.mjs";
 import { ensure, join, splitWords, WORD } from "./group.mjs";
@@ -12,7 +13,6 @@ import { checkShares, decrypt, lagrangeCoefficients, makeShares } from "./shares
 import { shuffleList } from "./shuffle.mjs";
 import { checkShuffle } from "./shuffle-check.mjs";
 import { rowLength, shuffleLength } from "./shuffle-statement.mjs";
-import { stage } from "../../lib/parallel/work.mjs";
 
 /**
  * @typedef {import("../../lib/parallel/work.mjs").Work} Work

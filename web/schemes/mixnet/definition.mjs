@@ -8,7 +8,7 @@ import { isThreshold, MAX_WIDTH, widthOf } from "./limits.mjs";
 
 /**
  * @import { WeightClass } from "../../lib/definitions/weight-classes.mjs"
- * @import { Definition, SchemeDefinition } from "../definitions.mjs"
+ * @import { Definition, SchemeDefinition } from "../interface.mjs"
  * @import { KeyDocument } from "./keys.mjs"
  * @typedef {Definition & {k: number, mixnet: KeyDocument & {width: number, classes: WeightClass[]}}} MixDefinition
  */

@@ -3,6 +3,7 @@
 
 import { sha256 } from "../../lib/cryptography/sha256.mjs";
 import { frameHash } from "../../lib/format/frame.mjs";
+import { runSlices, stage } from "../../lib/parallel/work.mjs";
 import { linearCombination, trustedPoints, validPoints } from "./batch.mjs";
 import { BASE, sumPoints, trustedPoint } from "./fast-points.mjs";
 import {
@@ -20,7 +21,6 @@ import {
   weight,
   wordAt,
 } from "./group.mjs";
-import { runSlices, stage } from "../../lib/parallel/work.mjs";
 
 /**
  * @typedef {import("./group.mjs").Point} Point

@@ -2,11 +2,11 @@
 // Checking the proof of a shuffle. Each equation of docs/protocol.md is brought to the form "right side minus left side"
 // and multiplied by a random factor. The sum of all of them must be the identity.
 
+import { inThisThread, runSlices } from "../../lib/parallel/work.mjs";
 import { linearCombination, randomFactor, trustedPoints, validPoints } from "./batch.mjs";
 import { BASE, sumPoints, trustedPoint } from "./fast-points.mjs";
 import { areValidScalars, decodeScalars, ensure, join, reduce, WORD, weight } from "./group.mjs";
 import { generator, rowLength, shuffleChallenge, shuffleLength, shuffleSeed } from "./shuffle-statement.mjs";
-import { inThisThread, runSlices } from "../../lib/parallel/work.mjs";
 
 /** @typedef {[import("./group.mjs").Point, bigint]} Term */
 

@@ -2,6 +2,7 @@
 // Shuffling a list, with the proof of Terelius and Wikström. Every scalar here is secret.
 // The comments give the symbols of docs/protocol.md.
 
+import { generate, runSlices, stage } from "../../lib/parallel/work.mjs";
 import { BASE, fixedBase, IDENTITY, sumPoints, trustedPoint } from "./fast-points.mjs";
 import {
   encodePoints,
@@ -16,7 +17,6 @@ import {
   wordAt,
 } from "./group.mjs";
 import { generator, rowLength, shuffleChallenge, shuffleSeed } from "./shuffle-statement.mjs";
-import { generate, runSlices, stage } from "../../lib/parallel/work.mjs";
 
 /** @template T @typedef {import("../../lib/parallel/work.mjs").Pausable<T>} Pausable */
 

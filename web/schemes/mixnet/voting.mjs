@@ -5,5 +5,7 @@ import { SIGNED_IN_VOTING } from "../../lib/client/signed-in-voter.mjs";
 import { isCounted } from "./counted.mjs";
 import { Voter } from "./voter.mjs";
 
-/** @type {import("../../lib/scheme/voter.mjs").SchemeVoting} */
+/** @import { SchemeVoting } from "../interface.mjs" */
+
+/** @type {SchemeVoting} */
 export const VOTING = { ...SIGNED_IN_VOTING, Voter, isCounted };

@@ -1,5 +1,5 @@
 // @ts-check
-// A worker of worker-pool.mjs.
+// A worker of lib/parallel/worker-pool.mjs.
 
 import { checkBallotSlice } from "./ballot-check.mjs";
 import { combineSlice, decryptSlice, shareSlice } from "./shares.mjs";

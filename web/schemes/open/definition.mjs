@@ -6,7 +6,7 @@ import { checkWeightClasses, MAX_WEIGHT_CLASSES } from "../../lib/definitions/we
 
 /**
  * @import { WeightClass } from "../../lib/definitions/weight-classes.mjs"
- * @import { Definition, SchemeDefinition } from "../definitions.mjs"
+ * @import { Definition, SchemeDefinition } from "../interface.mjs"
  * @typedef {Definition & {classes: WeightClass[]}} OpenDefinition
  */
 

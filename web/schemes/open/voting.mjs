@@ -9,6 +9,8 @@ import { equal } from "../../lib/format/bytes.mjs";
 import { unpack } from "../../lib/format/msgpack.mjs";
 import { answersIn, castMessage, makeBallot } from "./ballot.mjs";
 
+/** @import { SchemeVoting } from "../interface.mjs" */
+
 /** @import { Ids, Kept } from "../../lib/client/signed-in-voter.mjs" */
 
 export class Voter extends SignedInVoter {
@@ -39,5 +41,5 @@ async function countedAnswers(log, _id, { eid, body, definition, recorded }) {
   return null;
 }
 
-/** @type {import("../../lib/scheme/voter.mjs").SchemeVoting} */
+/** @type {SchemeVoting} */
 export const VOTING = { ...SIGNED_IN_VOTING, Voter, countedAnswers };

@@ -10,7 +10,7 @@ import { changedVoter } from "./roll.mjs";
 
 /**
  * @import { WeightClass } from "../../definitions/weight-classes.mjs"
- * @import { Definition } from "../../../schemes/definitions.mjs"
+ * @import { Definition } from "../../../schemes/interface.mjs"
  * @import { Step } from "../book.mjs"
  * @import { Voter } from "../roll.mjs"
  * @import { Election } from "../tables.mjs"

@@ -1,10 +1,11 @@
 // @ts-check
 // An election before its opening, and that the definition says what the draft said (section 7).
 
+import { DEFINITIONS } from "../../../schemes/definitions.mjs";
 import { DocumentError, decode, encode } from "../../definitions/document.mjs";
 import { equal, hex } from "../../format/bytes.mjs";
 import { frameHash } from "../../format/frame.mjs";
-import { SCHEMES, schemeOf } from "../../../schemes/definitions.mjs";
+import { schemeOf } from "../../scheme/name.mjs";
 import { ensure } from "../book.mjs";
 import { Election, NO_BYTES } from "../tables.mjs";
 import { definitionIn } from "./opening.mjs";
@@ -54,7 +55,7 @@ function theDefinitionFollowsItsDraft(step) {
   const [asked, made] = [membersOf(draftOf(step)), membersOf(step.event.definition)];
   /** @param {unknown} value */
   const written = (value) => (value === undefined || value === false || value === "" ? "" : hex(encode(value)));
-  const { optional } = SCHEMES[schemeOf(made)];
+  const { optional } = DEFINITIONS[schemeOf(made)];
   const names = [...BOUND, ...BOUND_IN_SOME.filter((name) => optional.includes(name))];
   const bound = names.filter((name) => step.election.draft === undefined || Object.hasOwn(asked, name));
   const differing = ["scheme", ...bound].filter((name) => written(asked[name]) !== written(made[name]));

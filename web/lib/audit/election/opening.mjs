@@ -5,13 +5,13 @@ import { DefinitionError, readDefinition } from "../../definitions/definition.mj
 import { equal, hex } from "../../format/bytes.mjs";
 import { frameHash } from "../../format/frame.mjs";
 import { loadAudit } from "../../scheme/audit.mjs";
-import { schemeOf } from "../../../schemes/definitions.mjs";
+import { schemeOf } from "../../scheme/name.mjs";
 import { ensure, Violation } from "../book.mjs";
 import { votersOn } from "../roll.mjs";
 import { definitionOf } from "../tables.mjs";
 
 /**
- * @import { Definition } from "../../../schemes/definitions.mjs"
+ * @import { Definition } from "../../../schemes/interface.mjs"
  * @import { Step, Topic } from "../book.mjs"
  */
 

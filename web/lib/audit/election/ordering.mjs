@@ -13,7 +13,7 @@ import { changedVoter } from "./roll.mjs";
 import { keysIn } from "./voting-codes.mjs";
 
 /**
- * @import { Definition } from "../../../schemes/definitions.mjs"
+ * @import { Definition } from "../../../schemes/interface.mjs"
  * @import { Step, Topic } from "../book.mjs"
  * @import { Kind } from "../events.mjs"
  * @import { Voter } from "../roll.mjs"

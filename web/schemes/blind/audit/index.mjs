@@ -10,7 +10,9 @@ import { KEYS } from "./keys.mjs";
 import { recount } from "./recount.mjs";
 import { rowsOf } from "./tables.mjs";
 
-/** @type {import("../../../lib/scheme/audit.mjs").SchemeAudit} */
+/** @import { SchemeAudit } from "../../interface.mjs" */
+
+/** @type {SchemeAudit} */
 export const AUDIT = {
   topics: [KEYS, CASTING, BOARD, COUNT],
   jobs: { signature: isBlindSignature, ballot: ballotFlaws, open: openBallot },

@@ -53,7 +53,7 @@ async function theBallotIsValid({ state, index, event, election }) {
     const entries = [{ index, event }, ...later];
     const statement = { eid: event.eid, key: keys.key, width: definitionOf(election).mixnet.width };
     const casts = entries.map((entry) => castIn(entry.event));
-    const faults = await ballotFaults(statement, casts, state.work);
+    const faults = await ballotFaults(statement, casts, state.workFor("mixnet"));
     for (const [position, fault] of faults.entries()) checkedAhead.set(entries[position].index, fault);
   }
   const fault = /** @type {string} */ (checkedAhead.get(index));

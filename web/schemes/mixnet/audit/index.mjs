@@ -8,7 +8,9 @@ import { recount, rejectedSteps } from "./recount.mjs";
 import { STEPS } from "./steps.mjs";
 import { openingOf } from "./tables.mjs";
 
-/** @type {import("../../../lib/scheme/audit.mjs").SchemeAudit} */
+/** @import { SchemeAudit } from "../../interface.mjs" */
+
+/** @type {SchemeAudit} */
 export const AUDIT = {
   topics: [CEREMONY, OPENING, CASTING, STEPS],
   jobs: {},

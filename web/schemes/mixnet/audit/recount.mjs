@@ -3,9 +3,9 @@
 
 import { countVotes, withClasses } from "../../../lib/audit/recount.mjs";
 import { electorates } from "../../../lib/audit/roll.mjs";
+import { stage } from "../../../lib/parallel/work.mjs";
 import { faultOf } from "../group.mjs";
 import { decodePlaintext } from "../plaintext.mjs";
-import { stage } from "../../../lib/parallel/work.mjs";
 import { levelOf } from "./faults.mjs";
 import { countOf, definitionOf, openingOf } from "./tables.mjs";
 
@@ -55,7 +55,7 @@ function noNodeDisputesARightStep(state, election) {
 /** @param {AuditState} state @param {Election} election @param {Run} _run @param {(done: number) => void} tell */
 export async function recount(state, election, _run, tell) {
   /** @type {Work} */
-  const work = { ...state.work, onProgress: (fraction) => tell(Math.floor(fraction * election.casts)) };
+  const work = { ...state.workFor("mixnet"), onProgress: (fraction) => tell(Math.floor(fraction * election.casts)) };
   const wrong = await checkSteps(election, stage(work, 0, 0.9));
   noNodeDisputesARightStep(state, election);
   if (wrong) {

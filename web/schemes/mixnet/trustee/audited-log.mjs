@@ -70,7 +70,7 @@ export class AuditedLog {
     this.#account = account;
     this.#log = log;
     this.state = new TrusteeState(hex(unbase64url(id)));
-    this.state.work = work;
+    this.state.workFor = () => work;
     this.#chain = new ChainCheck(this.state, hex(log.genesis));
   }
 

@@ -127,7 +127,7 @@ export class Counter {
       ({ step }) => step.kind === "shuffle" || step.author === holder.number,
     );
     /** @param {Parameters<OnProgress>[0]} task @returns {Work} */
-    const work = (task) => ({ ...log.state.work, onProgress: (fraction) => onProgress(task, fraction) });
+    const work = (task) => ({ ...log.state.workFor("mixnet"), onProgress: (fraction) => onProgress(task, fraction) });
     const wrong = await checkSteps(
       election,
       work("check"),

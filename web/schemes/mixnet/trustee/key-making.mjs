@@ -31,10 +31,9 @@ import { checkAttempt, checkDeals, checkEnrolment, checkKeys, fingerprint, trans
  * @property {Listed[]} trustees
  * @property {string | null} previous
  * @property {{kind: string, state: string}[]} steps
- *
- * @typedef {{text: string, k: number, names: string[]}} Fingerprint `text` stands for a key that any `k` of these trustees
- *   can use. Always show all three: if a server has added trustees of its own, everybody still sees the same text.
  */
+
+/** @typedef {import("../../interface.mjs").Fingerprint} Fingerprint */
 
 /** No bytes for what is missing or malformed, which every check then refuses. @param {string | null} text */
 export const bytesOf = (text) => unbase64url(text ?? "") ?? new Uint8Array();

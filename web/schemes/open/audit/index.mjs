@@ -10,6 +10,8 @@ import { CASTING } from "./casting.mjs";
 import { PUBLISHING, requireUncountable } from "./publishing.mjs";
 import { definitionOf, rowsOf } from "./tables.mjs";
 
+/** @import { SchemeAudit } from "../../interface.mjs" */
+
 /** @param {unknown} _state @param {import("../../../lib/audit/tables.mjs").Election} election */
 async function recount(_state, election) {
   if (!election.publishedAt) return null;
@@ -23,7 +25,7 @@ async function recount(_state, election) {
   return withClasses(count, definition.classes, votes);
 }
 
-/** @type {import("../../../lib/scheme/audit.mjs").SchemeAudit} */
+/** @type {SchemeAudit} */
 export const AUDIT = {
   topics: [CASTING, PUBLISHING],
   jobs: {},

@@ -1,11 +1,11 @@
 // A trustee's page in a meeting: the keys are made and opened once, and then it shows the tap that is due.
 
+import { keyForm, making } from "../../../../trustee/forms.mjs";
+import { lostView } from "../../../../trustee/lost.mjs";
 import { asWritten, button, notice } from "../../../../ui/components.mjs";
 import { annulment } from "../../../../ui/corrections.mjs";
 import { parts, t } from "../../../../ui/i18n.mjs";
 import { html, nothing } from "../../../../ui/page.mjs";
-import { keyForm, making } from "../../../../trustee/forms.mjs";
-import { lostView } from "../../../../trustee/lost.mjs";
 import { ownLine } from "./sitting.mjs";
 
 /** @typedef {import("./sitting.mjs").Sitting} Sitting */

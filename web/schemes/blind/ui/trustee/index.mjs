@@ -6,7 +6,9 @@ import { Office } from "./office.mjs";
 import { Sitting } from "./sitting.mjs";
 import { stepsView } from "./steps.mjs";
 
-/** @type {import("../../../../trustee/schemes.mjs").OpenDuties} */
+/** @import { OpenDuties } from "../../../interface.mjs" */
+
+/** @type {OpenDuties} */
 export async function openDuties(page, { id, meeting }) {
   const office = meeting ? new Sitting(page, meeting) : new Office(page, id);
   await office.load();

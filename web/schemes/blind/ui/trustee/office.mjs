@@ -1,6 +1,5 @@
 // What a trustee does on this page: the key in a file of their own, enrolled, tested, released.
 
-import { enrolKey, fingerprint, releaseKey, wholeBoard } from "../../trustee.mjs";
 import { Log } from "../../../../lib/client/log.mjs";
 import { bestStore } from "../../../../lib/client/store.mjs";
 import { readKeyFile, SHORTEST_PASSPHRASE, writeKeyFile } from "../../../../lib/cryptography/keyfile.mjs";
@@ -9,6 +8,7 @@ import { api } from "../../../../ui/api.mjs";
 import { saveFile } from "../../../../ui/files.mjs";
 import { t } from "../../../../ui/i18n.mjs";
 import { Work } from "../../../../ui/work.mjs";
+import { enrolKey, fingerprint, releaseKey, wholeBoard } from "../../trustee.mjs";
 
 export const KEY_BITS = 3072;
 /** The booth's: whoever was shown one log, on whatever page, is held to it. */

@@ -1,10 +1,10 @@
 // A trustee's keys for a meeting: one for each vote, all under one passphrase. The file is their key files, one below
 // the other. This browser keeps the same text, and which vote each key was given to.
 
-import { fingerprint } from "../../trustee.mjs";
 import { alone } from "../../../../lib/client/store.mjs";
 import { KeyFileError, Lock } from "../../../../lib/cryptography/keyfile.mjs";
 import { newKey } from "../../../../lib/cryptography/keys.mjs";
+import { fingerprint } from "../../trustee.mjs";
 import { KEY_BITS } from "./office.mjs";
 
 const BLOCKS = /-----BEGIN[^-]+-----[^-]+-----END[^-]+-----\s*/g;

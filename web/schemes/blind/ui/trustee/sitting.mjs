@@ -1,12 +1,12 @@
 // What a trustee does in a meeting: one file of keys, and for each vote a tap to give it a key and a tap to release that.
 
-import { enrolKey, fingerprint, releaseKey, wholeBoard } from "../../trustee.mjs";
 import { Log } from "../../../../lib/client/log.mjs";
 import { bestStore } from "../../../../lib/client/store.mjs";
 import { api } from "../../../../ui/api.mjs";
 import { annulment } from "../../../../ui/corrections.mjs";
 import { t } from "../../../../ui/i18n.mjs";
 import { follow } from "../../../../ui/live.mjs";
+import { enrolKey, fingerprint, releaseKey, wholeBoard } from "../../trustee.mjs";
 import { Office, STORE } from "./office.mjs";
 import { Ring } from "./ring.mjs";
 

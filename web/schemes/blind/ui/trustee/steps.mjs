@@ -1,10 +1,10 @@
 // The three steps of a trustee, as the page shows them: one is open, the others say what was done or what comes.
 
+import { duty, honest, keyForm, making } from "../../../../trustee/forms.mjs";
+import { lostView } from "../../../../trustee/lost.mjs";
 import { ask, asWritten, dialog, notice } from "../../../../ui/components.mjs";
 import { moment, parts, t } from "../../../../ui/i18n.mjs";
 import { html, nothing } from "../../../../ui/page.mjs";
-import { duty, honest, keyForm, making } from "../../../../trustee/forms.mjs";
-import { lostView } from "../../../../trustee/lost.mjs";
 
 const STEPS = ["make", "test", "release"];
 

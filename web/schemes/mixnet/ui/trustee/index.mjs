@@ -4,7 +4,9 @@
 import { Session } from "./session.mjs";
 import { stepsView } from "./steps.mjs";
 
-/** @type {import("../../../../trustee/schemes.mjs").OpenDuties} */
+/** @import { OpenDuties } from "../../../interface.mjs" */
+
+/** @type {OpenDuties} */
 export async function openDuties(page, shown) {
   const session = new Session(page, shown);
   await Promise.all([page.learn("trustee-mixnet"), session.start()]);

@@ -3,13 +3,13 @@
 
 import { KeyFileError, SHORTEST_PASSPHRASE } from "../../../../lib/cryptography/keyfile.mjs";
 import { base64url } from "../../../../lib/format/bytes.mjs";
-import { readTrusteeFile, writeTrusteeFile } from "../../key-file.mjs";
-import { bytesOf, enrol, hasEnrolled } from "../../trustee/key-making.mjs";
-import { newSeed, TrusteeKey } from "../../trustee-key.mjs";
 import { api } from "../../../../ui/api.mjs";
 import { saveFile } from "../../../../ui/files.mjs";
 import { t } from "../../../../ui/i18n.mjs";
 import { Work } from "../../../../ui/work.mjs";
+import { readTrusteeFile, writeTrusteeFile } from "../../key-file.mjs";
+import { bytesOf, enrol, hasEnrolled } from "../../trustee/key-making.mjs";
+import { newSeed, TrusteeKey } from "../../trustee-key.mjs";
 
 export class KeyFile extends Work {
   passphrase = "";

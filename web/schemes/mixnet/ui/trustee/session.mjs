@@ -6,18 +6,18 @@ import { Log } from "../../../../lib/client/log.mjs";
 import { Untrusted } from "../../../../lib/client/reader.mjs";
 import { bestStore, memoryStore } from "../../../../lib/client/store.mjs";
 import { NoteError } from "../../../../lib/format/checkpoint.mjs";
-import { AuditedLog } from "../../trustee/audited-log.mjs";
-import { advanceKey, hasEnrolled, mixnetPath, ownFingerprint } from "../../trustee/key-making.mjs";
 import { workerPool } from "../../../../lib/parallel/worker-pool.mjs";
 import { api, explain, isSingleFile, NoAnswer } from "../../../../ui/api.mjs";
 import { annulment } from "../../../../ui/corrections.mjs";
 import { t } from "../../../../ui/i18n.mjs";
+import { AuditedLog } from "../../trustee/audited-log.mjs";
+import { advanceKey, hasEnrolled, mixnetPath, ownFingerprint } from "../../trustee/key-making.mjs";
 import { Counting } from "./counting.mjs";
 import { KeyFile } from "./key-file.mjs";
 
 /**
  * @import { Fingerprint, Listed, Progress } from "../../trustee/key-making.mjs"
- * @import { Shown } from "../../../../trustee/schemes.mjs"
+ * @import { Shown } from "../../../interface.mjs"
  */
 
 /** The booth's: whoever was shown one log, on whatever page, is held to it. */

@@ -1,13 +1,13 @@
 // @ts-check
 // A trustee's steps, as the page shows them: one is open, and the others say what comes.
 
-import { hasRounds } from "../../trustee/key-making.mjs";
+import { duty, honest, keyForm, making } from "../../../../trustee/forms.mjs";
+import { lostView } from "../../../../trustee/lost.mjs";
 import { asWritten, notice } from "../../../../ui/components.mjs";
 import { fingerprintView } from "../../../../ui/fingerprint.mjs";
 import { moment, parts, t } from "../../../../ui/i18n.mjs";
 import { html, nothing } from "../../../../ui/page.mjs";
-import { duty, honest, keyForm, making } from "../../../../trustee/forms.mjs";
-import { lostView } from "../../../../trustee/lost.mjs";
+import { hasRounds } from "../../trustee/key-making.mjs";
 import { countView, waitingFor } from "./count-view.mjs";
 
 /** @import { Session } from "./session.mjs" */

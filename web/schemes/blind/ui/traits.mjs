@@ -1,0 +1,13 @@
+// @ts-check
+// What pages know and say of blind signatures.
+
+/** @import { SchemeTraits } from "../../interface.mjs" */
+
+/** @type {SchemeTraits} */
+export const TRAITS = {
+  trustees: "optional",
+  trust: {
+    sentences: (signIn) => [`e.way.${signIn}`],
+    limits: ["check.cannot.pressure"],
+  },
+};

@@ -1,0 +1,147 @@
+// @ts-check
+// What a ballot scheme provides, part by part. These are only types, so no page loads this file.
+
+/**
+ * @import { Step, Topic } from "../lib/audit/book.mjs"
+ * @import { Run } from "../lib/audit/checks.mjs"
+ * @import { CountDocument } from "../lib/audit/recount.mjs"
+ * @import { AuditState } from "../lib/audit/state.mjs"
+ * @import { Election } from "../lib/audit/tables.mjs"
+ * @import { Log } from "../lib/client/log.mjs"
+ * @import { BaseVoter } from "../lib/client/voter.mjs"
+ * @import { WeightClass } from "../lib/definitions/weight-classes.mjs"
+ */
+
+/**
+ * A definition as `readDefinition` gives it (section 7). Each scheme has more fields.
+ * @typedef {object} Definition
+ * @property {string} [scheme]
+ * @property {string} title
+ * @property {any[]} questions
+ * @property {number} opensUs
+ * @property {number} closesUs
+ * @property {{size: number, root: string}} roll
+ * @property {string} origin
+ * @property {string} genesis
+ * @property {string} [pages]
+ * @property {number} [decimals]
+ * @property {number} [proxies]
+ * @property {true} [late_voters]
+ * @property {true} [attested]
+ * @property {true} [paper]
+ * @property {number} [counts_us] The count waits until then; with 0, until an organiser starts it.
+ * @property {string} [first_round]
+ * @property {"code" | "both"} [way]
+ * @property {string} [organiser_key]
+ * @property {{id: string, members: object[], entitled?: object[], guests?: {id: string, key: string}[],
+ *   excluded?: {id: string, group: string, weight: number, decimals: number}[]}} [meeting]
+ * @property {{name: string}[]} [trustees] With `k` and `node_trustees`, only in a scheme that has trustees.
+ * @property {number} [k]
+ * @property {true} [node_trustees]
+ */
+
+/**
+ * `DEFINITION` in definition.mjs.
+ * @typedef {object} SchemeDefinition
+ * @property {string[]} fields Those that it requires beside the common ones. All schemes but "blind" list "scheme".
+ * @property {string[]} optional
+ * @property {(value: any, questions: any[]) => object} checkDefinition Gives the members to add to the
+ *   definition. Throws DefinitionError.
+ * @property {(value: any) => WeightClass[]} classes In their order.
+ * @property {(value: any) => boolean} [hasSoundClasses] Whether its own fields fit the classes. An organiser
+ *   asks before signing.
+ */
+
+/**
+ * `VOTING` in voting.mjs.
+ * A vote goes through `believe`, `begin`, `reserve`, `fillIn` and `cast` of the scheme's `Voter`. What it keeps on the
+ * device has at least `eid` and `definition`, then the ballot as `body`, and in the end `receipt` and `recorded`. If
+ * the ballot can only be sent with a login, `castFor` is the id of its voter.
+ * @typedef {object} SchemeVoting
+ * @property {new (...parts: ConstructorParameters<typeof BaseVoter>) => BaseVoter & Casting} Voter
+ * @property {() => void} prepare Begins slow work for the next ballot, while the voter reads.
+ * @property {(kept: any) => boolean} isReserved Whether this device can cast without a sign-in.
+ * @property {(shown: any) => boolean} isCast For a voter who has begun to vote: whether the ballot is surely cast.
+ * @property {(definition: any, kept: any) => string} groupOf The group for which this device's ballot is.
+ * @property {(kept: any) => string} receiptFile
+ * @property {(log: Log, id: string, kept: any, from: number) => Promise<any[][] | null>} [countedAnswers] The voter's
+ *   own answers as they were counted, or null if the count does not have them. Only where a receipt shows the vote.
+ * @property {(log: Log, kept: any) => Promise<boolean>} [isCounted] In its place, where a receipt does not.
+ * @property {(kept: any) => string} [votingFile] Only where a vote can be begun and not cast. Then the page offers to
+ *   go on at another device, and the `Voter` has `privateCode`, `resumeLink`, `resumeFile` and `regain`.
+ *
+ * @typedef {object} Casting
+ * @property {(id: string, answers: any[][]) => Promise<boolean>} fillIn Seals the ballot. False if there is one already.
+ * @property {(id: string) => Promise<{index: number, signers: number, servers: number}>} cast Sends it, and checks the
+ *   receipt. After NoAnswer it is called again.
+ */
+
+/**
+ * `AUDIT` in audit/index.mjs.
+ * @typedef {object} SchemeAudit
+ * @property {Topic[]} topics For its own events, and for common ones in its elections. They must keep `voted`, `casts`
+ *   and `publishedAt` of the election, and lead it from "closed" to "published". They do slow work only where
+ *   `state.covers(election)`.
+ * @property {Record<string, (...inputs: any[]) => unknown>} jobs Checks for any thread: see lib/audit/checks.mjs.
+ * @property {(election: Election) => Uint8Array[]} ballots Those that are public, as their receipts name them.
+ * @property {(state: AuditState, election: Election, run: Run, tell: (done: number) => void) =>
+ *   Promise<CountDocument | null>} recount Opens the ballots and counts them with `countVotes`. Null if it is too early.
+ * @property {(step: Step<"ElectionGivenUp">) => unknown} [requireUncountable] A rule. Without it, nothing is given up.
+ * @property {(election: Election) => number} [unused] How many who began to vote have shown that they cast nothing.
+ * @property {(election: Election, node: number) => boolean} [awaits] Whether a node has yet to attest the ballots.
+ * @property {(election: Election) => {index: number, kind: string, author: number, fault: string}[]} [rejectedSteps]
+ *   Wrong contributions to the count that the nodes refused. It is asked after `recount`.
+ */
+
+/**
+ * `TRAITS` in ui/traits.mjs: what pages must know without loading the scheme. That file imports nothing.
+ * @typedef {object} SchemeTraits
+ * @property {"none" | "optional" | "required"} trustees Whether people hold its keys.
+ * @property {boolean} [takesTurns] Its trustees make the key together and take turns in the count. A second round uses
+ *   the key of the first.
+ * @property {Trust} trust
+ *
+ * @typedef {object} Trust Whom a vote has to trust, as keys of messages.
+ * @property {(signIn: string) => string[]} sentences For voters who sign in by "mail", "mail.codes", "code" or "both".
+ * @property {string} [couldLearn] Who could learn a vote, unless that depends on how voters sign in.
+ * @property {string} [proven] What an audit has checked beside the count.
+ * @property {string[]} limits What no audit can show.
+ * @property {string[]} [limitsAmongOthers] In their place, if elections of other schemes were checked too.
+ */
+
+/**
+ * `CONSOLE` in ui/console.mjs.
+ * @typedef {object} SchemeConsole
+ * @property {(document: any, draft: any, people: any[]) => Terms} terms Its own fields of a definition's document,
+ *   beside what the draft and the `people` among its trustees ask for. The organiser signs only if they are equal.
+ * @property {(trustee: any) => string} [fingerprintOf] Of a trustee in a definition, if each has a key of their own.
+ * @property {Turns} [turns] If its trustees take turns.
+ *
+ * @typedef {{times?: [unknown, unknown], trustees: [unknown, unknown]}} Terms
+ *
+ * @typedef {object} Turns
+ * @property {(id: string) => string} path Where the API has an election's `TrusteeProgress`.
+ * @property {(progress: any) => Promise<Fingerprint[]>} fingerprintsIn Throws if a key is unsound.
+ * @property {(id: string, definition: string) => Promise<Fingerprint[]>} fingerprintsInDefinition None if a key is unsound.
+ *
+ * @typedef {object} TrusteeProgress What the servers say, which proves nothing.
+ * @property {string} scope The id of the election or meeting for which the key is made.
+ * @property {string} stage
+ * @property {unknown[]} trustees
+ * @property {string[]} waiting_for
+ * @property {number} needed
+ * @property {{trustee: string, dealer: string} | null} complaint
+ *
+ * @typedef {{text: string, k: number, names: string[]}} Fingerprint `text` stands for a key that any `k` of these trustees
+ *   can use. Always show all three: if a server has added trustees of its own, everybody still sees the same text.
+ */
+
+/**
+ * `openDuties` in ui/trustee/index.mjs, if the scheme has trustees. It gives the election or the meeting's list, and the
+ * screen. Throws Error("stranger") for somebody who is no trustee of it.
+ * @typedef {(page: {update: () => void, turn: () => void, learn: (area: string) => Promise<unknown>}, shown: Shown) =>
+ *   Promise<{election: Shown, view: () => unknown}>} OpenDuties
+ * @typedef {import("#api").Schemas["ElectionView"] & {scheme?: string}} Shown
+ */
+
+export {};
