@@ -43,7 +43,7 @@
 /**
  * `DEFINITION` in definition.mjs.
  * @typedef {object} SchemeDefinition
- * @property {string[]} fields Those that it requires beside the common ones. All schemes but "blind" list "scheme".
+ * @property {string[]} fields Those that it requires beside the common ones. All but the default scheme list "scheme".
  * @property {string[]} optional
  * @property {(value: any, questions: any[]) => object} checkDefinition Gives the members to add to the
  *   definition. Throws DefinitionError.
