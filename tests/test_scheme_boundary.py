@@ -13,7 +13,7 @@ from ballot.voting.state import TABLES
 from tests.test_layout import ROOT, imported, product_code, tree
 
 SCHEMES = get_args(SchemeName)
-FOR_ONE_SCHEME = ("ballot/aliases/", "ballot/demo/", "drills/", "web/protocol/")
+FOR_ONE_SCHEME = ("ballot/aliases/", "ballot/demo/", "drills/")
 """Earlier names, and programs that hold an election of a scheme that they choose."""
 MAY_KNOW_A_SCHEME = {
     "voting/scheme.py",  # The list of the schemes.
@@ -22,13 +22,6 @@ MAY_KNOW_A_SCHEME = {
     # only one scheme.
     *(f"http/views/{name}.py" for name in ("election_status", "elections", "results")),
     "projections/queries.py",
-    # They list the schemes.
-    *(f"web/lib/scheme/{name}.mjs" for name in ("audit", "definition", "voter")),
-    "web/trustee/schemes.mjs",
-    # Screens for a scheme's trustees and keys.
-    *("web/manage/codes/signing.mjs", "web/manage/trustee-keys.mjs"),
-    "web/lib/audit/earlier.mjs",  # Earlier logs and programs had only one scheme.
-    *("web/check/worker.mjs", "web/lib/audit/state.mjs"),  # The mix-net's workers.
 }
 """Before you add a file here, see whether it can ask the scheme instead."""
 
@@ -70,18 +63,13 @@ def known_to_python(path):
     return known - {None}
 
 
-def known_to_javascript(path):
-    modules = re.findall(r'(?:from |import\()"([^"]+\.mjs)"', path.read_text())
-    return {scheme_in(module.split("/")) for module in modules} - {None}
-
-
 def trespassers():
     """The files that know a scheme without being in its folder, or named after it."""
     found = set()
-    for path in (*product_code(), *(ROOT / "web").rglob("*.mjs")):
+    for path in product_code():
         relative = path.relative_to(ROOT)
-        known = known_to_python(path) if path.suffix == ".py" else known_to_javascript(path)
-        own = scheme_in(relative.with_suffix("").parts if path.suffix == ".py" else relative.parts)
+        known = known_to_python(path)
+        own = scheme_in(relative.with_suffix("").parts)
         if known - {own} and not relative.as_posix().startswith(FOR_ONE_SCHEME):
             found.add(relative.as_posix())
     return found
@@ -100,7 +88,6 @@ def test_an_import_an_event_and_a_table_of_a_scheme_are_all_noticed():
     assert known_to_python(ROOT / "http/views/results.py") == {"blind"}
     assert known_to_python(ROOT / "schemes/open/projections/ballots.py") == {"open"}
     assert known_to_python(ROOT / "projections/queries.py") == {"blind"}
-    assert known_to_javascript(ROOT / "web/lib/scheme/voter.mjs") == set(SCHEMES)
 
 
 @pytest.mark.parametrize(
