@@ -23,7 +23,7 @@ LASTS_S = 60 * 86_400
 
 
 class Keepsake(Input, frozen=True):
-    """`data` is encrypted (AES-256-GCM) under a key that only the voter's link gives (web/schemes/blind/keepsake.mjs)."""
+    """`data` is encrypted (AES-256-GCM) under a key that only the voter's link has (web/schemes/blind/keepsake.mjs)."""
 
     data: Annotated[B64, msgspec.Meta(description=f"at most {MOST_BYTES} bytes")]
 
