@@ -8,17 +8,19 @@ from typing import Any
 
 PATIENCE_S = 120.0
 """Longer than anything takes on the slowest machine; only what never happens takes so long."""
-POLL_S = 0.02
+POLL_S, LONGEST_POLL_S = 0.02, 0.2
 
 
 async def until(holds: Callable[[], bool | Awaitable[bool]], patience_s: float = PATIENCE_S) -> None:
-    """Returns once it holds. Raises TimeoutError."""
+    """Returns once it holds. Raises TimeoutError. It looks less and less often, because looking slows the servers."""
+    pause_s = POLL_S
     async with asyncio.timeout(patience_s):
         while True:
             found = holds()
             if await found if isawaitable(found) else found:
                 return
-            await asyncio.sleep(POLL_S)
+            await asyncio.sleep(pause_s)
+            pause_s = min(1.1 * pause_s, LONGEST_POLL_S)
 
 
 @asynccontextmanager
