@@ -24,6 +24,7 @@ import pytest
 
 from ballot.local.cluster import Cluster, read_environment
 from tests.chaos.machines import with_descendants
+from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S
 from tests.test_readme import ROOT, check, environment
 
@@ -43,7 +44,7 @@ def folder() -> Iterator[Path]:
 def command(folder: Path) -> dict[str, Any]:
     """How the README's command is run, with its data in this folder."""
     # What it cannot remove when it is killed, the folders of its sockets, goes with the folder.
-    known = environment(folder) | {"TMPDIR": str(folder)}
+    known = environment(folder) | shortcuts() | {"TMPDIR": str(folder)}
     return {"args": [".venv/bin/ballot", "up", "--verbose", "--data", str(folder)], "cwd": ROOT, "env": known}
 
 

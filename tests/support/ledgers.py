@@ -21,6 +21,7 @@ from ballot.ledger.format.members import CONF_KINDS, membership_of
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.voting import commands as c
 from tests.support.shortcuts import shortcuts
+from tests.support.town import CROWDED
 from tests.support.waiting import PATIENCE_S, POLL_S, until
 
 LOAD_PAUSE_S = 0.1
@@ -53,7 +54,7 @@ class LedgerCluster(Cluster):
 
 @contextmanager
 def running(nodes: int) -> Iterator[Cluster]:
-    cluster = LedgerCluster.temporary(nodes=nodes, settings=shortcuts())
+    cluster = LedgerCluster.temporary(nodes=nodes, settings=CROWDED | shortcuts())
     try:
         cluster.start()
         yield cluster
