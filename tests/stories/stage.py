@@ -18,6 +18,7 @@ from playwright.async_api import Browser
 from ballot.local.cluster import Cluster
 from ballot.local.ports import free_port
 from tests.support import node
+from tests.support.auditing import audited
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.shots import browser
@@ -46,13 +47,14 @@ class Stage:
 
     async def audited(self) -> None:
         """The audit in Python and the one in JavaScript find nothing in what anybody can download."""
-        # A town audits as far as its own organiser has seen.
-        await self.town.organiser_account.api.ask("GET", "/api/elections?consistency=linearizable")
-        report = await self.town.audit()
-        assert report.findings == [] and report.elections
-        export = self.folder / "export"
+        await self.town.all_applied()
+        export, genesis = self.folder / "export", self.town.cluster.genesis.hash
         export.write_bytes(await self.town.export())
-        [second] = await asyncio.to_thread(node.audits, [export], self.town.cluster.genesis.hash.hex())
+        report, [second] = await asyncio.gather(
+            asyncio.to_thread(audited, export.read_bytes(), genesis_hash=genesis),
+            asyncio.to_thread(node.audits, [export], genesis.hex()),
+        )
+        assert report.findings == [] and report.elections
         assert second["findings"] == [] and len(second["elections"]) == len(report.elections)
 
 

@@ -64,9 +64,16 @@ class House:
         self.seated: dict[str, Attendee] = {}
         self.figures: list[str] = []
         """Of each vote that was counted, how many said yes."""
+        self.seen: set[str] = set()
 
     def url(self, page: str) -> str:
         return f"{self.stage.url}/{page}/#{b64(self.meeting)}"
+
+    async def look_once(self, page: Page, screen: str) -> None:
+        """At a screen that comes again with every motion."""
+        if screen not in self.seen:
+            self.seen.add(screen)
+            await look(page, screen)
 
     async def the_office_prepares_the_meeting(self) -> None:
         office = self.stage.town.organiser
@@ -137,8 +144,8 @@ class House:
         await press(self.desk, "Show it to the room")
         for page in (self.wall, self.concerned):
             await says(page, "Under discussion", text)
-        await look(self.wall, "owners-debate-wall")
-        await look(self.concerned, "owners-debate-phone")
+        await self.look_once(self.wall, "owners-debate-wall")
+        await self.look_once(self.concerned, "owners-debate-phone")
         await self.desk.get_by_role("button", name="Open the vote for").click()
         await says(self.wall, "Voted: 0 of")
 
@@ -157,7 +164,7 @@ class House:
     async def the_manager_casts_for_both(self) -> None:
         await says(self.manager, f"As proxy for {AWAY[0].name}", INSTRUCTIONS)
         await review(self.manager, ["Yes"])
-        await look(self.manager, "owners-same-for-all")
+        await self.look_once(self.manager, "owners-same-for-all")
         await press(self.manager, "Cast the same on all my ballots (2)")
         await expect(self.manager.locator(RECORDED)).to_have_count(2)
 
@@ -189,7 +196,7 @@ class House:
             result = page.locator(".result", has_text=text)
             await expect(result.locator(".winner")).to_have_text("Carried." if share > 1 / 2 else "Not carried.")
             await expect(result).to_contain_text(self.figures[-1])
-        await look(self.wall, f"owners-verdict-{len(self.figures)}")
+        await self.look_once(self.wall, f"owners-verdict-by-{'heads' if by_heads else 'shares'}")
 
     async def the_server_restarts(self) -> None:
         cluster = self.stage.town.cluster

@@ -56,7 +56,8 @@ def settings() -> dict[str, str]:
 def provider(stage: Stage) -> Iterator[LocalProvider]:
     """It is the only way in for members."""
     stage.town.run(stage.make_organiser(OFFICER))
-    with running_provider(stage.folder) as provider, provider.serving(stage.town.cluster.nodes, only=True):
+    with running_provider(stage.folder) as provider:
+        provider.serve(stage.town.cluster.nodes, only=True)
         yield provider
 
 

@@ -54,16 +54,21 @@ class LocalProvider:
         finally:
             self._order()
 
-    @contextmanager
-    def serving(self, nodes: Sequence[ClusterNode], *, only: bool = False) -> Iterator[None]:
-        """These running nodes offer it, and afterwards are as before."""
+    def serve(self, nodes: Sequence[ClusterNode], *, only: bool = False) -> None:
+        """These running nodes offer it from now on."""
         self.register(list(nodes[0].settings.public_urls.values()))
         settings = {"ISSUER": self.issuer, "CLIENT": CLIENT, "NAME": NAME, "ONLY": str(int(only))}
         more = {f"BALLOT_OIDC_{name}": value for name, value in settings.items()}
         before = [node.environment for node in nodes]
         folders = (os.pathsep.join((str(self._folder), one["BALLOT_SECRETS"])) for one in before)
+        _restart(nodes, [one | more | {"BALLOT_SECRETS": path} for one, path in zip(before, folders, strict=True)])
+
+    @contextmanager
+    def serving(self, nodes: Sequence[ClusterNode], *, only: bool = False) -> Iterator[None]:
+        """The same, but afterwards they are as before."""
+        before = [node.environment for node in nodes]
         try:
-            _restart(nodes, [one | more | {"BALLOT_SECRETS": path} for one, path in zip(before, folders, strict=True)])
+            self.serve(nodes, only=only)
             yield
         finally:
             _restart(nodes, before)
