@@ -6,10 +6,21 @@ import { launch } from "puppeteer-core";
 
 const [executablePath, url, email] = process.argv.slice(2);
 const PATIENCE_MS = 120_000;
+/** Without these, Firefox spends longer on its own processes, window and add-ons than on the page. */
+const extraPrefsFirefox = {
+  "browser.newtab.preload": false,
+  "browser.tabs.remote.separatePrivilegedContentProcess": false,
+  "dom.ipc.processPrelaunch.enabled": false,
+  "extensions.webextensions.remote": false,
+  "layout.frame_rate": 10,
+  "media.rdd-process.enabled": false,
+  "network.process.enabled": false,
+  "ui.prefersReducedMotion": 1,
+};
 
-const firefox = await launch({ browser: "firefox", executablePath, timeout: PATIENCE_MS });
+const firefox = await launch({ browser: "firefox", executablePath, extraPrefsFirefox, timeout: PATIENCE_MS });
 try {
-  const page = await firefox.newPage();
+  const [page] = await firefox.pages();
   const errors = [];
   page.setDefaultTimeout(PATIENCE_MS);
   page.on("pageerror", (error) => errors.push(String(error)));

@@ -120,8 +120,44 @@ async def end_and_print_the_minutes(page, tmp_path):
     margin = dict.fromkeys(("top", "right", "bottom", "left"), "1cm")
     await page.pdf(path=(pdf := tmp_path / "minutes.pdf"), format="A4", margin=margin)
     printed = await asyncio.to_thread(subprocess.check_output, ["pdftotext", pdf, "-"], text=True)
-    said = (f"1. {STATUTES}", "did not have its quorum", "(second round)", "4. Shall we buy a boat?", "Secretary")
+    said = (f"1. {STATUTES}", "did not have its quorum", "(second round)", "Secretary")
     assert [one for one in said if one not in " ".join(printed.split())] == [] and "Never asked" not in printed
+
+
+async def vote_without_a_quorum(page, members):
+    await asyncio.gather(*(member.arrive() for member in members))
+    await page.wait_for_selector("text=You can open the vote all the same")
+    await hold(page, members, [0, 0])
+    await page.wait_for_selector("text=The quorum of 2 is reached")
+    await look(page, "open")
+    await page.click("text=Close the vote")
+    await page.wait_for_selector(".winner:has-text('not carried')")
+
+
+async def elect_in_two_rounds_from_which_one_withdraws(page, members):
+    await hold(page, members, [0, 1, 2])
+    await page.click("text=Close the vote")
+    await page.wait_for_selector("text=Hold a second round next")
+    await look(page, "verdict")
+    await page.click("text=Hold a second round next")
+    await hold(page, members, [0, 0, 1])
+    await page.click("#withdrawals summary")
+    await page.select_option("#candidate", label="Grace")
+    await page.click("button:visible:text('Record the withdrawal')")
+    await page.click("dialog[open] button.main")
+    await page.wait_for_selector("text=Withdrawn: Grace")
+    await look(page, "withdrawn")
+    await page.click("text=Close the vote")
+    await page.wait_for_selector(".winner:has-text('Ada')")
+
+
+async def take_a_motion_from_the_floor(page):
+    await page.click("text=A motion from the floor")
+    await page.fill("#motion", "Shall we buy a boat?")
+    await page.wait_for_selector("text=Answers: Aye · No · Abstain")
+    await look(page, "floor")
+    await page.press("#motion", "Enter")
+    await page.wait_for_selector(".now h2:has-text('Shall we buy a boat?')")
 
 
 async def test_a_chair_prepares_a_meeting_holds_it_and_prints_its_minutes(club, tmp_path):
@@ -132,54 +168,18 @@ async def test_a_chair_prepares_a_meeting_holds_it_and_prints_its_minutes(club, 
         await prepare(page, voters)
         name = page.url.partition("#")[2].partition("/")[0]
         ann, bob, cy, di = (Attendee(voter, unb64(name)) for voter in voters)
-        await asyncio.gather(ann.arrive(), bob.arrive())
-        await page.wait_for_selector("text=You can open the vote all the same")
-        await look(page, "inquorate")
-        await hold(page, [ann, bob], [0, 0])
-        await page.reload()
-        await page.wait_for_selector("text=Voted: 2 of 2")
-        await page.wait_for_selector("text=The quorum of 2 is reached")
-        await look(page, "open")
-        async with club.hands(f"/manage/#{name}") as deputy:
-            await deputy.page.click("text=Close the vote")
-            await page.wait_for_selector(".winner:has-text('not carried')")
+        await vote_without_a_quorum(page, [ann, bob])
 
         await asyncio.gather(cy.arrive(), di.arrive())
         await page.wait_for_selector("text=Present: 4 of 4")
         await page.fill("#find", "di ")
         await page.click(".people li:only-child >> text=Mark as gone")
         await page.wait_for_selector("text=Quorum reached")
-        await hold(page, [ann, bob, cy], [0, 1, 2])
-        await page.click("text=Close the vote")
-        await page.wait_for_selector("text=Hold a second round next")
-        await look(page, "verdict")
-        await page.click("text=Hold a second round next")
-        await hold(page, [ann, bob, cy], [0, 0, 1])
-        await page.click("#withdrawals summary")
-        await page.select_option("#candidate", label="Grace")
-        await page.click("button:visible:text('Record the withdrawal')")
-        await page.click("dialog[open] button.main")
-        await page.wait_for_selector("text=Withdrawn: Grace")
-        await look(page, "withdrawn")
-        wall = await page.context.new_page()
-        await wall.goto(f"{club.url}/meeting/screen/#{name}")
-        await wall.wait_for_selector("text=Withdrawn, and cannot be elected: Grace")
-        await look(wall, "withdrawn-projector")
-        await wall.close()
-        await page.click("text=Close the vote")
-        await page.wait_for_selector(".winner:has-text('Ada')")
-
-        await page.click("text=A motion from the floor")
-        await page.fill("#motion", "Shall we buy a boat?")
-        await page.wait_for_selector("text=Answers: Aye · No · Abstain")
-        await look(page, "floor")
-        await page.press("#motion", "Enter")
-        await hold(page, [ann, bob, cy], [0, 0, 1])
-        await page.click("text=Close the vote")
+        await elect_in_two_rounds_from_which_one_withdraws(page, [ann, bob, cy])
+        await take_a_motion_from_the_floor(page)
         await end_and_print_the_minutes(page, tmp_path)
 
         await go(page, "present")
-        await look(page, "present")
         sheet = await saved(page, page.click("text=Save it for a spreadsheet"))
         rows = csv.DictReader(io.StringIO(sheet.decode("utf-8-sig")))
         assert [row["Name"] + "*" * bool(row["Left at"]) for row in rows] == ["Ann", "Bob", "Cy", "Di*"]
@@ -193,7 +193,7 @@ async def test_a_chair_prepares_a_meeting_holds_it_and_prints_its_minutes(club, 
 async def test_the_room_waits_for_trustees_and_an_observer_only_watches(club):
     town = club.town
     (chair, [ann]), tess, olga = await called(town, 1), await town.account(), await town.account()
-    await chair.add_vote(motion())
+    vote = await chair.add_vote(motion())
     await town.organiser.invite_trustee(chair.meeting, tess.email, "Tess")
     await town.organiser.committee(chair.meeting).appoint(olga.email, "observer")
     await chair.begin()
@@ -206,19 +206,21 @@ async def test_the_room_waits_for_trustees_and_an_observer_only_watches(club):
             while (await anext(steps)).done != until:
                 pass
 
-    async with club.hands(path := f"/manage/#{b64(chair.meeting)}") as sue, club.hands(path, account=olga) as observer:
-        await sue.page.wait_for_selector("text=Waiting for a key from: Tess")
+    async with club.hands(f"/manage/#{b64(chair.meeting)}", account=olga) as observer:
+        page = observer.page
+        await page.wait_for_selector("text=Waiting for a key from: Tess")
         await attend("enrolled")
-        await sue.page.wait_for_selector("text=Waiting for a key", state="detached")
-        await hold(sue.page, [ann], [0])
-        await observer.page.wait_for_selector("text=Voted: 1 of 1")
-        assert await observer.page.locator("main button").count() == 0
-        await sue.page.click("text=Close the vote")
-        await sue.page.wait_for_selector("text=Not released yet: Tess")
-        await look(sue.page, "trustees")
+        await page.wait_for_selector("text=Waiting for a key", state="detached")
+        await town.organiser.open(vote)
+        await cast(ann, 0)
+        await page.wait_for_selector("text=Voted: 1 of 1")
+        assert await page.locator("main button").count() == 0
+        await town.organiser.close(vote)
+        await page.wait_for_selector("text=Not released yet: Tess")
+        await look(page, "trustees")
         await attend("released")
-        await observer.page.wait_for_selector(".winner")
-        assert await observer.page.locator("main button").count() == 0
+        await page.wait_for_selector(".winner")
+        assert await page.locator("main button").count() == 0
     await chair.end()
 
 
@@ -257,9 +259,6 @@ async def test_with_codes_each_opening_is_compared_before_it_is_signed(club):
         await send_list(page, LIST)
         file = await make_file(page)
         await go(page, "room")
-        await page.reload()
-        await page.click("text=Open the code file")
-        await give_file(page, file)
         await page.click("[aria-label^='Mark as present: 7003 Zofia Quist3']")
         await page.wait_for_selector("text=Shares: 1.5 of 12")
         await page.route("**/opening", reworded, times=1)

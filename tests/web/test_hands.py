@@ -57,10 +57,10 @@ async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of
         await otto.get_by_label("Yes").check()
         await uta.get_by_label("Yes").check()
         await says(page, "Voted: 3 of 3")
-        await look(page, "hands")
         await until(both_are_noted)
         await page.evaluate("localStorage.clear()")  # As on a second device.
         await page.reload()
+        await says(page, "Voted: 3 of 3")
         for hand in (otto, uta):
             await expect(hand.get_by_label("Yes")).to_be_checked()
         await page.evaluate(WATCH_FOR_THE_FORM)

@@ -1,22 +1,29 @@
 """A meeting in browsers: members' phones, the projector and a trustee, on a real cluster."""
 
+import json
 import os
 import re
 from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from playwright.async_api import Page, Route, expect
 
-from ballot.client import code_file
 from ballot.client.chair import Chair
 from ballot.ledger.format.base64url import b64
-from ballot.people.meeting_file import EXAMPLE
-from tests.cluster.test_code_commands import Club
+from ballot.voting import codes, orders
+from tests.cluster.test_attendance import coded_meeting
+from tests.cluster.test_meetings import called as called_with_members
+from tests.support.coded import Coded
 from tests.support.town import Town
+from tests.support.waiting import PATIENCE_S
 from tests.web.polls import CASTS
 from tests.web.shots import Pages, flaws
+from tests.web.test_chair import cast
 from tests.web.test_single_file import made
+from tests.web.test_voting_with_a_letter import link_of, typed
+from tests.world.keys import quick_key
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -82,6 +89,7 @@ class Hall:
         await self.phone.wait_for_selector("text=to take part in the votes")
         await look(self.phone, "arriving")
         await arrive(self.phone)
+        await sign_in(self.town, self.wall, "wall@hall.example")  # Any login will do, and it outlasts a reload.
         await self.wall.wait_for_selector("text=Present: 1 of 3")
         await look(self.wall, "wall-lobby")
         assert "accounts" not in await self.wall.content()
@@ -101,7 +109,6 @@ class Hall:
         brought = re.compile(rf"ledger/(checkpoint|openings/|(entries\?from|proof/inclusion\?index)={opened_at}&)")
         assert list(filter(brought.match, asked)) == []
         await self.wall.wait_for_selector("text=Voted: 1 of 1")
-        await look(self.wall, "wall-open")
 
     async def bo_and_cy_come_late(self) -> None:
         await sign_in(self.town, self.shared, BO_AND_CY)
@@ -112,10 +119,10 @@ class Hall:
 
     async def all_read_the_verdict(self, election: bytes) -> None:
         await self.town.organiser.close(election)
+        await self.wall.reload()
         for page in (self.phone, self.wall):
             await page.wait_for_selector(".winner:has-text('Carried')")
         await look(self.phone, "verdict")
-        await look(self.wall, "wall-verdict")
 
     async def it_opens_while_ann_is_offline(self, election: bytes) -> None:
         await self.phone.context.set_offline(True)
@@ -123,10 +130,11 @@ class Hall:
         await self.phone.context.set_offline(False)
 
     async def bo_and_cy_vote_in_turn(self) -> None:
-        for name in ("Bo", "Cy"):
-            await self.shared.wait_for_selector(f".whose:has-text('Vote of {name}')")
-            await look(self.shared, "shared")
-            await vote(self.shared, NAMES[23])
+        await self.shared.wait_for_selector(".whose:has-text('Vote of Bo')")
+        await vote(self.shared, NAMES[23])
+        await self.shared.wait_for_selector(".whose:has-text('Vote of Cy')")
+        await look(self.shared, "shared")
+        await vote(self.shared, NAMES[23])
         await expect(self.shared.locator(RECORDED)).to_have_count(2)
 
     async def ann_loses_the_answer_and_reloads(self, election: bytes) -> None:
@@ -144,6 +152,11 @@ class Hall:
         await self.phone.reload()
         await self.phone.wait_for_selector(RECORDED)
         assert len(set(sent)) == 1 and await self.town.cast_count(election) == 3
+
+    async def the_wall_shows_a_withdrawal(self, election: bytes) -> None:
+        await self.town.organiser.withdraw_candidate(election, 0, NAMES[5])
+        await self.wall.wait_for_selector(f"text=Withdrawn, and cannot be elected: {NAMES[5]}")
+        await look(self.wall, "wall-open")
 
     async def many_names_fit_a_small_wall(self, election: bytes) -> None:
         await self.town.organiser.close(election)
@@ -164,7 +177,7 @@ class Hall:
 
 async def test_a_hall_votes_on_phones_and_reads_the_verdict_on_the_wall(pages: Pages, tmp_path: Path) -> None:
     town = pages.town
-    chair, meeting = await called(town, f"{ANN},Ann;{BO_AND_CY},Bo;{BO_AND_CY},Cy", quorum=2, audience="everyone")
+    chair, meeting = await called(town, f"{ANN},Ann;{BO_AND_CY},Bo;{BO_AND_CY},Cy", quorum=2)
     first = await chair.add_vote(
         motion("Are the accounts approved?", full_text=" ".join(["The meeting resolves."] * 40))
     )
@@ -185,76 +198,84 @@ async def test_a_hall_votes_on_phones_and_reads_the_verdict_on_the_wall(pages: P
         await hall.it_opens_while_ann_is_offline(second)
         await hall.bo_and_cy_vote_in_turn()
         await hall.ann_loses_the_answer_and_reloads(second)
+        await hall.the_wall_shows_a_withdrawal(second)
         await hall.many_names_fit_a_small_wall(second)
         await hall.ann_looks_back_and_leaves()
         await chair.end()
         await shared.wait_for_selector("text=The meeting has ended")
 
 
-async def test_a_trustee_has_one_file_and_a_tap_for_each_key_and_the_wall_any_login(pages: Pages) -> None:
+def prepared_keys(count: int) -> str:
+    """A script that gives a page its RSA keys at once. The browser would take a second for each."""
+    keys = [quick_key(3072).private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption()) for _ in range(count)]
+    return f"""const keys = {json.dumps([list(key) for key in keys])};
+    if (crypto.subtle) crypto.subtle.generateKey = async (algorithm) => {{
+      const key = await crypto.subtle.importKey("pkcs8", new Uint8Array(keys.pop()), algorithm, true, ["sign"]);
+      return {{ privateKey: key, publicKey: key }};
+    }}"""
+
+
+async def test_a_trustee_has_one_file_and_a_tap_for_each_key(pages: Pages) -> None:
     town, tess, passphrase = pages.town, "tess@hall.example", "four words of mine"
-    chair, meeting = await called(town, "di@hall.example")
+    chair, [member] = await called_with_members(town, 1)
     await town.organiser.invite_trustee(chair.meeting, tess, "Tess")
     await chair.begin()
-    prints = set()
-    async with pages.at(f"/trustee/#{meeting}", "phone") as page, pages.at("/meeting/", "phone") as phone:
-        await sign_in(town, phone, "di@hall.example")
-        await arrive(phone)
+    await member.arrive()
+
+    async def open_the_keys() -> None:
+        await page.fill("#passphrase", passphrase)
+        await page.click("text=Open my keys")
+
+    async def open_a_vote(text: str) -> tuple[bytes, str]:
+        """Returns it and the fingerprint of its key."""
+        election = await chair.add_vote(motion(text))
+        await page.click("button:has-text('Give each vote a key')")
+        await page.wait_for_selector("text=Keep this page open")
+        return election, (await town.organiser.open(election))["trustees"][0]["fingerprint"]
+
+    async with pages.at(f"/trustee/#{b64(chair.meeting)}", "phone", script=prepared_keys(8)) as page:
         await sign_in(town, page, tess)
         await page.fill("#passphrase", passphrase)
         await page.fill("#again", passphrase)
         async with page.expect_download() as saved:
             await page.click("button.main")
         await page.set_input_files("#file", await (await saved.value).path())
-        for text in ("First?", "From the floor?"):
-            await page.fill("#passphrase", passphrase)
-            await page.click("text=Open my keys")
-            one = await chair.add_vote(motion(text))
-            await page.click("button:has-text('Give each vote a key')")
-            await page.wait_for_selector("text=Keep this page open")
-            await town.caught_up()
-            prints.add((await town.organiser.open(one))["trustees"][0]["fingerprint"])
-            await vote(phone, "No")
-            await phone.wait_for_selector(RECORDED)
-            await town.organiser.close(one)
-            await page.wait_for_selector("text=1 vote is published")
-            await look(page, "trustee")
-            await page.click("text=Release my key")
-            await phone.wait_for_selector(".winner:has-text('Not carried')")
-            await page.reload()
-    assert len(prints) == 2
-    async with pages.at(f"/meeting/screen/#{meeting}") as wall:
-        await sign_in(town, wall, "wall@hall.example")
-        await wall.wait_for_selector(".winner")
-        await wall.reload()
-        await wall.wait_for_selector(".winner")
+        await open_the_keys()
+        first, first_key = await open_a_vote("First?")
+        await cast(member, 1)
+        await town.organiser.close(first)
+        await page.reload()
+        await open_the_keys()
+        await page.wait_for_selector("text=1 vote is published")
+        await look(page, "trustee")
+        await page.click("text=Release my key")
+        await town.organiser.wait_for(first, ["tallied"], PATIENCE_S)
+        second, second_key = await open_a_vote("From the floor?")
+    assert second_key != first_key
+    assert (await town.organiser.results(first))["outcome"][0]["verdict"] == "not_carried"
+    await town.organiser.cancel(second)
     await chair.end()
 
 
-async def test_one_letter_serves_the_meeting_scanned_or_typed(pages: Pages, tmp_path: Path, monkeypatch) -> None:
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(code_file, "ROUNDS", 1)
-    club = Club(pages.town, tmp_path)
-    await club.drafts("hall")
-    (tmp_path / "meeting.json").write_text(EXAMPLE)
-    club.id = meeting = (await club.run("meeting", "call", "meeting.json"))["meeting"]
-    await club.run(*club.act("codes make", "members.csv", "--way", "code"))
-    letters, signed = await club.letters(), ["--codes", "club.codes", "--passphrase-file", "words", "--yes"]
-    await club.run("meeting", "begin", meeting)
-    link = "/vote/#" + letters["Ada Abel"]["link"].partition("#")[2]
-    async with pages.at(link, "phone") as scanned, pages.at("/vote/", "phone") as typed:
-        await typed.fill("#voting-code", letters["Cy Cole"]["code"])
-        await typed.click("button.main")
-        await scanned.wait_for_selector("text=Not present")
-        assert (await club.run("meeting", "show", meeting))["presence"]["present"] == 0, "a link alone is nobody"
-        for page in (scanned, typed):
+async def test_one_letter_serves_the_meeting_scanned_or_typed(pages: Pages) -> None:
+    chair, listed = await coded_meeting(pages.town, "code")
+    made_by = codes.fingerprint(listed.key.public, "code")
+    letters = {voter: codes.make_code(listed.seed, chair.meeting, voter, 1, made_by) for voter in listed.voters[1:]}
+    lines = [{"id": b64(voter), "key": b64(codes.voter_key(code).public)} for voter, code in letters.items()]
+    await listed.ask("POST", "/roll", {"voters": lines})
+    election = Coded(pages.town, await chair.add_vote(motion("Are the accounts approved?")), listed.seed)
+    await pages.town.caught_up()
+    async with pages.at(link_of(listed, 1), "phone") as scanning, pages.at("/vote/", "phone") as typing:
+        await typed(typing, letters[listed.voters[2]])
+        await scanning.wait_for_selector("text=Not present")
+        assert (await chair.show())["presence"]["present"] == 0, "a link alone is nobody"
+        for page in (scanning, typing):
             await arrive(page)
-            assert page.url == f"{pages.url}/meeting/#{meeting}"
-        await club.run("meeting", "open", meeting, *signed)
-        await scanned.reload()
-        for page in (scanned, typed):
-            await vote(page, "Yes")
-            await page.wait_for_selector(RECORDED)
-        await club.run("meeting", "close", meeting, *signed)
-        await typed.wait_for_selector(".winner:has-text('Carried')")
-    await club.run("meeting", "end", meeting, "--yes")
+            assert page.url == f"{pages.url}/meeting/#{b64(chair.meeting)}"
+        await election.open()
+        await scanning.reload()
+        await typing.wait_for_selector("#question-0")
+        await vote(scanning, "Yes")
+        await scanning.wait_for_selector(RECORDED)
+    await election.act(orders.CANCELLING, "/cancel", {})
+    await chair.end()

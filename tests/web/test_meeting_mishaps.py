@@ -1,33 +1,34 @@
 """What goes wrong in a hall: a login ends, a phone dies, a member walks out, the chair closes too early."""
 
 import asyncio
+import secrets
 from pathlib import Path
 
 import pytest
 from playwright.async_api import Page, expect
 
-from ballot.client.code_file import unseal_codes
-from ballot.ledger.format.base64url import b64
+from ballot.client.code_file import CodeFile, CodeHolder, seal_codes, unseal_codes
+from ballot.client.member import Attendee
+from ballot.client.voter import Voter
+from ballot.client.wallet import MemoryStore
+from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes
 from tests.cluster.test_attendance import coded_meeting
 from tests.support.coded import Coded
 from tests.support.node import audits
-from tests.support.town import refusal
+from tests.support.town import Town, refusal
+from tests.web.test_booth import END_LOGIN
 from tests.web.test_chair import look as look_at_console
 from tests.web.test_console import PASSPHRASE, Club
 from tests.web.test_console import club as club
-from tests.web.test_console_codes import LIST, choose_way, give_file, go, links, make_file, saved, send_list
+from tests.web.test_console_codes import give_file, go, links, saved
 from tests.web.test_meeting import RECORDED, arrive, called, look, motion, sign_in, vote
+from tests.web.test_voting_with_a_letter import code_of, typed
+from tests.world.keys import quick_ballot_key
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 ANN, BOB, CY = (f"{name}@mishap.example" for name in ("ann", "bob", "cy"))
-END_LOGIN = """async (isTokenOld) => {
-  const login = JSON.parse(sessionStorage.login);
-  const body = JSON.stringify({ refresh_token: login.refresh });
-  await fetch("/api/auth/logout", { method: "POST", headers: { "Content-Type": "application/json" }, body });
-  if (isTokenOld) sessionStorage.login = JSON.stringify({ ...login, until: 0 });
-}"""
 
 
 async def a_login_ends_and_the_choice_stays(club: Club, phone: Page, desk: Page) -> None:
@@ -44,17 +45,18 @@ async def a_login_ends_and_the_choice_stays(club: Club, phone: Page, desk: Page)
     await expect(phone.locator("main")).to_contain_text("No")
     await phone.tap("text=Cast my vote")
     await phone.wait_for_selector(".whose:has-text('As proxy for Cy')")
+    await expect(phone.locator(".below")).to_have_text("✓ Your own vote")
+    await look(phone, "proxy-ballot")
     await vote(phone, "No")
     await expect(phone.locator(RECORDED)).to_have_count(2)
 
 
-async def a_phone_dies_and_the_chair_is_asked(club: Club, meeting: str, phone: Page, desk: Page) -> None:
+async def a_phone_dies_and_the_chair_is_asked(club: Club, meeting: str, bob: Voter, desk: Page) -> None:
     await desk.click("text=Close the vote")
     await desk.wait_for_selector("dialog[open]:has-text('1 member has not voted'):has-text('Bob')")
-    await look_at_console(desk, "closing")
     await desk.click("text=Keep it open")
-    await phone.route("**/api/votes", lambda route: route.abort())
-    await vote(phone, "Yes")
+    [open_vote] = (await club.town.organiser.chair(unb64(meeting)).show())["votes"]
+    await bob.ask_credential(await bob.fetch_election(unb64(open_vote["id"])))  # His phone dies before it casts.
     await desk.wait_for_selector(".now > .notice:has-text('1 started, but not finished')")
     await look_at_console(desk, "begun")
     async with club.at(f"/meeting/#{meeting}", "phone") as borrowed:
@@ -101,12 +103,12 @@ async def test_a_meeting_goes_on_whatever_happens_to_its_members(club: Club) -> 
     await town.organiser.proxies(chair.meeting).record(CY, ANN)
     await chair.begin()
     await town.caught_up()
-    path = f"/meeting/#{meeting}"
-    async with club.hands(f"/manage/#{meeting}") as sue, club.at(path, "phone") as ann, club.at(path, "phone") as bob:
+    bob = Voter(await town.account(BOB), town.log(), MemoryStore(), quick_ballot_key)
+    await Attendee(bob, chair.meeting).arrive()
+    async with club.hands(f"/manage/#{meeting}") as sue, club.at(f"/meeting/#{meeting}", "phone") as ann:
         desk = sue.page
-        for phone, email in ((ann, ANN), (bob, BOB)):
-            await sign_in(town, phone, email)
-            await arrive(phone)
+        await sign_in(town, ann, ANN)
+        await arrive(ann)
         await desk.click("[aria-label^='Mark as present: Cy']")
         await desk.wait_for_selector("text=1 member gave a proxy and still counts as present")
         await look_at_console(desk, "lingering")
@@ -115,6 +117,7 @@ async def test_a_meeting_goes_on_whatever_happens_to_its_members(club: Club) -> 
         await desk.wait_for_selector("[aria-label^='Never came: Cy']", state="detached")
         await desk.wait_for_selector("text=Of them by proxy: 1")
         await a_login_ends_and_the_choice_stays(club, ann, desk)
+        await ann.close()
         await a_phone_dies_and_the_chair_is_asked(club, meeting, bob, desk)
         await chair.add_vote(motion("Shall we buy oars?"))
         await the_chair_is_told_of_an_offer_and_confirms_it(desk)
@@ -179,8 +182,6 @@ async def test_a_meeting_goes_on_in_public_when_its_code_file_is_lost(club: Club
 
 
 async def a_proxy_is_recorded_by_the_names_in_the_file(desk: Page, file: bytes) -> None:
-    await go(desk, "proxies")
-    await desk.reload()
     await desk.fill("#member", "zofia quist1")
     await desk.fill("#holder", "Nobody")
     await desk.press("#holder", "Enter")
@@ -196,58 +197,66 @@ async def a_proxy_is_recorded_by_the_names_in_the_file(desk: Page, file: bytes) 
 async def replace_code(desk: Page, number: int) -> None:
     await desk.click(f"[aria-label^='Replace the code of {number}']")
     await desk.wait_for_selector("dialog[open]:has-text('neither code will work')")
-    await look_at_console(desk, "replacing")
     await desk.click("dialog[open] button.danger")
+
+
+async def list_with_code_file(town: Town, meeting: bytes) -> tuple[Coded, bytes]:
+    """Puts three members on the list, as the console does."""
+    listed = Coded(town, meeting, secrets.token_bytes(32))
+    await town.organiser.amend(meeting, {"way": "code", "organiser_key": listed.key.public.hex()})
+    members, lines = [], []
+    for at, voter in enumerate(map(b64, listed.voters)):
+        known = {"number": f"{7000 + at}", "name": f"Zofia Quist{at}"}
+        members.append(CodeHolder(voter=voter, **known, issues={b64(meeting): 1}))
+        lines.append({"id": voter, "key": b64(codes.voter_key(code_of(listed, at)).public)})
+    await listed.ask("POST", "/roll", {"voters": lines})
+    file = CodeFile(b64(meeting), listed.seed, members, "code")
+    return listed, await asyncio.to_thread(seal_codes, file, PASSPHRASE)
+
+
+async def the_holder_votes_twice(phone: Page, desk: Page) -> None:
+    await arrive(phone)
+    await go(desk, "room")
+    await desk.click("text=Open the vote for 2 members")
+    await phone.wait_for_selector("button:has-text('As proxy for')")
+    await vote(phone, "Yes")
+    await phone.wait_for_selector(".whose:has-text('As proxy for')")
+    await vote(phone, "No")
+    await expect(phone.locator(RECORDED)).to_have_count(2)
+    await expect(phone.locator("button.quiet:has-text('Save my receipt')").first).to_contain_text("Your own vote")
+    await look(phone, "two-receipts")
+    assert await phone.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
 
 
 async def test_a_code_is_replaced_during_a_vote_and_a_refused_replacement_changes_nothing(club: Club) -> None:
     town = club.town
     chair = await town.organiser.call_meeting("Allotment holders", proxies=1)
+    listed, file = await list_with_code_file(town, chair.meeting)
     await chair.add_vote(motion("Shall we keep bees?"))
     await chair.begin()
     await town.caught_up()
-    meeting, holder = b64(chair.meeting), "Zofia Quist0"
-    async with club.hands(f"/manage/#{meeting}/voters") as sue, club.at(f"/meeting/#{meeting}", "phone") as phone:
+    meeting = b64(chair.meeting)
+    async with club.hands(f"/manage/#{meeting}/proxies") as sue:
         desk = sue.page
-        await choose_way(desk, "code")
-        await desk.wait_for_selector("text=This list is read on this computer")
-        await send_list(desk, LIST)
-        await a_proxy_is_recorded_by_the_names_in_the_file(desk, await make_file(desk))
-
-        async def sign_in_with_the_newest_code(page: Page) -> None:
-            await page.fill("#voting-code", (await links(desk))[holder].split("/")[-2])
-            await page.click("button.main")
-
-        await go(desk, "letters")
-        await town.caught_up()
-        await phone.reload()
-        await sign_in_with_the_newest_code(phone)
-        await arrive(phone)
-        await go(desk, "room")
-        await desk.click("text=Open the vote for 2 members")
-        await phone.wait_for_selector("button:has-text('As proxy for')")
-        await vote(phone, "Yes")
-        await phone.wait_for_selector(".whose:has-text('As proxy for')")
-        await vote(phone, "No")
-        await expect(phone.locator(RECORDED)).to_have_count(2)
-        await expect(phone.locator("button.quiet:has-text('Save my receipt')").first).to_contain_text("Your own vote")
-        await look(phone, "two-receipts")
-        assert await phone.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth")
+        await a_proxy_is_recorded_by_the_names_in_the_file(desk, file)
+        async with club.at(f"/meeting/#{meeting}", "phone") as phone:
+            await typed(phone, code_of(listed, 0))
+            await the_holder_votes_twice(phone, desk)
 
         await go(desk, "letters")
         await replace_code(desk, 7000)
         await desk.wait_for_selector("text=has a new code")
-        await town.caught_up()
+        await look_at_console(desk, "replaced")
         async with club.at(f"/meeting/#{meeting}", "phone") as anew:
-            await sign_in_with_the_newest_code(anew)
+            await typed(anew, (await links(desk))["Zofia Quist0"].split("/")[-2])
             await anew.wait_for_selector("text=or before you got a new code")
 
         before = await links(desk)
         await town.organiser_account.api.ask("POST", f"/api/meetings/{meeting}/code-file-lost", {})
         await replace_code(desk, 7002)
         await desk.wait_for_selector("text=members and codes can no longer change")
-        file = unseal_codes(await saved(desk, desk.click("text=Save a copy of the code file")), PASSPHRASE)
-        assert [sum(member.issues.values()) for member in file.members[:3]] == [2, 1, 1]
+        copy = unseal_codes(await saved(desk, desk.click("text=Save a copy of the code file")), PASSPHRASE)
+        assert [sum(member.issues.values()) for member in copy.members] == [2, 1, 1]
         await go(desk, "room")
         await desk.click("text=Close the vote")
         await desk.wait_for_selector(".winner")
@@ -255,24 +264,3 @@ async def test_a_code_is_replaced_during_a_vote_and_a_refused_replacement_change
         assert await links(desk) == before
         await expect(desk.locator("[aria-label^='Replace the code of']")).to_have_count(0)
     await chair.end()
-
-
-async def test_the_voting_page_asks_at_once_when_its_login_has_ended_and_keeps_the_choice(club: Club) -> None:
-    town, email = club.town, "di@mishap.example"
-    election = await town.organiser.draft("Boat", motion("Shall we buy a boat?")["questions"])
-    await town.organiser.upload_roll(election, [email])
-    await town.organiser.open(election)
-    await town.caught_up()
-    async with club.at(f"/vote/#{b64(election)}", "phone") as phone:
-        await sign_in(town, phone, email)
-        await phone.tap("#question-0 label:has-text('No')")
-        await phone.evaluate(END_LOGIN, True)
-        await phone.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
-        await phone.wait_for_selector("text=You have been signed out")
-        await sign_in(town, phone, email)
-        await phone.tap("text=Review")
-        await phone.evaluate(END_LOGIN, False)
-        await phone.tap("text=Cast my vote")
-        await sign_in(town, phone, email)
-        await expect(phone.locator("#question-0 label:has-text('No') input")).to_be_checked()
-    await town.organiser.cancel(election)

@@ -4,18 +4,15 @@ an election in which all goes well.
 
 import asyncio
 import json
-import time
 from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
 from playwright.async_api import expect
-from psycopg import AsyncConnection
 
 from ballot.cli import main
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.people import trustee_cli
-from ballot.schemes.mixnet.projections.calls import GRACE_US, TrusteeCalls
 from tests.cluster.test_meetings import called, motion
 from tests.stories.console import confirm_the_fingerprint, download, go, open_vote
 from tests.stories.people import confirm, press, says
@@ -31,6 +28,7 @@ from tests.world.mixnet import MixVote
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 PASSPHRASE = "four words of mine"  # noqa: S105
+HOLDERS = "any 2 of these 3 trustees can use: Cy, Ada, Bo."
 APPROVE_OTHER_BALLOTS = """async () => {
   const { openStore } = await import("/lib/client/store.mjs");
   const store = await openStore("ballots");
@@ -152,21 +150,49 @@ class Terminal:
         return json.loads(done.stdout.splitlines()[-1])
 
 
-async def calls_due(town, election):
-    """The mails that the leader sends once the trustees have had their time, and to how many."""
-    calls, now_us = TrusteeCalls(), time.time_ns() // 1000
-    async with await AsyncConnection.connect(town.cluster.nodes[0].settings.dsn, autocommit=True) as connection:
-        assert not [due for due, _ in await calls.due(connection, now_us) if due.letter == "key_round"]
-        found = await calls.due(connection, now_us + GRACE_US)
-    return [(due.letter, len(trustees)) for due, trustees in found if due.election == election]
-
-
 async def open_with_another_key(route):
     """The election opens as it should, but the console is shown the definition of one with other trustees."""
     opened = await (await route.fetch()).json()
     other = MixVote(Log(founded()), k=3, n=5)
     other.election = other.scope = unb64(opened["id"])
     await route.fulfill(json=opened | {"definition": b64(other.open().row.definition)})
+
+
+async def make_the_key_together(page, ada, bo, cy):
+    await make_key(page, cy.key)
+    await says(page, "Waiting for: Ada, Bo.")
+    assert await ada.does("join", "y") == {"fingerprint": None, "waiting_for": ["Bo"]}
+    await bo.does("join", "y")
+    await says(page, "Waiting for: Ada.")
+    await ada.does("join")
+    fingerprint = await fingerprint_on(page)
+    await says(page, HOLDERS)
+    await look(page, "trustee-holders")
+    assert (await bo.does("join"))["fingerprint"] == fingerprint
+
+
+async def open_and_be_shown_another_key(page, name, title):
+    await confirm_the_fingerprint(page)
+    await says(page, "It is always more than half", HOLDERS)
+    await look(page, "console-compare")
+    await go(page, "Open")
+    await page.route(f"**/{name}/open", open_with_another_key)
+    await open_vote(page, title)
+    await says(page, "opened with another key than the one that you compared")
+    await expect(page.get_by_role("link", name="Manage this vote")).to_be_visible(timeout=PATIENCE_S * 1000)
+    await says(page, "opened with another key than the one that you compared")
+    assert "have not finished making their key" not in await page.inner_text("main")
+    await look(page, "console-other-key")
+
+
+async def refuse_to_count_other_ballots(page):
+    await says(page, "You are needed for the count.")
+    await report_lost_key(page)  # It turns up again below.
+    await says(page, "You said that your key is lost", "The other trustees can still open the votes.")
+    await look(page, "trustee-lost")
+    await page.evaluate(APPROVE_OTHER_BALLOTS)
+    await open_key(page)
+    await says(page, "Do not count. These are not the ballots that you counted before")
 
 
 async def test_trustees_who_come_apart_use_commands_and_pages_and_count_only_one_input(
@@ -183,40 +209,14 @@ async def test_trustees_who_come_apart_use_commands_and_pages_and_count_only_one
 
     async with club.at(f"/trustee/#{name}") as page:
         await sign_in(town, page, cy.email)
-        await make_key(page, cy.key)
-        await says(page, "Waiting for: Ada, Bo.")
-        assert await ada.does("join", "y") == {"fingerprint": None, "waiting_for": ["Bo"]}
-        await bo.does("join", "y")
-        await says(page, "Waiting for: Ada.")
-        assert await calls_due(town, election) == [("key_round", 1)]
-        await ada.does("join")
-        fingerprint, holders = await fingerprint_on(page), "any 2 of these 3 trustees can use: Cy, Ada, Bo."
-        await says(page, holders)
-        await look(page, "trustee-holders")
-        assert (await bo.does("join"))["fingerprint"] == fingerprint
+        await make_the_key_together(page, ada, bo, cy)
         async with club.hands(f"/manage/#{name}/trustees") as sue:
-            await confirm_the_fingerprint(sue.page)
-            await says(sue.page, "It is always more than half", holders)
-            await look(sue.page, "console-compare")
-            await go(sue.page, "Open")
-            await sue.page.route(f"**/{name}/open", open_with_another_key)
-            await open_vote(sue.page, (await town.organiser.election(election))["title"])
-            await says(sue.page, "opened with another key than the one that you compared")
-            await expect(sue.page.get_by_role("link", name="Manage this vote")).to_be_visible(timeout=PATIENCE_S * 1000)
-            await says(sue.page, "opened with another key than the one that you compared")
-            assert "have not finished making their key" not in await sue.page.inner_text("main")
-            await look(sue.page, "console-other-key")
+            await open_and_be_shown_another_key(sue.page, name, (await town.organiser.election(election))["title"])
         await page.reload()
         await town.caught_up()
         await town.vote(voter, await voter.fetch_election(election))
         await town.organiser.close(election)
-        await says(page, "You are needed for the count.")
-        await report_lost_key(page)  # It turns up again below.
-        await says(page, "You said that your key is lost", "The other trustees can still open the votes.")
-        await look(page, "trustee-lost")
-        await page.evaluate(APPROVE_OTHER_BALLOTS)
-        await open_key(page)
-        await says(page, "Do not count. These are not the ballots that you counted before")
+        await refuse_to_count_other_ballots(page)
 
     record = tmp_path / "Bo.json.log" / f"input-{election.hex()}.json"
     record.write_bytes(bytes(32))

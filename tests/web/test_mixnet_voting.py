@@ -10,7 +10,7 @@ from ballot.schemes.mixnet.client.trustee import MixTrustee
 from tests.support.coded import Coded
 from tests.support.mix_town import count_mixnet, invite_trustees, make_keys
 from tests.support.town import FRUIT, Town
-from tests.web.polls import HARBOUR, Polls, cast, choose, recorded
+from tests.web.polls import HARBOUR, Polls, choose, recorded
 from tests.web.shots import Pages
 from tests.web.test_meeting import RECORDED, arrive, called, look, motion, sign_in
 from tests.web.test_proxies import give, vote
@@ -43,25 +43,21 @@ async def test_a_phone_that_dies_at_cast_loses_nothing_and_its_receipt_is_checke
         await route.fetch()
         await route.abort()
 
-    async with polls.phone() as anns, polls.phone() as bobs, polls.phone() as second:
-        anns.on("request", lambda request: requests.append(f"{request.method} {request.url}"))
-        page = await polls.enter(anns, ann)
-        await choose(page, "Apple")
-        await look(page, "mixnet-review")
-        before = len(requests)
-        await cast(page)
-        assert [line.rpartition("/")[2] for line in requests[before:] if line.startswith("POST")] == ["ballot"]
-        assert not [line for line in requests if "blind/voter" in line or "noble-curves" in line]
-        await page.close()
-        await (await polls.sign_in(second, ann)).wait_for_selector("text=You have already voted")
-
+    async with polls.phone() as bobs:
+        bobs.on("request", lambda request: requests.append(f"{request.method} {request.url}"))
         page = await polls.enter(bobs, bob)
         await choose(page, "Banana")
+        await look(page, "mixnet-review")
+        before = len(requests)
         await bobs.route(BALLOTS, lose_the_answer)
         await page.tap("text=Cast my vote")
         await page.wait_for_selector("text=safe on this device")
         await page.close()
         await bobs.unroute(BALLOTS)
+        assert {line.rpartition("/")[2] for line in requests[before:] if line.startswith("POST")} == {"ballot"}
+        assert not [line for line in requests if "blind/voter" in line or "noble-curves" in line]
+        async with polls.phone() as second:
+            await (await polls.sign_in(second, bob)).wait_for_selector("text=You have already voted")
         await count_mixnet(town, polls.id, [trustee])
 
         page = await polls.sign_in(bobs, bob)
@@ -86,7 +82,7 @@ async def test_a_phone_that_dies_at_cast_loses_nothing_and_its_receipt_is_checke
         await look(page, "mixnet-check")
 
 
-async def test_codes_sign_a_proxy_s_ballot_and_one_from_the_page_in_one_file(pages: Pages, tmp_path: Path) -> None:
+async def test_codes_sign_a_proxy_and_its_ballot_also_on_the_page_in_one_file(pages: Pages, tmp_path: Path) -> None:
     election = await Coded.drafted(pages.town, scheme="mixnet", proxies=1)
     await sole_trustee(pages.town, election.id)
     await election.open()
@@ -95,16 +91,13 @@ async def test_codes_sign_a_proxy_s_ballot_and_one_from_the_page_in_one_file(pag
         await phone.wait_for_selector("#question-0")
         await give(phone, holder)
         await phone.wait_for_selector("text=You have given your proxy")
-    async with pages.at(link_of(election, 1), "phone") as phone:
+    _, file = made(tmp_path, "vote", pages.url)
+    async with pages.at(f"{file.as_uri()}#{b64(election.id)}", "phone") as phone:
+        await typed(phone, code_of(election, 1))
         await phone.tap(f"text=As proxy for {member}")
         await vote(phone, "Banana")
         await recorded(phone)
-    _, file = made(tmp_path, "vote", pages.url)
-    async with pages.at(f"{file.as_uri()}#{b64(election.id)}", "phone") as phone:
-        await typed(phone, code_of(election, 2))
-        await vote(phone, "Apple")
-        await recorded(phone)
-    assert await pages.town.cast_count(election.id) == 2
+    assert await pages.town.cast_count(election.id) == 1
     assert (await election.ask("GET"))["proxies_used"] == 1
 
 

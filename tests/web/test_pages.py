@@ -28,18 +28,19 @@ def test_the_libraries_that_were_copied_in_are_the_published_ones() -> None:
 
 
 @asynccontextmanager
-async def gallery(pages: Pages, place: str, size: str = "desktop") -> AsyncIterator[Page]:
-    async with serving() as url, pages.at(f"{url}/gallery/{place}", size) as page:
+async def gallery(pages: Pages, place: str) -> AsyncIterator[Page]:
+    async with serving() as url, pages.at(f"{url}/gallery/{place}") as page:
         await page.wait_for_selector("h1")
         yield page
 
 
 @pytest.mark.cluster
-@pytest.mark.parametrize("size", SIZES)
 @pytest.mark.parametrize("place", ["", "results/"], ids=["components", "results"])
-async def test_everything_fits_every_screen_and_axe_finds_nothing(pages: Pages, place: str, size: str) -> None:
-    async with gallery(pages, place, size) as page:
-        assert await flaws(page) == []
+async def test_everything_fits_every_screen_and_axe_finds_nothing(pages: Pages, place: str) -> None:
+    async with gallery(pages, place) as page:
+        for size in SIZES.values():
+            await page.set_viewport_size(size["viewport"])
+            assert await flaws(page) == []
 
 
 @pytest.mark.cluster

@@ -5,7 +5,7 @@ import json
 from pathlib import Path
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Page, expect
 
 from ballot.client.wallet import encode_secrets
 from ballot.ledger.format.base64url import b64
@@ -15,7 +15,7 @@ from tests.support.attacks.attested import BOARD, attested_log, only
 from tests.support.exporting import as_bytes
 from tests.support.town import Town
 from tests.web.serve import file_at
-from tests.web.shots import OF_2022, SMALL, Pages, flaws
+from tests.web.shots import OF_2022, SIZES, SMALL, Pages, flaws
 from tests.world.coded import coded_log
 from tests.world.election import election_log
 
@@ -59,24 +59,10 @@ async def hold(town: Town) -> tuple[str, bytes]:
     return b64(election), encode_secrets(kept)
 
 
-async def test_every_page_fits_a_small_phone_and_axe_finds_nothing(pages: Pages, held: tuple[str, bytes]) -> None:
-    shown = {
-        "/": ".winner",
-        f"/e/#{held[0]}": ".winner",
-        f"/check/#{held[0]}": ".levels, .button.main",
-        "/log/": ".notice.good",
-        "/mail/": ".mail",
-        "/ops/": "#email",
-    }
-    found = {}
-    async with pages.at("about:blank", "phone", **SMALL) as page:
-        for path, there in shown.items():
-            await page.goto(pages.url + path)
-            await page.wait_for_selector(there)
-            for scheme in ("light", "dark"):
-                await page.emulate_media(color_scheme=scheme)
-                found[f"{path} {scheme}"] = await flaws(page)
-    assert {name: flaws for name, flaws in found.items() if flaws} == {}
+async def fits_in_both_colour_schemes(page: Page) -> None:
+    for scheme in ("dark", "light"):
+        await page.emulate_media(color_scheme=scheme)
+        assert await flaws(page) == [], f"{page.url} {scheme}"
 
 
 async def test_the_loser_s_supporters_see_the_result_count_again_by_keyboard_and_find_their_own_ballot(
@@ -84,13 +70,16 @@ async def test_the_loser_s_supporters_see_the_result_count_again_by_keyboard_and
 ) -> None:
     election, receipt = held
     worker = OF_2022 + file_at("check/worker.mjs").read_text()
-    async with pages.at(f"/e/#{election}", "phone") as page:
+    async with pages.at(f"/e/#{election}", "phone", **SMALL) as page:
         await page.context.route("**/worker.mjs", lambda to: to.fulfill(body=worker, content_type="text/javascript"))
         await expect(page.locator(".winner")).to_have_text(WINNER)
         await expect(page.get_by_text("Final result")).to_be_visible()
         await expect(page.get_by_text("6 of 7 voters have voted")).to_be_visible()
         await expect(page.locator(".turnout .line")).to_have_count(1)
+        await fits_in_both_colour_schemes(page)
         await page.get_by_role("link", name="Check this result").press("Enter")
+        await page.get_by_role("button", name="Check everything").wait_for()
+        assert await flaws(page) == []
         await page.get_by_role("button", name="Check everything").press("Enter")
         await expect(page.get_by_text("Everything is right")).to_be_visible()
         await expect(page.locator(".limits")).to_contain_text("That the list of voters is right")
@@ -100,7 +89,7 @@ async def test_the_loser_s_supporters_see_the_result_count_again_by_keyboard_and
         await expect(page.locator("footer")).to_contain_text(ABOUT["contact"])
         await page.locator(".drop").evaluate(DROP, receipt.decode())
         await expect(page.get_by_text("Your ballot is published and was counted")).to_be_visible()
-        assert await flaws(page) == []
+        await fits_in_both_colour_schemes(page)
 
 
 async def test_a_check_refuses_a_changed_record_and_names_who_added_what_and_who_was_silent(
@@ -140,15 +129,22 @@ async def test_a_check_says_whom_an_election_had_to_trust_and_compares_the_organ
             assert await flaws(page) == []
 
 
-async def test_a_newcomer_finds_codes_in_the_mailbox_and_signs_out_again(pages: Pages) -> None:
-    async with pages.at("/#invited") as page:
+@pytest.mark.usefixtures("held")
+async def test_a_newcomer_sees_a_result_finds_codes_in_the_mailbox_and_signs_out_again(pages: Pages) -> None:
+    async with pages.at("/", "phone", **SMALL) as page:
+        await page.wait_for_selector(".winner")
+        await fits_in_both_colour_schemes(page)
+        await page.click("a[href='#invited']")
         await page.fill("#email", "newcomer@example.org")
         await page.press("#email", "Enter")
         await page.wait_for_selector("#code")
         async with page.context.expect_page() as other:
             await page.evaluate("open('/mail/')")
-        mail = (await other.value).locator(".mail", has_text="newcomer@example.org")
+        mailbox = await other.value
+        mail = mailbox.locator(".mail", has_text="newcomer@example.org")
         await page.fill("#code", await mail.locator(".code").inner_text())
+        await fits_in_both_colour_schemes(mailbox)
+        await mailbox.close()
         await page.press("#code", "Enter")
         await expect(page.get_by_text("No elections for this address")).to_be_visible()
         await page.get_by_role("button", name="Sign out").click()
@@ -160,9 +156,14 @@ async def test_whoever_runs_the_cluster_sees_which_server_is_away_and_what_to_do
     body = {"token": town.first_organisers_link(), "email": "operator@example.org"}
     login = (await town.ask("POST", "/api/local/organiser", body=body)).json
     kept = {"access": login["access_token"], "refresh": login["refresh_token"], "user": login["user"], "until": 1e15}
-    async with pages.at("/ops/", script=f"sessionStorage.login ??= {json.dumps(json.dumps(kept))}") as page:
+    signed_in = f"sessionStorage.login ??= {json.dumps(json.dumps(kept))}"
+    async with pages.at("/log/", "phone", script=signed_in, **SMALL) as page:
+        await page.wait_for_selector(".notice.good")
+        await fits_in_both_colour_schemes(page)
+        await page.set_viewport_size(SIZES["desktop"]["viewport"])
+        await page.goto(f"{pages.url}/ops/")
         await expect(page.get_by_text("All is well")).to_be_visible()
-        assert await flaws(page) == []
+        await fits_in_both_colour_schemes(page)
         town.cluster.nodes[2].stop_http()
         try:
             await expect(page.get_by_text("Server 3 does not answer")).to_be_visible()

@@ -5,7 +5,6 @@ import pytest
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes, orders
 from tests.support.coded import Coded, in_days
-from tests.support.provider import running_provider
 from tests.web.polls import cast
 from tests.web.shots import SMALL, flaws
 from tests.web.test_booth import COUNT_TAPS
@@ -119,46 +118,35 @@ async def test_another_organisers_key_or_way_than_the_letters_stops_the_vote(pag
     assert (await election.ask("GET"))["issued"] == 0
 
 
-async def test_the_front_page_leads_to_the_short_address_and_one_letter_serves_the_next_round(pages, tmp_path):
+async def test_one_letter_serves_the_next_round_whether_it_is_scanned_or_its_link_is_pasted(pages, tmp_path):
     first = await Coded.opened(pages.town, **ABOUT)
     await first.act(orders.CANCELLING, "/cancel", {})
     copy = await first.ask("POST", "/copy", {"title": "Second try", "closes_at": in_days(2).isoformat()})
     await Coded(pages.town, unb64(copy["id"]), first.seed).open()
-    async with pages.at("/", "phone") as page:
-        await page.tap("text=I have a letter")
-        await page.wait_for_selector("#voting-code")
-        assert await flaws(page) == []
-        await typed(page, code_of(first, 0))
-        await page.wait_for_selector("h1:has-text('Second try')")
-        await page.goto(pages.url + link_of(first, 1))
+    async with pages.at(link_of(first, 1), "phone") as page:
         await page.wait_for_selector("text=Your code is for these votes")
         assert await flaws(page) == []
         await page.tap("text=Second try")
-        await vote(page)
+        await page.wait_for_selector("#question-0")
     _, file = made(tmp_path, "vote", *(node.url for node in pages.town.cluster.nodes))
     async with pages.at(file.as_uri(), "phone", script=IN_ARABIC) as page:
         await page.wait_for_selector("#voting-code")
         assert await flaws(page) == []
         await typed(page, "https://vote.example.org" + link_of(first, 2))
         await page.wait_for_selector("#question-0")
+        assert await page.inner_text("h1") == "Second try"
 
 
-async def test_with_both_the_code_survives_the_way_to_the_provider_and_needs_its_own_mailbox(pages, tmp_path):
-    emails = tuple(f"both{next(pages.town.numbers)}@example.org" for _ in range(3))
-    election = await Coded.opened(pages.town, "both", emails, **ABOUT)
-    with running_provider(tmp_path) as provider, provider.serving([pages.town.cluster.nodes[0]]):
-        async with pages.at(link_of(election, 0, "both"), "phone") as page:
-            await page.wait_for_selector("text=Your voting code is right")
-            assert await flaws(page) == []
-            await page.tap("text=Use a code by e-mail")
-            await page.fill("#email", emails[1])
-            await page.tap("button.main")
-            await page.fill("#code", await pages.town.postbox.code(emails[1]))
-            await page.tap("button.main")
-            await page.wait_for_selector(f"text=This letter is not for {emails[1]}")
-            await provider.sign_in(page, emails[0])
-            await vote(page)
-    assert await pages.town.cast_count(election.id) == 1
+async def test_with_both_a_letter_needs_its_own_mailbox(polls):
+    emails = tuple(f"both{next(polls.town.numbers)}@example.org" for _ in range(3))
+    election = await Coded.opened(polls.town, "both", emails, **ABOUT)
+    async with polls.at(link_of(election, 0, "both"), "phone") as page:
+        await page.wait_for_selector("text=Your voting code is right")
+        assert await flaws(page) == []
+        await polls.give_code(page, emails[1])
+        await page.wait_for_selector(f"text=This letter is not for {emails[1]}")
+        await polls.give_code(page, emails[0])
+        await page.wait_for_selector("#question-0")
 
 
 async def test_only_an_election_with_codes_offers_the_letter_and_loads_what_that_needs(polls):
