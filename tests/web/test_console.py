@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.async_api import Route
+from playwright.async_api import Route, expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
@@ -171,15 +171,20 @@ async def test_a_slow_screen_does_not_cover_the_one_that_was_asked_for_after_it(
         await sue.write("#typed", "still here")
 
 
-async def test_more_keys_than_there_are_trustees_are_named_and_can_be_lowered(club: Club, console: Console) -> None:
+async def test_more_keys_than_there_are_trustees_are_named_and_can_be_lowered(club: Club) -> None:
     name = await club.draft("ada@example.org")
     await club.town.organiser.amend(unb64(name), {"k": 2})
     await club.town.organiser.invite_trustee(unb64(name), "only@example.org", "Only One")
     await club.town.caught_up()
-    async with console.at(f"{name}/trustees") as sue:
+    async with club.hands("/manage/#meeting") as sue:
+        await sue.page.clock.install()
+        await sue.show(f"{name}/trustees")
         await sue.page.wait_for_selector("text=2 keys are needed, and fewer trustees are invited")
         await sue.page.select_option("#k", "1")
         await sue.page.wait_for_selector("text=One lost key would end this election")
+        await expect(sue.page.locator("button.busy")).to_have_count(0)
+        await sue.show("meeting")
+        await sue.page.clock.run_for(10_000)  # If the screen went on polling, it would throw and fail the test.
     assert (await club.town.organiser.election(unb64(name)))["keys_needed"] == 1
 
 

@@ -26,11 +26,16 @@ export class Screen {
   }
 
   async load() {
-    const look = () => api.get(`${this.desk.path}/trustees`);
     this.#isOneServer = await isOneServer();
-    this.#take(await look());
+    await this.#read();
+    this.end = this.desk.watch(this.#ask, (found) => this.#take(found));
+  }
+
+  #ask = () => api.get(`${this.desk.path}/trustees`);
+
+  async #read() {
+    this.#take(await this.#ask());
     await this.desk.trusteeKeys.load(this.desk.election);
-    this.end = this.desk.watch(look, (found) => this.#take(found));
   }
 
   #take({ invited, keys_needed: needed }) {
@@ -163,7 +168,7 @@ export class Screen {
       this.desk.try(async () => {
         this.desk.type({ k: Number(value) === half ? 0 : Number(value) });
         await this.desk.save();
-        await this.load();
+        await this.#read();
       });
     return field({
       name: "k",
