@@ -22,9 +22,10 @@ async def test_every_alarm_has_a_title_and_the_copies_have_a_row(pages: Pages) -
     status = msgspec.json.encode(
         HostView(now, True, 10**9, 10**10, now, now, 3, "/backups", problems, "away:ballot", now)
     )
-    async with pages.at("/ops/", "phone", script=f"sessionStorage.login ??= {json.dumps(json.dumps(kept))}") as page:
+    script = f"sessionStorage.login ??= {json.dumps(json.dumps(kept))}"
+    async with pages.at("about:blank", "phone", script=script) as page:
         await page.route("**/api/_diag/host", lambda to: to.fulfill(body=status, content_type="application/json"))
-        await page.reload()
+        await page.goto(f"{pages.url}/ops/")
         await expect(page.get_by_text("The newest in away:ballot")).to_be_visible()
         await expect(page.get_by_text("Backups do not leave the machine")).to_be_visible()
         assert "host." not in await page.inner_text("main") and await flaws(page) == []
