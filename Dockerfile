@@ -2,9 +2,11 @@
 #
 #   docker build -t ballot-ledger:0.3.0 .
 #
-# PYTHON_IMAGE may name a digest (python:3.11-slim-bookworm@sha256:...). Without a network, put the files of
-# deploy/requirements.txt, setuptools and wheel into wheels/ (`pip download -d wheels ...`) and build with --build-arg
-# PIP_NO_INDEX=1.
+# PYTHON_IMAGE may name a digest (python:3.11-slim-bookworm@sha256:...). To build without a network, add
+# --build-arg PIP_NO_INDEX=1, and download the packages beforehand with the image's version of Python:
+#
+#   pip download -d wheels -r deploy/requirements.txt
+#   pip download -d wheels setuptools wheel
 #
 # For the compiled build, run `make wheels` on the same Debian and Python, and name the wheel:
 #

@@ -3,9 +3,9 @@
 #
 #   BALLOT_IMAGE=registry.example.org/ballot-ledger:0.3.0 deploy/roll.sh [STACK]
 #
-# with the same BALLOT_ variables as for `docker stack deploy`. For every node its migrations run, then its PostgreSQL,
-# then its ledger service is replaced where it changed. The next node's turn comes when this one is well; if one is
-# not, nothing else is touched. Run on a manager.
+# with the same BALLOT_ variables as for `docker stack deploy`. Each node in swarm-stack.yml gets its PostgreSQL, its
+# migrations and its ledger service, in this order; a service that has not changed keeps running. The next node's turn
+# comes when this one is well; if one is not, nothing else is touched. Run on a manager.
 set -eu
 cd "$(dirname "$0")/.."
 stack=${1:-ballot}
@@ -37,7 +37,7 @@ detach=$(docker stack deploy --help | grep -q -e --detach && echo --detach=true 
 
 deploy() {
     # shellcheck disable=SC2086
-    only "$1" | docker stack deploy $detach --resolve-image "${BALLOT_RESOLVE_IMAGE:-always}" \
+    only "$1" | docker stack deploy $detach --with-registry-auth --resolve-image "${BALLOT_RESOLVE_IMAGE:-always}" \
         --compose-file - "$stack" >/dev/null
 }
 
@@ -45,9 +45,10 @@ state() {
     docker service inspect --format '{{if .UpdateStatus}}{{.UpdateStatus.State}}{{end}}' "$stack$1"
 }
 
+# A job that is still running shows "1/1 (0/1 completed)".
 is_well() {
     docker service ls --filter "name=$stack$1" --format '{{.Name}} {{.Replicas}}' |
-        grep -Eq "^$stack$1 (1/1|0/1 \(1/1 completed\))"
+        grep -Eq "^$stack$1 (1/1|0/1 \(1/1 completed\))$"
 }
 
 replace() {
@@ -74,9 +75,10 @@ replace() {
     esac
 }
 
-for node in 1 2 3; do
-    replace "migrate$node"
+nodes=$(sed -n 's/^  ledger\([0-9]*\):$/\1/p' swarm-stack.yml)
+for node in $nodes; do
     replace "postgres$node"
+    replace "migrate$node"
     replace "ledger$node"
 done
 replace redis

@@ -196,6 +196,8 @@ async def _request(url: str, headers: dict[str, str] | None, form: str | None) -
                 body += piece
                 if len(body) > MOST_BYTES:
                     raise failed(f"the answer of {url} is too long")
+    except aiohttp.ClientConnectorCertificateError as error:
+        raise down(f"this machine does not trust the certificate of {url} ({error.certificate_error})") from None
     except (aiohttp.ClientError, TimeoutError) as error:
         raise down(f"{url} does not answer ({type(error).__name__})") from None
     return answer, bytes(body)
@@ -236,5 +238,6 @@ async def _ask(url: str, shape: type[T], headers: dict[str, str] | None = None, 
         raise failed(f"the answer of {url} (status {answer.status}) is not that of an OpenID provider") from None
     if refusal == "invalid_grant":
         raise expired()
-    hint = ": check BALLOT_OIDC_CLIENT and the secret oidc_secret" if refusal == "invalid_client" else ""
+    is_about_client = refusal in ("invalid_client", "unauthorized_client")
+    hint = ": check BALLOT_OIDC_CLIENT and the secret oidc_secret" if is_about_client else ""
     raise failed(f"{url} refuses with {refusal[:60]!r}{hint}")

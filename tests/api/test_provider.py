@@ -1,6 +1,7 @@
 """What is believed of an organisation's provider: a real one, with one fault at a time."""
 
 import asyncio
+import ssl
 import time
 from dataclasses import replace
 from urllib.parse import parse_qsl, urlsplit
@@ -13,6 +14,7 @@ from ballot.http.signin.attempt import Attempt
 from ballot.http.signin.openid import OpenId
 from ballot.http.signin.provider import GOOGLE, OpenIdProvider, read_domains, read_issuer
 from ballot.local.ports import free_port
+from tests.support.certificate import self_signed
 from tests.support.provider import CLIENT, SECRET, running_provider
 from tests.support.services import refuses
 
@@ -95,6 +97,17 @@ def test_new_keys_are_fetched_when_they_sign(real, openid):
     assert address(real, openid) == ADA
     real.change_keys()
     assert address(real, openid) == ADA
+
+
+async def test_a_certificate_that_is_not_trusted_is_named_in_the_log(tmp_path, caplog):
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(self_signed(tmp_path))
+    async with await asyncio.start_server(lambda _, writer: writer.close(), "127.0.0.1", 0, ssl=tls) as server:
+        provider = OpenIdProvider(f"https://127.0.0.1:{server.sockets[0].getsockname()[1]}", CLIENT)
+        with refuses("ProviderDown"):
+            await OpenId(provider).url(Attempt.new(f"{SITE}/signin/"), "en")
+    [line] = [record for record in caplog.records if record.name == "ballot.auth"]
+    assert "does not trust the certificate" in line.reason
 
 
 def test_a_provider_that_is_down_is_named_and_used_again_when_it_is_back(real, openid):

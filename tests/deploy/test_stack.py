@@ -1,6 +1,8 @@
 """The stack file against what it must be, without a Docker daemon; `make swarm-test` runs it for real."""
 
+import os
 import re
+import shutil
 import subprocess
 from hashlib import sha256
 from itertools import chain, cycle
@@ -168,6 +170,33 @@ def test_the_roll_deploys_one_service_at_a_time_as_the_file_has_it(service: str)
     assert part["services"] == {service: SERVICES[service]}
     for name in ("secrets", "configs", "networks", "volumes"):
         assert part[name] == STACK[name]
+
+
+FAKE_DOCKER = """#!/bin/sh
+case "$1 $2" in
+"stack deploy") [ "$3" = --help ] || cat >/dev/null ;;
+"service ls")
+    name=${4#name=}
+    case $name in
+    *_migrate*) [ -e "$name" ] && echo "$name 0/1 (1/1 completed)" || echo "$name 1/1 (0/1 completed)" ;;
+    *) echo "$name 1/1" ;;
+    esac
+    touch "$name"
+    ;;
+esac
+"""
+
+
+def test_the_roll_takes_its_nodes_from_the_file_and_waits_for_their_migrations(tmp_path: Path) -> None:
+    shutil.copytree(ROOT / "deploy", tmp_path / "deploy")
+    (tmp_path / FILE.name).write_text(re.sub(r"(postgres|migrate|ledger)2", r"\g<1>4", TEXT))
+    for name, script in {"docker": FAKE_DOCKER, "sleep": '#!/bin/sh\n[ "$1" != 1 ] || echo waiting\n'}.items():
+        (tmp_path / name).write_text(script)
+        (tmp_path / name).chmod(0o755)
+    environment = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
+    printed = subprocess.check_output([tmp_path / "deploy" / "roll.sh"], env=environment, text=True, timeout=60)
+    steps = [(f"postgres{node}", f"migrate{node}", "waiting", f"ledger{node}") for node in (1, 4, 3)]
+    assert printed.split() == [*chain(*steps), "redis", "done"]
 
 
 def test_the_gateway_logs_no_request_and_tells_an_address_to_the_accounts_alone() -> None:
