@@ -5,11 +5,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ballot.local.cluster import Cluster
 from tests.replay.test_second_verifier import both
 from tests.support.ledgers import ballot_at
-from tests.support.shortcuts import shortcuts
-from tests.support.town import Town
+from tests.support.town import running_town
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.cluster
@@ -19,12 +17,7 @@ MONTH_US = 30 * 86_400_000_000
 
 @pytest.fixture(scope="module")
 def alone():
-    town = Town(Cluster.temporary(nodes=1, settings=shortcuts() | {"BALLOT_CLOCK_OFFSET_US": str(MONTH_US)}))
-    try:
-        town.start()
-        yield town
-    finally:
-        town.stop()
+    yield from running_town(nodes=1, BALLOT_CLOCK_OFFSET_US=str(MONTH_US))
 
 
 async def restart_with_the_right_time(node):

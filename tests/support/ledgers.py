@@ -20,6 +20,7 @@ from ballot.ledger.format.entry import decode_map
 from ballot.ledger.format.members import CONF_KINDS, membership_of
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.voting import commands as c
+from tests.support.postgres import prepare_databases
 from tests.support.shortcuts import shortcuts
 from tests.support.town import CROWDED
 from tests.support.waiting import PATIENCE_S, POLL_S, until
@@ -56,6 +57,7 @@ class LedgerCluster(Cluster):
 def running(nodes: int) -> Iterator[Cluster]:
     cluster = LedgerCluster.temporary(nodes=nodes, settings=CROWDED | shortcuts())
     try:
+        prepare_databases(cluster.folder, nodes)
         cluster.start()
         yield cluster
     finally:

@@ -1,9 +1,12 @@
 """One PostgreSQL for whatever needs one, migrated."""
 
+import atexit
+import shutil
 import subprocess
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 
 import psycopg
@@ -36,6 +39,28 @@ def running_postgres() -> Iterator[EmbeddedPostgres]:
             yield server
         finally:
             server.stop()
+
+
+@cache
+def _migrated_folder() -> Path:
+    """The folder of a server that has been migrated and stopped."""
+    folder = Path(tempfile.mkdtemp(prefix="ballot-"))
+    atexit.register(shutil.rmtree, folder)
+    folder.chmod(0o711)
+    server = EmbeddedPostgres(folder / "data")
+    try:
+        server.start()
+        migrate(server.dsn)
+    finally:
+        server.stop()
+    return folder / "data"
+
+
+def prepare_databases(cluster_folder: Path, nodes: int) -> None:
+    """Gives each node of a new cluster a copy of an empty database, which is quicker than making and migrating one."""
+    for number in range(1, nodes + 1):
+        (node := cluster_folder / f"node{number}").mkdir()
+        subprocess.run(["cp", "--archive", _migrated_folder(), node / "postgres"], check=True)  # With its owner.
 
 
 def empty(superuser: str) -> None:

@@ -37,6 +37,7 @@ from ballot.replay.rebuild.memory import entries_of
 from ballot.schemes.blind.client.ballot import seal_ballot
 from ballot.voting.definitions.question import Question
 from tests.support.held import FAILS_MS, held_loops
+from tests.support.postgres import prepare_databases
 from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S, until
 from tests.world.keys import quick_ballot_key
@@ -312,6 +313,7 @@ def running_town(kind: type[Cluster] = Cluster, /, nodes: int = 3, **settings: s
     """A town on a cluster of its own, with these settings on every node; to be made a fixture."""
     town = Town(kind.temporary(nodes=nodes, settings=CROWDED | shortcuts() | settings))
     try:
+        prepare_databases(town.cluster.folder, nodes)
         town.start()
         yield town
         if held := held_loops(town.cluster):
