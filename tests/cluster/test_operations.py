@@ -94,9 +94,8 @@ async def test_a_node_signs_with_new_keys_from_the_entry_on_that_names_them(town
             client.close()
         return notes[-1]
 
-    three.stop()
+    three.kill_ledger()  # Only this process has the signing keys.
     three.start_ledger()
-    three.start_http()
     town.cluster.wait_ready()
     two.kill_ledger()
     try:
