@@ -81,3 +81,22 @@ def test_every_refusal_that_reload_does_not_mend_has_words_of_its_own_or_of_its_
     known = {key for path in (MESSAGES / "en").glob("*.json") for key in json.loads(path.read_text())}
     refusals = {name: status for name, (status, _) in REFUSALS.items() if status < 500 and status not in mended}
     assert [name for name, status in refusals.items() if not {f"refused.{name}", f"refused.{status}"} & known] == []
+
+
+def test_an_area_that_is_loaded_while_the_reader_changes_the_language_is_spoken_in_the_new_one() -> None:
+    [spoken] = node.evaluate("""
+        import { speak, t } from "./web/ui/i18n.mjs";
+        globalThis.document = { getElementById: () => null, documentElement: {} };
+        globalThis.fetch = async ({ pathname }) => {
+          const [, language, area] = pathname.match(/(\\w+)\\/(\\w+)\\.json$/);
+          if (language === "de" && area === "vote") await new Promise((resolve) => setTimeout(resolve));
+          return { ok: area !== "lost", json: () => ({ [area]: language }) };
+        };
+        await speak("en", ["vote"]);
+        await speak("fr", ["lost"]).catch(() => {});
+        await Promise.all([speak("de", ["vote"]), speak(undefined, ["vote", "proxy"])]);
+        const changed = [t("vote"), t("proxy")];
+        await Promise.all([speak("es", ["vote"]), speak("en", ["vote"])]);
+        console.log(JSON.stringify([...changed, t("vote")]));
+    """)
+    assert spoken == ["de", "de", "en"]

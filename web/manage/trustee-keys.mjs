@@ -6,7 +6,7 @@ import { traitsOf } from "../schemes/index.mjs";
 import { api } from "../ui/api.mjs";
 import { asWritten, choice, notice, progress as progressBar } from "../ui/components.mjs";
 import { fingerprintView } from "../ui/fingerprint.mjs";
-import { parts, t } from "../ui/i18n.mjs";
+import { has, parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { Stopped } from "./codes/prompt.mjs";
 import { keep, kept } from "./keep.mjs";
@@ -47,8 +47,6 @@ export class TrusteeKeys {
   #scheduled = new Set();
   /** @type {Map<string, boolean>} For a browser that keeps nothing. */
   #compared = new Map();
-  /** @type {Promise<unknown> | undefined} */
-  #messages;
 
   /** @param {any} page */
   constructor(page) {
@@ -59,8 +57,7 @@ export class TrusteeKeys {
   async load({ id, scheme }) {
     if (!takesTurns({ scheme })) return;
     const { fingerprintsIn, path } = await loadTurns({ scheme });
-    this.#messages ??= this.page.learn("trustee-keys");
-    const [progress] = await Promise.all([api.get(path(id)), this.#messages]);
+    const [progress] = await Promise.all([api.get(path(id)), has("prints.agree") || this.page.learn("trustee-keys")]);
     if (JSON.stringify(progress) === JSON.stringify(this.#known.get(id)?.progress)) return;
     /** @type {Known} */
     const known = { progress, fingerprints: [], fault: "" };

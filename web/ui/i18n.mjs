@@ -52,8 +52,22 @@ async function load(name) {
 /** The messages that a page needs whose areas these are; whoever asks early finds them there later. */
 export const askWords = (wanted, areas) => Promise.all(["common", ...areas].map((area) => ask(`${wanted}/${area}`)));
 
-/** Loads the messages of these areas and speaks that language from now on. */
-export async function speak(wanted, areas) {
+/** @type {Promise<void>} */
+let lastChange = Promise.resolve();
+
+/**
+ * Loads the messages of these areas and speaks that language from now on. Calls take effect in the order in which they
+ * were made, so a slow one cannot undo a later one.
+ * @param {string | undefined} wanted Without one, the language stays what it is by then.
+ * @param {string[]} areas
+ */
+export function speak(wanted, areas) {
+  const change = () => changeMessages(wanted ?? language, areas);
+  lastChange = lastChange.then(change, change);
+  return lastChange;
+}
+
+async function changeMessages(wanted, areas) {
   messages = Object.assign({}, ...(await askWords(wanted, areas)));
   language = wanted;
   plurals = new Intl.PluralRules(wanted);

@@ -4,7 +4,7 @@ import { network } from "../lib/client/nodes.mjs";
 import { api, isSingleFile, meetNodes } from "./api.mjs";
 import { branding, brandingLoaded, logo } from "./branding.mjs";
 import { asWritten, lengthError } from "./components.mjs";
-import { currentLanguage, keepLanguage, LANGUAGES, speak, t, wantedLanguage } from "./i18n.mjs";
+import { keepLanguage, LANGUAGES, speak, t, wantedLanguage } from "./i18n.mjs";
 import { html, nothing, render, svg } from "./vendor/lit-html.js";
 
 export { html, nothing, svg };
@@ -87,8 +87,8 @@ class Page {
 
   /** Loads one more area of messages, for what only some visits need. */
   learn(area) {
-    this.options.areas = [...this.options.areas, area];
-    return this.speak(currentLanguage());
+    this.options.areas = [...new Set([...this.options.areas, area])];
+    return this.speak();
   }
 
   /** Said at the foot, so that no button moves under a finger. */
