@@ -41,6 +41,7 @@ MODULES = {
     "ballot.voting.registrars": "ballot.schemes.blind.voting.registrars",
     "ballot.client.board": "ballot.schemes.blind.client.board",
     "ballot.client.meeting_trustee": "ballot.schemes.blind.client.meeting_trustee",
+    "ballot.people.key_folder": "ballot.schemes.blind.commands.key_folder",
     "ballot.people.trustee_key": "ballot.schemes.blind.commands.trustee_key",
     "ballot.client.earlier": "ballot.aliases.client",
     "ballot.client.claims": "ballot.aliases.client",

@@ -26,7 +26,7 @@ where trustees.election = %b order by trustees.number"""
 
 
 async def released_keys(connection: Connection, election: bytes) -> list[tuple[int, bytes, bytes, bytes]]:
-    """(number, n, p, q) of every released key that fits its trustee's modulus. See `voting.trustee.usable`."""
+    """(number, n, p, q) of every released key that fits its trustee's modulus. See `..voting.trustee.usable`."""
     return await select(connection, _RELEASED, (election,))
 
 
