@@ -106,17 +106,20 @@ async def test_in_a_meeting_one_key_serves_each_vote_and_a_holder_has_two_ballot
     chair, meeting = await called(town, f"{di},Di;{ed},Ed", proxies=1, scheme="mixnet")
     await sole_trustee(town, chair.meeting)
     await town.organiser.proxies(chair.meeting).record(ed, di)
-    votes = [await chair.add_vote(motion(text)) for text in ("Are the accounts approved?", "Shall the fee rise?")]
+    first, second = [await chair.add_vote(motion(text)) for text in ("Approve the accounts?", "Raise the fee?")]
     await chair.begin()
     async with pages.at(f"/meeting/#{meeting}", "phone") as phone:
         await sign_in(town, phone, di)
         await arrive(phone)
-        for election in votes:
-            await town.organiser.open(election)
-            for whose in ("Your own vote", "As proxy for Ed"):
-                await phone.wait_for_selector(f".whose:has-text('{whose}')")
-                await vote(phone, "Yes")
-            await expect(phone.locator(RECORDED)).to_have_count(2)
-            await look(phone, "mixnet-meeting")
-            assert await town.cast_count(election) == 2
-            await town.organiser.cancel(election)
+        await town.organiser.open(first)
+        for whose in ("Your own vote", "As proxy for Ed"):
+            await phone.wait_for_selector(f".whose:has-text('{whose}')")
+            await vote(phone, "Yes")
+        await expect(phone.locator(RECORDED)).to_have_count(2)
+        await look(phone, "mixnet-meeting")
+        await town.organiser.cancel(first)
+        await town.organiser.open(second)
+        await vote(phone, "No")
+        await expect(phone.locator(".below")).to_contain_text("✓ Your own vote")
+    assert [await town.cast_count(election) for election in (first, second)] == [2, 1]
+    await town.organiser.cancel(second)

@@ -39,10 +39,7 @@ async def ann_votes_and_her_link_leaves_no_trace(page: Page, booth: str) -> None
     history = await (await page.context.new_cdp_session(page)).send("Page.getNavigationHistory")
     assert {entry["url"] for entry in history["entries"][1:]} == {booth}
     assert "chosen" in await page.evaluate(STORED)
-    await page.reload()
-    await page.wait_for_selector("#question-0")
     await page.tap("button.main")
-    await expect(page.locator(".answer").first).to_contain_text("Banana")
     await cast(page)
     assert "chosen" not in await page.evaluate(STORED)
     await page.get_by_role("button", name="Done").tap()

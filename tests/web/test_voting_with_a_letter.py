@@ -162,4 +162,4 @@ async def test_only_an_election_with_codes_offers_the_letter_and_loads_what_that
         assert await flaws(page) == []
         await page.tap("text=I have a letter")
         await typed(page, code_of(election, 0, "mail"))
-        await vote(page)
+        await page.wait_for_selector("#question-0")

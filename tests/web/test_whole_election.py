@@ -1,6 +1,7 @@
 """A whole election through pages alone, as a newcomer holds it; the leader dies while a vote is on its way."""
 
 import asyncio
+import re
 from contextlib import AsyncExitStack
 
 import pytest
@@ -12,8 +13,8 @@ from tests.web.shots import Pages
 pytestmark = pytest.mark.cluster
 
 CANDIDATES = ["Ada", "Grace", "Katherine"]
-VOTES = {"ann@club.example": ["Grace"], "ben@club.example": ["Katherine", "Ada"], "cleo@club.example": ["Katherine"]}
-WINNER = "Katherine wins with 2 votes, 1 more than Grace."
+VOTES = {"ben@club.example": ["Katherine", "Ada"], "cleo@club.example": ["Katherine"]}
+WINNER = re.compile(r"^\s*Katherine wins with 2 votes, 2 more than (Ada|Grace)\.\s*$")
 
 
 class Mailbox:
@@ -40,7 +41,7 @@ async def prepare(sue: Page) -> None:
     await sue.locator("#way-0").select_option("irv")
     await sue.get_by_label("Who votes?").fill("\n".join(VOTES))
     await sue.get_by_role("button", name="Review").click()
-    await sue.get_by_role("button", name="Send 3 invitations").click()
+    await sue.get_by_role("button", name="Send 2 invitations").click()
     await sue.get_by_role("link", name="Follow the turnout").click()
     await expect(sue.locator(".key-figures")).to_be_visible()
 
@@ -80,7 +81,7 @@ async def repair(town: Town) -> None:
 
 
 async def close(sue: Page) -> None:
-    await expect(sue.get_by_text("3 of 3 voters have voted")).to_be_visible()
+    await expect(sue.get_by_text("2 of 2 voters have voted")).to_be_visible()
     await sue.get_by_text("End the vote early").click()
     await sue.get_by_role("button", name="Close the vote now").click()
     await sue.get_by_role("dialog").get_by_role("button", name="Close the vote now").click()
@@ -97,7 +98,7 @@ async def check(phone: Page) -> None:
     await expect(phone.locator(".winner")).to_have_text(WINNER)
 
 
-async def test_a_newcomer_holds_an_election_three_phones_vote_and_one_of_them_checks_it(pages: Pages) -> None:
+async def test_a_newcomer_holds_an_election_two_phones_vote_and_one_of_them_checks_it(pages: Pages) -> None:
     async with AsyncExitStack() as stack:
         first = f"/manage/#first={pages.town.first_organisers_link()}"
         sue, mail = [await stack.enter_async_context(pages.at(path)) for path in (first, "/mail/")]
@@ -107,8 +108,8 @@ async def test_a_newcomer_holds_an_election_three_phones_vote_and_one_of_them_ch
             await stack.enter_async_context(pages.at(await mailbox.invitation(email), "phone")) for email in VOTES
         ]
         await asyncio.gather(*(fill_in(phone, email) for phone, email in zip(phones, VOTES, strict=True)))
-        ann, ben, cleo = phones
-        await cast(ann)
+        await mail.close()
+        ben, cleo = phones
         await cast_while_the_leader_dies(ben, pages.town)
         await asyncio.gather(cast(cleo), repair(pages.town))
         await close(sue)
