@@ -11,6 +11,7 @@ import msgspec
 
 from ballot.client.api import Connections, NoAnswer, Refused
 from ballot.client.trust import Untrusted
+from tests.support.shortcuts import shortcuts
 from tests.support.town import Town
 from tests.support.waiting import until
 
@@ -56,7 +57,7 @@ def run_chaos(seconds: float, seed: int, voters: int = 0, faults: int = 0) -> Ou
     voters = voters or max(VOTERS_AT_LEAST, int(VOTERS_A_SECOND * seconds))
     outcome = Outcome(seed, seconds, voters, left_out=network.is_possible())
     # A long run has thousands of people, who sign in from this one address before they are on a roll.
-    cluster = HurtCluster.temporary(nodes=NODES, settings={"BALLOT_AUTH_PER_CLIENT": "0"})
+    cluster = HurtCluster.temporary(nodes=NODES, settings=shortcuts() | {"BALLOT_AUTH_PER_CLIENT": "0"})
     can_all = not outcome.left_out
     cluster.hurt(network.Network(NODES) if can_all else None, small_disk=can_all)
     town, begun_us = Town(cluster), time.time_ns() // 1000

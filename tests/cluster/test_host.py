@@ -244,6 +244,7 @@ def two_free_ports(outside: Outside) -> int:
 
 
 def test_one_host_grows_to_three_during_a_vote_and_then_may_lose_one(outside: Outside) -> None:
+    outside.take_shortcuts()
     asyncio.run(growing(outside, *map(outside.machine, ("one", "two", "three"))))
 
 

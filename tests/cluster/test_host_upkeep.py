@@ -46,6 +46,7 @@ pytestmark = [pytest.mark.cluster, needs_partners]
 @pytest.fixture
 def outside() -> Iterator[Outside]:
     with outside_world() as world:
+        world.take_shortcuts()
         yield world
 
 
@@ -168,7 +169,7 @@ def test_a_vote_goes_on_through_a_new_python_a_failed_upgrade_and_one_to_the_nex
 
 async def upgrading(outside: Outside, debian: Debian) -> None:
     machine, source = outside.machine("data"), outside.folder / "source"
-    debian.type(f"git clone --quiet --depth=1 file://{ROOT} source; python3 -m venv {debian.prefix}")
+    debian.type(f"git clone --quiet --shared {ROOT} source; python3 -m venv {debian.prefix}")
     own = ["--data", str(machine.folder.path), "--user", getpass.getuser(), *outside.options]
     install = f"ballot host install localhost --behind-proxy {outside.port()} {debian.unit} {shlex.join(own)}"
     debian.type(f"opt/bin/python -m pip install --quiet ./source; {install}", f"{PASSWORD}\n")

@@ -64,6 +64,7 @@ def rented(folder: Path) -> Iterator[Stage]:
     """To be made a fixture."""
     with outside_world() as outside, pytest.MonkeyPatch.context() as patch, ExitStack() as stack:
         resolve_here(patch)
+        outside.take_shortcuts()
         town = RentedTown(RentedServer(outside))
         stack.callback(town.stop)
         town.cluster.start()

@@ -34,6 +34,8 @@ from ballot.http.views.host import read_status
 from ballot.local.ports import HOST, hold_port
 from tests.chaos.machines import send, with_descendants
 from tests.support.certificate import self_signed
+from tests.support.shortcuts import FOLDER as SHORTCUTS
+from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S
 
 NAME, ADMIN, SENDER = "vote.example.org", "you@example.org", "vote@example.org"
@@ -62,12 +64,17 @@ class Outside:
 
     def __init__(self, ending: ExitStack) -> None:
         self._ending = ending
+        self._shortcuts: dict[str, str] = {}
         self.folder = Path(ending.enter_context(tempfile.TemporaryDirectory(prefix="ballot-")))
         self.folder.chmod(0o711)
         self.mailbox, self.trusted = self.folder / "mailbox", self.folder / "trusted.pem"
         self._certificate = self_signed(self.folder)
         shutil.copyfile(self._certificate, self.trusted)
         self.smtp, self.name_server = self._start_mail(), self._start_names()
+
+    def take_shortcuts(self) -> None:
+        """For its machines, as in a town. They do not see the checkout, because a test may install another version."""
+        self._shortcuts = shortcuts() | {"PYTHONPATH": str(SHORTCUTS)}
 
     def port(self) -> int:
         return int(self._ending.enter_context(hold_port()).getsockname()[1])
@@ -153,7 +160,7 @@ class Outside:
     def environment(self) -> dict[str, str]:
         """The folders of sockets that a killed host leaves go with ours."""
         ours = {"SSL_CERT_FILE": self.trusted, "TMPDIR": self.folder, "RCLONE_CONFIG": self.folder / "rclone.conf"}
-        return {"PATH": os.environ["PATH"]} | {name: str(path) for name, path in ours.items()}
+        return {"PATH": os.environ["PATH"]} | {name: str(path) for name, path in ours.items()} | self._shortcuts
 
     def machine(self, name: str) -> "Machine":
         machine = Machine(self, self.folder / name)
