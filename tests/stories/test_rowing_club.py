@@ -7,7 +7,7 @@ from contextlib import AsyncExitStack
 from pathlib import Path
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Page, expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from tests.stories import console, crowd
@@ -162,7 +162,7 @@ class Club:
             await confirm(page, "Move the deadline")
             await says(page, "The deadline was moved")
 
-    async def others_vote_and_the_secretary_closes(self) -> None:
+    async def others_vote(self) -> None:
         listed = csv.DictReader(MEMBERS.read_text("windows-1252").splitlines(), delimiter=";")
         emails = [row["E-mail"] for row in listed if row["E-mail"] not in ("", COUPLE, self.anna.email)]
         others = [
@@ -170,10 +170,11 @@ class Club:
             *(crowd.by_mail(self.stage, email) for email in emails[: len(self.ballots) - len(self.codes)]),
         ]
         await crowd.votes(self.stage, self.id, others, self.ballots)
-        async with self.secretary.sitting("at home", f"{self.console}#{self.id}/live") as page:
-            await says(page, "33 of 60 voters have voted", "The quorum of 15 is reached.")
-            await console.close(page)
-            await says(page, "Waiting for any 2 of: Tess, Theo, Tina")
+
+    async def the_secretary_closes(self, page: Page) -> None:
+        await says(page, "33 of 60 voters have voted", "The quorum of 15 is reached.")
+        await console.close(page)
+        await says(page, "Waiting for any 2 of: Tess, Theo, Tina")
 
     async def one_trustee_has_lost_the_passphrase_and_two_suffice(self) -> None:
         tess, *others = self.trustees
@@ -189,17 +190,17 @@ class Club:
             await says(first, "You are done")
         await self.stage.town.organiser.wait_for(unb64(self.id), ["tallied"], PATIENCE_S)
 
-    async def the_secretary_prints_the_minutes_and_who_took_part(self) -> None:
-        async with self.secretary.sitting("at the club", f"{self.console}#{self.id}/results") as page:
-            await expect(page.locator(".winner")).to_contain_text(VERDICTS)
-            sheets = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
-            for words in (*VERDICTS, *STATUTES, "67.7% voted Yes", "50% voted Yes"):
-                assert words in " ".join(sheets)
-            [signed] = [sheet for sheet in sheets if "Place and date" in sheet]
-            assert len(sheets) <= 2 and "The deadline was moved" in signed
-            await console.go(page, "Who took part")
-            await says(page, "33 of 60 took part.")
-            listed = " ".join(await console.printed(page, "Print the list", self.stage.folder / "list.pdf"))
+    async def the_secretary_prints_the_minutes_and_who_took_part(self, page: Page) -> None:
+        await press(page, "See the result")
+        await expect(page.locator(".winner")).to_contain_text(VERDICTS)
+        sheets = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
+        for words in (*VERDICTS, *STATUTES, "67.7% voted Yes", "50% voted Yes"):
+            assert words in " ".join(sheets)
+        [signed] = [sheet for sheet in sheets if "Place and date" in sheet]
+        assert len(sheets) <= 2 and "The deadline was moved" in signed
+        await console.go(page, "Who took part")
+        await says(page, "33 of 60 took part.")
+        listed = " ".join(await console.printed(page, "Print the list", self.stage.folder / "list.pdf"))
         for member in ("1001 Anna Müller", "1021 Ida Smith", "1022 Jonas Smith", "1031 Gül Haddad"):
             assert member in listed
         assert "Lena Dubois" not in listed
@@ -236,9 +237,11 @@ async def test_the_annual_vote(stage: Stage) -> None:
     await club.anna_reviews_on_her_phone_loses_it_and_votes_on_a_laptop()
     await club.the_couple_votes_on_one_phone_and_a_member_by_letter()
     await club.the_treasurer_moves_the_deadline_by_a_day()
-    await club.others_vote_and_the_secretary_closes()
-    await club.one_trustee_has_lost_the_passphrase_and_two_suffice()
-    await club.the_secretary_prints_the_minutes_and_who_took_part()
+    await club.others_vote()
+    async with club.secretary.sitting("at home", f"{club.console}#{club.id}/live") as page:
+        await club.the_secretary_closes(page)
+        await club.one_trustee_has_lost_the_passphrase_and_two_suffice()
+        await club.the_secretary_prints_the_minutes_and_who_took_part(page)
     await club.a_week_later_the_server_is_lost_during_another_vote()
     await club.on_a_new_one_all_is_there_and_anna_votes_again_in_the_copy()
     await stage.audited()
