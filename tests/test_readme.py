@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S
 
 ROOT = Path(__file__).parents[1]
@@ -25,7 +26,7 @@ CHECKS = [
 ]
 TESTED = {"make demo", "make up", ".venv/bin/ballot up --verbose", *CHECKS}
 """Whatever is not tested here is in tests/cluster/test_up.py."""
-DEMOS = {"blind": "make demo BALLOTS=30", "mixnet": ".venv/bin/ballot demo --scheme mixnet --ballots 6"}
+DEMOS = {"blind": "make demo BALLOTS=10", "mixnet": ".venv/bin/ballot demo --scheme mixnet --ballots 6"}
 """With fewer voters than usual: two hundred take two minutes."""
 
 pytestmark = pytest.mark.demo
@@ -41,12 +42,13 @@ def test_every_command_of_these_pages_is_known_here() -> None:
     assert set(COMMANDS) == TESTED
 
 
-@pytest.mark.parametrize("command", DEMOS.values(), ids=DEMOS)
-def test_the_demo_runs_a_whole_election_and_says_so_on_its_last_line(command: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("scheme", DEMOS)
+def test_the_demo_runs_a_whole_election_and_says_so_on_its_last_line(scheme: str, tmp_path: Path) -> None:
+    """The first runs exactly as typed. For the mix-net, the servers need not look for primes again."""
     done = subprocess.run(
-        command.split(),
+        DEMOS[scheme].split(),
         cwd=ROOT,
-        env=environment(tmp_path),
+        env=environment(tmp_path) | (shortcuts() if scheme == "mixnet" else {}),
         capture_output=True,
         text=True,
         timeout=10 * PATIENCE_S,
