@@ -166,33 +166,29 @@ class Union:
             await says(page, f"24 of {SIZE:,} voters have voted")
             await expect(page.locator("main").get_by_role("button")).to_have_text(["Show more"])
 
-    async def nobody_has_a_majority_and_one_button_makes_the_second_round(self) -> None:
-        async with self.officer.sitting("office", f"{self.console}#{self.id}") as page:
-            await self._close(page)
-            verdicts = ["The majority needed was not reached.", "are elected", "Mia wins", "Olga wins", "Rui wins"]
-            await expect(page.locator(".winner")).to_contain_text(verdicts)
-            elected = await page.locator(".winner").nth(1).inner_text()
-            assert [name for name in EXECUTIVE if name in elected] == EXECUTIVE[:7]
-            minutes = " ".join(await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf"))
-            assert f"Only for Docks: 8 of {len(range(0, SIZE, len(BRANCHES))):,} took part." in minutes
-            await press(page, "Prepare a second round")
-            await says(page, "Ready to open?")
-            await page.get_by_label("Send the invitations").uncheck()
-            await self._sign_the_opening(page, SECOND_TITLE)
-
-    async def _close(self, page: Page) -> None:
+    async def nobody_has_a_majority_and_one_button_makes_the_second_round(self, page: Page) -> None:
         await console.close(page, self.code_file)
         await press(page, "See the result")
+        verdicts = ["The majority needed was not reached.", "are elected", "Mia wins", "Olga wins", "Rui wins"]
+        await expect(page.locator(".winner")).to_contain_text(verdicts)
+        elected = await page.locator(".winner").nth(1).inner_text()
+        assert [name for name in EXECUTIVE if name in elected] == EXECUTIVE[:7]
+        minutes = " ".join(await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf"))
+        assert f"Only for Docks: 8 of {len(range(0, SIZE, len(BRANCHES))):,} took part." in minutes
+        await press(page, "Prepare a second round")
+        await says(page, "Ready to open?")
+        await page.get_by_label("Send the invitations").uncheck()
+        await self._sign_the_opening(page, SECOND_TITLE)
 
-    async def the_same_letters_serve_and_boris_wins(self) -> None:
+    async def the_same_letters_serve_and_boris_wins(self, office: Page) -> None:
         member = BackWithTheFirstLetter(self.stage, self.provider, address(0))
         async with member.sitting("phone", self.letters[member.email]) as page:
             await expect(page.locator(".question .choice")).to_have_text(["Alma", "Boris", "I leave this blank"])
             await vote(page, SECOND_ROUND[:1])
         await self._others_vote([[[name]] for name in SECOND_ROUND[1:]])
-        async with self.officer.sitting("office", f"{self.console}#{self.id}") as page:
-            await self._close(page)
-            await expect(page.locator(".winner")).to_contain_text("Boris wins with 13 votes")
+        await console.close(office)  # The code file is still open.
+        await press(office, "See the result")
+        await expect(office.locator(".winner")).to_contain_text("Boris wins with 13 votes")
 
 
 async def test_the_elections(stage: Stage, provider: LocalProvider) -> None:
@@ -200,7 +196,8 @@ async def test_the_elections(stage: Stage, provider: LocalProvider) -> None:
     await union.the_officer_prepares_it_and_opens()
     await union.a_member_of_the_docks_sees_no_other_branch_and_others_vote()
     await union.an_observer_sees_the_turnout_and_can_change_nothing()
-    await union.nobody_has_a_majority_and_one_button_makes_the_second_round()
-    await union.the_same_letters_serve_and_boris_wins()
+    async with union.officer.sitting("office", f"{union.console}#{union.id}") as office:
+        await union.nobody_has_a_majority_and_one_button_makes_the_second_round(office)
+        await union.the_same_letters_serve_and_boris_wins(office)
     assert len(FIRST_ROUND) < len(stage.town.letters()) <= MAILS_A_DAY
     await stage.audited()
