@@ -7,7 +7,7 @@ import os
 import re
 import tempfile
 from collections.abc import Callable, Coroutine, Generator, Iterator
-from contextlib import AbstractAsyncContextManager, AsyncExitStack
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -196,9 +196,16 @@ def town_size(request: pytest.FixtureRequest) -> int:
 
 @pytest.fixture(scope="session")
 def town(town_size: int, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Town]:
-    """Nodes with a PostgreSQL each, and one Redis. Tests that kill a node start it again before they end."""
+    """Nodes with a PostgreSQL each, and one Redis. Tests that kill a node start it again before they end.
+
+    At the end, all that the tests have written into its log must pass the audit.
+    """
     settings = {"BALLOT_DRILLS": "1", "BALLOT_TURNOUT_S": "4", "BALLOT_WITNESSES": WITNESS.vkey}
     # As `ballot up` starts it: with a page for everybody's mail, and a link for the first organiser.
     settings["BALLOT_LOCAL"] = str(tmp_path_factory.mktemp("local"))
     # The more is logged, the more could be told: `tests/cluster/test_secrets.py` looks for secrets in it.
-    yield from running_town(nodes=town_size, **settings, BALLOT_LOG_LEVEL="debug")
+    with contextmanager(running_town)(nodes=town_size, **settings, BALLOT_LOG_LEVEL="debug") as shared:
+        yield shared
+        shared.run(shared.all_applied())
+        report = shared.run(shared.audit())
+        assert report.passed, report.findings

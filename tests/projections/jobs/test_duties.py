@@ -193,7 +193,7 @@ async def test_nobody_asks_the_database_while_the_log_stands_still_and_nothing_i
                 raise InterruptedError
             return 7
 
-    monkeypatch.setattr(duty, "POLL_S", 0)
+    monkeypatch.setattr(duty, "POLL_S", 0.001)
     monkeypatch.setattr(duty, "IDLE_S", 1000.0)
     some = Some()
     some._node = cast(Node, SimpleNamespace(applier=Applier()))
