@@ -105,7 +105,6 @@ class Club:
         self.inbox, self.link_turns = Inbox(town), itertools.count()
         self.reading_mail = asyncio.Lock()
         self.is_racing = False
-        self.checks, self.last_checked = 0, {}
         self.scheme, self.trustees = scheme, []
 
     async def found(self):

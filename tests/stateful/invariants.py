@@ -2,7 +2,6 @@
 
 import re
 from collections import Counter
-from functools import wraps
 
 from ballot.client.api import Public, Refused
 from ballot.client.organiser import Organiser
@@ -11,31 +10,6 @@ from ballot.voting.codes import voter_key
 from tests.stateful.club import CONTACT, Club, View
 from tests.stateful.members import STAFF
 from tests.support.town import refusal
-
-ALL_EVERY = 8
-
-
-def depends_on(read):
-    """For an invariant that makes many requests, which would get the same answers while `read` gives the same.
-
-    It is checked when that or the vote's state changes, after a race, and at every eighth check whatever has changed.
-    """
-
-    def decorate(invariant):
-        @wraps(invariant)
-        async def check(club: Club, view: View):
-            now = club.election, club.vote, view.vote["status"], read(club, view)
-            if club.last_checked.get(invariant) != now or club.is_racing or club.checks % ALL_EVERY == 0:
-                club.last_checked[invariant] = now
-                await invariant(club, view)
-
-        return check
-
-    return decorate
-
-
-def links_and_addresses(club: Club, view: View):
-    return len(club.inbox.links(club.election)), [(row["id"], row["email"]) for row in view.roll]
 
 
 async def no_member_has_two_votes(club: Club, view: View):
@@ -56,7 +30,6 @@ async def nobody_votes_both_on_paper_and_online(club: Club, view: View):
         assert tally.get("paper", {"ballots": 0})["ballots"] == view.vote["on_paper"], "paper ballots were not counted"
 
 
-@depends_on(lambda club, view: (view.entitled, view.roll, view.proxies, view.attendance, club.members["eli"].codes[-1]))
 async def whoever_is_entitled_can_vote_or_is_told_whom_to_ask(club: Club, view: View):
     if view.vote["status"] != "open":
         return
@@ -71,7 +44,6 @@ async def whoever_is_entitled_can_vote_or_is_told_whom_to_ask(club: Club, view: 
     assert (await Public(club.town.line).get(f"/api/elections/{b64(club.vote)}/status")).json()["contact"] == CONTACT
 
 
-@depends_on(lambda club, view: (view.committee, [club.power_of(name) for name in STAFF]))
 async def whoever_lost_a_role_has_lost_its_power(club: Club, view: View):
     for name in STAFF:
         power = club.power_of(name)
@@ -103,7 +75,6 @@ async def nobody_outside_the_committee_can_tie_an_id_to_a_person(club: Club, vie
             assert is_allowed or not is_tied, f"{own or 'a stranger'} learned the id of {member.key}: {exchange}"
 
 
-@depends_on(links_and_addresses)
 async def a_link_works_until_its_member_leaves_the_roll(club: Club, view: View):
     """A correction counts as leaving. The link is then dead for good, and so is every login that it made."""
     addresses = {row["id"]: row["email"] for row in view.roll if row["email"]}
@@ -123,9 +94,8 @@ async def a_link_works_until_its_member_leaves_the_roll(club: Club, view: View):
             link.login = link.login or account
 
 
-@depends_on(lambda club, view: (links_and_addresses(club, view), view.entitled, view.proxies))
 async def a_link_gives_one_members_ballots_and_nothing_else(club: Club, view: View):
-    """What a link may not do is the same for all, so one of them tries it each time, in turn."""
+    """What a link may not do is the same for all, so one of them tries it at each step, in turn."""
     links = [link for link in club.inbox.links(club.election) if link.login and not link.has_ended]
     if not links:
         return
@@ -146,7 +116,6 @@ async def guests_and_the_excluded_have_no_vote(club: Club, view: View):
     assert [voter for vote, voter in club.ballots if voter in club.barred[vote]] == []
 
 
-@depends_on(lambda club, view: len(club.annulled))
 async def an_annulled_vote_stays_with_its_reason(club: Club, view: View):
     for vote, reason in club.annulled.items():
         shown = (await club.office.clerk.api.ask("GET", f"/api/elections/{b64(vote)}")).json()
@@ -161,7 +130,6 @@ async def only_giver_and_holder_read_instructions(club: Club, view: View):
             assert {key.lower()[::-1] for key in pair} & set(own), f"{own or 'a stranger'} read {exchange}"
 
 
-@depends_on(lambda club, view: view.entitled)
 async def a_named_vote_shows_every_answer_after_the_count_and_none_before(club: Club, view: View):
     """`nobody_outside_the_committee_can_tie_an_id_to_a_person` sees what the member is told here."""
     if not view.vote["eid"]:

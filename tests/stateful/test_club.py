@@ -100,7 +100,6 @@ class ClubLife(RuleBasedStateMachine):
         view = await self.club.look()
         index = self.club.office.clerk.api.index
         is_unchanged, self.checked_at = was_refused and index == self.checked_at, index
-        self.club.checks += not is_unchanged
         checks = [] if is_unchanged else [invariant(self.club, view) for invariant in INVARIANTS]
         await asyncio.gather(*checks, until(self.is_audited))
         await no_answer_gave_anything_away(self.club, view)
