@@ -160,6 +160,7 @@ async def end_the_election_with_codes(town, kept, election):
 @since_format_3
 async def test_the_backup_of_a_host_is_restored(kept):
     with outside_world() as outside:
+        outside.take_shortcuts()
         machine = outside.machine("new")
         machine.ballot_host("restore", str(kept / "backup"), typed=f"{(kept / 'backup.key').read_text()}\ny\n")
         machine.run("--behind-proxy", str(outside.port()), *outside.options)
