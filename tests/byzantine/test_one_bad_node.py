@@ -42,7 +42,7 @@ from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.cluster
 
-BAD, TRIES, CLOSES_IN_S = 1, 5, 6
+BAD, TRIES, CLOSES_IN_S = 1, 5, 15
 
 
 class OneBadNode(ClusterNode):

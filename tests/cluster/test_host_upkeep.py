@@ -35,10 +35,13 @@ ROOT = Path(__file__).parents[2]
 ADA, BOB, CY = VOTERS
 SUCCESSOR = "next@example.org"
 IMPATIENT = """
+import signal
 from ballot.cli import main
 from ballot.host import alarms, health, supervisor
-alarms.STEADY_S, health.HUNG_S, supervisor.CHORES_S = 0, 20, 1
+alarms.STEADY_S, health.HUNG_S, supervisor.CHORES_S = 0, 3600, 1
+signal.signal(signal.SIGUSR1, lambda *_: setattr(health, "HUNG_S", 20))
 main()"""
+"""It ends a process that hangs only after SIGUSR1, so that even a slow doctor finds the hang."""
 
 pytestmark = [pytest.mark.cluster, needs_partners]
 
@@ -77,6 +80,7 @@ async def hanging_and_restoring(outside: Outside) -> None:
 
     os.kill(ledger_of(old), signal.SIGSTOP)
     assert "WRONG server      the ledger does not answer" in old.ballot_host("doctor", status=1)
+    old.process.send_signal(signal.SIGUSR1)
     wait_until(lambda: is_told("is well again: site"))
     assert is_told("needs you: the site is down") == 1 and "the ledger hangs" in old.output.read_text()
 

@@ -247,6 +247,7 @@ async def test_a_trustee_is_invited_once_and_has_a_new_key_for_each_vote(town: T
         await asyncio.wait_for(attending, PATIENCE_S)
     assert steps == ["enrolled", "enrolled", "released", "released"]
     assert len(set(map(rsa.modulus, keys.made.values()))) == 2
+    await until(lambda: len(town.letters(to=account.email)) > 1)
     assert len(town.letters(to=account.email)) == 2, "the code to sign in, and one invitation"
 
 

@@ -11,6 +11,7 @@ from tests.support.town import Town
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
+TITLE = "Assembly with every method"
 QUESTIONS = [
     Question("Board?", "stv", ["Ada", "Bo", "Cy"], 3, {"seats": 2}),
     Question("Chair?", "plurality", ["Ada", "Bo"], 1, write_ins=1, declared=["Di"]),
@@ -35,7 +36,7 @@ async def hold(town: Town) -> tuple[dict[str, Any], Report]:
     voters = [await town.voter() for _ in BALLOTS]
     idle = await town.voter()
     roll = {voter.account.email: weight for voter, (_, weight) in zip(voters, BALLOTS, strict=True)}
-    election = await town.open_for(roll | {idle.account.email: 5}, QUESTIONS, "Assembly")
+    election = await town.open_for(roll | {idle.account.email: 5}, QUESTIONS, TITLE)
     for voter, (choice, weight) in zip(voters, BALLOTS, strict=True):
         opened = await voter.fetch_election(election)
         assert opened.weight == weight
@@ -76,6 +77,6 @@ def test_a_declared_name_counts_by_name_and_another_as_such(held: tuple[dict[str
 def test_the_audit_passes_and_says_what_the_silent_could_have_weighed(held: tuple[dict[str, Any], Report]) -> None:
     _, report = held
     assert report.findings == []
-    (election,) = [election for election in report.elections if election.title == "Assembly"]
+    (election,) = [election for election in report.elections if election.title == TITLE]
     assert (election.accounting.valid, election.accounting.silent, election.accounting.silent_votes) == (3, 1, 5)
     assert [outcome.names for outcome in election.outcomes][1] == ["Di"]

@@ -109,6 +109,7 @@ class Console:
         await page.wait_for_selector(IDLE_HEADING)
         await page.evaluate(FORGET)
         await page.unroute_all(behavior="ignoreErrors")
+        await page.mouse.move(0, 0)
         await page.emulate_media(color_scheme="light")
         await page.set_viewport_size(SIZES["desktop"]["viewport"])
         for other in page.context.pages:
