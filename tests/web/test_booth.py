@@ -153,20 +153,20 @@ async def test_the_booth_is_worked_by_keyboard_alone(polls: Polls) -> None:
 async def test_a_vote_that_is_not_open_says_why_and_when_before_anybody_signs_in(polls: Polls) -> None:
     email, organiser = next(polls.emails), polls.town.organiser
     times = {"opens_at": LATER.isoformat(), "closes_at": (LATER + timedelta(days=1)).isoformat()}
-    public, private, cancelled, closed = [
-        await polls.town.open_for([email], [HARBOUR], **more)
-        for more in (times | {"audience": "everyone"}, times | {"audience": "signed-in"}, times, {})
-    ]
-    draft = await organiser.draft("Later", [HARBOUR], audience="everyone")
-    await organiser.cancel(cancelled)
-    await organiser.close(closed)
+    sentences = {}
+    for audience in ("everyone", "signed-in"):
+        scheduled, cancelled, closed = [
+            await polls.town.open_for([email], [HARBOUR], audience=audience, **more) for more in (times, times, {})
+        ]
+        await organiser.cancel(cancelled)
+        await organiser.close(closed)
+        sentences |= {
+            scheduled: f"18 June {LATER.year} at 16:00",
+            cancelled: "This vote was cancelled",
+            closed: "This vote has ended",
+            await organiser.draft("Later", [HARBOUR], audience=audience): "This vote is not open",
+        }
     await polls.town.caught_up()
-    sentences = {
-        **dict.fromkeys((public, private), f"18 June {LATER.year} at 16:00"),
-        cancelled: "This vote was cancelled",
-        closed: "This vote has ended",
-        draft: "This vote is not open",
-    }
     async with polls.phone(timezone_id="UTC") as context:
         page = await context.new_page()
         for election, words in sentences.items():

@@ -190,10 +190,10 @@ async def test_a_chair_prepares_a_meeting_holds_it_and_prints_its_minutes(club, 
     assert (await town.ask("GET", "/api/meetings?role=organiser", ann.voter.account)).json == {"meetings": []}
 
 
-async def test_the_room_waits_for_trustees_and_an_observer_only_watches(club):
+async def test_the_room_waits_for_trustees_and_an_observer_only_watches(club, console):
     town = club.town
     (chair, [ann]), tess, olga = await called(town, 1), await town.account(), await town.account()
-    vote = await chair.add_vote(motion())
+    await chair.add_vote(motion())
     await town.organiser.invite_trustee(chair.meeting, tess.email, "Tess")
     await town.organiser.committee(chair.meeting).appoint(olga.email, "observer")
     await chair.begin()
@@ -206,21 +206,24 @@ async def test_the_room_waits_for_trustees_and_an_observer_only_watches(club):
             while (await anext(steps)).done != until:
                 pass
 
-    async with club.hands(f"/manage/#{b64(chair.meeting)}", account=olga) as observer:
-        page = observer.page
-        await page.wait_for_selector("text=Waiting for a key from: Tess")
+    async def both_say(words, state="visible"):
+        for hands in (sue, observer):
+            await hands.page.wait_for_selector(f"text={words}", state=state)
+
+    room = f"{b64(chair.meeting)}/room"
+    async with console.at(room) as sue, club.hands(f"/manage/#{room}", account=olga) as observer:
+        await both_say("Waiting for a key from: Tess")
         await attend("enrolled")
-        await page.wait_for_selector("text=Waiting for a key", state="detached")
-        await town.organiser.open(vote)
-        await cast(ann, 0)
-        await page.wait_for_selector("text=Voted: 1 of 1")
-        assert await page.locator("main button").count() == 0
-        await town.organiser.close(vote)
-        await page.wait_for_selector("text=Not released yet: Tess")
-        await look(page, "trustees")
+        await both_say("Waiting for a key", "detached")
+        await hold(sue.page, [ann], [0])
+        await both_say("Voted: 1 of 1")
+        assert await observer.page.locator("main button").count() == 0
+        await sue.page.click("text=Close the vote")
+        await both_say("Not released yet: Tess")
+        await look(sue.page, "trustees")
         await attend("released")
-        await page.wait_for_selector(".winner")
-        assert await page.locator("main button").count() == 0
+        await observer.page.wait_for_selector(".winner")
+        assert await observer.page.locator("main button").count() == 0
     await chair.end()
 
 

@@ -6,9 +6,11 @@ import aiohttp
 import pytest
 
 from ballot.ledger.format.base64url import b64
+from tests.support.coded import Coded
 from tests.support.provider import BUTTON, SECRET, running_provider
 from tests.support.town import PASSWORD
 from tests.web.shots import flaws
+from tests.web.test_voting_with_a_letter import link_of
 
 pytestmark = pytest.mark.cluster
 
@@ -86,10 +88,13 @@ async def test_an_answer_for_another_browser_is_refused_and_leaves_the_address_b
         assert page.url == f"{pages.url}/signin/"
 
 
-async def test_beside_it_a_mailed_code_lets_in_while_the_provider_is_down(pages, provider):
+async def test_beside_it_a_mailed_code_lets_a_voter_with_a_letter_in_while_the_provider_is_down(pages, provider):
     town, email = pages.town, newcomer(pages.town)
-    election = b64(await town.open_for([email]))
-    async with pages.at(f"{town.cluster.nodes[1].url}/vote/#{election}") as page:
+    election = await Coded.opened(town, "both", (email, newcomer(town), newcomer(town)))
+    async with pages.at(town.cluster.nodes[1].url + link_of(election, 0, "both"), "phone") as page:
+        await page.wait_for_selector("text=Your voting code is right")
+        await page.wait_for_selector(BUTTON)
+        assert await flaws(page) == []
         with provider.faulty(down=True):
             await page.click(BUTTON)
             await page.wait_for_selector("[role=alert] >> text=is not responding")

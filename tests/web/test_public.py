@@ -79,7 +79,7 @@ async def test_the_loser_s_supporters_see_the_result_count_again_by_keyboard_and
         await fits_in_both_colour_schemes(page)
         await page.get_by_role("link", name="Check this result").press("Enter")
         await page.get_by_role("button", name="Check everything").wait_for()
-        assert await flaws(page) == []
+        await fits_in_both_colour_schemes(page)
         await page.get_by_role("button", name="Check everything").press("Enter")
         await expect(page.get_by_text("Everything is right")).to_be_visible()
         await expect(page.locator(".limits")).to_contain_text("That the list of voters is right")

@@ -16,7 +16,7 @@ from tests.cluster.test_meetings import motion
 from tests.support.attacks.codes import cancelled_after_recovery
 from tests.support.attacks.shares import shares_log
 from tests.support.exporting import as_bytes
-from tests.web.shots import flaws
+from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
 from tests.web.test_letters import poppler
 from tests.world.corrected import changed_list_log, shrunk_log
@@ -95,8 +95,10 @@ async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(c
 
     async with club.at(f"/e/#{b64(election)}", "phone") as page:
         await page.wait_for_selector(".corrections")
-        await shot(page, "result")
-        assert missing([OTHERWISE, *CORRECTED], await page.inner_text("main")) == [] == await flaws(page)
+        for device in ("phone", "desktop"):
+            await page.set_viewport_size(SIZES[device]["viewport"])
+            await shot(page, f"result-{device}")
+            assert missing([OTHERWISE, *CORRECTED], await page.inner_text("main")) == [] == await flaws(page)
     async with console.at(f"{b64(election)}/results") as sue:
         await sue.page.click("text=Tell the voters")
         await sue.page.click("dialog[open] button.main")

@@ -5,7 +5,8 @@ from playwright.async_api import Page, expect
 
 from ballot.ledger.format.base64url import b64
 from tests.support.town import Town
-from tests.web.shots import Pages, flaws
+from tests.web.shots import SIZES, SMALL, Pages, flaws
+from tests.web.test_public import fits_in_both_colour_schemes
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -45,7 +46,10 @@ async def test_an_organiser_votes_without_the_password_and_sets_a_new_one_at_the
 async def test_an_admin_gives_a_role_by_address_and_takes_it_away(pages: Pages) -> None:
     town = pages.town
     admin, secretary = await town.admin(), f"secretary{next(town.numbers)}@example.org"
-    async with pages.at("/ops/", "phone") as page:
+    async with pages.at("/ops/", "phone", **SMALL) as page:
+        await page.wait_for_selector("#email")
+        await fits_in_both_colour_schemes(page)
+        await page.set_viewport_size(SIZES["phone"]["viewport"])
         await sign_in(page, town, admin.email)
         await expect(page.get_by_role("row", name=admin.email)).to_contain_text("You")
         await page.get_by_label("Give a role to this e-mail address").fill(secretary)

@@ -2,6 +2,7 @@
 
 import pytest
 
+from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes, orders
 from tests.support.coded import Coded, in_days
@@ -37,8 +38,19 @@ async def typed(page, code):
     await page.press("#voting-code", "Enter")
 
 
-async def test_three_taps_and_one_a_choice_no_request_has_the_code_and_the_next_member_follows(pages):
-    election, sent = await Coded.opened(pages.town, **ABOUT), []
+async def vote_also_as_proxy(page, member):
+    await page.tap("text=Your own vote")
+    await vote(page)
+    await page.tap("text=Go to your other ballots")
+    await page.tap(f"text=As proxy for {member}")
+    await vote(page)
+
+
+async def test_three_taps_and_one_a_choice_no_request_has_the_code_and_a_member_with_a_proxy_follows(pages):
+    election, sent = await Coded.drafted(pages.town, proxies=1, **ABOUT), []
+    _, holder, absent = map(b64, election.voters)
+    await Organiser(pages.town.organiser_account.api, election.key).proxies(election.id).record(absent, holder)
+    await election.open()
     async with pages.at("about:blank", "phone", script=COUNT_TAPS, **SMALL) as page:
         page.on("request", lambda asked: sent.append(f"{asked.url} {asked.headers} {asked.post_data_buffer}"))
         await page.goto(pages.url + link_of(election, 0))
@@ -53,13 +65,14 @@ async def test_three_taps_and_one_a_choice_no_request_has_the_code_and_the_next_
         await page.wait_for_selector("#voting-code")
         assert await page.evaluate("Object.keys(sessionStorage)") == []
         await typed(page, code_of(election, 1).lower().replace("-", " "))
-        await vote(page)
+        await vote_also_as_proxy(page, absent)
 
         await page.goto(pages.url + link_of(election, 0))
         await page.wait_for_selector("text=Save my receipt")
         await page.tap("text=Done")
         await page.wait_for_selector(".turnout")
-    assert await pages.town.cast_count(election.id) == 2
+    assert await pages.town.cast_count(election.id) == 3
+    assert (await election.ask("GET"))["proxies_used"] == 1
     secrets = [code_of(election, place).replace("-", "")[:8] for place in (0, 1)]
     assert sent and not [request for request in sent for secret in secrets if secret in request.replace("-", "")]
 
