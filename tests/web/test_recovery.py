@@ -4,8 +4,12 @@ import pytest
 from playwright.async_api import BrowserContext, Route
 
 from ballot.ledger.format.base64url import b64
+from tests.stories.people import press, says
 from tests.support.coded import Coded
+from tests.web.console import signed_in
 from tests.web.polls import CASTS, Polls, choose, recorded
+from tests.web.shots import Pages
+from tests.web.test_meeting import motion, sign_in
 from tests.web.test_voting_with_a_letter import link_of
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -71,3 +75,31 @@ async def test_a_member_gets_into_the_meeting(polls: Polls) -> None:
         async with context.expect_event("request", lambda request: "/events" in request.url):
             await polls.sign_in(context, email, f"{polls.url}/meeting/#{b64(chair.meeting)}")
         assert len(asked) > 1
+
+
+async def meeting_with_a_trustee(pages: Pages, email: str) -> str:
+    chair = await pages.town.organiser.call_meeting("Autumn", scheme="mixnet")
+    await chair.add_vote(motion("Is the board discharged?"))
+    await pages.town.organiser.invite_trustee(chair.meeting, email, "Tess")
+    await chair.begin()
+    await pages.town.caught_up()
+    return b64(chair.meeting)
+
+
+async def test_the_chair_learns_which_trustee_is_missing(pages: Pages) -> None:
+    meeting = await meeting_with_a_trustee(pages, f"tess{next(pages.town.numbers)}@example.org")
+    async with pages.at("", script=signed_in(pages.town.organiser_account)) as page:
+        asked = await fail_once(page.context, "/mixnet/ui/console.mjs")
+        await page.goto(f"{pages.url}/manage/#{meeting}/room")
+        await says(page, "Waiting for a key from: Tess")
+        assert len(asked) > 1
+
+
+async def test_a_trustee_tries_again_without_signing_out(pages: Pages) -> None:
+    email = f"tess{next(pages.town.numbers)}@example.org"
+    meeting = await meeting_with_a_trustee(pages, email)
+    async with pages.at(f"/trustee/#{meeting}", "phone") as page:
+        await fail_once(page.context, "/trustee-mixnet.json")
+        await sign_in(pages.town, page, email)
+        await press(page, "Try again")
+        await says(page, "Make your key")

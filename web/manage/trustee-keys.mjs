@@ -3,7 +3,7 @@
 // the organiser compares with them. This browser computes the fingerprints itself.
 
 import { traitsOf } from "../schemes/index.mjs";
-import { api } from "../ui/api.mjs";
+import { api, recoverFrom } from "../ui/api.mjs";
 import { asWritten, choice, notice, progress as progressBar } from "../ui/components.mjs";
 import { fingerprintView } from "../ui/fingerprint.mjs";
 import { has, parts, t } from "../ui/i18n.mjs";
@@ -76,7 +76,10 @@ export class TrusteeKeys {
     if (!this.#scheduled.has(id)) {
       this.#scheduled.add(id);
       const again = async () => {
-        await this.load(election).catch(() => new Promise((resolve) => setTimeout(resolve, AGAIN_MS)));
+        await this.load(election).catch((error) => {
+          recoverFrom(error);
+          return new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+        });
         this.#scheduled.delete(id);
         this.page.update();
       };

@@ -1,6 +1,6 @@
 // A trustee's page: /trustee/#ID. Three steps, each with its state.
 
-import { api, explain } from "../ui/api.mjs";
+import { api, explain, Refused } from "../ui/api.mjs";
 import { button, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, openPage } from "../ui/page.mjs";
@@ -15,7 +15,9 @@ addEventListener("hashchange", () => location.reload());
 let duties = null;
 /** @type {SignIn | null} */
 let signIn = null;
-let problem = "";
+/** @type {{text: string, isRefusal: boolean} | null} */
+let problem = null;
+let isRetrying = false;
 const page = await openPage({ areas: ["trustee"], languages: ["en", "de", "fr"], view });
 signIn = new SignIn(page, enter);
 if (api.user && id) await enter();
@@ -23,28 +25,42 @@ else page.update();
 
 function view() {
   if (!id) return html`<h1>${t("trustee.title")}</h1>${notice({ kind: "warn", text: t("trustee.nolink") })}`;
-  if (problem) return html`<h1>${t("trustee.title")}</h1>${notice({ kind: "bad", text: problem })}${other()}`;
+  if (problem) return html`<h1>${t("trustee.title")}</h1>${notice({ kind: "bad", text: problem.text })}${wayOut()}`;
   if (duties) return duties.view();
   const text = signIn?.isWaiting ? "" : html`<p class="lead">${t("trustee.welcome")}</p>`;
   return html`<h1>${t("trustee.title")}</h1>${text}${signIn?.view()}`;
 }
 
-function other() {
-  return html`<div class="actions">${button(t("trustee.other"), { kind: "main", onClick: leave })}</div>`;
+/** Another address helps only somebody who was refused. */
+function wayOut() {
+  const [label, onClick] = problem.isRefusal ? [t("trustee.other"), leave] : [t("trustee.retry"), retry];
+  return html`<div class="actions">${button(label, { kind: "main", busy: isRetrying, onClick })}</div>`;
 }
 
 async function enter() {
   try {
     duties = await openDuties(page, await api.get(`/api/elections/${id}`));
     page.help = { name: duties.election.organised_by, contact: duties.election.contact };
+    problem = null;
   } catch (error) {
-    problem = error.message === "stranger" ? t("trustee.stranger", { email: api.user.email }) : explain(error).text;
+    const isStranger = error.message === "stranger";
+    const text = isStranger ? t("trustee.stranger", { email: api.user.email }) : explain(error).text;
+    problem = { text, isRefusal: isStranger || error instanceof Refused };
   }
   page.turn();
 }
 
+async function retry() {
+  if (isRetrying) return;
+  isRetrying = true;
+  page.update();
+  await enter();
+  isRetrying = false;
+  page.update();
+}
+
 async function leave() {
   await api.leave().catch(() => {}); // The nodes end it in time; here it is over.
-  problem = "";
+  problem = null;
   page.turn();
 }

@@ -8,7 +8,8 @@ import { stepsView } from "./steps.mjs";
 
 /** @type {OpenDuties} */
 export async function openDuties(page, shown) {
+  await page.learn("trustee-mixnet"); // If this fails, no session must be left running.
   const session = new Session(page, shown);
-  await Promise.all([page.learn("trustee-mixnet"), session.start()]);
+  await session.start();
   return { election: session.election, view: () => stepsView(session) };
 }
