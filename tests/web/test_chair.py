@@ -116,6 +116,7 @@ async def end_and_print_the_minutes(page, tmp_path):
     await page.click("dialog[open] button.danger")
     await page.wait_for_selector("text=Print the minutes")
     await page.wait_for_selector("text=These minutes are not complete", state="detached")
+    assert await page.eval_on_selector(".field > .choice", "(box) => getComputedStyle(box).display") == "flex"
     await look(page, "minutes")
     margin = dict.fromkeys(("top", "right", "bottom", "left"), "1cm")
     await page.pdf(path=(pdf := tmp_path / "minutes.pdf"), format="A4", margin=margin)
