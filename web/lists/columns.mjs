@@ -9,7 +9,8 @@ import { LONGEST_HEADING, means } from "./headings.mjs";
  * @typedef {{number: number, heading: string, example: string, hidden: boolean}} Column `number` counts from 1. A `hidden`
  *   one gets a role only by choice.
  * @typedef {{email?: string, weight?: string, number?: string, name?: string, first_name?: string, group?: string,
- *   decimal?: string, sheet?: string, encoding?: string, groups?: string[], keep?: string, apart?: string}} Chosen What a person has decided. A column is
+ *   other_name?: string, unit?: string, decimal?: string, sheet?: string, encoding?: string, groups?: string[],
+ *   keep?: string, apart?: string}} Chosen What a person has decided. A column is
  *   named by its number, or is NONE. `email` may be ALL: each address is a voter. `decimal` is "point" or "comma".
  *   `groups` are those that questions name: the column that has one of them has the groups. `keep` answers which lines
  *   are members, although they look like totals or notes. `apart` answers which are members of their own, although they
@@ -27,6 +28,7 @@ export const hasAt = ({ cells }) => cells.some((cell) => cell.includes("@"));
 export const namesAddresses = (heading) =>
   !heading.includes("@") && (means(heading, "email") || means(heading, "address"));
 
+/** @template T @param {T[]} items @param {(item: T) => unknown} fits */
 export const count = (items, fits) => items.filter(fits).length;
 
 /** How many cells are headings of names or of members' numbers. */

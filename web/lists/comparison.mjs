@@ -1,3 +1,4 @@
+// @ts-check
 // Compares a list with the roll that it is to replace: who is new, who has changed, and who is gone.
 // `lists/comparison.py` does the same for the command.
 

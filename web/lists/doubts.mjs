@@ -1,3 +1,4 @@
+// @ts-check
 // Questions about single lines of a list, which a person answers with all, none, or some of them.
 
 import { ALL } from "./columns.mjs";

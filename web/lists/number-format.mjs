@@ -1,3 +1,4 @@
+// @ts-check
 // Shows a cell of a workbook in its number format (ECMA-376, part 1, 18.8.31). `lists/number_format.py` does the same.
 // What depends on the reader's country has one form here: a decimal point, no separator of thousands, and ISO dates.
 

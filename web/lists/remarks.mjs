@@ -1,3 +1,4 @@
+// @ts-check
 // Finds the lines of a list that name no member: totals, subheadings and notes. `lists/remarks.py` does the same.
 // They have no address, except for a contact below the list. Where the signs are weak, a person decides.
 

@@ -1,3 +1,4 @@
+// @ts-check
 // Finds the role of each column of a list of voters. Where two readings are possible, it asks.
 
 import { isError, isNumber, oneLine } from "./cells.mjs";
@@ -46,11 +47,11 @@ export function assign(roles, listing, columns, chosen) {
         free().filter((one) => !isPostal(one)),
       ),
   };
-  for (const role of Object.keys(guesses)) {
+  for (const role of /** @type {(keyof Roles)[]} */ (Object.keys(guesses))) {
     if (columns.length && chosen[role] && chosen[role] !== NONE)
       roles[role] = only(numbered(unused(), chosen[role]), role);
   }
-  for (const [role, guess] of Object.entries(guesses)) {
+  for (const [role, guess] of /** @type {[keyof Roles, () => Column | undefined][]} */ (Object.entries(guesses))) {
     if (chosen[role]) continue;
     if (free().length) roles[role] = guess();
     if (!roles[role] && (role === "email" || role === "weight")) askIfHidden(listing, unused(), role);
@@ -69,6 +70,7 @@ function askIfHidden({ rows }, columns, role) {
   if (found.length) throw new Unclear(role, found, "hidden");
 }
 
+/** @param {Column} column */
 const isPostal = ({ heading }) => POSTAL.some((part) => means(heading, part));
 
 /** The columns of the postal address, among those without a role. @param {Roles} roles @param {Column[]} columns */
@@ -77,21 +79,30 @@ export function postalColumns(roles, columns) {
   return free.filter((one) => isPostal(one) || streetBeside(one, free));
 }
 
-/** @param {Column[]} columns */
+/** @param {Column[]} columns @param {string} role */
 function only(columns, role) {
   if (columns.length !== 1) throw new Unclear(role, columns);
   return columns[0];
 }
 
+/** @param {Column[]} columns @param {string} what */
 const meaning = (columns, what) => columns.filter(({ heading }) => means(heading, what));
+/** @param {Column[]} columns @param {string} name */
 const numbered = (columns, name) => columns.filter(({ number }) => String(number) === name);
+/** @template T @param {T[][]} lists */
 const firstFilled = (...lists) => lists.find((list) => list.length);
 
-/** What is filled in of a column, in the rows that have an address, if any has. @param {Listing} listing */
+/**
+ * What is filled in of a column, in the rows that have an address, if any has.
+ * @param {Listing} listing @param {Column} column
+ */
 const cellsIn = ({ rows }, { number }) =>
   (firstFilled(rows.filter(hasAt)) ?? rows).map((row) => valueIn(row, number - 1)).filter(Boolean);
 
-/** The column with the first of these meanings that any has. */
+/**
+ * The column with the first of these meanings that any has.
+ * @param {Column[]} columns @param {string} role @param {string[]} meanings
+ */
 function first(columns, role, ...meanings) {
   const found = firstFilled(...meanings.map((what) => meaning(columns, what)));
   return found && only(found, role);
@@ -160,6 +171,7 @@ function countsRows(listing, column, columns) {
  */
 function nameColumn(listing, columns) {
   if (meaning(columns, "first name").length) return first(columns, "name", "last name", "name", "first name");
+  /** @param {string[]} cells */
   const areDistinct = (cells) => cells.length > 0 && new Set(cells).size === cells.length;
   return (
     first(columns, "name", "name", "last name") ??
@@ -191,8 +203,10 @@ function lastNames(listing, columns, names) {
   return columns.find((one) => one.number === names.number + 1 && areNames(cellsIn(listing, one)));
 }
 
+/** @param {Listing} listing @param {Column[]} columns @param {string[]} groups */
 function groupColumn({ rows }, columns, groups) {
   const wanted = groups.map(folded);
+  /** @param {Column} column */
   const hasOne = ({ number }) => rows.some(({ cells }) => wanted.includes(folded(oneLine(cells[number - 1] ?? ""))));
   const named = groups.length ? columns.filter(hasOne) : [];
   const own = columns.filter(({ heading }) => heading.toLowerCase() === OWN_HEADING);
@@ -203,25 +217,24 @@ function groupColumn({ rows }, columns, groups) {
 /** @param {Listing} listing @param {Column[]} columns @param {boolean} isNamed */
 function emailColumn(listing, columns, isNamed) {
   const places = addressPlaces(listing.rows);
+  /** @param {Column} column */
   const hasAddresses = ({ number }) => places.includes(number - 1);
   const filled = columns.filter((one) => hasAddresses(one) || means(one.heading, "email"));
   if (!filled.length && (isNamed || namesMembers(listing.headings) || places.length))
     return columns.find((one) => one.example.includes("@"));
   if (!filled.length)
     return columns.find((one) => one.example.includes("@") || namesAddresses(one.heading)) ?? columns[0];
-  const firsts = firstFilled(
-    filled.filter(({ heading }) => !means(heading, "further")),
-    filled,
-  );
+  const firsts = firstFilled(filled.filter(({ heading }) => !means(heading, "further"))) ?? filled;
   const exact = meaning(firsts, "email");
   // "Mail" may say who gets letters.
   if (exact.length && !exact.some(hasAddresses)) return only(firsts, "email");
-  return only(firstFilled(exact, meaning(firsts, "some email"), firsts), "email");
+  return only(firstFilled(exact, meaning(firsts, "some email")) ?? firsts, "email");
 }
 
 /** @param {Listing} listing @param {Column[]} others */
 function weightColumn(listing, others) {
   if (meaning(others, "weight").length) return only(meaning(others, "weight"), "weight");
+  /** @param {Column} column */
   const cellsOf = (column) => cellsIn(listing, column);
   const possible = others.filter(({ heading }) => means(heading, "amount") || !means(heading, "no amount"));
   const numeric = possible.filter((one) => hasAmounts(cellsOf(one), one));
@@ -247,9 +260,13 @@ function hasAmounts(cells, { heading }) {
   return cells.length > 0 && 2 * count(cells, isAmount) >= cells.length;
 }
 
+/** @param {string[]} cells */
 const hasNumbers = (cells) => cells.length > 0 && 2 * count(cells, isNumber) >= cells.length;
 
-/** Whether numbers look like those of members, years or telephones: they run on, lie close, or begin with 0. */
+/**
+ * Whether numbers look like those of members, years or telephones: they run on, lie close, or begin with 0.
+ * @param {string[]} cells
+ */
 function areLabels(cells) {
   if (cells.some((cell) => /^0\d{3,}$/.test(cell))) return true;
   const numbers = cells.filter((cell) => /^\d{1,10}$/.test(cell)).map(Number);

@@ -1,3 +1,4 @@
+// @ts-check
 // Reads the rows of a list of voters whose columns have their roles. `lists/table.py` does the same.
 
 import { bare, isBlank, isError, nameBeside, oneLine, recipients, unescaped } from "./cells.mjs";
@@ -35,7 +36,7 @@ export class TableReader {
     this.weightPlace = (reading.roles.weight?.number ?? 0) - 1;
     const counted = reading.roles.weight ? rows.filter((row) => hasAt(row) || !row.cells.some(saysTotal)) : [];
     this.weights = new WeightColumn(counted.map((row) => valueIn(row, this.weightPlace)).filter(Boolean));
-    this.mark = MARKS[chosen.decimal] ?? markOf(this.weights.numbers);
+    this.mark = MARKS[chosen.decimal ?? ""] ?? markOf(this.weights.numbers);
     if (!this.mark) throw new Unclear("decimal", [this.weights.numbers.find(isDoubtful)]);
     this.groups = spellings(
       rows.map((row) => this.#cell(row, "group")),

@@ -1,13 +1,17 @@
+// @ts-check
 // Weights in every country's spelling, read exactly. "1.000" is one in London and a thousand in Berlin.
 
+/** @type {Record<string, string>} */
 export const MARKS = { point: ".", comma: "," };
 /** What the shares of a house or a company add up to. */
 const WHOLES = [100, 1000, 10_000];
 const MOST_DECIMALS = 9;
 /** A weight without its decimal mark. */
 const MOST_UNITS = 2 ** 32 - 1;
+/** @param {string} mark @param {string} other */
 const spelled = (mark, other) =>
   new RegExp(String.raw`^(\d{1,10}|[1-9]\d{0,2}(?:[${other}' \u00a0\u202f\u2019]\d{3}){1,3})(?:[${mark}](\d{1,20}))?$`);
+/** @type {Record<string, RegExp>} */
 const SPELLED = { ".": spelled(".", ","), ",": spelled(",", ".") };
 const UNIT = "%|\u2030|\u20ac|\u00a3|[$]|CHF|EUR|m\u00b2|m2|qm";
 const WITH_UNIT = new RegExp(String.raw`^(${UNIT})?\s?(\d(?:.{0,40}\d)??)\s?(${UNIT})?$`);
@@ -16,9 +20,10 @@ const FRACTION =
 /** Fractions of a vote, such as 1/2, have a smaller denominator. Only those may stand among plain numbers. */
 const SIMPLE = 10;
 
-/** The decimal marks with which the cell is a number. */
+/** The decimal marks with which the cell is a number. @param {string} cell */
 const marksOf = (cell) => Object.keys(SPELLED).filter((mark) => SPELLED[mark].test(cell));
 
+/** @param {string} cell */
 export const isDoubtful = (cell) => /[.,]/.test(cell) && marksOf(cell).length > 1;
 
 /** A weight has ten digits at most, and a number holds fifteen: 0.1 and 0.2 make 0.3. @param {number[]} weights */
@@ -35,13 +40,13 @@ export function markOf(cells) {
   if (!doubtful.length) return ".";
   let shown = different.map(marksOf).flatMap((marks) => (marks.length === 1 ? marks : []));
   if (!shown.length && doubtful.length > 1) {
-    const written = [...new Set(doubtful.map((cell) => cell.at(-4)))];
+    const written = [...new Set(doubtful.map((cell) => /** @type {string} */ (cell.at(-4))))];
     shown = written.filter((mark) => WHOLES.includes(sumOf(cells.map((cell) => weightIn(cell, mark)))));
   }
   return new Set(shown).size === 1 ? shown[0] : null;
 }
 
-/** 0 if the cell is no weight. `mark` decides only where the cell could be read in two ways. */
+/** 0 if the cell is no weight. `mark` decides only where the cell could be read in two ways. @param {string} cell */
 export function weightIn(cell, mark = ".") {
   const found = SPELLED[mark].exec(cell) ?? SPELLED[marksOf(cell)[0]]?.exec(cell);
   if (!found) return 0;
@@ -124,5 +129,5 @@ export class WeightColumn {
 /** A computed weight without the noise of its arithmetic; 0 if no voter can have it. @param {number} weight */
 export const normalWeight = (weight) => weightIn(weight.toLocaleString("en", { maximumSignificantDigits: 15 }));
 
-/** The text of a number that no country reads as thousands. */
+/** The text of a number that no country reads as thousands. @param {string} text */
 export const beyondDoubt = (text) => (isDoubtful(text) ? `${text}0` : text);

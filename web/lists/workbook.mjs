@@ -1,3 +1,4 @@
+// @ts-check
 // Reads an .xlsx file (ECMA-376) as a spreadsheet shows it. `lists/workbook.py` does the same, and says why no library
 // does. This is loaded only when a workbook comes.
 

@@ -1,3 +1,4 @@
+// @ts-check
 // Turns the XML of one sheet of a workbook into rows. `lists/worksheet.py` does the same.
 
 import { isError, trimmed, UNCALCULATED } from "./cells.mjs";
