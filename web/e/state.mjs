@@ -1,9 +1,12 @@
+// @ts-check
 // Where an election stands, and how a question is decided, each in one sentence.
 
 import { moment, t } from "../ui/i18n.mjs";
 import { conditions } from "../ui/rules.mjs";
 
-/** "Voting is open until Friday, 18 June, 18:00." @param {any} election As GET /api/elections/ID shows it. */
+/** @import { Schemas } from "#api" */
+
+/** "Voting is open until Friday, 18 June, 18:00." @param {Schemas["ElectionView"]} election */
 export function stateSentence(election) {
   const { status, opens_at: opens, closes_at: closes, keys_missing: missing, count_waits_for: reason } = election;
   if (reason === "time" || reason === "organiser") return `${t("state.over")} ${countSentence(election)}`;
@@ -13,17 +16,21 @@ export function stateSentence(election) {
   return t(`state.${status}`);
 }
 
-/** When a count that waits will start; "" if it follows the close. @param {any} election */
+/** When a count that waits will start; "" if it follows the close. @param {Schemas["ElectionView"]} election */
 export function countSentence({ count_waits: waits, counts_at: time }) {
   if (!waits) return "";
   return time ? t("state.count.time", { time: moment(time) }) : t("state.count.organiser");
 }
 
+/** @param {Schemas["Question"]} question */
 export function methodSentence(question) {
   const method = question.method === "motion" ? "" : t(`method.${question.method}`, { count: question.max_choices });
   const doMostWin = ["plurality", "approval"].includes(question.method) && !question.rules?.needs;
   return [method, doMostWin && t("method.most"), conditions(question)].filter(Boolean).join(" ");
 }
 
-/** How its tag looks: amber for nothing here, since nothing needs the reader. */
+/**
+ * How its tag looks: amber for nothing here, since nothing needs the reader.
+ * @param {Schemas["ElectionView"]} election
+ */
 export const stateTag = ({ status }) => t(`tag.${status}`);

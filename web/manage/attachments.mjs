@@ -7,7 +7,10 @@ import { button } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 
-/** @import { Attachment } from "../ui/attachments.mjs" */
+/**
+ * @import { Desk } from "./desk.mjs"
+ * @import { Attachment } from "../ui/attachments.mjs"
+ */
 
 const FIELD = "attachment";
 const MAX_BYTES = 20_000_000;
@@ -19,7 +22,7 @@ async function fault(file, attached) {
   return attached.some(({ name, size }) => name === file.name && size !== file.size) ? "attach.taken" : "";
 }
 
-/** A new election is saved first. @param {any} desk @param {File} file */
+/** A new election is saved first. @param {Desk} desk @param {File} file */
 async function attach(desk, file) {
   const wrong = await fault(file, desk.election.attachments ?? []);
   if (wrong) return desk.refuse(FIELD, t(wrong, { name: file.name }));
@@ -41,7 +44,7 @@ async function attach(desk, file) {
   if (isSaved && !desk.meeting && !location.hash.includes(desk.election.id)) desk.go("about");
 }
 
-/** @param {any} desk */
+/** @param {Desk} desk */
 export function attachmentsField(desk) {
   const { id, attachments = [] } = desk.election;
   const error = desk.errorAt(FIELD);

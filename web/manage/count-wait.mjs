@@ -52,7 +52,7 @@ export class CountSetting {
     const { counts_at: counts, opens_at: opens, closes_at: closes } = this.desk.draft;
     if (!counts) return "";
     if (this.#unfinished !== null) return t(isSkipped(this.#unfinished) ? "dates.skipped" : "count.at.missing");
-    const earliest = Math.max(Date.now(), ...[opens, closes].filter(Boolean).map(Date.parse));
+    const earliest = Math.max(Date.now(), ...[opens, closes].map((time) => (time ? Date.parse(time) : 0)));
     return Date.parse(counts) < earliest ? t("count.at.early") : "";
   }
 

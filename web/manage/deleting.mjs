@@ -1,3 +1,4 @@
+// @ts-check
 // Deleting a draft, or a meeting that has not begun.
 
 import { api } from "../ui/api.mjs";

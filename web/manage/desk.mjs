@@ -1,3 +1,4 @@
+// @ts-check
 // What all screens of the console share: the election at hand, one piece of work at a time, and what went wrong.
 
 import { api, explain, isSignedOut } from "../ui/api.mjs";
@@ -15,19 +16,28 @@ import { forget, forgetList, keep, kept, moveNewList } from "./keep.mjs";
 import { address, NEW } from "./route.mjs";
 import { TrusteeKeys } from "./trustee-keys.mjs";
 
+/**
+ * @import { Schemas } from "#api"
+ * @import { Request } from "./creating.mjs"
+ * @import { Draft } from "./draft.mjs"
+ * @typedef {Schemas["ElectionView"]} Election
+ * @typedef {Draft & {request: Request, isSignedIn?: boolean}} NewDraft
+ */
+
 const BASE = "base:";
 const QUIET_MS = 10_000;
 
 export class Desk extends Work {
   /** @type {Edit | null} */
   #edit = null;
-  /** If the election is the list of a meeting: the meeting, as GET /api/meetings/{id} shows it. @type {any} */
+  /** The meeting, if the election is the list of one. @type {Schemas["MeetingView"] | null} */
   meeting = null;
   codes = new Keyring(this);
   /** What the work at hand waits for. @type {{view: () => unknown, decline: () => void} | null} */
   prompt = null;
   /** @type {{label: string, value?: number} | null} */
   #doing = null;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
   /** The id of the election that was asked for last. A late answer about another one is dropped. */
   #wanted = "";
@@ -44,14 +54,18 @@ export class Desk extends Work {
     this.trusteeKeys = new TrusteeKeys(page);
   }
 
-  /** As GET /api/elections/{id} shows it; null on the list. A new one has no id yet. */
+  /**
+   * Null on the list, like `draft`. Their types leave that out, because all other screens have both. A new one has no
+   * id yet.
+   * @returns {Election}
+   */
   get election() {
-    return this.#edit?.election ?? null;
+    return /** @type {Election} */ (this.#edit?.election ?? null);
   }
 
   /** What is typed about it, kept in this browser until it is saved: see `draft.mjs`. */
   get draft() {
-    return this.#edit?.draft ?? null;
+    return /** @type {Draft} */ (this.#edit?.draft ?? null);
   }
 
   get path() {
@@ -78,6 +92,7 @@ export class Desk extends Work {
    * @param {string} label @param {(tell: (share: number) => void) => Promise<T>} work
    */
   async showing(label, work) {
+    /** @param {{label: string, value?: number} | null} doing */
     const show = (doing) => {
       this.#doing = doing;
       this.page.update();
@@ -92,7 +107,7 @@ export class Desk extends Work {
     return html`${this.#edit?.view(decided) ?? nothing}${this.#doing ? html`<div class="doing">${progress(this.#doing)}</div>` : nothing}${this.prompt?.view() ?? nothing}`;
   }
 
-  /** Throws Refused, NoAnswer. */
+  /** Throws Refused, NoAnswer. @param {string} id */
   async open(id) {
     this.problem = null;
     this.#wanted = id;
@@ -100,25 +115,26 @@ export class Desk extends Work {
     if (!id) {
       this.#edit = null;
     } else if (id === NEW) {
+      /** @type {Partial<Election>} */
       const election = { id: NEW, status: "draft", way: "mail", trustees: [], roll_size: 0, questions: [] };
       const typed = this.election?.id === NEW ? this.draft : kept(NEW);
-      this.#edit = new Edit(election, { request: newRequest(), ...(typed ?? blank()) });
+      this.#edit = new Edit(/** @type {Election} */ (election), { request: newRequest(), ...(typed ?? blank()) });
       // Whoever came by the link in her mail began to type before she was signed in.
-      if (api.user && !this.draft.isSignedIn)
+      if (api.user && !(/** @type {NewDraft} */ (this.draft).isSignedIn))
         Object.assign(this.draft, { contact: this.draft.contact || api.user.email, isSignedIn: true });
       // The full editor has no dates before the first save, which refuses a past one.
-      if (Date.parse(this.draft.closes_at) <= Date.now()) this.draft.closes_at = inAWeek();
+      if (Date.parse(this.draft.closes_at ?? "") <= Date.now()) this.draft.closes_at = inAWeek();
     } else {
       await this.#read(id);
     }
   }
 
-  /** The election as a node answered it. What is typed stays. */
+  /** The election as a node answered it. What is typed stays. @param {Election} election */
   take(election) {
     const { id, status } = election;
     this.#wanted = id;
     if (status !== "draft") this.#edit = new Edit(election);
-    else if (id === this.election?.id) this.#edit.take(election);
+    else if (id === this.election?.id) this.#edit?.take(election);
     else
       this.#edit = kept(id) ? new Edit(election, kept(id), kept(BASE + id) ?? draftOf(election)) : new Edit(election);
     if (this.isUnsaved) this.#keep();
@@ -128,7 +144,9 @@ export class Desk extends Work {
     return this.#read(this.election.id);
   }
 
+  /** @param {string} id */
   async #read(id) {
+    /** @type {Election} */
     const election = await api.get(`/api/elections/${id}`);
     const meeting = election.meeting === id ? await api.get(`/api/meetings/${id}`) : null;
     if (usesCodes(election)) await loadCodeTools(); // So that no later step waits for it, or fails without it.
@@ -137,14 +155,14 @@ export class Desk extends Work {
     this.take(election);
   }
 
-  /** What was typed, into this browser at once. */
+  /** What was typed, into this browser at once. @param {Partial<Draft>} change */
   type(change) {
     Object.assign(this.draft, change);
     this.typed();
   }
 
   typed() {
-    if (this.election.id !== NEW) this.#edit.typed();
+    if (this.election.id !== NEW) this.#edit?.typed();
     this.#keep();
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.saveQuietly(), QUIET_MS);
@@ -152,12 +170,13 @@ export class Desk extends Work {
   }
 
   /** With what it was typed over, so that it never undoes later work on another computer. */
-  #keep({ election: { id }, draft, base } = this.#edit) {
+  #keep({ election: { id }, draft, base } = /** @type {Edit} */ (this.#edit)) {
     if (!base && id !== NEW) return this.#forget(id);
     keep(id, draft);
     if (base) keep(BASE + id, base);
   }
 
+  /** @param {string} id */
   #forget(id) {
     forget(id);
     forget(BASE + id);
@@ -165,7 +184,7 @@ export class Desk extends Work {
 
   /** Drops what was typed and is not saved. */
   discard() {
-    this.#edit.base = null;
+    if (this.#edit) this.#edit.base = null;
     this.#forget(this.election.id);
     forgetList(this.election.id);
   }
@@ -174,7 +193,7 @@ export class Desk extends Work {
   async save() {
     clearTimeout(this.#timer);
     await this.#saving;
-    const edit = this.#edit;
+    const edit = /** @type {Edit} */ (this.#edit);
     if (edit.election.id === NEW) return this.#create(edit);
     await this.#amend(edit);
     edit.take(edit.election);
@@ -183,7 +202,7 @@ export class Desk extends Work {
 
   /** @param {Edit} edit */
   async #create(edit) {
-    const saved = await createElection(edit.draft, () => this.#keep(edit));
+    const saved = await createElection(/** @type {NewDraft} */ (edit.draft), () => this.#keep(edit));
     this.#forget(NEW);
     moveNewList(saved.id);
     if (this.#wanted === NEW) this.take(saved);
@@ -198,7 +217,8 @@ export class Desk extends Work {
   /** In a pause, and when the tab is left. The fields stay as they are, and so does what cannot be saved yet. */
   saveQuietly() {
     const work = async () => {
-      if (this.isUnsaved && !this.busy) await this.#amend(this.#edit).finally(() => this.page.update());
+      if (this.isUnsaved && !this.busy)
+        await this.#amend(/** @type {Edit} */ (this.#edit)).finally(() => this.page.update());
     };
     this.#saving = this.#saving.then(work).catch((error) => {
       if (error.refusal !== "NotADraft") return;
@@ -217,21 +237,24 @@ export class Desk extends Work {
     if (this.isUnsaved) await this.save().catch(() => {});
   }
 
+  /** @param {string} screen */
   go(screen) {
     location.hash = address(this.election.id, screen);
   }
 
-  /** As `go`, but the browser's Back does not lead to the screen that is left. */
+  /** As `go`, but the browser's Back does not lead to the screen that is left. @param {string} screen */
   redirect(screen) {
     replaceHash(address(this.election.id, screen));
     dispatchEvent(new HashChangeEvent("hashchange"));
   }
 
+  /** @param {unknown} error */
   explain(error) {
     if (isSignedOut(error)) this.onSignedOut();
     return error instanceof Stopped ? { field: error.field, text: error.message } : super.explain(error);
   }
 
+  /** @param {unknown} error */
   failed(error) {
     return notice({ kind: "bad", text: explain(error).text });
   }

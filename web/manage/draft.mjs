@@ -6,6 +6,13 @@ import { currentLanguage } from "../ui/i18n.mjs";
 import { inAWeek, ownZone } from "./clock.mjs";
 import { blankQuestion, tidyQuestion, tidyText, typedQuestion } from "./methods.mjs";
 
+/**
+ * @typedef {{title: string, organised_by: string, contact: string, description: string, scheme: string,
+ *   language: string, audience: string, late_voters: boolean, personal_links: boolean, paper: boolean, k: number,
+ *   count_waits: boolean, counts_at: string | null, opens_at: string | null, closes_at: string | null,
+ *   time_zone: string, questions: import("./methods.mjs").TypedQuestion[]}} Draft
+ */
+
 const TEXTS = ["title", "organised_by", "contact", "description"];
 const RULES = [
   "scheme",
@@ -41,11 +48,11 @@ export const blank = (contact = "") => ({
   questions: [blankQuestion()],
 });
 
-/** What can be typed about an election, from what a node says of it. */
+/** What can be typed about an election, from what a node says of it. @returns {Draft} */
 export function draftOf(election) {
   const fields = Object.fromEntries([...TEXTS, ...RULES].map((name) => [name, election[name]]));
   return {
-    ...fields,
+    .../** @type {Draft} */ (fields),
     time_zone: election.time_zone ?? ownZone(),
     questions: election.questions.length ? election.questions.map(typedQuestion) : [blankQuestion()],
   };

@@ -1,3 +1,4 @@
+// @ts-check
 // The editing of one draft: what is typed, the version that it was typed over, and saving it without undoing others' work.
 
 import { api } from "../ui/api.mjs";
@@ -8,6 +9,12 @@ import { Stopped } from "./codes/prompt.mjs";
 import { bodyOf, changes, draftOf } from "./draft.mjs";
 import { mergeDrafts } from "./merge.mjs";
 
+/**
+ * @import { Schemas } from "#api"
+ * @import { Refused } from "../ui/api.mjs"
+ * @import { Draft } from "./draft.mjs"
+ */
+
 const ATTEMPTS = 5;
 
 export class Edit {
@@ -15,9 +22,9 @@ export class Edit {
   conflicts = [];
 
   /**
-   * @param {any} election As the API shows it.
-   * @param {any} [draft] As it is typed: see `draft.mjs`.
-   * @param {any} [base] What that was typed over; null while nothing is unsaved.
+   * @param {Schemas["ElectionView"]} election
+   * @param {Draft} [draft] As it is typed.
+   * @param {Draft | null} [base] What that was typed over; null while nothing is unsaved.
    */
   constructor(election, draft = draftOf(election), base = null) {
     this.election = election;
@@ -33,7 +40,7 @@ export class Edit {
 
   /**
    * Goes on from this state of the election, with what is typed.
-   * @param {any} election @param {import("./merge.mjs").Side} [preferred] Decides all conflicts.
+   * @param {Schemas["ElectionView"]} election @param {import("./merge.mjs").Side} [preferred] Decides all conflicts.
    */
   take(election, preferred) {
     const saved = draftOf(election);
@@ -52,7 +59,7 @@ export class Edit {
       try {
         if (!this.conflicts.length && (await this.#send(path))) return;
       } catch (error) {
-        if (error.refusal !== "DraftChanged" || attempt >= ATTEMPTS) throw error;
+        if (/** @type {Refused} */ (error).refusal !== "DraftChanged" || attempt >= ATTEMPTS) throw error;
       }
       this.take(await api.get(`${path}?consistency=linearizable`));
       if (this.conflicts.length) throw new Stopped(t("conflict.unsaved"));
@@ -68,6 +75,7 @@ export class Edit {
   async #send(path) {
     const [own, sent, { version }] = [this.#changes, JSON.stringify(this.draft), this.election];
     if (!Object.keys(own).length) return false;
+    /** @type {Schemas["ElectionView"]} */
     const saved = await api.patch(path, { ...own, version });
     const isAll = sent === JSON.stringify(this.draft);
     if (saved.version === version + 1) {
@@ -106,10 +114,11 @@ function label({ field, name }) {
 
 /** As far as it can be put into a line. @param {import("./merge.mjs").Conflict} conflict */
 function savedValue({ field, theirs }) {
-  /** @param {any} value @returns {string} */
+  /** @param {unknown} value @returns {string} */
   const words = (value) => {
     if (Array.isArray(value)) return value.map((item) => item.name ?? words(item)).join(" · ");
-    return typeof value === "string" && !value.startsWith("data:") ? value : (value?.text ?? "");
+    const part = /** @type {{text?: string} | undefined} */ (value);
+    return typeof value === "string" && !value.startsWith("data:") ? value : (part?.text ?? "");
   };
   const isTime = field.endsWith("_at") && theirs;
   const text = isTime

@@ -1,3 +1,4 @@
+// @ts-check
 // A new draft from an election file: one that the console has saved, or that `ballot organiser draft` reads.
 
 import { api } from "../ui/api.mjs";
@@ -9,7 +10,11 @@ import { inAWeek } from "./clock.mjs";
 import { Stopped } from "./codes/prompt.mjs";
 import { address } from "./route.mjs";
 
-/** @typedef {{fields: any, trustees: {name: string, email: string}[]}} ElectionFile */
+/**
+ * @import { Schemas } from "#api"
+ * @import { Refused } from "../ui/api.mjs"
+ * @typedef {{fields: Partial<Schemas["DraftBody"]>, trustees: {name: string, email: string}[]}} ElectionFile
+ */
 
 /** Dates that have passed give way to those of a new election. Throws Stopped. @param {string} text @returns {ElectionFile} */
 function read(text) {
@@ -71,8 +76,9 @@ export class FromFile {
     try {
       this.#id ||= (await api.post("/api/elections?unfinished=1", fields)).id;
     } catch (error) {
-      throw ["MalformedBody", "BadDefinition"].includes(error.refusal)
-        ? new Stopped(`${t("file.wrong")} (${error.message})`)
+      const { refusal = "", message } = /** @type {Refused} */ (error);
+      throw ["MalformedBody", "BadDefinition"].includes(refusal)
+        ? new Stopped(`${t("file.wrong")} (${message})`)
         : error;
     }
     for (const { name, email } of trustees)

@@ -18,7 +18,7 @@ import { wholeRoll } from "./roll-pages.mjs";
 
 /** Those on the list with this number, name, address or id. @param {Desk} desk @param {string} typed @returns {Promise<Person[]>} */
 async function peopleNamed(desk, typed) {
-  if (lacksNames(desk) && !(/** @type {any} */ (desk.meeting)?.code_file_lost_at)) await desk.codes.need();
+  if (lacksNames(desk) && !desk.meeting?.code_file_lost_at) await desk.codes.need();
   const roll = await wholeRoll(desk);
   const byId = roll.filter((/** @type {Person} */ { id }) => id === typed.trim());
   return byId.length || !typed.trim() ? byId : called(roll, typed);
@@ -43,7 +43,7 @@ export class Guests {
 
   async load() {
     const { desk } = this;
-    const hasGuests = desk.meeting && /** @type {any} */ (desk.meeting).presence.members !== desk.election.roll_size;
+    const hasGuests = desk.meeting && desk.meeting.presence.members !== desk.election.roll_size;
     this.#guests = hasGuests ? (await wholeRoll(desk)).filter((/** @type {Person} */ { guest }) => guest) : [];
   }
 

@@ -1,3 +1,4 @@
+// @ts-check
 // What was typed and is not saved yet, in this browser, so that a closed tab loses nothing.
 
 import { NEW } from "./route.mjs";
@@ -7,15 +8,16 @@ const LIST = "roll:";
 
 let isSignedOut = false;
 
-/** Null where nothing is kept, or a private window keeps nothing. */
+/** Null where nothing is kept, or a private window keeps nothing. @param {string} name */
 export function kept(name) {
   try {
-    return JSON.parse(localStorage.getItem(PREFIX + name));
+    return JSON.parse(localStorage.getItem(PREFIX + name) ?? "null");
   } catch {
     return null;
   }
 }
 
+/** @param {string} name @param {unknown} value */
 export function keep(name, value) {
   if (isSignedOut) return; // The page still tries to save as it is left.
   try {
@@ -25,11 +27,13 @@ export function keep(name, value) {
   }
 }
 
-/** Notes that the organiser has been through a step of this election. */
+/** Notes that the organiser has been through a step of this election. @param {string} screen @param {string} id */
 export const pass = (screen, id) => keep(`${screen}:${id}`, true);
 
+/** @param {string} screen @param {string} id */
 export const hasPassed = (screen, id) => kept(`${screen}:${id}`) !== null;
 
+/** @param {string} name */
 export function forget(name) {
   try {
     localStorage.removeItem(PREFIX + name);
@@ -49,7 +53,7 @@ const carried = new Map();
 /** @param {string} id Of the election. @returns {List | null} */
 export function keptList(id) {
   try {
-    return carried.get(id) ?? JSON.parse(sessionStorage.getItem(LIST + id));
+    return carried.get(id) ?? JSON.parse(sessionStorage.getItem(LIST + id) ?? "null");
   } catch {
     return null;
   }

@@ -1,6 +1,10 @@
+// @ts-check
 // A three-way merge of drafts as they are typed: what was typed here since `base`, and what somebody else has saved.
 
 /**
+ * @import { Draft } from "./draft.mjs"
+ * @import { About, TypedQuestion } from "./methods.mjs"
+ * @typedef {About & {name: string}} Candidate
  * @typedef {"mine" | "theirs"} Side
  * @typedef {object} Conflict Something that both have changed, each in another way.
  * @property {string} field A field of the draft, or a part of a question: `text`, `options`, `option`, `counting`, …
@@ -10,14 +14,16 @@
 
 /** Parts of a typed question that follow from others, or only say what is unfolded. */
 const UNSAVED = ["max_choices", "tells", "unfolded", "ownShare", "aside"];
-/** These mean something only together. */
-const COUNTING = ["kind", "method", "rules", "most", "grades"];
 
-/** Spaces at the ends are not saved, and neither is the difference between empty and missing. @param {any} value @returns {any} */
+/**
+ * Spaces at the ends are not saved, and neither is the difference between empty and missing.
+ * @param {unknown} value @returns {unknown}
+ */
 function normal(value) {
   if (typeof value === "string") return value.trim();
   if (Array.isArray(value)) return value.length ? value.map(normal) : "";
   if (typeof value !== "object" || value === null) return value ?? "";
+  /** @type {[string, unknown][]} */
   const entries = Object.entries(value).map(([name, inner]) => [name, normal(inner)]);
   return normal(entries.filter(([name, inner]) => inner !== "" && !UNSAVED.includes(name)).sort());
 }
@@ -27,8 +33,8 @@ const same = (one, other) => JSON.stringify(normal(one)) === JSON.stringify(norm
 
 /**
  * The draft with both sides' changes. Where they collide it has those of `preferred`, and `conflicts` says where.
- * @param {any} base @param {any} mine @param {any} theirs @param {Side} [preferred]
- * @returns {{draft: any, conflicts: Conflict[]}}
+ * @param {Draft} base @param {Draft} mine @param {Draft} theirs @param {Side} [preferred]
+ * @returns {{draft: Draft, conflicts: Conflict[]}}
  */
 export function mergeDrafts(base, mine, theirs, preferred = "mine") {
   const merge = new Merge(preferred);
@@ -39,7 +45,10 @@ export function mergeDrafts(base, mine, theirs, preferred = "mine") {
 }
 
 /** @typedef {Pick<Conflict, "field" | "name">} Place */
-/** @typedef {(base: any, mine: any, theirs: any) => any} Merger */
+/**
+ * @template T
+ * @typedef {(base: T, mine: T, theirs: T) => T} Merger
+ */
 
 class Merge {
   /** @type {Conflict[]} */
@@ -52,7 +61,8 @@ class Merge {
 
   /**
    * The value of the side that changed it. If both did, `inside` may merge its parts.
-   * @param {any} base @param {any} mine @param {any} theirs @param {Place} place @param {Merger} [inside]
+   * @template T @param {T} base @param {T} mine @param {T} theirs @param {Place} place
+   * @param {Merger<NonNullable<T>>} [inside] @returns {T}
    */
   value(base, mine, theirs, place, inside) {
     if (same(base, theirs) || same(mine, theirs)) return mine;
@@ -60,18 +70,19 @@ class Merge {
     return same(base, mine) ? theirs : this.#conflict(mine, theirs, place);
   }
 
-  /** @param {any} mine @param {any} theirs @param {Place} place */
+  /** @template T @param {T} mine @param {T} theirs @param {Place} place */
   #conflict(mine, theirs, place) {
     this.conflicts.push({ ...place, theirs });
     return this.preferred === "mine" ? mine : theirs;
   }
 
   /**
-   * @param {any} base @param {any} mine @param {any} theirs
-   * @param {(field: string) => Place} placeOf @param {Record<string, Merger>} [mergers]
+   * @template {Record<string, unknown>} T @param {T} base @param {T} mine @param {T} theirs
+   * @param {(field: string) => Place} placeOf @param {{[Field in keyof T]?: Merger<NonNullable<T[Field]>>}} [mergers]
+   * @returns {T}
    */
   fields(base, mine, theirs, placeOf, mergers = {}) {
-    /** @param {string} name */
+    /** @param {keyof T & string} name */
     const merged = (name) =>
       UNSAVED.includes(name)
         ? mine[name]
@@ -80,11 +91,14 @@ class Merge {
     return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
   }
 
-  /** A question is known by its text, or by its place if only the text has changed. @param {any[]} base @param {any[]} mine @param {any[]} theirs */
+  /**
+   * A question is known by its text, or by its place if only the text has changed.
+   * @param {TypedQuestion[]} base @param {TypedQuestion[]} mine @param {TypedQuestion[]} theirs
+   */
   questions(base, mine, theirs) {
     const before = keyed(base, "text");
     const keysBefore = [...before.keys()];
-    /** @param {any[]} side */
+    /** @param {TypedQuestion[]} side */
     const follow = (side) => {
       const now = keyed(side, "text");
       /** @param {string} key @param {number} at */
@@ -99,7 +113,7 @@ class Merge {
     });
   }
 
-  /** @param {any} base @param {any} mine @param {any} theirs */
+  /** @param {TypedQuestion} base @param {TypedQuestion} mine @param {TypedQuestion} theirs @returns {TypedQuestion} */
   #question(base, mine, theirs) {
     /** @param {string} field */
     const placeOf = (field) => ({ field, name: mine.text });
@@ -107,43 +121,42 @@ class Merge {
     const isOneMethod = new Set(methods).size === 1;
     // A motion has answers instead of candidates.
     if (!isOneMethod && methods.includes("motion")) return this.value(base, mine, theirs, placeOf("question"));
-    /** @param {any} question */
-    const parted = ({ options, about, ...rest }) => {
-      const candidates = options.map((/** @type {string} */ name, /** @type {number} */ at) => ({
+    /** @param {TypedQuestion} question */
+    const parted = ({ options, about, kind, method, rules, most, grades, ...rest }) => {
+      const candidates = options.map((name, at) => ({
         name,
         text: "",
         link: "",
-        ...about[at],
+        .../** @type {Partial<About>} */ (about[at]),
       }));
-      const counting = Object.fromEntries(COUNTING.map((name) => [name, rest[name]]));
-      for (const name of COUNTING) delete rest[name];
+      const counting = { kind, method, rules, most, grades }; // These mean something only together.
       return { ...rest, candidates, counting };
     };
-    /** @type {Merger} */
+    /** @type {Merger<TypedQuestion["rules"]>} */
     const rules = (...sides) => this.fields(...sides, () => placeOf("counting"));
     const { candidates, counting, ...rest } = this.fields(parted(base), parted(mine), parted(theirs), placeOf, {
       candidates: (...sides) => this.#candidates(...sides, placeOf("options")),
       ...(isOneMethod && { counting: (...sides) => this.fields(...sides, () => placeOf("counting"), { rules }) }),
     });
-    const options = candidates.map((/** @type {any} */ { name }) => name);
-    return { ...rest, ...counting, options, about: candidates.map((/** @type {any} */ { name, ...about }) => about) };
+    const options = candidates.map(({ name }) => name);
+    return { ...rest, ...counting, options, about: candidates.map(({ name, ...about }) => about) };
   }
 
   /**
    * A candidate is known by name alone, so that nobody gets the statement of another.
-   * @param {any[]} base @param {any[]} mine @param {any[]} theirs @param {Place} whole
+   * @param {Candidate[]} base @param {Candidate[]} mine @param {Candidate[]} theirs @param {Place} whole
    */
   #candidates(base, mine, theirs, whole) {
-    /** @param {any} candidate */
+    /** @param {Candidate} candidate */
     const placeOf = ({ name }) => ({ field: "option", name });
-    /** @type {Merger} */
+    /** @type {Merger<Candidate>} */
     const inside = (before, own, saved) => this.fields(before, own, saved, () => placeOf(own));
     return this.#list(keyed(base, "name"), keyed(mine, "name"), keyed(theirs, "name"), { whole, placeOf, inside });
   }
 
   /**
-   * @param {Map<string, any>} base @param {Map<string, any>} mine @param {Map<string, any>} theirs
-   * @param {{whole: Place, placeOf: (item: any) => Place, inside: Merger}} how
+   * @template {object} T @param {Map<string, T>} base @param {Map<string, T>} mine @param {Map<string, T>} theirs
+   * @param {{whole: Place, placeOf: (item: T) => Place, inside: Merger<T>}} how
    */
   #list(base, mine, theirs, { whole, placeOf, inside }) {
     const order = mergedOrder([...base.keys()], [...mine.keys()], [...theirs.keys()]);
@@ -151,16 +164,19 @@ class Merge {
     /** @param {string} key */
     const merged = (key) => {
       const [before, own, saved] = [base, mine, theirs].map((side) => side.get(key));
-      const item = this.value(before, own, saved, placeOf(own ?? saved), inside);
+      const item = this.value(before, own, saved, placeOf(/** @type {T} */ (own ?? saved)), inside);
       return item ? [item] : [];
     };
     return order.flatMap(merged);
   }
 }
 
-/** By their names; a name that comes again, such as that of empty lines, gets a number. @param {any[]} items @param {string} field */
+/**
+ * By their names; a name that comes again, such as that of empty lines, gets a number.
+ * @template {string} Field @template {Record<Field, string>} T @param {T[]} items @param {Field} field
+ */
 function keyed(items, field) {
-  /** @type {Map<string, any>} */
+  /** @type {Map<string, T>} */
   const found = new Map();
   for (const item of items) {
     let number = 0;

@@ -17,7 +17,12 @@ const BEST_POINTS = 10;
 /** As the definition has it. The pages show it in the reader's language. */
 const NONE = "None of these";
 
-/** @typedef {{text: string, link: string, photo?: string}} About */
+/**
+ * @typedef {{text: string, link: string, photo?: string}} About
+ * @typedef {{text: string, kind: string, method: string, options: string[], most: number, none: boolean,
+ *   rules: Record<string, number | boolean | string>, grades: string[], write_ins: number, declared: string[],
+ *   about: About[], full_text: string, shuffle: boolean, groups?: string[]}} TypedQuestion See `blankQuestion`.
+ */
 
 /**
  * A question as it is typed: as the API has it, with `kind`, a key of WAYS, `most` the choices allowed, 0 for as many

@@ -46,7 +46,7 @@ export const namesIn = (desk) => (member) => {
   return listedName((file && member.id && membersOf(file)?.get(member.id)) || member);
 };
 
-/** @param {Desk} desk @param {any[]} questions @param {NamedVote[] | null} votes */
+/** @param {Desk} desk @param {import("#api").Schemas["Question"][]} questions @param {NamedVote[] | null} votes */
 export function whoVotedHow(desk, questions, votes) {
   if (!votes) return nothing;
   const list = lacksNames(desk)

@@ -1,3 +1,4 @@
+// @ts-check
 // Statutes give quorums and majorities in per cent, and definitions have fractions.
 
 /** @param {number} a @param {number} b @returns {number} */

@@ -1,3 +1,4 @@
+// @ts-check
 // A list beside the roll: who is new, who has changed and who is gone, and which of that the organiser accepts.
 
 import { compare } from "../lists/comparison.mjs";
@@ -225,7 +226,10 @@ export class RollComparison {
     const { entry, fields, isGuess } = difference;
     const possible = this.#possible(difference);
     const steps = Object.entries(fields).map(([name, value]) =>
-      t(`compare.field.${name}`, { before: shown(entry[name]), after: shown(value) }),
+      t(`compare.field.${name}`, {
+        before: shown(entry[/** @type {Exclude<keyof Entry, "former">} */ (name)]),
+        after: shown(value),
+      }),
     );
     const isOff = this.#isAnother(difference) || !Object.keys(possible.fields).length;
     const another = choice({
@@ -241,7 +245,7 @@ export class RollComparison {
 /** @param {import("./desk.mjs").Desk} desk @returns {Promise<Set<string>>} */
 async function membersInProxies(desk) {
   if (!desk.election.proxies) return new Set();
-  /** @type {{proxies: {member: {id: string}, holder: {id: string}}[]}} */
+  /** @type {import("#api").Schemas["CommitteeProxyList"]} */
   const { proxies } = await api.get(`${desk.path}/proxies`);
   return new Set(proxies.flatMap(({ member, holder }) => [member.id, holder.id]));
 }

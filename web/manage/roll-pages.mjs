@@ -23,7 +23,7 @@ export async function rollPage(desk, wanted, cursor = null, limit = MOST) {
   return page;
 }
 
-/** Throws Refused, NoAnswer. */
+/** Throws Refused, NoAnswer. @returns {Promise<import("#api").Schemas["VoterView"][]>} */
 export async function wholeRoll(desk, wanted = {}) {
   const pages = [await rollPage(desk, wanted)];
   while (pages.at(-1).next) pages.push(await rollPage(desk, wanted, pages.at(-1).next));

@@ -1,3 +1,4 @@
+// @ts-check
 // Sends changes of the roll to the nodes, piece by piece, and invites those who come late.
 
 import { api } from "../ui/api.mjs";
@@ -5,8 +6,10 @@ import { act } from "./codes/acts.mjs";
 import { loadCodeTools } from "./codes/loading.mjs";
 
 /**
+ * @import { Schemas } from "#api"
  * @typedef {import("./desk.mjs").Desk} Desk
  * @typedef {import("../lists/members.mjs").Member} Member
+ * @typedef {Member & {id?: string, key?: string, isBack?: boolean}} Voter With what a code file adds.
  * @typedef {{count: number, done: number, accepted: number, already: number, changed: number, removed: number,
  *   isInvited: boolean, refused: import("../lists/reading.mjs").Refused[]}} Sent How far it has come.
  */
@@ -31,6 +34,7 @@ export async function addVoters(desk, members, sent) {
   const { way, status } = desk.election;
   // Only the code file knows who these are, so they are added only to the roll with which it was compared.
   const version = way === "code" && status === "draft" ? await rollVersion(desk) : null;
+  /** @type {Voter[]} */
   const voters = way === "mail" || !members.length ? members : await (await loadCodeTools()).withCodes(desk, members);
   sent.already += members.length - voters.length;
   sent.done += members.length - voters.length;
@@ -40,6 +44,7 @@ export async function addVoters(desk, members, sent) {
     await api.post(`${desk.path}/roll?check=1`, { voters: linesOf(desk, [...samples.values()]) });
   if (version !== null) return sendChanges(desk, version, { add: linesOf(desk, voters) }, sent);
   // An order puts back one voter at a time.
+  /** @param {Voter} voter */
   const isAlone = (voter) => voter.isBack && status !== "draft";
   for (const piece of pieces(voters.filter((voter) => !isAlone(voter)))) await sendPiece(desk, piece, sent);
   for (const voter of voters.filter(isAlone)) await sendPiece(desk, [voter], sent);
@@ -48,12 +53,13 @@ export async function addVoters(desk, members, sent) {
 
 /** @param {Desk} desk @param {Member[]} piece @param {Sent} sent */
 async function sendPiece(desk, piece, sent) {
+  /** @type {Schemas["RollAnswer"]} */
   const { accepted, already, refused } = await act(desk, "roll", { voters: linesOf(desk, piece) });
   sent.done += piece.length;
   sent.accepted += accepted;
   sent.already += already;
   // A browser knows fewer rules for international domains than the nodes.
-  for (const { line, value, cause } of refused) {
+  for (const { line, value, cause } of /** @type {Required<Schemas["RefusedLine"]>[]} */ (refused)) {
     if (cause !== "already")
       sent.refused.push({ line: piece[line - 1].line, value, cause: cause === "differs" ? "taken" : cause });
   }
@@ -63,8 +69,9 @@ async function sendPiece(desk, piece, sent) {
 /** Whether the voters have been sent their invitations. @param {Desk} desk */
 export async function areInvited(desk) {
   if (!desk.mails || (desk.election.status === "draft" && !desk.meeting)) return false;
+  /** @type {Schemas["MailList"]} */
   const { counts } = await api.get(`${desk.path}/mail?kind=invitation&limit=1`);
-  return counts.some((/** @type {{kind: string}} */ { kind }) => kind === "invitation");
+  return counts.some(({ kind }) => kind === "invitation");
 }
 
 /** @param {Desk} desk */
@@ -80,7 +87,7 @@ async function inviteLateVoters(desk) {
  * Corrects voters. `send` gets what the nodes may know of that, each with its `id`. The file changes only if they
  * accept it. Throws Stopped, Refused, NoAnswer.
  * @param {Desk} desk
- * @param {{entry: any, fields: Record<string, string | number>}[]} changes
+ * @param {{entry: import("../lists/comparison.mjs").Entry, fields: Record<string, string | number>}[]} changes
  * @param {(theirs: Record<string, string | number>[]) => Promise<unknown>} send
  */
 export async function correctVoters(desk, changes, send) {
@@ -132,6 +139,7 @@ async function sendChanges(desk, version, changes, sent) {
     /** @type {Record<string, unknown[]>} */
     const body = { remove: [], change: [], add: [] };
     for (const { kind, item } of piece) body[kind].push(item);
+    /** @type {Schemas["ChangesAnswer"]} */
     const answer = await api.post(`${desk.path}/roll/changes`, { version: newest, ...body });
     newest = answer.version;
     sent.done += piece.length;
@@ -142,7 +150,10 @@ async function sendChanges(desk, version, changes, sent) {
   }
 }
 
-/** Never the postal address, and with the way "code" nothing that names anybody. @param {Desk} desk @param {any[]} voters */
+/**
+ * Never the postal address, and with the way "code" nothing that names anybody.
+ * @param {Desk} desk @param {Voter[]} voters
+ */
 export const linesOf = (desk, voters) =>
   voters.map(({ id, key, written: email, weight, number, name, group }) => {
     const fields = { id, key, weight, group, ...(desk.mails && { email, number, name }) };

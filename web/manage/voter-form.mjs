@@ -1,3 +1,4 @@
+// @ts-check
 // Adds one person to the roll, such as a new member or a spouse with the same mailbox.
 
 import { labelOf } from "../lists/members.mjs";
@@ -43,7 +44,11 @@ export class VoterForm {
       event.preventDefault();
       return this.#add();
     };
-    const options = [["", t("person.group.none")], ...groups.map((group) => [group, group])];
+    /** @type {[string, string][]} */
+    const options = [
+      ["", t("person.group.none")],
+      ...groups.map((group) => /** @type {[string, string]} */ ([group, group])),
+    ];
     const distinct = choice({
       ...{ type: "checkbox", name: "distinct", value: "yes", label: t("compare.another"), checked: this.#isDistinct },
       onChange: (is) => (this.#isDistinct = is),

@@ -7,7 +7,12 @@ import { fullText } from "../ui/motion.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { conditions, worded } from "../ui/rules.mjs";
 
-/** A question as the room reads it. @param {any} question From a draft, or from a definition. */
+/** @import { Schemas } from "#api" */
+
+/**
+ * A question as the room reads it.
+ * @param {Schemas["Question"] & {fullText?: string}} question From a draft, or from a definition.
+ */
 export const askedView = (question) => html`
   <h2><bdi>${question.text}</bdi></h2>
   ${fullText(question.fullText ?? question.full_text)}
@@ -17,7 +22,7 @@ export const askedView = (question) => html`
 /** Whether a vote's title only repeats its first question. @param {string} title @param {{text: string}[]} questions */
 export const isTitledByQuestion = (title, [first]) => first?.text.startsWith(title.replace(/…$/, ""));
 
-/** @param {{title: string, text: string, questions: any[]}} debate The stream's event. */
+/** @param {Required<Schemas["DebateEvent"]>} debate */
 export const debateView = ({ title, text, questions }) => html`
   <p class="soft debated">${t("meeting.debate")}</p>
   ${isTitledByQuestion(title, questions) ? nothing : html`<h2><bdi>${title}</bdi></h2>`}

@@ -1,3 +1,4 @@
+// @ts-check
 // A member who is signed in: present or not, and what the meeting's stream has told.
 
 import { Log } from "../lib/client/log.mjs";
@@ -13,16 +14,21 @@ import { HallReader } from "./reader.mjs";
 import { Round } from "./round.mjs";
 import { seatView } from "./views.mjs";
 
-/** @typedef {{marks: import("../vote/answers.mjs").Marks[], isReviewed: boolean}} Choice */
+/**
+ * @import { Letter } from "../vote/letter.mjs"
+ * @typedef {Partial<Schemas["VoteEvent"]> & {id: string, scheme?: string, questions?: Schemas["Question"][]}} Vote
+ * @import { Schemas } from "#api"
+ * @typedef {{marks: import("../vote/answers.mjs").Marks[], isReviewed: boolean}} Choice
+ */
 
 export class Seat extends Work {
-  /** The newest event of each name. @type {Record<string, any>} */
+  /** The newest event of each name. @type {{meeting?: Schemas["MeetingStatus"]} & Record<string, any>} */
   known = {};
-  /** The votes that were opened, by id, in that order. @type {Map<string, any>} */
+  /** The votes that were opened, by id, in that order. @type {Map<string, Vote>} */
   held = new Map();
   /** @type {Round | null} The vote that was opened last. */
   round = null;
-  /** The members of the list for whom this login votes. */
+  /** The members of the list for whom this login votes. @type {Schemas["ElectorView"][]} */
   members = [];
   /** By member: whether they are present. Nothing for who never came. @type {Record<string, boolean>} */
   present = {};
@@ -31,24 +37,27 @@ export class Seat extends Work {
   proxies = null;
   /** @type {import("../ui/named-votes.mjs").NamedVotes | undefined} */
   #namedVotes;
+  /** @type {Promise<unknown> | undefined} */
   #namedVotesLoading;
-  /** @type {import("../lib/client/store.mjs").Store} */
+  /** @type {import("../lib/client/store.mjs").Store | undefined} */
   device;
-  /** @type {import("../lib/client/log.mjs").Log} */
+  /** @type {Log | undefined} */
   log;
   reader = new HallReader(api.nodes, api);
-  /** As the API shows it. @type {{place: string, items: {title: string}[]} | null} */
+  /** @type {Schemas["MeetingView"]["agenda"]} */
   agenda = null;
   /** Stops listening. */
   end = () => {};
+  /** @type {string | null | undefined} */
   #key = null;
   /** What was marked before the last sign-in, by vote and member. @type {Map<string, Choice>} */
   earlierChoices = new Map();
 
   /**
    * Throws NoAnswer, Refused.
-   * @param {any} meeting As the API shows it.
-   * @param {import("../vote/letter.mjs").Letter | null} letter
+   * @param {Work["page"]} page
+   * @param {Schemas["MeetingView"]} meeting
+   * @param {Letter | null} letter
    * @param {(seat: Seat, problem: string) => void} onEnded Asks anew who is there.
    * @param {Map<string, Choice>} choices Those of the seat that this member had before.
    */
@@ -65,6 +74,10 @@ export class Seat extends Work {
     return seat;
   }
 
+  /**
+   * @param {Work["page"]} page @param {string} id @param {Letter | null} letter
+   * @param {(problem: string) => void} startOver
+   */
   constructor(page, id, letter, startOver) {
     super(page);
     this.id = id;
@@ -72,7 +85,7 @@ export class Seat extends Work {
     this.startOver = startOver;
   }
 
-  /** Who voted how. Its module is loaded only for a named vote. @param {any} vote */
+  /** Who voted how. Its module is loaded only for a named vote. @param {Required<Vote>} vote */
   namesIn({ id, scheme, questions }) {
     if (!isNamed({ scheme })) return "";
     this.#namedVotesLoading ??= import("../ui/named-votes.mjs").then(({ NamedVotes }) => {
@@ -82,19 +95,25 @@ export class Seat extends Work {
     return this.#namedVotes?.view(id, questions) ?? "";
   }
 
+  /** @param {Schemas["MeetingView"]} meeting */
   #take({ list, votes, present, agenda, ...status }) {
+    const voters = /** @type {Schemas["ElectorView"][]} */ (list.voters);
     this.agenda = agenda;
-    this.#key = list.voters.find(({ id }) => id === this.letter?.voter)?.key;
-    [this.members, this.present] = [this.own(list.voters), present];
+    this.#key = voters.find(({ id }) => id === this.letter?.voter)?.key;
+    [this.members, this.present] = [this.own(voters), present];
     this.known.meeting ??= status;
     this.attachments = list.attachments;
+    /** @type {[string, Vote][]} */
     const opened = votes
       .filter(({ eid }) => eid)
       .map(({ id, title, scheme }) => [id, this.held.get(id) ?? { id, title, scheme }]);
     this.held = new Map([...opened, ...this.held]);
   }
 
-  /** Without those who need another letter, and those for whom a holder votes. */
+  /**
+   * Without those who need another letter, and those for whom a holder votes.
+   * @param {Schemas["ElectorView"][]} voters
+   */
   own(voters) {
     return voters.filter(({ key, represented }) => !represented && (!key || key === this.#key));
   }
@@ -109,11 +128,12 @@ export class Seat extends Work {
 
   /** Whether the code file was declared lost. The page says so wherever it accepts a vote without its signature. */
   get isUnsigned() {
-    return Boolean(this.known.meeting.code_file_lost_at);
+    return Boolean(this.known.meeting?.code_file_lost_at);
   }
 
   /** The members who are present although they gave a proxy. Their holders get no ballot. */
   get lingering() {
+    /** @param {string} id */
     const gave = (id) => this.proxies?.givenBy(id) ?? this.proxies?.offeredBy(id);
     return this.members.filter(({ id }) => this.present[id] && gave(id));
   }
@@ -127,6 +147,7 @@ export class Seat extends Work {
   /** What is marked and not cast yet. @returns {Map<string, Choice>} */
   choices() {
     const marked = (this.round?.slips ?? []).filter((slip) => slip.marks.some(slip.kit.isAnswered));
+    /** @param {Round["slips"][0]} slip */
     const choiceOf = ({ marks, screen }) => ({ marks, isReviewed: screen !== "choose" });
     return new Map([
       ...this.earlierChoices,
@@ -141,6 +162,7 @@ export class Seat extends Work {
     this.page.update();
   }
 
+  /** @param {boolean} isLive @param {unknown} [refusal] */
   #link(isLive, refusal) {
     if (refusal) return this.startOver(explain(refusal).text);
     if (isLive && !this.isLive) api.confirm(); // A server that was away may have lost the login.
@@ -148,6 +170,7 @@ export class Seat extends Work {
     this.page.update();
   }
 
+  /** @param {string} name @param {any} fields */
   #hear(name, fields) {
     this.known[name] = fields;
     if (name === "opening") this.reader.hear(fields.entry);
@@ -155,29 +178,33 @@ export class Seat extends Work {
     this.page.update();
   }
 
+  /** @param {Schemas["VoteEvent"]} vote */
   #hearOf(vote) {
     const [before, isNew] = [this.held.get(vote.id), this.round?.id !== vote.id];
     const sleptThrough = isNew && (vote.status !== "open" || this.round?.isUndecided);
     if (isNew) this.round = new Round(this, this.known.opening, vote, !before);
-    else this.round.hear(vote);
-    const { questions, scheme } = this.round.definition ?? {};
+    else this.round?.hear(vote);
+    /** @type {Partial<Vote>} */
+    const { questions, scheme } = this.round?.definition ?? {};
     this.held.set(vote.id, { ...vote, questions, scheme });
     if (sleptThrough && !before) this.refresh().catch(() => {}); // A reload shows them too.
   }
 
-  /** Only on a tap: a program that scans mail opens links too. */
+  /** Only on a tap: a program that scans mail opens links too. @param {string} member @param {boolean} present */
   attend(member, present) {
     return this.try(async () => {
       const hasCode = this.members.some(({ id, key }) => id === member && key);
-      const signed = hasCode ? { signature: await signAttendance(this.letter.code, this.id, member, present) } : {};
+      const signed = hasCode
+        ? { signature: await signAttendance(/** @type {Letter} */ (this.letter).code, this.id, member, present) }
+        : {};
       await api.post(`/api/meetings/${this.id}/attendance`, { present, voter: member, ...signed });
       this.present[member] = present;
     });
   }
 
-  /** Fetches the verdict of an earlier vote, unless the stream brought it. */
+  /** Fetches the verdict of an earlier vote, unless the stream brought it. @param {string} id */
   async recall(id) {
-    const { status, questions, scheme } = this.held.get(id);
+    const { status, questions, scheme } = /** @type {Required<Vote>} */ (this.held.get(id));
     if (questions && ["tallied", "cancelled"].includes(status)) return;
     await this.try(async () => {
       const results = await api.get(`/api/elections/${id}/results`);
@@ -185,6 +212,7 @@ export class Seat extends Work {
     });
   }
 
+  /** @param {unknown} error */
   explain(error) {
     if (isSignedOut(error)) this.startOver(explain(error).text);
     return super.explain(error);

@@ -5,7 +5,7 @@ import { moment, parts, t } from "./i18n.mjs";
 import { html, nothing } from "./page.mjs";
 
 /**
- * @typedef {{kind: string, at: string | number, text?: string | null, from?: any, to?: any,
+ * @typedef {{kind: string, at: string | number | null, text?: string | null, from?: any, to?: any,
  *   count?: number | null, on_list?: boolean, last_at?: string | number | null}} Correction
  * @param {Correction} correction As the API shows it.
  * @param {(time: any) => string} [dated] Writes a time.

@@ -9,7 +9,8 @@ import { html, nothing } from "./page.mjs";
 import { worded } from "./rules.mjs";
 
 /**
- * @typedef {import("#api").Schemas["NamedVote"]} NamedVote
+ * @import { Schemas } from "#api"
+ * @typedef {Schemas["NamedVote"]} NamedVote
  * @typedef {(member: NamedVote["member"]) => string} NameOf Empty if the name is not known.
  */
 
@@ -19,7 +20,7 @@ export const readNamedVotes = async (id) => (await api.get(`/api/elections/${id}
 /** @param {{name?: string | null, number?: string | null, email?: string | null}} member */
 export const listedName = ({ name, number, email }) => [name, number].filter(Boolean).join(" · ") || email || "";
 
-/** An answer in one line. @param {any} question @param {(number | string)[]} answer */
+/** An answer in one line. @param {Schemas["Question"]} question @param {(number | string)[]} answer */
 export function answerText(question, answer) {
   const marks = marksOf(question, answer);
   if (marks.nobody) return t("named.blank");
@@ -33,17 +34,26 @@ export function answerText(question, answer) {
   }
   const given = Object.entries(marks.given);
   return given
-    .map(([option, value]) => `${candidates[Number(option)]}: ${question.grades?.[value] ?? value}`)
+    .map(
+      ([option, value]) =>
+        `${candidates[Number(option)]}: ${question.grades?.[/** @type {number} */ (value)] ?? value}`,
+    )
     .join(", ");
 }
 
-/** The same marks in any order are one answer, unless the order is a ranking. @param {any} question @param {(number | string)[]} answer */
+/**
+ * The same marks in any order are one answer, unless the order is a ranking.
+ * @param {Schemas["Question"]} question @param {(number | string)[]} answer
+ */
 const tidied = (question, answer) =>
   formOf(question) === "some"
     ? [...answer].sort((a, b) => `${a}`.localeCompare(`${b}`, "en", { numeric: true }))
     : answer;
 
-/** The most frequent answer first. @param {any} question @param {number} number @param {NamedVote[]} votes */
+/**
+ * The most frequent answer first.
+ * @param {Schemas["Question"]} question @param {number} number @param {NamedVote[]} votes
+ */
 function byAnswer(question, number, votes) {
   /** @type {Map<string, NamedVote[]>} */
   const groups = new Map();
@@ -59,7 +69,7 @@ function byAnswer(question, number, votes) {
 
 /**
  * The list for one question.
- * @param {any} question @param {number} number Its place on the ballot. @param {NamedVote[]} votes @param {NameOf} [nameOf]
+ * @param {Schemas["Question"]} question @param {number} number Its place on the ballot. @param {NamedVote[]} votes @param {NameOf} [nameOf]
  */
 export function namedAnswers(question, number, votes, nameOf = listedName) {
   const isWeighted = votes.some(({ weight }) => weight !== null && weight !== 1);
@@ -86,9 +96,12 @@ export function namedAnswers(question, number, votes, nameOf = listedName) {
   return html`<dl class="named-votes">${groups}</dl>`;
 }
 
-/** The lists of all questions. @param {any[]} questions @param {NamedVote[]} votes @param {NameOf} [nameOf] */
+/**
+ * The lists of all questions.
+ * @param {Schemas["Question"][]} questions @param {NamedVote[]} votes @param {NameOf} [nameOf]
+ */
 export function namedBallots(questions, votes, nameOf = listedName) {
-  const heading = (/** @type {any} */ { text }) => html`<p><strong>${asWritten(text)}</strong></p>`;
+  const heading = (/** @type {Schemas["Question"]} */ { text }) => html`<p><strong>${asWritten(text)}</strong></p>`;
   return questions.map(
     (question, number) =>
       html`${questions.length > 1 ? heading(question) : nothing}${namedAnswers(question, number, votes, nameOf)}`,
@@ -120,14 +133,14 @@ export class NamedVotes {
     this.page.update();
   }
 
-  /** @param {string} id @param {any[]} questions */
+  /** @param {string} id @param {Schemas["Question"][]} questions */
   view(id, questions) {
     const onToggle = (/** @type {any} */ { target }) => target.open && this.load(id);
     return html`<details class="card" ?open=${this.#lists.has(id)} @toggle=${onToggle}>
       <summary>${t("named.list")}</summary>${this.#content(id, questions)}</details>`;
   }
 
-  /** @param {string} id @param {any[]} questions */
+  /** @param {string} id @param {Schemas["Question"][]} questions */
   #content(id, questions) {
     const [votes, problem] = [this.#lists.get(id), this.#problems.get(id)];
     if (!votes) return problem ? notice({ kind: "warn", text: problem }) : nothing;

@@ -1,3 +1,4 @@
+// @ts-check
 // Reloads a page that lacks one of its modules. Firefox and Safari remember a failed import until then.
 //
 // Every page links this by itself, and it imports nothing, so that it runs whichever other request has failed.

@@ -1,3 +1,4 @@
+// @ts-check
 // A member's proxies, in an election or a meeting: giving one's own and taking it back, accepting and declining others.
 
 import { instructionsFor } from "../lib/client/instructions.mjs";
@@ -10,8 +11,16 @@ import { has, parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { Work } from "../ui/work.mjs";
 
+/**
+ * @import { Schemas } from "#api"
+ * @import { Letter } from "./letter.mjs"
+ * @typedef {Work["page"]} Page
+ * @typedef {{id: string, key: string | null, guest?: boolean}} Member
+ */
+
 const ID = /^[\w-]{21}[AQgw]$/;
 
+/** @param {Schemas["OfferedMember"]} member */
 const labelOf = ({ id, number, name, email }) => [name, number].filter(Boolean).join(" · ") || email || id;
 
 /** A member with a voting code needs it to give this one a proxy. @param {{id: string}} member */
@@ -21,7 +30,7 @@ function ownId(member) {
 }
 
 export class Proxies extends Work {
-  /** As GET …/proxy lists them. */
+  /** @type {Omit<Schemas["ProxyList"], "most">} */
   #shown = { election: "", proxies: [], offers: [] };
   #typed = "";
   /** By member: instructions that are not saved yet. @type {Record<string, string>} */
@@ -33,8 +42,9 @@ export class Proxies extends Work {
   #unwatch = null;
 
   /**
+   * @param {Page} page
    * @param {string} id Of the election, or of the meeting.
-   * @param {{letter: import("./letter.mjs").Letter | null}} owner
+   * @param {{letter: Letter | null}} owner
    * @param {() => Promise<unknown>} onChange
    */
   constructor(page, id, owner, onChange) {
@@ -44,9 +54,13 @@ export class Proxies extends Work {
     this.onChange = onChange;
   }
 
-  /** With its words. The parameters are the constructor's. */
+  /**
+   * With its words.
+   * @param {Page} page @param {string} id @param {{letter: Letter | null}} owner
+   * @param {() => Promise<unknown>} onChange
+   */
   static async open(page, id, owner, onChange) {
-    await page.learn("proxy");
+    await /** @type {Page & {learn: (area: string) => Promise<unknown>}} */ (page).learn("proxy");
     const proxies = new Proxies(page, id, owner, onChange);
     document.addEventListener("visibilitychange", () => proxies.#lookAgain());
     return proxies;
@@ -64,7 +78,7 @@ export class Proxies extends Work {
     this.page.update();
   }
 
-  /** While an own offer waits, the page looks for the holder's answer. */
+  /** While an own offer waits, the page looks for the holder's answer. @param {Schemas["ProxyList"]} shown */
   #take(shown) {
     this.#shown = shown;
     const isWaiting = shown.offers.some(({ member }) => member.id);
@@ -73,13 +87,14 @@ export class Proxies extends Work {
     this.#unwatch = isWaiting ? this.watch(() => api.get(this.path), this.#hear) : null;
   }
 
+  /** @param {Schemas["ProxyList"]} shown */
   #hear = (shown) => {
     const isAccepted = shown.proxies.length > this.#shown.proxies.length;
     this.#take(shown);
     if (isAccepted) this.try(this.onChange);
   };
 
-  /** The proxy that this member gave, if any. */
+  /** The proxy that this member gave, if any. @param {string} member */
   givenBy(member) {
     return this.#shown.proxies.find((proxy) => proxy.member.id === member);
   }
@@ -89,7 +104,7 @@ export class Proxies extends Work {
     return this.#shown.offers.find((offer) => offer.member.id === member);
   }
 
-  /** What this own member can do, or has done. @param {{id: string, key: string | null, guest?: boolean}} member */
+  /** What this own member can do, or has done. @param {Member} member */
   view(member, { inMeeting = false } = {}) {
     const given = this.givenBy(member.id);
     const asked = inMeeting ? this.requests(member.id) : nothing;
@@ -101,6 +116,7 @@ export class Proxies extends Work {
 
   /** The offers that wait for an answer: from and to this own member, or any. A voting page has them on top. */
   requests(member = "") {
+    /** @param {Schemas["OfferView"]} offer */
     const card = ({ id, member: giver }) => {
       const path = `${this.path}/offers/${id}`;
       const accept = () => this.#act(id, () => api.post(path, {}), "proxy.accept.refused");
@@ -115,7 +131,9 @@ export class Proxies extends Work {
         </div>
       </section>`;
     };
+    /** @param {Schemas["OfferedMember"]} member */
     const isOwn = ({ id }) => id && [id, ""].includes(member);
+    /** @param {Schemas["OfferView"]} offer */
     const either = (offer) =>
       isOwn(offer.holder) ? card(offer) : isOwn(offer.member) ? this.#offered(offer) : nothing;
     return this.#shown.offers.map(either);
@@ -123,6 +141,7 @@ export class Proxies extends Work {
 
   /** The proxies that these members hold and can still decline. @param {{id: string}[]} members */
   held(members, { inMeeting = false } = {}) {
+    /** @param {Schemas["ProxyView"]} proxy */
     const card = (proxy) => {
       const decline = () => this.#end(proxy, `${this.path}/held/${proxy.member.id}`, {});
       return html`<section class="card proxy-held">
@@ -132,6 +151,7 @@ export class Proxies extends Work {
         ${button(t("proxy.decline.held"), { kind: "quiet", busy: this.busy, onClick: decline })}
       </section>`;
     };
+    /** @param {Schemas["ProxyView"]} proxy */
     const isHeld = ({ holder, used }) => members.some(({ id }) => id === holder.id) && (inMeeting || !used);
     return this.#shown.proxies.filter(isHeld).map(card);
   }
@@ -144,6 +164,7 @@ export class Proxies extends Work {
       : nothing;
   }
 
+  /** @param {Schemas["ProxyView"]} proxy */
   #instructing(proxy) {
     const { id } = proxy.member;
     const [name, saved] = [`instructions-${id}`, proxy.instructions ?? ""];
@@ -155,10 +176,12 @@ export class Proxies extends Work {
       await this.load();
       delete this.#instructions[id];
     };
+    /** @param {Event} event */
     const onSubmit = (event) => {
       event.preventDefault();
       return this.tryAt(name, save);
     };
+    /** @param {string} typed */
     const onInput = (typed) => {
       this.#instructions[id] = typed;
       this.page.update();
@@ -172,6 +195,7 @@ export class Proxies extends Work {
     </details>`;
   }
 
+  /** @param {Schemas["OfferView"]} offer */
   #offered({ id, holder }) {
     const withdraw = () => this.#act(id, () => api.delete(`${this.path}/offers/${id}`));
     return html`<section class="card" role="status">
@@ -187,6 +211,7 @@ export class Proxies extends Work {
     return this.#acting === card ? this.problems() : nothing;
   }
 
+  /** @param {Schemas["ProxyView"]} proxy @param {boolean} inMeeting */
   #given(proxy, inMeeting) {
     const isGone = proxy.used && !inMeeting;
     const takeBack = () => this.#end(proxy, this.path, { voter: proxy.member.id });
@@ -198,8 +223,10 @@ export class Proxies extends Work {
     </section>`;
   }
 
+  /** @param {Member} member */
   #form(member) {
     const name = `holder-${member.id}`;
+    /** @param {Event} event */
     const give = (event) => {
       event.preventDefault();
       if (member.key && !ID.test(this.#typed.trim())) return this.refuse(name, t("proxy.holder.id.needed"));
@@ -223,9 +250,13 @@ export class Proxies extends Work {
     </details>`;
   }
 
-  /** Only a holder who is named by id can be signed for, and then by that id, whatever a node says. */
+  /**
+   * Only a holder who is named by id can be signed for, and then by that id, whatever a node says.
+   * @param {string} voter @param {string} holder
+   */
   async #give(voter, holder) {
     this.#words = "proxy.refused";
+    /** @type {Schemas["ProxyTerms"] | null} */
     const terms = this.owner.letter && (await api.post(`${this.path}?check=1`, { voter, holder }));
     const signed = terms ? await this.#signed(giving, voter, holder, terms.turn) : {};
     await api.post(`${this.path}?${new URLSearchParams(signed)}`, { voter, holder });
@@ -233,7 +264,10 @@ export class Proxies extends Work {
     await this.#changed();
   }
 
-  /** Takes a proxy back, or declines it. */
+  /**
+   * Takes a proxy back, or declines it.
+   * @param {Schemas["ProxyView"]} proxy @param {string} path @param {Record<string, string>} query
+   */
   #end({ member, holder, turn }, path, query) {
     return this.#act(member.id, async () => {
       const signed = this.owner.letter ? await this.#signed(takingBack, member.id, holder.id, turn) : {};
@@ -255,9 +289,15 @@ export class Proxies extends Work {
     });
   }
 
+  /**
+   * @param {typeof giving} words @param {string} voter @param {string} holder @param {number} turn
+   * @returns {Promise<Record<string, string>>}
+   */
   async #signed(words, voter, holder, turn) {
-    const message = words(...[this.#shown.election, voter, holder].map(unbase64url), turn);
-    return { signature: base64url(await (await voterKey(this.owner.letter.code)).sign(message)) };
+    const message = words(unbase64url(this.#shown.election), unbase64url(voter), unbase64url(holder), turn);
+    return {
+      signature: base64url(await (await voterKey(/** @type {Letter} */ (this.owner.letter).code)).sign(message)),
+    };
   }
 
   async #changed() {
@@ -265,6 +305,7 @@ export class Proxies extends Work {
     await this.onChange();
   }
 
+  /** @param {{refusal?: string}} error */
   explain(error) {
     const key = `${this.#words}.${error.refusal}`;
     return has(key) ? { field: "", text: t(key) } : super.explain(error);

@@ -1,3 +1,4 @@
+// @ts-check
 // The names that /protocol/ published before the audit had a rule book. Nothing of ours uses them.
 
 import { aMajorityAttestedTheBoard } from "../../schemes/blind/audit/board.mjs";
@@ -23,9 +24,31 @@ import { AuditState } from "./state.mjs";
 import { Election, NO_BYTES } from "./tables.mjs";
 import { take } from "./topics.mjs";
 
+/**
+ * @import { Definition } from "../../schemes/interface.mjs"
+ * @import { Chapter, Step } from "./book.mjs"
+ * @import { Event, Kind } from "./events.mjs"
+ * @import { Level } from "./life-cycle.mjs"
+ * @typedef {[level: Level, finding: string, detail: string]} Flaw
+ * @typedef {{election: Uint8Array, eid?: Uint8Array}} Reference How an event names its election.
+ * @typedef {{election?: Uint8Array, [field: string]: unknown}} Fields Of an event, or those of them that a rule reads.
+ * @typedef {Required<Chapter<Step<Kind>>>} Phases
+ * @typedef {AuditState & Members} State
+ */
+/**
+ * @typedef {object} Members What this module adds to every AuditState.
+ * @property {string} kind
+ * @property {bigint} timeUs
+ * @property {Uint8Array} digest
+ * @property {(index: number, flaw: Flaw | null) => boolean} holds
+ * @property {(index: number, ...signed: Parameters<typeof ensureSigned>) => Promise<boolean>} isSigned
+ * @property {(index: number, event: Reference) => Election | null | undefined} election
+ */
+
 export { AuditState, Election };
 export const { auditAll } = run;
 
+/** @type {Record<string, (election: Election) => unknown>} */
 const FIELDS = {
   election: (election) => election.id,
   organiser: (election) => election.committee.owner,
@@ -49,7 +72,7 @@ for (const [name, read] of Object.entries(FIELDS)) {
   });
 }
 
-/** @type {any} */
+/** @type {Members & ThisType<State>} */
 const MEMBERS = {
   kind: "",
   timeUs: 0n,
@@ -77,12 +100,23 @@ const MEMBERS = {
 };
 Object.assign(AuditState.prototype, MEMBERS);
 
-/** @returns {any} */
+/**
+ * The caller vouches that the event is of the kind that its rules expect.
+ * @template [S=Step<Kind>] @param {State} state @param {number} index @param {Fields} event @returns {S}
+ */
 function stepOf(state, index, event, election = event.election && state.elections.get(hex(event.election))) {
-  return { state, index, event, election, kind: state.kind, timeUs: state.timeUs, digest: state.digest };
+  return /** @type {S} */ ({
+    state,
+    index,
+    event,
+    election,
+    kind: state.kind,
+    timeUs: state.timeUs,
+    digest: state.digest,
+  });
 }
 
-/** [level, finding, detail] of the first rule that is broken, or null. */
+/** The first rule that is broken, or null. @param {() => unknown} rules @returns {Flaw | null} */
 function flawOf(rules) {
   try {
     rules();
@@ -93,15 +127,22 @@ function flawOf(rules) {
   }
 }
 
+/** @template S @param {NoInfer<S> & {state: AuditState, index: number}} step @param {(step: S) => unknown} rule */
 const keeps = (step, rule) =>
-  step.state.holds(
+  /** @type {State} */ (step.state).holds(
     step.index,
     flawOf(() => rule(step)),
   );
 
+/** @param {string} kinds @returns {Record<string, (state: State, index: number, event: Fields) => Promise<unknown>>} */
 const handlers = (kinds) =>
   Object.fromEntries(
-    kinds.split(/\s+/).map((kind) => [kind, (state, index, event) => take({ ...stepOf(state, index, event), kind })]),
+    kinds
+      .split(/\s+/)
+      .map((kind) => [
+        kind,
+        (state, index, event) => take(/** @type {Step<Kind>} */ ({ ...stepOf(state, index, event), kind })),
+      ]),
   );
 
 export const ATTESTED = handlers("TermOpened ClockSetBack TrusteeKeyOffered BoardAttested BoardRejected CountAttested");
@@ -120,34 +161,55 @@ export const MEETING = handlers(`MeetingCalled VoteAdded AgendaOrdered MeetingBe
   MeetingEnded RollCalled AttendanceChanged`);
 export const PROXIES = handlers("ProxyGiven ProxyTakenBack");
 
+/** @type {Record<string, string>} */
 const JOBS = { blindSignature: "blind/signature", ballot: "blind/ballot", opened: "blind/open" };
+/** @type {checks.Run} */
 export const runHere = (jobs, tell) =>
   checks.runHere(
     jobs.map(([name, ...inputs]) => [JOBS[name] ?? name, ...inputs]),
     tell,
   );
 
+/**
+ * @template {Reference} E @param {(state: State, index: number, event: E, election: Election) => unknown} handle
+ * @returns {(state: State, index: number, event: E) => unknown}
+ */
 export const ofElection = (handle) => (state, index, event) => {
   const election = state.election(index, event);
   return election && handle(state, index, event, election);
 };
 
+/** @param {State} state @param {number} index @param {Fields} event */
 export const isByCommittee = (state, index, event) => keeps(stepOf(state, index, event), theActorIsAnOrganiser);
+/** @param {State} state @param {number} index @param {Election} election */
 export const requireBoard = (state, index, election) => keeps({ state, index, election }, aMajorityAttestedTheBoard);
+/** @param {State} state @param {number} index @param {Election} election @param {Uint8Array} document */
 export const isFound = (state, index, election, document) =>
-  keeps(stepOf(state, index, { document }, election), theResultIsWhatAMajorityFound);
+  keeps(
+    /** @type {Step<"TallyPublished">} */ (stepOf(state, index, { document }, election)),
+    theResultIsWhatAMajorityFound,
+  );
+/** @param {number} index @param {Election} election */
 export const beginHistory = (index, election) => historyBegins({ index, election });
+/** @param {Election} election @param {string} voter */
 export const removalFlaw = (election, voter) =>
   flawOf(() => proxies.nobodyWithAProxyLeavesTheRoll({ election, event: { voter: unhex(voter), weight: 0 } }));
+/** @param {Election} election @param {string[]} voters */
 export const newKeysFlaw = (election, voters) =>
-  flawOf(() => proxies.noProxyLapsesWithANewKey({ election, event: { keys: voters.map((id) => [unhex(id)]) } }));
+  flawOf(() =>
+    proxies.noProxyLapsesWithANewKey({ election, event: { keys: voters.map((id) => [unhex(id), NO_BYTES]) } }),
+  );
 
+/** @param {State} state @param {number} index @param {Fields} event @param {Election} election */
 export function isRequested(state, index, event, election) {
+  /** @type {Step<"CredentialIssued">} */
   const step = stepOf(state, index, event, election);
   return holds(step, () => aVoterWithACodeSignsTheRequest(step));
 }
 
+/** @param {State} state @param {number} index @param {Fields} event @param {Election} election */
 export function useProxy(state, index, event, election) {
+  /** @type {Step<"CredentialIssued">} */
   const step = stepOf(state, index, event, election);
   return keeps(step, () => {
     proxies.aHolderHasTheProxy(step);
@@ -155,21 +217,36 @@ export function useProxy(state, index, event, election) {
   });
 }
 
+/** @param {State} state @param {number} index @param {Fields} event @param {Election} election */
 export function takeCount(state, index, event, election) {
+  /** @type {Step<"CountAttested">} */
   const step = stepOf(state, index, event, election);
   return holds(step, () => eachNodeAttestsOneCount(step).then(() => countAttested(step)));
 }
 
+/**
+ * @param {State} state @param {number} index @param {Election} election
+ * @param {Pick<Event<"RollListed">, "leaves" | "peaks">} listed @param {number} first
+ * @param {{root: Uint8Array} | null} frozen
+ */
 export function takeLeaves(state, index, election, { leaves, peaks }, first, frozen = null) {
   const event = { leaves, peaks, first, size: first + leaves.length, root: frozen?.root };
-  const step = { ...stepOf(state, index, event, election), kind: frozen ? "RollFrozen" : "RollListed" };
+  const step = /** @type {Step<"RollFrozen" | "RollListed">} */ ({
+    ...stepOf(state, index, event, election),
+    kind: frozen ? "RollFrozen" : "RollListed",
+  });
   return keeps(step, () => {
     checkedLeavesAreThoseOfTheRoll(step);
     leavesChecked(step);
   });
 }
 
+/**
+ * @param {State} state @param {number} index @param {Fields} event @param {Election} election
+ * @param {Uint8Array[]} keys @param {string[]} rekeyed
+ */
 export async function takeKeys(state, index, event, election, keys, rekeyed = []) {
+  /** @type {Step<"VotersAdded">} */
   const step = { ...stepOf(state, index, { keys }, election), kind: "VotersAdded" };
   const areNew = keeps(step, aKeyIsSoundAndNew) && state.holds(index, newKeysFlaw(election, rekeyed));
   const counts = areNew && (await takeOrder(state, index, event, election));
@@ -177,32 +254,38 @@ export async function takeKeys(state, index, event, election, keys, rekeyed = []
   return counts;
 }
 
+/** @param {Election} election @param {Definition} definition */
 export function meetingFlaw(election, definition) {
-  const step = stepOf(new AuditState(), 0, {}, election);
+  const step = stepOf(/** @type {State} */ (new AuditState()), 0, {}, election);
   DEFINITIONS.set(step.event, definition);
-  const rules = [...ROLL_CALL.ElectionOpened.rules, ...MEETINGS.ElectionOpened.rules];
+  const rules = [ROLL_CALL, MEETINGS].flatMap((topic) => /** @type {Phases} */ (topic.ElectionOpened).rules);
   return flawOf(() => rules.map((rule) => rule(step)))?.slice(1) ?? null;
 }
 
+/** @param {State} state @param {number} index @param {Fields} event @param {Election} election */
 export function noteAct(state, index, event, election) {
-  for (const change of HISTORY[state.kind]?.changes ?? []) change(stepOf(state, index, event, election));
+  for (const change of /** @type {Phases | undefined} */ (HISTORY[/** @type {Kind} */ (state.kind)])?.changes ?? [])
+    change(stepOf(state, index, event, election));
 }
 
+/** @param {State} state @param {number} index @param {Fields} event @param {Election} election */
 export function raiseObjections(state, index, event, election) {
   const step = stepOf(state, index, event, election);
-  if (event.by) keeps(step, onlyOrganisersAct);
+  if (event.by) keeps(/** @type {Step<Kind> & Parameters<typeof onlyOrganisersAct>[0]} */ (step), onlyOrganisersAct);
   if (step.kind === "MeetingCalled") keeps(step, theQuorumStaysOnceAVoteWasOpened);
-  if (!["VotersAdded", "VoterChanged"].includes(step.kind) || election.status === "draft") return;
+  if ((step.kind !== "VotersAdded" && step.kind !== "VoterChanged") || election.status === "draft") return;
   keeps(step, theRollStaysAfterTheDeadline);
   keeps(step, aLateVoterHasARegistrar);
 }
 
+/** @param {State} state @param {number} index @param {Fields} event @param {Election} election */
 export function takeOrder(state, index, event, election, definition = election.definition) {
   const step = stepOf(state, index, event, election);
-  DEFINITIONS.set(event, definition);
-  const { rules, changes } = ORDERING[step.kind];
+  DEFINITIONS.set(event, /** @type {Definition} */ (definition));
+  const { rules, changes } = /** @type {Phases} */ (ORDERING[step.kind]);
+  const lost = /** @type {Phases | undefined} */ (LOST_CODE_FILE[step.kind]);
   return holds(step, async () => {
-    for (const part of [...(LOST_CODE_FILE[step.kind]?.rules ?? []), ...rules, ...changes]) await part(step);
+    for (const part of [...(lost?.rules ?? []), ...rules, ...changes]) await part(step);
     raiseObjections(state, index, event, election);
     noteAct(state, index, event, election);
   });

@@ -1,3 +1,4 @@
+// @ts-check
 // Holds the times of entries against those of the members' cosignatures (section 4).
 
 const AHEAD_S = 300n;

@@ -12,6 +12,8 @@ import { BaseVoter, loadVotingCode } from "./voter.mjs";
 /** @import { SchemeVoting } from "../../schemes/interface.mjs" */
 
 /**
+ * @import { Schemas } from "#api"
+ *
  * @typedef {object} Entitlement
  * @property {string} castFor The id of the voter whose ballot it is. Only their login, or their proxy's, can send it.
  * @property {string} [signedAs] For a proxy that is signed with a voting code, the id of its holder.
@@ -54,16 +56,18 @@ export class SignedInVoter extends BaseVoter {
     return {};
   }
 
-  /** @param {string} id @param {any} [shown] @returns {Promise<import("./voter.mjs").Election & Entitlement>} */
+  /**
+   * @param {string} id @param {Schemas["ElectionView"]} [shown]
+   * @returns {Promise<import("./voter.mjs").Election & Entitlement>}
+   */
   async believe(id, shown) {
-    shown ??= await this.account.get(`/api/elections/${id}`);
+    shown ??= /** @type {Schemas["ElectionView"]} */ (await this.account.get(`/api/elections/${id}`));
     const election = await super.believe(id, shown);
-    /** @type {{id: string, as_proxy: boolean}[]} */
-    const voters = shown.voters;
+    const voters = /** @type {Schemas["ElectorView"][]} */ (shown.voters);
     const member = voters.find((voter) => voter.id === (this.member || election.holder || voters[0].id));
     if (!member) throw new Refused({ status: 403, refusal: "NotOnRoll", detail: "not on the list of voters" });
     const signedAs = member.as_proxy ? election.holder : undefined;
-    return { ...election, castFor: member.id, signedAs, openedAt: shown.opened_at };
+    return { ...election, castFor: member.id, signedAs, openedAt: /** @type {number} */ (shown.opened_at) };
   }
 
   /** Nothing is used up before the cast, so this only notes what the ballot will need. @param {import("./voter.mjs").Election} election */

@@ -11,6 +11,7 @@ import { demand } from "./reader.mjs";
 import { alone } from "./store.mjs";
 
 /**
+ * @import { Schemas } from "#api"
  * @import { Account } from "./account.mjs"
  * @import { Log } from "./log.mjs"
  * @import { Store } from "./store.mjs"
@@ -65,11 +66,11 @@ export class BaseVoter {
   /**
    * The open election, once it is proven to be what everybody else sees. Throws Untrusted.
    * @param {string} id
-   * @param {any} [shown] What a node shows this voter of it, where that was asked for already.
+   * @param {Schemas["ElectionView"]} [shown] What a node shows this voter of it, where that was asked for already.
    * @returns {Promise<Election>}
    */
   async believe(id, shown) {
-    shown ??= await this.account.get(`/api/elections/${id}`);
+    shown ??= /** @type {Schemas["ElectionView"]} */ (await this.account.get(`/api/elections/${id}`));
     const data = /** @type {Uint8Array} */ (unbase64url(shown.definition));
     const eid = frameHash("election", data);
     // A key shown to one voter alone would give that voter's ballot away.
@@ -83,7 +84,7 @@ export class BaseVoter {
     demand(origin === this.log.origin && genesis === hex(this.log.genesis), "the election is another log's");
     const kept = await this.secrets(id);
     if (!kept || !equal(kept.eid, eid)) await this.log.confirmOpening(unbase64url(id), eid);
-    const weight = Math.round(shown.weight * 10 ** (definition.decimals ?? 0));
+    const weight = Math.round(/** @type {number} */ (shown.weight) * 10 ** (definition.decimals ?? 0));
     const corrected = await this.#corrected(shown, eid, definition, true);
     const election = { id, eid, data, definition, weight, group: shown.group ?? "", corrected };
     if (!this.code) return election;
@@ -94,7 +95,7 @@ export class BaseVoter {
 
   /**
    * The election with the corrections that a node shows now. Throws Untrusted, NoAnswer.
-   * @param {Election} election @param {{corrections?: any[]}} shown @returns {Promise<Election>}
+   * @param {Election} election @param {{corrections?: Schemas["CorrectionView"][]}} shown @returns {Promise<Election>}
    */
   async withCorrections(election, shown) {
     return { ...election, corrected: await this.#corrected(shown, election.eid, election.definition, true) };
@@ -139,7 +140,7 @@ export class BaseVoter {
 
   /**
    * The dates and the notice after the corrections that a node has shown; undefined without any.
-   * @param {{corrections?: any[]}} shown @param {Uint8Array} eid @param {any} definition @param {boolean} asMember
+   * @param {{corrections?: Schemas["CorrectionView"][]}} shown @param {Uint8Array} eid @param {any} definition @param {boolean} asMember
    */
   async #corrected({ corrections = [] }, eid, definition, asMember) {
     if (!corrections.length) return undefined;

@@ -12,7 +12,10 @@ export function readShare(text) {
   return part < whole || (part === whole && !isMore) ? { isMore, part, whole } : null;
 }
 
-/** Whether a voter of this group may answer the question. */
+/**
+ * Whether a voter of this group may answer the question.
+ * @param {{groups?: string[]}} question @param {string} group
+ */
 export const isFor = ({ groups = [] }, group) => !groups.length || groups.includes(group);
 
 const isInt = Number.isSafeInteger;

@@ -1,8 +1,14 @@
+// @ts-check
 // The export: the public part of a log in one file (section 10).
 
 import { concat, equal, utf8 } from "./bytes.mjs";
 import { UnpackError, unpack } from "./msgpack.mjs";
 import { NEWER } from "./newer.mjs";
+
+/**
+ * @typedef {{type: "entry", header: Uint8Array, public: Uint8Array} | {type: "checkpoint", note: Uint8Array} |
+ *   {type: "end", count: number | bigint, size: number | bigint}} ExportRecord
+ */
 
 const MAGIC = utf8("ballot-export/v1\n");
 const MAX_RECORD = (16 << 20) + (64 << 10);
@@ -10,7 +16,7 @@ const CUT_SHORT = "a record is too long or cut short";
 
 export class ExportError extends Error {}
 
-/** The records of an export, until it ends or breaks: then ExportError is thrown. */
+/** The records of an export, until it ends or breaks: then ExportError is thrown. @param {Uint8Array} data */
 export function* readExport(data) {
   const reader = new ExportReader();
   yield* reader.read(data);
@@ -19,7 +25,7 @@ export function* readExport(data) {
 
 /** Reads an export as it arrives, in pieces of any length. Its methods throw ExportError. */
 export class ExportReader {
-  /** The beginning of a record, or of the first line. */
+  /** The beginning of a record, or of the first line. @type {Uint8Array} */
   #rest = new Uint8Array();
   #hasBegun;
   #hasEnded = false;
@@ -32,7 +38,7 @@ export class ExportReader {
     this.#count = this.#covered = before;
   }
 
-  /** The records that this piece completes. @param {Uint8Array} piece @returns {Generator<any>} */
+  /** The records that this piece completes. @param {Uint8Array} piece @returns {Generator<ExportRecord>} */
   *read(piece) {
     const data = this.#rest.length ? concat(this.#rest, piece) : piece;
     const view = new DataView(data.buffer, data.byteOffset, data.length);
@@ -54,7 +60,7 @@ export class ExportReader {
     this.#rest = data.subarray(at);
   }
 
-  /** @param {any} record */
+  /** @param {{type: ExportRecord["type"], count?: number | bigint, size?: number | bigint}} record */
   #note({ type, count, size }) {
     if (type === "entry") this.#count += 1;
     if (type === "checkpoint") this.#covered = this.#count;
@@ -71,11 +77,13 @@ export class ExportReader {
   }
 }
 
+/** @param {Uint8Array} line */
 function checkMagic(line) {
   if (/^ballot-export\/v([2-9]|1\d)/.test(String.fromCharCode(...line))) throw new ExportError(NEWER);
   if (!equal(line, MAGIC)) throw new ExportError("not a ballot export of version 1");
 }
 
+/** @param {Uint8Array} data @returns {ExportRecord} */
 function readRecord(data) {
   let fields;
   try {
@@ -84,7 +92,9 @@ function readRecord(data) {
     if (error instanceof UnpackError) throw new ExportError(error.message);
     throw error;
   }
+  /** @param {unknown} value */
   const isBytes = (value) => value instanceof Uint8Array;
+  /** @param {unknown} value */
   const isInt = (value) => typeof value === "number" || typeof value === "bigint";
   if (Array.isArray(fields)) {
     const [type, one, two] = fields;

@@ -1,3 +1,4 @@
+// @ts-check
 // Receipts: proof, to keep, that a ballot is in the log (section 10).
 
 import { sha256 } from "../cryptography/sha256.mjs";
@@ -15,16 +16,18 @@ const MAX_PROOF = 63;
 export class ReceiptError extends Error {}
 export class OutOfTime extends ReceiptError {}
 
+/** @type {(holds: unknown, reason: string) => asserts holds} */
 const demand = (holds, reason) => {
   if (!holds) throw new ReceiptError(reason);
 };
 
-/** The members that a genesis file names. */
+/** The members that a genesis file names. @param {Uint8Array} genesisFile */
 export function foundersOf(genesisFile) {
   const { entry } = readEntry(...parseFrame("genesis-file", genesisFile, 2));
-  return readMembers(entry.fields);
+  return readMembers(/** @type {{fields?: unknown}} */ (entry).fields);
 }
 
+/** @param {Uint8Array} data */
 function parse(data) {
   const end = data.findIndex((byte, at) => byte === 10 && data[at + 1] === 10);
   demand(end >= 0 && end + 2 < data.length, "a receipt is a proof, an empty line and a checkpoint");
@@ -39,6 +42,7 @@ function parse(data) {
 /**
  * A mix-net ballot is in the entry's payload, and so is a named ballot's digest. Their receipts therefore have that
  * payload in place of the private part's salt.
+ * @param {Uint8Array} frame
  * @returns {{header: Uint8Array, salt?: Uint8Array, payload?: Uint8Array}}
  */
 function parseExtra(frame) {
@@ -51,24 +55,31 @@ function parseExtra(frame) {
   }
 }
 
-/** Whether a payload has these fields, and none of those that are undefined here. */
+/**
+ * Whether a payload has these fields, and none of those that are undefined here.
+ * @param {Uint8Array} payload @param {object} wanted
+ */
 function hasFields(payload, wanted) {
   const fields = unpack(payload, { textKeys: true });
+  /** @param {unknown} found @param {unknown} value */
   const isSame = (found, value) =>
     found instanceof Uint8Array && value instanceof Uint8Array ? equal(found, value) : found === value;
   return fields instanceof Map && Object.entries(wanted).every(([name, value]) => isSame(fields.get(name), value));
 }
 
-/** The note in a receipt, none of its signatures verified. Throws ReceiptError, FrameError. */
+/** The note in a receipt, none of its signatures verified. Throws ReceiptError, FrameError. @param {Uint8Array} data */
 export const noteOf = (data) => parse(data).note;
 
 /**
  * Throws ReceiptError unless the entry in a verified receipt names this election, in its time. Others are void. For a
  * receipt with a payload, `sent` has the other fields that the entry must have.
+ * @param {Uint8Array} data
+ * @param {{election: Uint8Array, eid: Uint8Array, opensUs: number, closesUs: number, sent?: object}} wanted
  */
 export function checkRecordedFor(data, { election, eid, opensUs, closesUs, sent = undefined }) {
   const { header, payload } = parse(data);
   const [, , time, , hash] = parseFrame("entry", header, 7);
+  /** @param {string} name @param {Uint8Array} value */
   const field = (name, value) => concat([0xa0 + name.length], utf8(name), [0xc4, value.length], value);
   const isRight = sent
     ? payload && hasFields(payload, { election, eid, ...sent })
@@ -79,8 +90,9 @@ export function checkRecordedFor(data, { election, eid, opensUs, closesUs, sent 
 }
 
 /**
- * { index, checkpoint }: the entry in which the receipt proves, under these members, that the ballot `body` is recorded,
- * and what they signed. Throws ReceiptError where it does not.
+ * { index, checkpoint }: the entry in which the receipt proves, under these members, that the ballot `body` is
+ * recorded, and what they signed. Throws ReceiptError where it does not.
+ * @param {Uint8Array} data @param {ReturnType<typeof readMembers>} members @param {Uint8Array} body
  */
 export async function checkReceipt(data, members, body) {
   try {
@@ -95,7 +107,7 @@ export async function checkReceipt(data, members, body) {
     const isNamed = equal(kind, utf8("NamedBallotCast"));
     const isCast = payload
       ? isNamed || equal(kind, utf8("MixBallotCast"))
-      : equal(kind, utf8("BallotCast")) && salt.length === 32;
+      : equal(kind, utf8("BallotCast")) && salt?.length === 32;
     demand(isCast, "not the receipt of a cast");
     const isOfBallot = payload
       ? equal(sha256(payload), hash) && hasFields(payload, isNamed ? { digest: sha256(body) } : { ballot: body })
@@ -104,7 +116,7 @@ export async function checkReceipt(data, members, body) {
     return { index: receipt.index + 1, checkpoint };
   } catch (error) {
     if ([FrameError, NoteError, UnpackError].some((kind) => error instanceof kind))
-      throw new ReceiptError(error.message);
+      throw new ReceiptError(/** @type {Error} */ (error).message);
     throw error;
   }
 }

@@ -16,9 +16,9 @@ export const turnoutShare = (election) => perCent(Math.min(100, percent(votesIn(
 /** @param {string} time */
 export const timeUntil = (time) => duration((Date.parse(time) - Date.now()) / 1000);
 
-/** @param {any} election @returns {Figure | null} */
+/** @param {import("#api").Schemas["ElectionView"]} election @returns {Figure | null} */
 function time({ status, opens_at: opens, closes_at: closes }) {
-  if (status === "scheduled") return { label: t("dashboard.opens"), value: timeUntil(opens) };
+  if (status === "scheduled") return { label: t("dashboard.opens"), value: timeUntil(/** @type {string} */ (opens)) };
   return status === "open" && closes ? { label: t("dashboard.left"), value: timeUntil(closes) } : null;
 }
 

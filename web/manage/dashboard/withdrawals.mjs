@@ -8,7 +8,10 @@ import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { action, isRunning } from "./action.mjs";
 
-/** @typedef {{id: string, question: number, name: string, label: string, isWithdrawn: boolean}} Candidate */
+/**
+ * @import { Schemas } from "#api"
+ * @typedef {{id: string, question: number, name: string, label: string, isWithdrawn: boolean}} Candidate
+ */
 
 export class Withdrawals {
   #chosen = "";
@@ -19,7 +22,7 @@ export class Withdrawals {
   /**
    * @param {import("../desk.mjs").Desk} desk
    * @param {() => unknown} onChange Voters were mailed, or the vote of a meeting has to be read again.
-   * @param {() => any} [vote] In a meeting, its open vote. Nobody is mailed there.
+   * @param {() => Schemas["ElectionView"]} [vote] In a meeting, its open vote. Nobody is mailed there.
    */
   constructor(desk, onChange, vote) {
     this.desk = desk;
@@ -37,7 +40,7 @@ export class Withdrawals {
 
   /** @returns {Candidate[]} */
   get #candidates() {
-    /** @type {import("#api").Schemas["ElectionView"]} */
+    /** @type {Schemas["ElectionView"]} */
     const { questions, withdrawn } = this.#election;
     return questions.flatMap((asked, question) =>
       [...asked.options, ...(asked.declared ?? [])].flatMap((name, option) => {

@@ -1,3 +1,4 @@
+// @ts-check
 // Closing a vote in the room. It cannot be undone, so the chair is asked while a ballot is missing.
 
 import { api } from "../../ui/api.mjs";
@@ -9,6 +10,8 @@ import { votesIn } from "../next.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
 import { nameOf } from "./members.mjs";
 
+/** @import { Schemas } from "#api" */
+
 /** More names than these nobody would call out. */
 const NAMED = 30;
 
@@ -17,7 +20,10 @@ export const unfinishedNote = (count) =>
   count > 0 ? notice({ kind: "warn", title: t("chair.begun", { count }), text: t("chair.begun.text") }) : nothing;
 
 export class Closing {
-  /** The vote as it was when the chair was asked, and who had not begun. @type {{vote: any, missing: any[]} | null} */
+  /**
+   * The vote as it was when the chair was asked, and who had not begun.
+   * @type {{vote: Schemas["ElectionView"], missing: Schemas["VoterView"][]} | null}
+   */
   #asked = null;
 
   /**
@@ -38,9 +44,10 @@ export class Closing {
     await this.hands.settled();
     await this.run(async () => {
       const path = `/api/elections/${id}`;
+      /** @type {Schemas["ElectionView"]} */
       const vote = await api.get(path);
       if (vote.status !== "open" || votesIn(vote) >= vote.roll_size) return this.hands.close(vote);
-      if (lacksNames(desk) && !desk.meeting.code_file_lost_at) await desk.codes.need();
+      if (lacksNames(desk) && !desk.meeting?.code_file_lost_at) await desk.codes.need();
       const missing = await wholeRoll({ election: desk.election, codes: desk.codes, path }, { took_part: "no" });
       this.#asked = { vote, missing };
     });

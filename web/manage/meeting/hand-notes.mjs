@@ -4,15 +4,19 @@
 import { api } from "../../ui/api.mjs";
 import { cellOf, marksOf, typedFor } from "../paper/typing.mjs";
 
-/** @import { PaperForm, Part } from "../paper/form.mjs" */
+/**
+ * @import { Member } from "../paper/typing.mjs"
+ * @import { Schemas } from "#api"
+ * @import { PaperForm, Part } from "../paper/form.mjs"
+ */
 
 /** @param {PaperForm} form */
 const pathOf = ({ votes }) => `/api/elections/${votes.election.id}/paper/hands`;
 
-/** @param {PaperForm} form @param {any} member @returns {Part} */
+/** @param {PaperForm} form @param {Member} member @returns {Part} */
 const partOf = (form, member) => form.partsOf({ key: member.id, voters: [member] })[0];
 
-/** Never throws: this device keeps the answer in any case. @param {PaperForm} form @param {any} member */
+/** Never throws: this device keeps the answer in any case. @param {PaperForm} form @param {Member} member */
 export async function shareHand(form, member) {
   const part = partOf(form, member);
   const { question, typed } = part;
@@ -30,10 +34,10 @@ export async function shareHand(form, member) {
 export async function adoptHands(form) {
   const { voters } = form.votes.state;
   if (!voters.length) return false;
-  /** @param {any} member */
+  /** @param {Member} member */
   const shown = (member) => JSON.stringify(partOf(form, member).typed.cells);
   const before = new Map(voters.map((member) => [member, shown(member)]));
-  /** @type {import("#api").Schemas["HandsView"]} */
+  /** @type {Schemas["HandsView"]} */
   const { answers } = await api.get(pathOf(form));
   let differs = false;
   for (const member of voters.filter(({ id }) => answers[id])) {

@@ -14,13 +14,15 @@ import { PaperVotes } from "../paper/votes.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
 import { adoptHands, shareHand } from "./hand-notes.mjs";
 
+/** @import { Schemas } from "#api" */
+
 /** So many members are listed at a time. */
 const SHOWN = 30;
 
 export class Hands {
   /** Those of the vote that is open, or waits for its hands. @type {PaperForm | null} */
   #form = null;
-  /** That vote's roll. @type {any[]} */
+  /** That vote's roll. @type {Schemas["VoterView"][]} */
   #roll = [];
   /** Whether the code file, which may have the names, was open when the roll was read. */
   #hadFile = false;
@@ -42,7 +44,7 @@ export class Hands {
     this.run = run;
   }
 
-  /** @param {any} vote The one that was opened last. */
+  /** @param {Schemas["ElectionView"]} vote The one that was opened last. */
   async load(vote) {
     const { desk } = this;
     const isAtHand = vote?.status === "open" || vote?.awaits_paper;
@@ -66,7 +68,7 @@ export class Hands {
     await adoptHands(form);
   }
 
-  /** @param {{id: string}} vote @param {object} [wanted] @returns {Promise<any[]>} */
+  /** @param {{id: string}} vote @param {object} [wanted] @returns {Promise<Schemas["VoterView"][]>} */
   #rollOf({ id }, wanted = {}) {
     const { election, codes } = this.desk;
     return wholeRoll({ election, codes, path: `/api/elections/${id}` }, wanted);
@@ -77,7 +79,7 @@ export class Hands {
     return this.#form?.votes.state.voters.length ?? 0;
   }
 
-  /** Before a vote opens. @param {any[]} members All on the meeting's list. */
+  /** Before a vote opens. @param {Schemas["VoterView"][]} members All on the meeting's list. */
   withoutPhone(members) {
     const names = members.filter(({ id }) => this.#withoutPhone.has(id)).map(memberName);
     if (!names.length) return nothing;
@@ -92,8 +94,9 @@ export class Hands {
   view() {
     const { desk } = this;
     const form = this.#form;
-    if (!form || desk.isObserver || /** @type {any} */ (desk.meeting).code_file_lost_at) return nothing;
-    const isDue = (/** @type {any} */ member) => this.#withoutPhone.has(member.id) || form.votes.isTicked(member);
+    if (!form || desk.isObserver || desk.meeting?.code_file_lost_at) return nothing;
+    const isDue = (/** @type {Schemas["VoterView"]} */ member) =>
+      this.#withoutPhone.has(member.id) || form.votes.isTicked(member);
     const due = this.#roll.filter(isDue).slice(0, SHOWN);
     const others = this.#roll.filter((member) => !due.includes(member));
     /** @param {string} value */
@@ -117,7 +120,10 @@ export class Hands {
     </section>`;
   }
 
-  /** Answers that take more than one tap are entered after the close. @param {PaperForm} form @param {any} member */
+  /**
+   * Answers that take more than one tap are entered after the close.
+   * @param {PaperForm} form @param {Schemas["VoterView"]} member
+   */
   #line(form, member) {
     const { votes } = form;
     const [part, ...more] = form.partsOf({ key: member.id, voters: [member] });
@@ -169,7 +175,10 @@ export class Hands {
     this.desk.page.update();
   }
 
-  /** Closes the vote, and records its hands if the chair has seen all their answers. @param {any} vote */
+  /**
+   * Closes the vote, and records its hands if the chair has seen all their answers.
+   * @param {Schemas["ElectionView"]} vote
+   */
   async close(vote) {
     const closed = await act(this.desk, "close", {}, vote);
     const form = this.#form;

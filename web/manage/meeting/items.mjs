@@ -10,12 +10,13 @@ import { forget, keep, kept } from "../keep.mjs";
 import { putFirst, waiting } from "./votes.mjs";
 
 /**
+ * @import { Schemas } from "#api"
  * @typedef {import("../desk.mjs").Desk} Desk
- * @typedef {import("#api").Schemas["ItemView"]} Item
+ * @typedef {Schemas["ItemView"]} Item
  */
 
 /** All items and votes, in their order. @param {Desk} desk @returns {Item[]} */
-export const itemsOf = (desk) => /** @type {any} */ (desk.meeting).agenda?.items ?? [];
+export const itemsOf = (desk) => desk.meeting?.agenda?.items ?? [];
 
 /** Shows an item to the room, or with null nothing. Throws Refused, NoAnswer. @param {Desk} desk @param {string | null} item */
 export async function showForDebate(desk, item) {
@@ -103,8 +104,8 @@ export class Notes {
   #item(item, mayShow) {
     const { desk } = this;
     const { id, title, is_vote: isVote } = item;
-    const meeting = /** @type {any} */ (desk.meeting);
-    const isShown = meeting.agenda.debated === id;
+    const meeting = /** @type {Schemas["MeetingView"]} */ (desk.meeting);
+    const isShown = meeting.agenda?.debated === id;
     const isToCome = !isVote || waiting(meeting).some((/** @type {Item} */ vote) => vote.id === id);
     const toggle = () =>
       desk.try(async () => {

@@ -13,7 +13,7 @@ import * as typing from "./typing.mjs";
 /**
  * @import { Answer, Batch } from "../../lib/format/paper.mjs"
  * @import { Pile, Typed } from "./typing.mjs"
- * @typedef {{id: string, question: any, typed: Typed, pile: Pile}} Part One question of one pile.
+ * @typedef {{id: string, question: any, typed: Typed, pile: {key: string, voters: typing.Member[]}}} Part One question of one pile.
  */
 
 export class PaperForm {
@@ -36,7 +36,7 @@ export class PaperForm {
   /** @param {{id: string}} member */
   hasAnswer = ({ id }) => Object.keys(this.#typed[`${id}-0`]?.cells ?? {}).length > 0;
 
-  /** @param {Pile} pile @returns {Part[]} */
+  /** @param {Part["pile"]} pile @returns {Part[]} */
   partsOf(pile) {
     return this.votes.questions.map((question, at) => {
       const id = `${pile.key}-${at}`;

@@ -14,18 +14,23 @@ import { summary } from "./summary.mjs";
 import { pilesOf } from "./typing.mjs";
 import { PaperVotes } from "./votes.mjs";
 
+/** @import { Schemas } from "#api" */
+
 /** Among fewer ballots, a vote is not called secret. */
 const CROWD = 5;
 const FOUND = 30;
 
 export class Screen {
-  /** @type {{voters: any[], next: string | null}} */
+  /** @type {Pick<Schemas["VoterList"], "voters" | "next">} */
   #found = { voters: [], next: null };
   #find = "";
   #isCorrecting = false;
   /** @type {import("./sheet.mjs").Words} */
   #words = () => "";
-  /** What the dialog asks about. @type {{batches: import("../../lib/format/paper.mjs").Batch[], voters: any[], version: number} | null} */
+  /**
+   * What the dialog asks about.
+   * @type {{batches: import("../../lib/format/paper.mjs").Batch[], voters: Schemas["PaperVoterView"][], version: number} | null}
+   */
   #review = null;
 
   /** @param {import("../desk.mjs").Desk} desk */
@@ -91,7 +96,7 @@ export class Screen {
       ${mayChange && !isOpen ? late : nothing}`;
   }
 
-  /** @param {any} member @param {boolean} mayChange */
+  /** @param {Schemas["MemberView"] & Partial<Schemas["VoterView"]>} member @param {boolean} mayChange */
   #line(member, mayChange) {
     const { desk, votes } = this;
     const [isTicked, name] = [votes.isTicked(member), nameOf(member)];
@@ -164,7 +169,7 @@ export class Screen {
     });
   }
 
-  /** @param {import("#api").Schemas["EnteredView"]} entered */
+  /** @param {Schemas["EnteredView"]} entered */
   #entered({ batches, final, may_confirm: mayConfirm }) {
     const { desk, votes } = this;
     const correct = () => {

@@ -9,7 +9,10 @@ import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { formOf, takesTotals } from "./typing.mjs";
 
-/** @typedef {(key: string, values?: Record<string, string | number>) => string} Words */
+/**
+ * @import { Schemas } from "#api"
+ * @typedef {(key: string, values?: Record<string, string | number>) => string} Words
+ */
 
 /** @param {string} language @returns {Promise<Words>} */
 export async function sheetWords(language) {
@@ -20,14 +23,14 @@ export async function sheetWords(language) {
     ) ?? t(`sheet.${key}`, values); // A console in a single file has only its own languages.
 }
 
-/** @param {any} question As the API shows it. @param {Words} say */
+/** @param {Schemas["Question"]} question @param {Words} say */
 function instruction(question, say) {
   const { max_choices: count, method, rules } = question;
   if (takesTotals(question)) return count === 1 ? say("one") : say("some", { count });
-  return say(formOf(question), { count, best: method === "star" ? STARS : (rules.max_score ?? 10) });
+  return say(formOf(question), { count, best: method === "star" ? STARS : Number(rules?.max_score ?? 10) });
 }
 
-/** @param {any} question @param {number[]} withdrawn Their options. @param {Words} say */
+/** @param {Schemas["Question"]} question @param {number[]} withdrawn Their options. @param {Words} say */
 function lines(question, withdrawn, say) {
   const { options, grades = [], write_ins: writeIns = 0 } = question;
   const box = html`<span class="box ${takesTotals(question) || grades.length ? "round" : ""}"></span>`;
@@ -48,12 +51,12 @@ function lines(question, withdrawn, say) {
 }
 
 /**
- * @param {any} election @param {Words} say
+ * @param {Schemas["ElectionView"]} election @param {Words} say
  * @param {boolean} hasClasses Whether members differ in weight or group, which the committee then notes on the paper.
  */
 export function ballotPaper(election, say, hasClasses) {
   const { language, title, organised_by: organisation, questions, notice } = election;
-  /** @param {any} question @param {number} at */
+  /** @param {Schemas["Question"]} question @param {number} at */
   const part = (question, at) => html`<section>
     <h2>${questions.length > 1 ? `${at + 1}. ` : ""}${asWritten(question.text)}</h2>
     ${fullText(question.full_text)}

@@ -10,9 +10,15 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { cellOf, formOf, marksOf, takesTotals, typedFor } from "./typing.mjs";
 
-/** @import { Answer, Batch, QuestionCount } from "../../lib/format/paper.mjs" */
+/**
+ * @import { Schemas } from "#api"
+ * @import { Answer, Batch, QuestionCount } from "../../lib/format/paper.mjs"
+ */
 
-/** Without the code file a member may have nothing but an id. @param {any} member @returns {string} */
+/**
+ * Without the code file a member may have nothing but an id.
+ * @param {Schemas["MemberView"]} member @returns {string}
+ */
 export const memberName = (member) => member.name || labelOf(member) || member.id;
 
 /** @param {any} question @param {number | string} mark @returns {string} */
@@ -31,7 +37,7 @@ export function ballotLine(question, answer) {
   return answer.flatMap(given).join(", ");
 }
 
-/** Whose ballots these are: a member's, or those of a weight and group. @param {any[]} voters */
+/** Whose ballots these are: a member's, or those of a weight and group. @param {Schemas["PaperVoterView"][]} voters */
 export function pileName(voters) {
   const [{ weight, group }] = voters;
   const who = voters.length === 1 ? memberName(voters[0]) : t("paper.members", { count: voters.length });
@@ -51,7 +57,10 @@ function rowsOf(question, count) {
   ];
 }
 
-/** @param {any[]} questions @param {Batch[]} batches @param {any[]} voters Those who are ticked off. */
+/**
+ * @param {any[]} questions @param {Batch[]} batches
+ * @param {Schemas["PaperVoterView"][]} voters Those who are ticked off.
+ */
 export function summary(questions, batches, voters) {
   const byId = new Map(voters.map((voter) => [voter.id, voter]));
   const columns = [{ label: t("paper.answer") }, { label: t("paper.ballots"), number: true }];
@@ -60,6 +69,6 @@ export function summary(questions, batches, voters) {
     ballotsIn(count) ? table({ caption: questions[at].text, columns, rows: rowsOf(questions[at], count) }) : nothing;
   /** @param {Batch} batch */
   const batchView = (batch) =>
-    html`<h2>${asWritten(pileName(batch.voters.map((id) => byId.get(id))))}</h2>${batch.questions.map(countTable)}`;
+    html`<h2>${asWritten(pileName(batch.voters.map((id) => /** @type {Schemas["PaperVoterView"]} */ (byId.get(id)))))}</h2>${batch.questions.map(countTable)}`;
   return batches.length ? batches.map(batchView) : html`<p>${t("paper.none")}</p>`;
 }

@@ -9,7 +9,9 @@ import { isAnswer } from "../../lib/format/paper.mjs";
 
 /**
  * @import { Answer, Batch, QuestionCount } from "../../lib/format/paper.mjs"
- * @typedef {{id: string, weight: number, units: number, group: string}} Voter
+ * @typedef {Member & {units: number}} Voter
+ * @typedef {{id: string, number: string | null, name: string | null, email: string | null, weight: number,
+ *   group: string}} Member Ticked off or not.
  * @typedef {{key: string, voters: Voter[]}} Pile Members whose ballots are entered together.
  * @typedef {object} Typed What was typed for one pile and one question.
  * @property {Record<string, string>} cells By `cellOf` a mark, "blank" or "spoilt": totals, or the next single ballot.

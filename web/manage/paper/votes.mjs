@@ -11,14 +11,19 @@ import { act } from "../codes/acts.mjs";
 import { named } from "../codes/names.mjs";
 import { inOrder } from "../roll-pages.mjs";
 
+/** @import { Schemas } from "#api" */
+
 /** One order covers at most so many. */
 const TICKS_AT_ONCE = 1000;
 
 export class PaperVotes {
-  /** @type {import("#api").Schemas["PaperView"]} */
+  /** @type {Schemas["PaperView"]} */
   state = { voters: [], entered: null, version: 0, changeable: false, needs_confirming: false };
 
-  /** @param {import("../desk.mjs").Desk} desk @param {any} election The one at hand, or a vote of its meeting. */
+  /**
+   * @param {import("../desk.mjs").Desk} desk
+   * @param {Schemas["ElectionView"]} election The one at hand, or a vote of its meeting.
+   */
   constructor(desk, election) {
     this.desk = desk;
     this.election = election;
@@ -30,7 +35,7 @@ export class PaperVotes {
     this.hasClasses = weightClassesOf(definition).length > 1;
   }
 
-  /** Those who are ticked off, with the names that a code file has. @returns {any[]} */
+  /** Those who are ticked off, with the names that a code file has. @returns {Schemas["PaperVoterView"][]} */
   get voters() {
     const { voters } = this.state;
     return [...(this.election.way === "code" ? named(voters, this.desk.codes.file) : voters)].sort(inOrder);

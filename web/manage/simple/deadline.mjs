@@ -32,7 +32,7 @@ export class Deadline {
   get fault() {
     if (this.#typed !== null && isSkipped(this.#typed)) return { field: "closes_at", text: t("dates.skipped") };
     const time = this.#typed === null ? this.desk.draft.closes_at : fromField(this.#typed);
-    return Date.parse(time) > Date.now() ? null : { field: "closes_at", text: t("simple.until.past") };
+    return Date.parse(time ?? "") > Date.now() ? null : { field: "closes_at", text: t("simple.until.past") };
   }
 
   view() {

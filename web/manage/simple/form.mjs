@@ -14,6 +14,8 @@ import { Deadline } from "./deadline.mjs";
 import { obstacleIn } from "./sending.mjs";
 import { election, isUntouched, motion, proposedTitle, startFrom, startingPointOf } from "./starting-points.mjs";
 
+/** @import { TypedQuestion } from "../methods.mjs" */
+
 const ICONS = {
   motion: "M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18zM8 12.500l2.800 2.800L16 9.500",
   people: "M12 11.500a4 4 0 1 0 0-8 4 4 0 0 0 0 8zM4.500 20.500c.600-4 3.500-6 7.500-6s6.900 2 7.500 6",
@@ -82,7 +84,7 @@ export class Screen {
       ...{ name: "title", label: t("about.title"), value: title, maxlength: 200, error: desk.errorAt("title") },
       onInput: (value) => desk.type({ title: value }),
     });
-    /** @param {string} key @param {() => object} make */
+    /** @param {string} key @param {() => TypedQuestion} make */
     const adding = (key, make) => {
       const add = () => {
         this.#change(() => questions.push(make()));
@@ -92,11 +94,11 @@ export class Screen {
     };
     const more = html`<div class="tools">${adding("simple.add.motion", motion)}${adding("simple.add.people", election)}</div>`;
     return html`${isSingle && title === proposedTitle(desk.draft) ? nothing : titleField}
-      ${questions.map((/** @type {any} */ question, /** @type {number} */ number) => this.#question(question, number))}
+      ${questions.map((question, number) => this.#question(question, number))}
       ${isSingle || questions.length >= MOST_QUESTIONS ? nothing : more}`;
   }
 
-  /** @param {any} question @param {number} number */
+  /** @param {TypedQuestion} question @param {number} number */
   #question(question, number) {
     const { desk } = this;
     const { questions } = desk.draft;

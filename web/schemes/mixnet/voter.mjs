@@ -25,7 +25,10 @@ const bytesOf = (id) => /** @type {Uint8Array} */ (unbase64url(id));
 export class Voter extends SignedInVoter {
   path = "mixnet/ballot";
 
-  /** Also checks both parts of the election's key, and adds them. @param {string} id @param {any} [shown] */
+  /**
+   * Also checks both parts of the election's key, and adds them.
+   * @param {string} id @param {import("#api").Schemas["ElectionView"]} [shown]
+   */
   async believe(id, shown) {
     const election = await super.believe(id, shown);
     const { definition, weight = 0, group } = election;

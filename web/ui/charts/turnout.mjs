@@ -1,3 +1,4 @@
+// @ts-check
 // Turnout over time.
 
 import { percent } from "../../lib/counting/outcome.mjs";
@@ -5,9 +6,11 @@ import { locale, t } from "../i18n.mjs";
 import { html, nothing } from "../vendor/lit-html.js";
 import { figure, perCent } from "./words.mjs";
 
+/** @typedef {{at: string, cast: number}} Point */
+
 /**
  * How the votes came in.
- * @param {{points: {at: string, cast: number}[], roll: number, onPaper?: number}} turnout `points` in order of their
+ * @param {{points: Point[], roll: number, onPaper?: number}} turnout `points` in order of their
  *   time. The curve leaves out those who voted `onPaper`.
  */
 export function turnoutView({ points, roll, onPaper = 0 }) {
@@ -17,23 +20,26 @@ export function turnoutView({ points, roll, onPaper = 0 }) {
   return html`<figure class="turnout"><figcaption>${sentence}${onPaper ? html`<br />${t("charts.paper.label")}: ${figure(onPaper)}` : nothing}</figcaption>${points.length > 1 ? curve(points, roll) : nothing}</figure>`;
 }
 
-/** Its full height is the whole roll. */
+/** Its full height is the whole roll. @param {Point[]} points @param {number} roll */
 function curve(points, roll) {
-  const [first, last] = [points[0], points.at(-1)].map(({ at }) => Date.parse(at));
+  const end = points[points.length - 1];
+  const [first, last] = [points[0], end].map(({ at }) => Date.parse(at));
+  /** @param {Point} point */
   const place = ({ at, cast }) => [
     (1000 * (Date.parse(at) - first)) / (last - first || 1),
-    100 - (100 * cast) / Math.max(1, roll, points.at(-1).cast),
+    100 - (100 * cast) / Math.max(1, roll, end.cast),
   ];
   // A step for each: votes are whole.
   const path = points
     .map(place)
     .map(([x, y], at) => (at ? `H${x} V${y}` : `M${x} ${y}`))
     .join(" ");
+  /** @param {Point} point */
   const when = ({ at }) => new Date(at).toLocaleString(locale(), { dateStyle: "medium", timeStyle: "short" });
   return html`
     <svg viewBox="0 0 1000 100" preserveAspectRatio="none" aria-hidden="true">
       <rect width="1000" height="100" class="track" /><path d="${path} V100 H0 Z" class="area" /><path d=${path} class="line" />
     </svg>
-    <p class="axis"><span>${when(points[0])}</span><span>${when(points.at(-1))}</span></p>
+    <p class="axis"><span>${when(points[0])}</span><span>${when(end)}</span></p>
   `;
 }

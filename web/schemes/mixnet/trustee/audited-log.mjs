@@ -15,6 +15,7 @@ import { ExportError, ExportReader } from "../../../lib/format/export.mjs";
 import { unpack } from "../../../lib/format/msgpack.mjs";
 
 /**
+ * @import { ExportRecord } from "../../../lib/format/export.mjs"
  * @import { Level } from "../../../lib/audit/life-cycle.mjs"
  * @import { Account } from "../../../lib/client/account.mjs"
  * @import { Log } from "../../../lib/client/log.mjs"
@@ -97,10 +98,10 @@ export class AuditedLog {
     this.#unproven = null;
   }
 
-  /** @param {any[]} batch */
+  /** @param {ExportRecord[]} batch */
   async #audit(batch) {
     const { state } = this;
-    const entries = batch.filter(({ type }) => type === "entry");
+    const entries = batch.filter((record) => record.type === "entry");
     state.reading = new Map(entries.map((entry, offset) => [state.tree.size + offset + 1, entry.public]));
     await readRecords(batch, state, this.#chain).catch((error) => {
       state.fault = error.message; // An entry was only half applied, so nothing can follow it.
@@ -109,7 +110,7 @@ export class AuditedLog {
     // The last checkpoint covers all earlier ones, and is verified when the download has ended.
     state.waiting = state.waiting.filter(({ job }) => job[0] !== "note");
     await state.settle(runHere);
-    this.#unproven = batch.findLast(({ type }) => type === "checkpoint")?.note ?? this.#unproven;
+    this.#unproven = batch.findLast((record) => record.type === "checkpoint")?.note ?? this.#unproven;
     state.forgetOthers();
   }
 
@@ -133,11 +134,11 @@ export class AuditedLog {
         /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader(),
         new ExportReader(before),
       ];
-      let [batch, bytes] = [/** @type {any[]} */ ([]), 0];
+      let [batch, bytes] = [/** @type {ExportRecord[]} */ ([]), 0];
       for (let read = await watched(body.read()); !read.done; read = await watched(body.read())) {
         for (const record of reader.read(read.value)) {
           batch.push(copied(record));
-          bytes += (record.header?.length ?? 0) + (record.public?.length ?? 0);
+          if (record.type === "entry") bytes += record.header.length + record.public.length;
           if (record.type !== "checkpoint" || bytes < this.#batchBytes) continue;
           yield { batch, last };
           [batch, bytes] = [[], 0];
@@ -154,6 +155,9 @@ export class AuditedLog {
   }
 }
 
-/** Whatever the audit keeps of a view would keep the whole piece of the download in memory. @param {any} record */
+/**
+ * Whatever the audit keeps of a view would keep the whole piece of the download in memory.
+ * @param {ExportRecord} record
+ */
 const copied = (record) =>
   record.type === "entry" ? { ...record, header: record.header.slice(), public: record.public.slice() } : record;
