@@ -36,6 +36,12 @@ def test_other_elections_keep_the_rules_but_are_not_counted(finding, is_always_f
     assert other["elections"] == []
 
 
+@pytest.mark.parametrize("name", ["a registrar's key has the ROCA fingerprint", "a trustee's primes are neighbours"])
+def test_only_the_keys_of_that_election_are_tested(name, tmp_path):
+    both = reports(ATTACKS[name].make(election_log()), tmp_path, ELECTION, ANOTHER)
+    assert ["WeakKey" in {found["name"] for found in report["findings"]} for report in both] == [True, False]
+
+
 def test_a_meeting_is_checked_with_its_votes(tmp_path):
     whole, own = reports(meeting_log().records(), tmp_path, b"", MEETING)
     assert own == whole and own["elections"][0]["recounted"]

@@ -30,6 +30,7 @@
  * @property {true} [attested]
  * @property {true} [paper]
  * @property {number} [counts_us] The count waits until then; with 0, until an organiser starts it.
+ * @property {number} [claimsS] How long after the close voters may claim that they cast nothing, if the scheme has claims.
  * @property {string} [first_round]
  * @property {"code" | "both"} [way]
  * @property {string} [organiser_key]

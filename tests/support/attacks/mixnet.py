@@ -408,6 +408,9 @@ MIXNET_ATTACKS = {
     "a mix-net is cancelled without a restore": played(
         "CancelledAfterClose", lambda: forced(counting(), "MixCancelled"), "MixCancelled"
     ),
+    "the close of a mix-net gives time for claims": mixed(
+        "ClaimsEndDiffers", edit("ElectionClosed", claims_until_us=5), "ElectionClosed"
+    ),
     "a count starts before the close": mixed("MixStartedTooEarly", without("ElectionClosed"), MIXING),
     "a count starts with other ballots": mixed("InputDiffers", forge(MIXING, "input"), MIXING),
     "a count starts with a ballot in another class": mixed("InputDiffers", edit(MIXING, sizes=[2, 2]), MIXING),

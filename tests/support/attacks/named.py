@@ -148,6 +148,9 @@ NAMED_ATTACKS = {
     "a named ballot has a weight that the definition lacks": Attack("WrongClass", without_class, CAST),
     "a named ballot is cast without the voter's code": with_codes("RequestSignature", unsigned),
     "another named ballot is recorded than was signed": with_codes("RequestSignature", forge(CAST, "digest")),
+    "the close of a named vote gives time for claims": named(
+        "ClaimsEndDiffers", edit("ElectionClosed", claims_until_us=5)
+    ),
     "named ballots are published before the close": named(
         "PublishedWrongly", insert(CAST, again(PUBLISHED, 0)), PUBLISHED
     ),

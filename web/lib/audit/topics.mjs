@@ -41,7 +41,8 @@ import { LIFE_CYCLE } from "./events.mjs";
  */
 
 // The first rule that an event breaks names the finding, so both verifiers must keep to the same order. The topics of
-// the election's ballot scheme stand between these two lists.
+// the election's ballot scheme stand between these two lists. tests/web/test_rule_book.py compares the order for each
+// event with Python's.
 
 export const BEFORE_SCHEME = [
   // The cluster and its people
@@ -53,12 +54,12 @@ export const BEFORE_SCHEME = [
   ROLL,
   OPENING,
   TRUSTEES,
+  CLOSING,
   CORRECTIONS,
   WITHDRAWALS,
-  CLOSING,
-  GIVING_UP,
   COUNT,
   COUNT_GATE,
+  GIVING_UP,
   ERASING,
 ];
 

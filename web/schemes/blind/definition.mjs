@@ -15,7 +15,6 @@ import { checkWeightClasses, MAX_WEIGHT_CLASSES } from "../../lib/definitions/we
  * @property {{weight: number, group?: string, n: string}[]} registrars
  * @property {true} [numbered]
  * @property {number} padLen
- * @property {number} [claimsS]
  * @property {{interval_us: number, ballots: number}} [epochs]
  * @typedef {Omit<Definition, "trustees"> & BlindFields} BlindDefinition
  */

@@ -6,6 +6,7 @@ import { sha256 } from "../../cryptography/sha256.mjs";
 import { equal, u32 } from "../../format/bytes.mjs";
 import { frame } from "../../format/frame.mjs";
 import { ensure } from "../book.mjs";
+import { theCountMayStart } from "./count-gate.mjs";
 import { ensureNodeSigned, isMajority } from "./nodes.mjs";
 import { definitionIn } from "./opening.mjs";
 
@@ -50,7 +51,7 @@ export function countAttested({ index, event, election }) {
 /** @type {Topic} */
 export const ATTESTATION = {
   ElectionOpened: { rules: [theNodesWillAttest] },
-  CountAttested: { rules: [eachNodeAttestsOneCount], changes: [countAttested] },
+  CountAttested: { rules: [theCountMayStart, eachNodeAttestsOneCount], changes: [countAttested] },
   TallyPublished: { rules: [theResultIsWhatAMajorityFound] },
   TallyAttested: {
     rules: [onlyEarlierElectionsAreAttestedAfterwards, eachNodeAttestsOneCount],

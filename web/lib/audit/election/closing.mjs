@@ -2,6 +2,7 @@
 // How voting ends: with the close, or with a cancellation.
 
 import { ensure } from "../book.mjs";
+import { definitionOf } from "../tables.mjs";
 
 /** @import { Step, Topic } from "../book.mjs" */
 
@@ -17,6 +18,14 @@ function theCloseCountsTheCasts({ event, election: { casts } }) {
 }
 
 /** @param {Step<"ElectionClosed">} step */
+function claimsEndAsTheDefinitionSays({ timeUs, event, election }) {
+  const { claimsS } = definitionOf(election);
+  const untilUs = claimsS === undefined ? -1n : timeUs + BigInt(claimsS) * 1_000_000n;
+  const isRight = BigInt(event.claims_until_us ?? -1) === untilUs;
+  ensure(isRight, "ballots", "ClaimsEndDiffers", `by the definition it is ${untilUs < 0n ? 0 : untilUs}`);
+}
+
+/** @param {Step<"ElectionClosed">} step */
 function electionClosed({ election }) {
   election.status = "closed";
 }
@@ -28,6 +37,9 @@ function electionCancelled({ election }) {
 
 /** @type {Topic} */
 export const CLOSING = {
-  ElectionClosed: { rules: [onlyTheOrganiserClosesEarly, theCloseCountsTheCasts], changes: [electionClosed] },
+  ElectionClosed: {
+    rules: [onlyTheOrganiserClosesEarly, theCloseCountsTheCasts, claimsEndAsTheDefinitionSays],
+    changes: [electionClosed],
+  },
   ElectionCancelled: { changes: [electionCancelled] },
 };

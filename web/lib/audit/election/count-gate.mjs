@@ -45,6 +45,5 @@ export const COUNT_GATE = {
   CountAllowed: { rules: [theTimeOrAnOrganiserEndsTheWait], changes: [countAllowed, waited] },
   PaperBallotsEntered: { changes: [waited] },
   PaperBallotsConfirmed: { changes: [waited] },
-  CountAttested: { rules: [theCountMayStart] },
   TallyPublished: { rules: [theCountMayStart] },
 };

@@ -44,14 +44,6 @@ function aCastCommitsToABallot({ digest }) {
   ensure(digest.length, "ballots", "CastNotCommitted", "it commits to no ballot");
 }
 
-/** @param {Step<"ElectionClosed">} step */
-function claimsEndAsTheDefinitionSays({ timeUs, event, election }) {
-  const { claimsS } = definitionOf(election);
-  const untilUs = claimsS === undefined ? -1n : timeUs + BigInt(claimsS) * 1_000_000n;
-  const isRight = BigInt(event.claims_until_us ?? -1) === untilUs;
-  ensure(isRight, "ballots", "ClaimsEndDiffers", `by the definition it is ${untilUs < 0n ? 0 : untilUs}`);
-}
-
 /** @param {Step<"CredentialUnused">} step */
 function anUnusedCredentialIsClaimedOnceAndInTime({ timeUs, event, election }) {
   const { credentials, board } = rowsOf(election);
@@ -164,7 +156,7 @@ export const CASTING = {
     changes: [ballotCast],
     checks: [noMoreCredentialsAreUsedThanIssued],
   },
-  ElectionClosed: { rules: [claimsEndAsTheDefinitionSays], changes: [claimsBegin] },
+  ElectionClosed: { changes: [claimsBegin] },
   CredentialUnused: {
     rules: [anUnusedCredentialIsClaimedOnceAndInTime, aClaimIsSignedByRegistrarAndBallotKey],
     changes: [credentialUnused],
