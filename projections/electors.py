@@ -60,7 +60,9 @@ left join lateral (select true as held, online from participation where eid = el
 _ELECTORS = f"""
 select elector.*,
        elector.holder is null and exists (select {_WAITING} and voter = elector.voter and holder is not null
-                                          union all select {_USED} and voter = elector.voter)
+                                          union all select {_USED} and voter = elector.voter),
+       nullif((select voter from code_keys where election = elections.meeting and key = elector.key),
+              coalesce(elector.holder, elector.voter))
 from elections cross join lateral ({OF_LOGIN}) as elector
 where elections.election = %(election)b order by voter, holder nulls last"""
 
@@ -83,6 +85,7 @@ class Elector:
     on_paper: bool = False
     guest: bool = False
     is_represented: bool = False
+    listed_as: bytes | None = None  # Who got `key` last on the meeting's list, if that is another id than in its vote.
 
 
 async def electors(connection: Connection, election: bytes, user: bytes) -> list[Elector]:

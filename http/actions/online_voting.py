@@ -11,9 +11,7 @@ from ...ledger.format import receipt as receipts
 from ...ledger.format.base64url import b64
 from ...ledger.rpc import size_of
 from ...mail.letter import preferred_language
-from ...projections import code_keys
 from ...projections.electors import Elector
-from ...voting.codes import login_of_key
 from ...voting.commands import Command
 from ...voting.cryptography.ed25519 import SIGNATURE_BYTES
 from ..plumbing.parse import B64, Input, Text, doc
@@ -39,13 +37,19 @@ class VoterBody(Input, frozen=True, kw_only=True):
     signature: B64 | None = None
 
 
-class Voting(NamedTuple):
-    """`signature` and `meeting` are as a `VoteRequest` of the rule book has them, and so is `elector.holder`."""
+class VoteAuthority(NamedTuple):
+    """By what right the user votes: the last fields of every `VoteCommand`."""
 
+    signature: bytes | None
+    holder: bytes | None
+    meeting: bytes | None
+    listed_as: bytes | None
+
+
+class Voting(NamedTuple):
     opened: OpenedElection
     elector: Elector
-    signature: bytes | None
-    meeting: bytes | None
+    authority: VoteAuthority
 
 
 @asynccontextmanager
@@ -66,13 +70,11 @@ async def voting(
             raise Refused("ProxyGiven", "you have given a proxy: take it back to vote yourself")
         if (elector.key or signed) and len(signed) != SIGNATURE_BYTES:
             raise Refused("CodeNeeded", "the request is not signed with the voter's code")
-        if not by_code and meeting:
-            await _require_code_in_force(services, election, elector)
         async with services.mutex.hold(f"credential:{b64(opened.eid)}:{b64(elector.voter)}"):
             if not elector.holder and (language := preferred_language(req.get_header("Accept-Language") or "")):
                 await services.languages.keep(election, elector.voter, language)
-            proxy_list = bytes.fromhex(meeting.id) if elector.holder and meeting else None
-            yield Voting(opened, elector, signed or None, proxy_list)
+            meeting_id = bytes.fromhex(meeting.id) if meeting and (elector.holder or elector.key) else None
+            yield Voting(opened, elector, VoteAuthority(signed or None, elector.holder, meeting_id, elector.listed_as))
 
 
 class CastReceipt(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -98,9 +100,3 @@ async def _is_login(services: Services, bearer: Bearer, election: bytes, refresh
         return await services.refresh_tokens.is_login(bearer.user, refresh_token)
     owner = await link_owner(services, election, refresh_token)
     return owner is not None and owner.user == bearer.user
-
-
-async def _require_code_in_force(services: Services, vote: bytes, elector: Elector) -> None:
-    """A vote's roll keeps a key that was replaced on its meeting's list. A login by that code has ended with it."""
-    if elector.key and not await services.peek(code_keys.is_in_force, login_of_key(elector.key), vote):
-        raise Refused("CodeEnded", "this code has ended on the meeting's list: a new one counts from the next vote")

@@ -216,6 +216,8 @@ async def test_with_the_way_both_the_mailbox_does_not_revive_a_code_that_ended_o
     assert await refusal(ask(vote, 1)) == "CodeEnded"
     await vote.act(orders.CANCELLING, "/cancel", {})
     await following.open()
+    await town.organiser.change_roll(listed.id, change=[{"id": b64(member), "name": "Corrected", "number": "7"}])
+    assert b64(member) not in [voter["id"] for voter in (await listed.ask("GET", "/roll"))["voters"]]
     await ask(following, 2)
 
 

@@ -7,6 +7,7 @@ from typing import Annotated, ClassVar, TypeVar
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
+from msgspec.structs import astuple
 
 from ...ledger.format.entry import Entry, EntryError
 from ...ledger.format.frame import frame_hash
@@ -45,6 +46,7 @@ class Command(msgspec.Struct, frozen=True, forbid_unknown_fields=True, tag=True,
 
     known_by_content: ClassVar[bool] = False
     leaders_duty: ClassVar[bool] = False
+    omits_empty_last_field: ClassVar[bool] = False  # During an upgrade, the leader may not know that field yet.
 
     @property
     def changes_no_row(self) -> bool:
@@ -57,6 +59,8 @@ class Command(msgspec.Struct, frozen=True, forbid_unknown_fields=True, tag=True,
 
 
 def encode_command(command: Command) -> bytes:
+    if command.omits_empty_last_field and (values := astuple(command))[-1] is None:
+        return _encoder.encode((type(command).__name__, *values[:-1]))
     return _encoder.encode(command)
 
 

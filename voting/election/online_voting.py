@@ -1,20 +1,46 @@
 """What holds whenever a signed-in voter votes, in every ballot scheme. A scheme's own topic calls these functions."""
 
+from typing import Any
+
+from msgspec import UNSET
+
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import LIFE_CYCLE
 from ..state import Place, Plus, View, put
-from .book import Changes, Violation, election_of
-from .participation import VoteRequest, require_first_vote
+from .book import Changes, Denied, Violation, definition_of, election_of
+from .participation import VoteCommand, VoteRequest, require_first_vote
 from .proxies import holder_rows, proxy_used, require_proxy_in_force
-from .roll import weight_of
-from .voting_codes import require_code_signature
+from .roll import has_key, weight_of
+from .voting_codes import require_code_signature, signers_key
 
 
 def request_rows(request: VoteRequest) -> list[Place]:
     """The rows that `require_right_to_vote` reads."""
     voter = request.voter
     return [t.Voter.place(request.election, voter), t.Participation.place(request.eid, voter), *holder_rows(request)]
+
+
+def list_rows(cmd: VoteCommand) -> list[Place]:
+    """The rows that `admit_request` reads besides the `request_rows`."""
+    return [t.Voter.place(cmd.meeting, _listed_signer(cmd))] if cmd.meeting else []
+
+
+def _listed_signer(cmd: VoteCommand) -> bytes:
+    return cmd.listed_as or cmd.holder or cmd.voter
+
+
+def admit_request(view: View, cmd: VoteCommand) -> dict[str, Any]:
+    """Returns the fields of the event's `VoteRequest`. Refuses a code that has ended on the meeting's list, whose key
+    the vote's roll still has. That is no rule and no objection, because honest logs of earlier versions may break it.
+    """
+    vote = election_of(view, cmd.election)
+    if vote.meeting and vote.meeting == cmd.meeting and vote.definition:
+        key = signers_key(view, cmd, definition_of(vote.definition))
+        if key and not has_key(view, vote.meeting, _listed_signer(cmd), key):
+            raise Denied("CodeEnded", "this code has ended on the meeting's list: a new one counts from the next vote")
+    proxy = {"holder": cmd.holder, "meeting": cmd.meeting or UNSET} if cmd.holder else {}
+    return {"election": cmd.election, "eid": cmd.eid, "voter": cmd.voter, "signature": cmd.signature or UNSET, **proxy}
 
 
 def require_right_to_vote(view: View, event: VoteRequest, message: bytes, now_us: int) -> None:

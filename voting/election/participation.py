@@ -34,7 +34,13 @@ class VoteRequest(Protocol):
 
     @property
     def meeting(self) -> bytes | UnsetType | None:
-        """In a meeting's vote, the list on which that proxy stands."""
+        """In a meeting's vote, the list on which that proxy stands. A command also names it for a voting code."""
+
+
+class VoteCommand(VoteRequest, Protocol):
+    @property
+    def listed_as(self) -> bytes | None:
+        """Who has that code on the meeting's list, if a correction has given them another id since the vote opened."""
 
 
 def has_voted(view: View, eid: bytes, voter: bytes) -> bool:

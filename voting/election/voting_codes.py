@@ -24,6 +24,7 @@ from .book import (
     election_of,
     happens,
     organised_by,
+    require_draft_version,
     rule,
 )
 from .messages import Command, Count, Hash, Id, OrderBytes, OrderedEvent
@@ -46,6 +47,7 @@ class GiveCodes(Command, frozen=True):
     order: OrderBytes | None = None
     meeting_key: Hash | None = None
     key_holders: list[Id] | None = None  # See `require_free_keys`.
+    draft_version: int | None = None  # Of the draft that has `meeting_key`.
 
 
 class CodesGiven(OrderedEvent, frozen=True, kw_only=True):
@@ -92,6 +94,7 @@ def give_codes(view: View, cmd: GiveCodes, now_us: int) -> Decided:
     election, before = organised_by(view, cmd.election, cmd.organiser), _keys_before(view, cmd)
     if before == [key for _, key in cmd.keys]:
         return Known(election.at)
+    require_draft_version(election, cmd.draft_version)
     require_free_keys(view, cmd.election, cmd.keys, cmd.key_holders)
     event = CodesGiven(
         command=cmd.command,
@@ -159,11 +162,17 @@ def guest_keys(definition: Definition) -> dict[bytes, bytes]:
     return definition.meeting.guest_keys if definition.meeting else {}
 
 
+def signers_key(view: View, request: VoteRequest, definition: Definition) -> bytes:
+    """The key of whoever asks, or an empty one. A holder signs for a proxy."""
+    signer = request.holder or request.voter
+    voter = view.get(t.Voter, request.election, signer)
+    return guest_keys(definition).get(signer, voter.key if voter else b"")
+
+
 def require_code_signature(view: View, event: VoteRequest, message: bytes) -> None:
-    """With the ways `code` and `both`, a voter without a key cannot vote at all. A holder signs for a proxy."""
-    signer, definition = event.holder or event.voter, definition_of(election_of(view, event.election).definition)
-    voter = view.get(t.Voter, event.election, signer)
-    key = guest_keys(definition).get(signer, voter.key if voter else b"")
+    """With the ways `code` and `both`, a voter without a key cannot vote at all."""
+    definition = definition_of(election_of(view, event.election).definition)
+    key = signers_key(view, event, definition)
     if not key and definition.way is UNSET:
         return
     if not event.signature:

@@ -34,10 +34,10 @@ async def issue_credential(
 ) -> tuple[IssuedView, bool]:
     """The signature, and whether it is new."""
     blinded = bytes(body.blinded)
-    async with voting(services, req, user, election, body) as (opened, elector, signature, meeting):
+    async with voting(services, req, user, election, body) as (opened, elector, authority):
         signer = await blind_election(opened).signer(services, Franchise(elector.weight, elector.group))
         await take_turn()  # It takes 3 ms. A thread would not help, because it holds the interpreter's lock.
-        request = blinded, signer.sign(blinded), signature, elector.holder, meeting
+        request = blinded, signer.sign(blinded), *authority
         issued = await services.record(IssueCredential(opened.election, opened.eid, elector.voter, *request))
     # The leader sees the entry and mails a note to the voter. We answer with the signature from the log, not with
     # our own: a signature that is not recorded never leaves the node.

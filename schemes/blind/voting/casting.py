@@ -28,6 +28,8 @@ from ....voting.election.book import (
 from ....voting.election.closing import ElectionClosed
 from ....voting.election.messages import Command, Ed25519, Hash, Id, Rsa2048, Rsa3072
 from ....voting.election.online_voting import (
+    admit_request,
+    list_rows,
     request_rows,
     require_before_closing_time,
     require_right_to_vote,
@@ -55,6 +57,9 @@ class IssueCredential(Command, frozen=True):
     signature: bytes | None = None
     holder: bytes | None = None
     meeting: bytes | None = None
+    listed_as: bytes | None = None
+
+    omits_empty_last_field = True
 
 
 class CredentialIssued(BlindEvent, frozen=True, kw_only=True):
@@ -92,13 +97,12 @@ class BallotCast(BlindEvent, frozen=True, kw_only=True):
 # -- issuing a credential
 
 
-@decision(request_rows)
+@decision(request_rows, list_rows)
 def issue(view: View, cmd: IssueCredential, now_us: int) -> Decided:
     known = view.get(t.Participation, cmd.eid, cmd.voter)
     if known and known.blinded == sha256(cmd.blinded).digest():
         return Known(known.issued_at)
-    optional = {name: getattr(cmd, name) or UNSET for name in ("signature", "holder", "meeting")}
-    return happens(CredentialIssued(**asdict(cmd) | optional))
+    return happens(CredentialIssued(**admit_request(view, cmd), blinded=cmd.blinded, blind_sig=cmd.blind_sig))
 
 
 @rule(request_rows)

@@ -23,6 +23,6 @@ async def cast_ballot(
     services: Services, req: Request, user: bytes, election: bytes, body: MixBallotBody
 ) -> tuple[CastReceipt, bool]:
     """The receipt, and whether the ballot is new. The rule book checks the ballot."""
-    async with voting(services, req, user, election, body) as (opened, elector, signature, meeting):
-        request = elector.voter, body.weight_class, bytes(body.ballot), signature, elector.holder, meeting
+    async with voting(services, req, user, election, body) as (opened, elector, authority):
+        request = elector.voter, body.weight_class, bytes(body.ballot), *authority
         return await record_cast(services, opened.eid, CastMixBallot(election, opened.eid, *request))

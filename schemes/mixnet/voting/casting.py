@@ -4,14 +4,19 @@ from functools import lru_cache
 from hashlib import sha256
 
 from msgspec import UNSET, UnsetType
-from msgspec.structs import asdict
 
 from ....ledger.decision import Known
 from ....ledger.format.entry import Entry
 from ....voting import tables as t
 from ....voting.election.book import Changes, Decided, change, decision, election_of, happens, rule
 from ....voting.election.messages import Command, Ed25519, Hash, Id
-from ....voting.election.online_voting import request_rows, require_right_to_vote, voted_online
+from ....voting.election.online_voting import (
+    admit_request,
+    list_rows,
+    request_rows,
+    require_right_to_vote,
+    voted_online,
+)
 from ....voting.election.roll import franchise_of
 from ....voting.state import Place, Plus, View, put
 from . import tables as own
@@ -32,6 +37,7 @@ class CastMixBallot(Command, frozen=True):
     signature: bytes | None = None
     holder: bytes | None = None
     meeting: bytes | None = None
+    listed_as: bytes | None = None
 
 
 class MixBallotCast(MixnetEvent, frozen=True, kw_only=True):
@@ -61,13 +67,13 @@ def _cast_rows(cast: CastMixBallot | MixBallotCast) -> list[Place]:
     return [*request_rows(cast), *count_rows(cast.election)]
 
 
-@decision(_cast_rows)
+@decision(_cast_rows, list_rows)
 def cast_ballot(view: View, cmd: CastMixBallot, now_us: int) -> Decided:
     known = view.get(t.Participation, cmd.eid, cmd.voter)
     if known and known.blinded == sha256(cmd.ballot).digest():
         return Known(known.issued_at)
-    optional = {name: getattr(cmd, name) or UNSET for name in ("signature", "holder", "meeting")}
-    return happens(MixBallotCast(**asdict(cmd) | optional, input=_input_after(view, cmd)))
+    request, after = admit_request(view, cmd), _input_after(view, cmd)
+    return happens(MixBallotCast(**request, weight_class=cmd.weight_class, ballot=cmd.ballot, input=after))
 
 
 @rule(_cast_rows)

@@ -22,6 +22,6 @@ async def cast_ballot(
     services: Services, req: Request, user: bytes, election: bytes, body: NamedBallotBody
 ) -> tuple[CastReceipt, bool]:
     """The receipt, and whether the ballot is new. The leader checks the ballot."""
-    async with voting(services, req, user, election, body) as (opened, elector, signature, meeting):
-        request = elector.voter, bytes(body.ballot), signature, elector.holder, meeting
+    async with voting(services, req, user, election, body) as (opened, elector, authority):
+        request = elector.voter, bytes(body.ballot), *authority
         return await record_cast(services, opened.eid, CastNamedBallot(election, opened.eid, *request))

@@ -23,7 +23,13 @@ from ....voting.election.book import (
     rule,
 )
 from ....voting.election.messages import Command, Ed25519, Event, Hash, Id
-from ....voting.election.online_voting import request_rows, require_right_to_vote, voted_online
+from ....voting.election.online_voting import (
+    admit_request,
+    list_rows,
+    request_rows,
+    require_right_to_vote,
+    voted_online,
+)
 from ....voting.election.roll import franchise_of
 from ....voting.franchise import Franchise
 from ....voting.state import View
@@ -38,6 +44,7 @@ class CastNamedBallot(Command, frozen=True):
     signature: bytes | None = None
     holder: bytes | None = None
     meeting: bytes | None = None
+    listed_as: bytes | None = None
 
 
 class NamedBallotCast(Event, frozen=True, kw_only=True):
@@ -54,13 +61,12 @@ class NamedBallotCast(Event, frozen=True, kw_only=True):
     meeting: Id | UnsetType = UNSET
 
 
-@decision(request_rows)
+@decision(request_rows, list_rows)
 def cast_ballot(view: View, cmd: CastNamedBallot, now_us: int) -> Decided:
     digest, known = sha256(cmd.ballot).digest(), view.get(t.Participation, cmd.eid, cmd.voter)
     if known and known.blinded == digest:
         return Known(known.issued_at)
-    optional = {name: getattr(cmd, name) or UNSET for name in ("signature", "holder", "meeting")}
-    event = NamedBallotCast(election=cmd.election, eid=cmd.eid, voter=cmd.voter, digest=digest, **optional)
+    event = NamedBallotCast(**admit_request(view, cmd), digest=digest)
     enforce(view, event, now_us)  # Only an open election has questions to compare the ballot with.
     try:
         answers_in(definition_of(election_of(view, cmd.election).definition), cmd.ballot)
