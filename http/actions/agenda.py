@@ -10,6 +10,7 @@ from ...projections.agenda import agenda_at
 from ...projections.meetings import MeetingRow
 from ...voting import commands as c
 from ...voting.agenda import MAX_AGENDA_BYTES, MAX_ITEMS, Agenda, AgendaItem
+from ...voting.election.agenda import AgendaPart
 from ...voting.life_cycle import DRAFT
 from ..plumbing.problems import Refused
 from ..services import Services
@@ -19,7 +20,11 @@ from .texts import tidy_line, tidy_text
 
 
 async def change_agenda(
-    services: Services, user: bytes, election: bytes, change: Callable[[Agenda, MeetingRow], Agenda]
+    services: Services,
+    user: bytes,
+    election: bytes,
+    change: Callable[[Agenda, MeetingRow], Agenda],
+    part: AgendaPart = "record",
 ) -> Agenda:
     """Applies the change to the newest agenda, and again if somebody else was quicker. Raises Refused."""
     await services.ask(own_meeting, election, user)
@@ -36,7 +41,7 @@ async def change_agenda(
             raise Refused(
                 "AgendaFull", f"an agenda has at most {MAX_ITEMS} items, and {MAX_AGENDA_BYTES} bytes of text"
             )
-        await services.record(c.WriteAgenda(secrets.token_bytes(16), election, user, encoded, meeting.written_at))
+        await services.record(c.WriteAgenda(secrets.token_bytes(16), election, user, encoded, meeting.written_at, part))
         return after
 
     return await on_newest_draft(services, attempt)
@@ -59,20 +64,18 @@ async def save_item(
         raise Refused("BadDefinition", "the title is empty")
 
     def change(agenda: Agenda, meeting: MeetingRow) -> Agenda:
-        _require_not_ended(meeting)
         before = (agenda.item(item) or AgendaItem(item)) if is_new else _item_without_vote(agenda, item)
         return agenda.with_item(replace(before, title=title, text=text))
 
-    await change_agenda(services, user, election, change)
+    await change_agenda(services, user, election, change, "items")
 
 
 async def drop_item(services: Services, user: bytes, election: bytes, item: bytes) -> None:
     def change(agenda: Agenda, meeting: MeetingRow) -> Agenda:
-        _require_not_ended(meeting)
         dropped = agenda.item(item) and _item_without_vote(agenda, item)
         return replace(agenda, items=tuple(other for other in agenda.items if other is not dropped))
 
-    await change_agenda(services, user, election, change)
+    await change_agenda(services, user, election, change, "items")
 
 
 async def write_notes(
@@ -96,16 +99,11 @@ async def show_for_debate(services: Services, user: bytes, election: bytes, item
     waiting = await services.ask(meetings.votes, election, DRAFT)
 
     def change(agenda: Agenda, meeting: MeetingRow) -> Agenda:
-        _require_not_ended(meeting)
-        if not meeting.began_us:
-            raise Refused("MeetingNotBegun", "the chair has not begun the meeting yet")
-        if meeting.vote_status == "open":
-            raise Refused("VoteRunning", "a vote of this meeting is open: close it first")
         if item and _item(agenda, item).is_vote and item not in waiting:
             raise Refused("UnknownItem", "this vote was held or dropped")
         return replace(agenda, debated=item or b"", last_vote=(meeting.vote or b"") if item else b"")
 
-    await change_agenda(services, user, election, change)
+    await change_agenda(services, user, election, change, "debate")
 
 
 async def put_next(services: Services, user: bytes, election: bytes, named: list[bytes], version: int | None) -> None:
@@ -122,11 +120,6 @@ async def put_next(services: Services, user: bytes, election: bytes, named: list
     if meeting.written_at:
         held = {vote.election for vote in votes if vote.eid}
         await change_agenda(services, user, election, lambda agenda, _: agenda.with_next(named, held))
-
-
-def _require_not_ended(meeting: MeetingRow) -> None:
-    if meeting.is_over:
-        raise Refused("MeetingEnded", "the meeting has ended")
 
 
 def _item(agenda: Agenda, name: bytes) -> AgendaItem:

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 import msgspec
 from falcon.asgi import Request
 
+from ...ledger.client import Answer
 from ...ledger.format.entry import decode_map
 from ...ledger.turns import in_turns
 from ...projections import code_keys, queries
@@ -14,6 +15,7 @@ from ...voting.cryptography.ed25519 import is_sound
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election
+from .amending import under_current_draft
 
 
 class CodesAnswer(msgspec.Struct, frozen=True):
@@ -31,6 +33,8 @@ async def check_keys(services: Services, user: bytes, election: bytes, keys: Seq
         return
     if not all(is_sound(key) for _, key in keys):
         raise Refused("BadKey", "this is not the Ed25519 key of a code")
+    # The leader has no table of keys across elections. But a stranger can copy a key only once it is committed.
+    await services.position.ask_majority()
     given = set(keys)
     held = await services.ask(code_keys.holders, await in_turns(lambda pair: login_of_key(pair[1]), keys))
     if any(name == election and (voter, key) not in given for name, voter, key in held):
@@ -53,11 +57,17 @@ async def give_codes(
     """`keys` has (voter, key). Raises Refused."""
     row = await services.ask(own_election, election, user)
     await check_keys(services, user, election, keys)
-    key = (await services.ask(services.draft, row)).organiser_key if row.is_meeting else ""
-    signed = order, bytes.fromhex(key) if key else None
     holders = await services.ask(code_keys.last_holders, election, [key for _, key in keys])
-    command = c.GiveCodes(derive_id(req, user), election, user, keys, row.eid or b"", *signed, holders)
-    said = decode_map((await services.record(command)).public)
-    if said.get("command") != command.command:
+    command = derive_id(req, user)
+
+    async def attempt(row: queries.ElectionRow) -> Answer:
+        key = (await services.ask(services.draft, row)).organiser_key if row.is_meeting else ""
+        signed = order, bytes.fromhex(key) if key else None
+        version = row.draft_changes if row.is_meeting else None
+        given = c.GiveCodes(command, election, user, keys, row.eid or b"", *signed, holders, version)
+        return await services.record(given)
+
+    said = decode_map((await under_current_draft(services, row, attempt)).public)
+    if said.get("command") != command:
         return CodesAnswer(0, 0)
     return CodesAnswer(len(said["keys"]) - said["replaced"], said["replaced"])

@@ -7,6 +7,7 @@ from ballot.voting import commands as c
 from ballot.voting.codes import organiser_key
 from ballot.voting.election.roll import roll_version
 from tests.world.life import Ledger, Life, accepted, refused
+from tests.world.meeting import Vote
 from tests.world.mixnet import MixVote
 
 LIFE = Life(trustees=2)
@@ -70,3 +71,31 @@ def test_nor_is_a_key_of_the_mix_net_whose_shares_are_accepted():
     vote = MixVote(Ledger()).open().vote().close().begin().advance([0, 1, 2], [0, 1])
     assert "shares" in refused(vote.log, c.LoseMixKey(vote.election, vote.user(1), 1, "Ada"), "TooLate")
     accepted(vote.log, c.LoseMixKey(vote.election, vote.user(2), 2, "Zoë"))
+
+
+def test_a_code_is_not_given_with_a_code_file_that_was_exchanged_since_it_was_read():
+    made = LIFE.until("draft")
+    refused(made, replace(give("voter 0"), draft_version=1), "DraftChanged")
+    accepted(made, replace(give("voter 0"), draft_version=2))
+
+
+VOTE = Vote(Life("meeting", trustees=0))
+
+
+@pytest.mark.parametrize(
+    ("before", "refusals"),
+    [
+        (VOTE.planning(), {"debate": "MeetingNotBegun"}),
+        ([*VOTE.gathering(), VOTE.open()], {"debate": "VoteRunning"}),
+        ([*VOTE.gathering(), VOTE.open(), VOTE.close()], {}),
+        ([*VOTE.arriving(), VOTE.end()], {"debate": "MeetingEnded", "items": "MeetingEnded"}),
+    ],
+)
+def test_the_agenda_changes_only_as_the_state_of_the_meeting_allows(before, refusals):
+    for part in ("record", "items", "debate"):
+        made = Ledger(*VOTE.meeting.people(), *before)
+        command = c.WriteAgenda(VOTE.command("write"), VOTE.meeting.election, VOTE.organiser, b"agenda", 0, part)
+        if part in refusals:
+            refused(made, command, refusals[part])
+        else:
+            accepted(made, command)

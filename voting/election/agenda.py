@@ -4,12 +4,17 @@ It decides no vote, and may name anybody. So it is one private part, which each 
 its content.
 """
 
+from typing import Literal
+
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..state import View, put
 from .book import Changes, Decided, Denied, change, decision, happens, organised_by, rule
-from .meetings import meeting_of
+from .meetings import meeting_of, require_no_open_vote, require_not_ended, require_running
 from .messages import Command, Event, Id
+
+AgendaPart = Literal["record", "items", "debate"]
+"""Items change until the meeting ends, the debate only between its votes, and the rest of the record at any time."""
 
 
 class WriteAgenda(Command, frozen=True):
@@ -20,17 +25,23 @@ class WriteAgenda(Command, frozen=True):
     organiser: bytes
     agenda: bytes
     version: int
+    changes: AgendaPart = "record"
 
 
 class AgendaWritten(Event, frozen=True, kw_only=True):
     election: Id
 
 
-@decision(lambda cmd: [t.Meeting.place(cmd.election)])
+@decision(lambda cmd: [t.Meeting.place(cmd.election), t.OpenVote.place(cmd.election)])
 def write_agenda(view: View, cmd: WriteAgenda, now_us: int) -> Decided:
     organised_by(view, cmd.election, cmd.organiser)
     if cmd.version != meeting_of(view, cmd.election).written_at:
         raise Denied("DraftChanged", "somebody changed the agenda meanwhile: read it again, and repeat your change")
+    if cmd.changes == "items":
+        require_not_ended(view, cmd.election)
+    elif cmd.changes == "debate":
+        require_running(view, cmd.election)
+        require_no_open_vote(view, cmd.election)
     return happens(AgendaWritten(command=cmd.command, election=cmd.election), cmd.agenda)
 
 

@@ -262,9 +262,13 @@ def ended(event: MeetingEnded, entry: Entry) -> Changes:
     yield put(t.Meeting, event.election, ended_us=entry.time_us)
 
 
-def require_running(view: View, election: bytes) -> None:
+def require_not_ended(view: View, election: bytes) -> None:
     if election_of(view, election).status is not Status.DRAFT:
         raise Violation("OutsideMeeting", "the meeting has ended", refusal="MeetingEnded")
+
+
+def require_running(view: View, election: bytes) -> None:
+    require_not_ended(view, election)
     if not meeting_of(view, election).began_us:
         raise Violation("OutsideMeeting", "the chair has not begun the meeting yet", refusal="MeetingNotBegun")
 
