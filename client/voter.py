@@ -67,9 +67,6 @@ class Voter:
         # Loading a key takes a fifth of a second, so keys in use are kept.
         self._loaded: dict[bytes, RSAPrivateKey] = {}
 
-    async def enrol(self) -> None:
-        """Does nothing: earlier programs call it for an identity key, which no voter needs now."""
-
     async def view(self, election: bytes) -> dict[str, Any]:
         """The election as a node shows it. Nothing of it is proven. Raises Refused, NoAnswer."""
         fields = await Organiser(self.account.api).election(election)

@@ -143,7 +143,12 @@ def _blind_ballot() -> ModuleType:
     return import_module("ballot.schemes.blind.client.ballot")
 
 
-MEMBERS = {
+async def _enrol(self: object) -> None:
+    """Does nothing: earlier programs call it for an identity key, which no voter needs now."""
+
+
+MEMBERS: dict[str, dict[str, object]] = {
+    "ballot.client.voter": {"Voter.enrol": _enrol},
     "ballot.client.vote": {
         "TrustedElection.registrar": property(lambda self: _blind_ballot().registrar_of(self)),
         "TrustedElection.lead": property(lambda self: _blind_ballot().lead_of(self)),

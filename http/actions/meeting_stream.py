@@ -6,7 +6,8 @@ state, so a phone that was away misses nothing.
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Iterator, Mapping
+from contextlib import contextmanager
 from datetime import datetime
 from secrets import SystemRandom
 from time import monotonic, time, time_ns
@@ -278,3 +279,27 @@ def _now() -> TimeEvent:
 
 def _event(name: str, state: msgspec.Struct, index: int) -> SSEvent:
     return SSEvent(event=name, data=encode(state), event_id=str(index), retry=RETRY_MS)
+
+
+class Watches:
+    """One `Watch` for each meeting that has listeners at this worker."""
+
+    def __init__(self, services: Services) -> None:
+        self._services = services
+        self._watches: dict[bytes, Watch] = {}
+        self._running: set[asyncio.Task[None]] = set()
+
+    @contextmanager
+    def watching(self, election: bytes, stopping: asyncio.Event) -> Iterator[Watch]:
+        watch = self._watches.get(election)
+        if watch is None or watch.is_over:
+            watch = self._watches[election] = Watch(self._services, election)
+            self._running.add(task := asyncio.create_task(watch.run(stopping)))
+            task.add_done_callback(self._running.discard)
+        watch.listeners += 1
+        try:
+            yield watch
+        finally:
+            watch.listeners -= 1
+            if not watch.listeners and self._watches.get(election) is watch:
+                del self._watches[election]

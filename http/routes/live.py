@@ -1,16 +1,10 @@
 """/api/meetings/{id}/events: what a hall waits for, as server-sent events."""
 
-import asyncio
-from collections.abc import Iterator
-from contextlib import contextmanager
 from typing import Literal
 
 from falcon.asgi import Request, Response
 
-from ..actions.meeting_stream import (
-    MEETING_EVENTS,
-    Watch,
-)
+from ..actions.meeting_stream import MEETING_EVENTS, Watches
 from ..actions.phones import note_listener
 from ..plumbing.describe import MEETING, Media, route
 from ..plumbing.limits import Listeners, hold
@@ -26,8 +20,7 @@ class Live(Routes):
     def __init__(self, services: Services) -> None:
         super().__init__(services)
         self._listeners = Listeners(LISTENERS, LISTENERS_A_USER, STRANGERS)
-        self._watches: dict[bytes, Watch] = {}
-        self._running: set[asyncio.Task[None]] = set()
+        self._watches = Watches(services)
 
     @route(
         f"GET {MEETING}/events",
@@ -46,23 +39,8 @@ class Live(Routes):
         Members ask with `seldom`: in a large hall, `turnout` and `presence` then come only together with other events.
         """
         hold(req, self._listeners.place(user))
-        watch = hold(req, self._watching(election, stopping_of(req)))
+        watch = hold(req, self._watches.watching(election, stopping_of(req)))
         await watch.ready()
         require_audience(user, watch.audience)
         await note_listener(self._services, user, election)
         send_events(resp, watch.events(seldom=bool(seldom)))
-
-    @contextmanager
-    def _watching(self, election: bytes, stopping: asyncio.Event) -> Iterator[Watch]:
-        watch = self._watches.get(election)
-        if watch is None or watch.is_over:
-            watch = self._watches[election] = Watch(self._services, election)
-            self._running.add(task := asyncio.create_task(watch.run(stopping)))
-            task.add_done_callback(self._running.discard)
-        watch.listeners += 1
-        try:
-            yield watch
-        finally:
-            watch.listeners -= 1
-            if not watch.listeners and self._watches.get(election) is watch:
-                del self._watches[election]

@@ -3,14 +3,12 @@
 It shows everybody's codes, so it answers only browsers on this machine, and no pages of other sites.
 """
 
-import secrets
-
 import msgspec
 from falcon.asgi import Request, Response
 
 from ...ledger.format.base64url import unb64
 from ...mail.address import normal_address
-from ...voting import commands as c
+from ..actions.first_organiser import appoint_first_organiser
 from ..actions.trial_cluster import SAMPLE_DOMAIN, LocalState
 from ..plumbing.describe import route
 from ..plumbing.parse import B64, Input, Text
@@ -19,7 +17,6 @@ from ..signin.auth import AccountRoutes, TokenSet
 from ..views.mailbox import Mailbox, mail_in
 
 HOSTS = ("127.0.0.1", "localhost", "::1")
-ROLES = ("organiser", "admin")
 
 
 class Making(msgspec.Struct, frozen=True):
@@ -77,16 +74,8 @@ class Local(AccountRoutes):
         state = self._state(req)
         address = normal_address(body.email)
         await self._accounts.limit(req, resp)
-        if not state.use_link(body.token):
-            raise Refused("LinkUsed", "this link was used before: sign in with your address instead")
-        try:
-            user = await self._accounts.welcome(address)
-            for role in ROLES:
-                await self._record(c.GrantRole(secrets.token_bytes(16), user, role, b""))
-        except Exception:
-            state.restore_link()
-            raise
-        return await self._begin_login(await self._accounts.user(user))
+        user = await appoint_first_organiser(self._services, self._accounts, state, body.token, address)
+        return await self._begin_login(user)
 
     @route("GET /api/local/mail", "anyone", "NotLocal NoMailbox", current=False)
     async def local_mail(self, req: Request) -> Mailbox:

@@ -12,7 +12,7 @@ from ballot.http.views.results import most_votes
 from ballot.ledger.format.frame import frame_hash
 from ballot.projections.queries import ElectionRow, UserElection
 from ballot.schemes.blind.projections.boards import bucket_bits
-from ballot.schemes.blind.routes.board import names_with
+from ballot.schemes.blind.views import names_with
 from ballot.voting.definitions.draft import ElectionDraft, encode_draft
 from ballot.voting.definitions.question import Question
 from ballot.voting.election.preparing import PART, Leaves
