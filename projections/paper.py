@@ -10,9 +10,9 @@ from .rows import Connection, column, fetch, first, select
 _TICKED = """
 select roll.voter, roll.weight, coalesce(roll.decimals, 0) as decimals, coalesce(roll.group, '') as group,
        (select address_at from roll_tags where election = roll.election and voter = roll.voter) as address_at
-from credentials cross join lateral (
-    select * from roll where election = %b and voter = credentials.voter offset 0) as roll
-where eid = %b and offline order by roll.voter"""
+from participation cross join lateral (
+    select * from roll where election = %b and voter = participation.voter offset 0) as roll
+where eid = %b and not online order by roll.voter"""
 
 _ENTERED = """
 select document, entered_by, entered_us, confirmed_by, entered_at = paper_changed_at as is_current,

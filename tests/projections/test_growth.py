@@ -15,6 +15,7 @@ from ballot.projections import (
     franchises,
     identities,
     mail_views,
+    paper,
     personal,
     queries,
     retention,
@@ -42,7 +43,7 @@ MOST_LOOKS = 50
 FOR_ONE = {
     *("account_by_tag", "account_by_user", "seen", "list_seen", "electors"),
     *("ballot_status", "is_spent", "line", "lines", "former", "version", "place"),
-    *("counts", "page of the lost", "queued_elsewhere"),
+    *("counts", "page of the lost", "queued_elsewhere", "ticked"),
 }
 MOST_LOOKS_FOR_ONE = 100
 """Every voter asks these: if each looked at the whole roll, all of them together would compare all with all."""
@@ -168,6 +169,7 @@ QUESTIONS: dict[str, Callable[[Connection], Awaitable[object]]] = {
         line, TAGS[0][:16], Wanted("", "unreachable", True, True), START, 9
     ),
     "electors": lambda line: electors(line, TAGS[0][:16], TAGS[5][:16]),
+    "ticked": lambda line: paper.ticked(line, TAGS[0][:16], TAGS[0]),
     "votes_seen": lambda line: queries.votes_seen(line, TAGS[0][:16], TAGS[5][:16]),
     "meetings_seen": lambda line: queries.meetings_seen(line, TAGS[5][:16]),
     "ballot_status": lambda line: boards.ballot_status(line, TAGS[5]),
