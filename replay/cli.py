@@ -113,7 +113,7 @@ def audit_command(
       structure    the file and all entries can be read
       chain        no entry was removed, added or changed
       signatures   all signatures are valid
-      ballots      each voter got one credential, and all votes cast are published
+      ballots      nobody voted twice, and all votes cast are published
       count        the ballots are opened again, and the result is the same
 
     What is wrong is printed with the number of its entry, the first one first.
@@ -205,8 +205,9 @@ def receipt_command(
     With --checkpoint you can compare with another receipt or checkpoint: both must come from one log. That needs
     --export or --consistency. A file from the wallet already has all of this.
 
-    Exit status: 0 valid, 1 not valid, 3 valid, but the ballot is NOT among the published ones although all are
-    published. Then the servers broke their word, and the receipt proves it.
+    Exit status: 0 valid, 1 not valid, 3 the ballot is missing or the check could not be completed, as when the export
+    cannot be opened. Only the message NOT ON THE BOARD (with --json, "on_board": false) proves that the servers dropped
+    the ballot.
     """
     pin = Pin(genesis)
     if source is None and pin.file is None:

@@ -171,7 +171,7 @@ class Election(TableRow, frozen=True):
         """Whether the count waits for paper ballots. Taking the last tick back after the close does not start it."""
         return not self.paper_final and (self.voted_offline > 0 or 0 < self.closed_at < self.paper_changed_at)
 
-    excluded: int = 0  # Of a vote: so many may not take part.
+    excluded: int = 0  # Of a vote: how many members may not take part.
     annulled_at: int = 0  # Of a vote.
 
     def is_past_closing_time(self, now_us: int) -> bool:

@@ -50,7 +50,7 @@ class TrialMail(msgspec.Struct, frozen=True):
 
 class MailForecast(msgspec.Struct, frozen=True):
     """To send `mails` takes about `seconds`: the mails that are queued, or else one to each voter with an address.
-    `per_day`: so many may go in a day, if there is a quota. `paused`: why the provider takes no mail now; then it takes
+    `per_day`: how many may go per day, if there is a quota. `paused`: why the provider takes no mail now; then it takes
     longer.
     """
 

@@ -233,7 +233,7 @@ async def _require_free(services: Services, place: ProxyPlace, member: Elector) 
     if member.guest:
         raise Refused("NoMember", "a guest has no vote, and so gives no proxy")
     if member.began:
-        raise Refused("AlreadyIssued", "the member's credential is issued already")
+        raise Refused("AlreadyIssued", "voting has already begun for this member")
     for one in await services.ask(proxies.in_force, place.row.election, [member.voter]):
         if one.voter == member.voter:
             raise Refused("ProxyGiven", "the member has given a proxy already: take it back first")

@@ -119,7 +119,7 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "CommitteeFull": (409, "The committee has no more seats"),
     "BadRetention": (422, "The records cannot be kept until this date"),
     "OnActiveRoll": (409, "The person takes part in an election that is not over"),
-    "AlreadyIssued": (409, "A credential was already issued"),
+    "AlreadyIssued": (409, "The voter has already voted, or begun to"),
     "NoPaper": (409, "The election has no paper ballots"),
     "VotedOnline": (409, "The member has voted online"),
     "AlreadyTicked": (409, "The member is ticked off already"),

@@ -42,7 +42,7 @@ class VotingCodes(Routes):
     ) -> CodesAnswer:
         """Give voters on the roll a voting code, or replace theirs.
 
-        An earlier code ends. After the opening this needs an order, and works until the voter has a credential. On the
+        An earlier code ends. After the opening this needs an order, and works until the voter begins to vote. On the
         list of a meeting it needs an order once the meeting has begun.
         """
         keys = [(bytes(code.voter), bytes(code.key)) for code in body.codes]

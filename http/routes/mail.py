@@ -16,9 +16,9 @@ Cursor = Annotated[str, matching(b64_pattern(), "what `next` said on the page be
 
 
 class MailBody(Input, frozen=True):
-    """`invitation` goes to voters who have none yet, `reminder` to voters without a credential, `result` to everybody
-    after the count. `dates` tells everybody when voting opens and closes now, and `cancellation` tells those who were
-    not told yet.
+    """`invitation` goes to voters who have none yet, `reminder` to those who have not begun to vote, `result` to
+    everybody after the count. `dates` tells everybody when voting opens and closes now, and `cancellation` tells those
+    who were not told yet.
     """
 
     kind: Literal["invitation", "reminder", "result", "dates", "cancellation"]

@@ -71,7 +71,7 @@ class OwnProxies(Routes):
     ) -> None:
         """Take one's own proxy back, or the offer of it.
 
-        In a meeting, a vote for which the holder has the credential stays with the holder.
+        In a meeting, a vote that the holder has cast or begun stays with the holder.
         """
         await take_own_proxy_back(self._services, req, user, election, unb64(voter) if voter else None, signature)
 

@@ -52,7 +52,7 @@ class StatusView(msgspec.Struct, frozen=True):
 
 
 class TurnoutEvent(msgspec.Struct, frozen=True):
-    """How many of the `roll` voters have a credential (`issued`), and how many ballots were `cast`. `on_paper`: how
+    """How many of the `roll` voters began to vote online (`issued`), and how many ballots were `cast`. `on_paper`: how
     many are ticked off instead.
     """
 

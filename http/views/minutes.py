@@ -16,7 +16,7 @@ from .results import ResultsView, results_of
 
 
 class HeldVote(msgspec.Struct, frozen=True):
-    """`presence` is as it was at the opening: the `present` were entitled. `by_proxy`: credentials of holders."""
+    """`presence` is as it was at the opening: the `present` were entitled. `by_proxy`: proxies that were used."""
 
     id: B64
     presence: Presence

@@ -22,7 +22,7 @@ class ProxyTerms(msgspec.Struct, frozen=True):
 
 
 class ProxyView(msgspec.Struct, frozen=True):
-    """`turn`: for the signature that takes it back. `used`: the holder got the member's credential, in a meeting for
+    """`turn`: for the signature that takes it back. `used`: the holder began to vote with it, in a meeting in
     any of its votes. `represented`: the holder is at the meeting, and the member is not.
 
     `instructed`: instructions were written. Only the member and the holder get these `instructions`.
@@ -66,7 +66,7 @@ class ProxyList(msgspec.Struct, frozen=True):
 
 
 class UsedProxy(msgspec.Struct, frozen=True):
-    """The holder got this member's credential in this `election`."""
+    """The holder voted for this member, or began to, in this `election`."""
 
     election: B64
     member: MemberView

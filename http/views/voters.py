@@ -25,10 +25,9 @@ class FormerDetails(msgspec.Struct, frozen=True):
 
 
 class VoterView(msgspec.Struct, frozen=True):
-    """`unreachable`: the invitation came back. `began`: the voter has a credential, and so took part. Nobody knows who
-    has cast a ballot. `key`: of the voter's code. `version`: of this row. `former`: what it said before corrections.
-    `guest`: on a meeting's list, and no member.
-    `on_paper`: the voter took part on paper or by hand, and not online.
+    """`unreachable`: the invitation came back. `began`: the voter has voted, or begun to; with blind signatures, nobody
+    knows which. `key`: of the voter's code. `version`: of this row. `former`: what it said before corrections. `guest`:
+    on a meeting's list, and no member. `on_paper`: the voter took part on paper or by hand, and not online.
     """
 
     id: B64

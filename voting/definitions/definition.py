@@ -37,7 +37,7 @@ VERSION = 1
 MAX_QUESTIONS = 50
 MAX_OPTIONS = 200
 MAX_FIGURES = 200_000
-"""The limit for the sum of the squares of the numbers of candidates. A result has about so many numbers, and must fit
+"""The limit for the sum of the squares of the numbers of candidates. A result has about that many numbers, and must fit
 into one entry.
 """
 MAX_TITLE = 200
@@ -76,8 +76,8 @@ class CommonDefinition(msgspec.Struct, frozen=True, forbid_unknown_fields=True, 
 
     `organiser_key` (Ed25519, in hex) signs orders. `way` is how voters sign in; left out, it is `mail`.
     `first_round`: the id in hex of the election whose open seats this one fills.
-    `meeting`: only in a vote of one. `proxies`: so many may one member hold; left out, none.
-    `decimals`: so many digits of each weight stand after the point. `paper`: members may also vote on paper.
+    `meeting`: only in a vote of one. `proxies`: how many one member may hold; none if left out.
+    `decimals`: the number of decimal places in each weight. `paper`: members may also vote on paper.
     `counts_us`: the count waits until then; with 0, until an organiser starts it.
     """
 

@@ -41,8 +41,8 @@ class Epochs(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class EpochsBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """Publishes ballots while the election is open: at most every so many `minutes`, and at least so many `ballots` at
-    a time.
+    """Publishes ballots while the election is open, in batches that are at least `minutes` apart and have at least
+    `ballots` ballots.
     """
 
     minutes: int = LEAST_EPOCH_US // MINUTE_US
@@ -60,13 +60,13 @@ class DraftBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     `time_zone`, such as Europe/Berlin: mails give times in it. By default it is the offset of `closes_at`.
 
-    `claims_s`: for so many seconds after the close, unused credentials may be claimed; a week by default. `k`: so many
-    trustees open the ballots; 0 means more than half.
+    `claims_s`: for how many seconds after the close unused credentials may be claimed; a week by default. `k`: how many
+    trustees are needed to open the ballots; 0 means more than half.
 
     `way`: how voters sign in. `organiser_key`: the public key of the code file, in hex. With "code" and "both" the
     election opens only with this key and with `closes_at`.
 
-    `proxies`: so many may one member hold. With 0 there are none. `scheme`: the ballot scheme; "open" is a
+    `proxies`: how many one member may hold; 0 allows none. `scheme`: the ballot scheme; "open" is a
     named vote.
 
     `personal_links`: the link in each member's mails signs them in, in place of a mailed code.
