@@ -1,5 +1,8 @@
 """Signs one credential for each voter, without seeing it (a blind signature)."""
 
+import asyncio
+from concurrent.futures import ThreadPoolExecutor
+
 import msgspec
 from falcon.asgi import Request
 
@@ -7,10 +10,12 @@ from ....http.actions.online_voting import VoterBody, voting
 from ....http.plumbing.parse import B64
 from ....http.services import Services
 from ....ledger.format.entry import decode_map
-from ....ledger.turns import take_turn
 from ....voting.franchise import Franchise
 from ..voting.casting import IssueCredential
 from .elections import blind_election
+
+_signing_thread = ThreadPoolExecutor(1, "blind-signing")
+"""A signature takes 3 ms. In the default pool, a hall's signatures would delay all other work and occupy every core."""
 
 
 class CredentialBody(VoterBody, frozen=True):
@@ -36,8 +41,8 @@ async def issue_credential(
     blinded = bytes(body.blinded)
     async with voting(services, req, user, election, body) as (opened, elector, authority):
         signer = await blind_election(opened).signer(services, Franchise(elector.weight, elector.group))
-        await take_turn()  # It takes 3 ms. A thread would not help, because it holds the interpreter's lock.
-        request = blinded, signer.sign(blinded), *authority
+        blind_sig = await asyncio.get_running_loop().run_in_executor(_signing_thread, signer.sign, blinded)
+        request = blinded, blind_sig, *authority
         issued = await services.record(IssueCredential(opened.election, opened.eid, elector.voter, *request))
     # The leader sees the entry and mails a note to the voter. We answer with the signature from the log, not with
     # our own: a signature that is not recorded never leaves the node.

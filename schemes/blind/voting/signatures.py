@@ -116,8 +116,9 @@ class BlindSigner:
 
     def _private_operation(self, value: gmpy2.mpz) -> gmpy2.mpz:
         """value^d mod n by the Chinese remainder theorem (RFC 8017, section 5.1.2), in constant time."""
-        at_p = gmpy2.powmod_sec(value, self._dp, self._p)
-        at_q = gmpy2.powmod_sec(value, self._dq, self._q)
+        with gmpy2.context(allow_release_gil=True):
+            at_p = gmpy2.powmod_sec(value, self._dp, self._p)
+            at_q = gmpy2.powmod_sec(value, self._dq, self._q)
         return at_q + self._q * ((at_p - at_q) * self._q_inverse % self._p)
 
 
