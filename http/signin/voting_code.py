@@ -41,7 +41,7 @@ class SignedChallenge(Input, frozen=True):
 
 
 class PlaceView(msgspec.Struct, frozen=True):
-    """`used`: the credential was issued. The voter can still finish that vote, and see the result."""
+    """`used`: the voter has begun to vote. They can still finish that vote, and see the result."""
 
     election: B64
     voter: B64
