@@ -67,7 +67,7 @@ up: $(STAMP) ## start a three-node cluster on this machine, with its own Postgre
 
 test: lint unit election-test ## for every change: style, types, the quick tests, and one whole election in a browser
 
-test-all: test slow-test cluster-test story-test mutations ## everything that CI runs
+test-all: test slow-test cluster-test mutations ## everything that CI runs
 
 unit: $(STAMP) $(NODE_STAMP) ## run the quick tests, which start no server, on all cores
 	$(ALL_CORES) -m 'not ($(SERVERS) or slow or long or mutation)'
@@ -78,12 +78,11 @@ election-test: $(STAMP) $(NODE_STAMP) ## hold one whole election in a browser, o
 slow-test: $(STAMP) $(NODE_STAMP) ## run the tests that start no server but take long: simulation, fuzzing, forged logs
 	$(ALL_CORES) -m 'slow and not ($(SERVERS) or long or mutation)'
 
-cluster-test: $(STAMP) $(NODE_STAMP) ## run the other tests that start real servers, the README's commands among them
-	$(TEST_FILES) -m '($(SERVERS)) and not long' --ignore $(ELECTION) --ignore tests/stories
+cluster-test: $(STAMP) $(NODE_STAMP) ## run the other tests that start real servers, with the stories and the README's commands
+	$(TEST_FILES) -m '($(SERVERS)) and not long' --ignore $(ELECTION)
 
-# Only two at a time: their servers have the short timeouts of a real installation.
-story-test: $(STAMP) $(NODE_STAMP) ## let made-up organisations hold their votes, in browsers and with real settings
-	$(BIN)/python -m pytest -n 2 --dist worksteal tests/stories
+story-test: $(STAMP) $(NODE_STAMP) ## run only the stories, in which made-up organisations hold their votes with real settings
+	$(TEST_FILES) tests/stories
 
 test-long: $(STAMP) $(NODE_STAMP) ## run what make test-all leaves out: rare procedures, and all forged entries
 	$(TEST_FILES) -m long

@@ -21,6 +21,7 @@ from tests.stateful.actions import ACTIONS, Step, close_vote, come_or_go, open_v
 from tests.stateful.club import Club, Office, Skipped
 from tests.stateful.invariants import INVARIANTS, no_answer_gave_anything_away
 from tests.stateful.recording import RecordingConnections, RunningAudit
+from tests.support.postgres import prepare_databases
 from tests.support.shortcuts import shortcuts
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S, until
@@ -141,6 +142,7 @@ def hold_a_vote(life: ClubLife) -> bytes:
 def own_town():
     town = RecordedTown(Cluster.temporary(nodes=1, settings=shortcuts() | {"BALLOT_AUTH_PER_CLIENT": "0"}))
     try:
+        prepare_databases(town.cluster.folder, 1)
         town.start()
         yield town
     finally:

@@ -19,6 +19,7 @@ from ballot.local.cluster import Cluster
 from ballot.local.ports import free_port
 from tests.support import node
 from tests.support.auditing import audited
+from tests.support.postgres import prepare_databases
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.shots import browser
@@ -69,6 +70,7 @@ def staged(folder: Path, settings: dict[str, str], nodes: int) -> Iterator[Stage
         mail = Controller(Mailbox(town.cluster.mailbox), hostname="127.0.0.1", port=port, ready_timeout=PATIENCE_S)
         mail.start()
         stack.callback(mail.stop)
+        prepare_databases(town.cluster.folder, nodes)
         town.start()
         opened = browser()
         chromium = town.run(opened.__aenter__())
