@@ -112,16 +112,22 @@ async def prepare(page, voters):
 
 
 async def end_and_print_the_minutes(page, tmp_path):
+    await page.click("#notes summary")
+    await page.locator("#notes textarea").first.fill("A long debate")
     await page.click("button:visible:text('End the meeting')")
     await page.click("dialog[open] button.danger")
     await page.wait_for_selector("text=Print the minutes")
     await page.wait_for_selector("text=These minutes are not complete", state="detached")
+    await page.wait_for_selector("text=Some notes are not saved")
+    await page.click("#notes summary")
+    await page.click("text=Save the notes")
+    await page.wait_for_selector("text=Some notes are not saved", state="detached")
     assert await page.eval_on_selector(".field > .choice", "(box) => getComputedStyle(box).display") == "flex"
     await look(page, "minutes")
     margin = dict.fromkeys(("top", "right", "bottom", "left"), "1cm")
     await page.pdf(path=(pdf := tmp_path / "minutes.pdf"), format="A4", margin=margin)
     printed = await asyncio.to_thread(subprocess.check_output, ["pdftotext", pdf, "-"], text=True)
-    said = (f"1. {STATUTES}", "did not have its quorum", "(second round)", "Secretary")
+    said = (f"1. {STATUTES}", "did not have its quorum", "(second round)", "Secretary", "A long debate")
     assert [one for one in said if one not in " ".join(printed.split())] == [] and "Never asked" not in printed
 
 

@@ -84,6 +84,10 @@ export class Notes {
     this.saved = (await api.get(`${this.desk.meetingPath}/notes`)).notes;
   }
 
+  get isUnsaved() {
+    return itemsOf(this.desk).some(({ id }) => this.#typed[id] && this.#typed[id].text !== (this.saved[id] ?? ""));
+  }
+
   /** @param {boolean} mayShow Whether an item can be shown to the room now. */
   view(mayShow) {
     const items = itemsOf(this.desk);

@@ -87,6 +87,7 @@ export class Screen {
       <div class="no-print">
         <h1>${t("stage.minutes")}</h1>
         ${this.#isWhole ? nothing : notice({ kind: "warn", text: t("chair.minutes.early") })}
+        ${this.notes.isUnsaved ? notice({ kind: "warn", text: t("agenda.notes.unsaved") }) : nothing}
         <p class="lead">${t("chair.minutes")}</p>
         <p class="actions">
           ${button(t("results.print"), { kind: "main", onClick: () => print() })}
