@@ -49,6 +49,13 @@ function have(office) {
   office.page.update();
 }
 
+/** The way back from the first test, for a file that is missing or does not open. */
+export function startOver(office) {
+  const onClick = () =>
+    office.try(async () => Object.assign(office, { isMade: false, file: null, passphrase: "", again: "" }));
+  return html`<p>${button(t("trustee.anew"), { kind: "quiet", onClick })}</p>`;
+}
+
 /** The file and its passphrase. Any kind of file may be picked: iOS greys out the kinds that it does not know. */
 export function keyForm(office, name, onSubmit, asksFile = true) {
   const choose = ({ target }) => {

@@ -1,6 +1,6 @@
 // The three steps of a trustee, as the page shows them: one is open, the others say what was done or what comes.
 
-import { duty, honest, keyForm, making } from "../../../../trustee/forms.mjs";
+import { duty, honest, keyForm, making, startOver } from "../../../../trustee/forms.mjs";
 import { lostView } from "../../../../trustee/lost.mjs";
 import { ask, asWritten, dialog, notice } from "../../../../ui/components.mjs";
 import { moment, parts, t } from "../../../../ui/i18n.mjs";
@@ -33,7 +33,7 @@ function stepView(office, name, at) {
 const FORMS = { make: making, test: testing, release: releasing };
 
 function testing(office) {
-  return html`<p>${t("trustee.test.text")}</p>${keyForm(office, "test", () => office.test())}`;
+  return html`<p>${t("trustee.test.text")}</p>${keyForm(office, "test", () => office.test())}${startOver(office)}`;
 }
 
 /** Waits for the close; then asks for the file again. */

@@ -1,7 +1,7 @@
 // @ts-check
 // A trustee's steps, as the page shows them: one is open, and the others say what comes.
 
-import { duty, honest, keyForm, making } from "../../../../trustee/forms.mjs";
+import { duty, honest, keyForm, making, startOver } from "../../../../trustee/forms.mjs";
 import { lostView } from "../../../../trustee/lost.mjs";
 import { asWritten, notice } from "../../../../ui/components.mjs";
 import { fingerprintView } from "../../../../ui/fingerprint.mjs";
@@ -60,7 +60,7 @@ function make({ keyFile, meeting }) {
 
 /** @param {Session} session */
 function test({ keyFile }) {
-  return html`<p>${t("mix.test.text")}</p>${keyForm(keyFile, "test", () => keyFile.open())}`;
+  return html`<p>${t("mix.test.text")}</p>${keyForm(keyFile, "test", () => keyFile.open())}${startOver(keyFile)}`;
 }
 
 /** Asks for the passphrase, and for the file unless this browser has a copy. @param {Session} session */
