@@ -26,7 +26,9 @@ class DockerError(Exception):
 
 def missing_packages() -> list[str]:
     """Debian's packages of the programs that are needed here and not found."""
-    needed = {"docker": "docker.io", "chromium": "chromium", "gcc": "gcc"}
+    needed = {"docker": "docker.io", "gcc": "gcc"}
+    if not shutil.which("chromium"):
+        needed |= {"chromium-headless-shell": "chromium-headless-shell"}
     if not shutil.which("docker") or not answers():
         needed |= {"dockerd": "docker.io", "mmdebstrap": "mmdebstrap"}
     return sorted({package for program, package in needed.items() if not shutil.which(program)})

@@ -13,7 +13,7 @@ from tests.support.town import Town
 from tests.web.shots import browser, device
 
 PLACES = ["/", "/manage/", "/log/", "/check/", "/trustee/", "/ops/"]
-MEDIA = {"/vote/": "text/html", "/ui/tokens.css": "text/css", "/protocol/client.mjs": "text/javascript"}
+MEDIA = {"/vote/": "text/html", "/ui/tokens.css": "text/css", "/lib/client/client.mjs": "text/javascript"}
 EMAIL = "phone@example.org"
 
 
