@@ -107,21 +107,26 @@ def _ca(folder: Path, finish: bool) -> Sequence[str]:
     _replace(folder, folder / "authority" / "ca_key", pem(fresh.key))
     return [
         f"{ROLL}: all trust both authorities",
-        "rotate tls of every node, and gateway, which the new one issues; roll",
+        "rotate tls of every node, and gateway unless its certificate is from another authority; roll",
         "rotate with --finish; roll",
     ]
 
 
 def _gateway(folder: Path, _: bool) -> Sequence[str]:
     authority, own = authority_in(folder), folder / "gateway"
-    hosts = _hosts(own / "certificate")
+    certificate = x509.load_pem_x509_certificate((own / "certificate").read_bytes())
+    if certificate.issuer != authority.certificate.subject:
+        raise KeysError(
+            "the gateway's certificate is from another authority, and browsers would reject one from the cluster's: "
+            f"put the new certificate and key into {own}, and add --given"
+        )
+    hosts = _hosts(certificate)
     _retire(folder, own / "key", own / "certificate")
     make_gateway(folder, authority, hosts)
     return [ROLL]
 
 
-def _hosts(path: Path) -> Sequence[str]:
-    certificate = x509.load_pem_x509_certificate(path.read_bytes())
+def _hosts(certificate: x509.Certificate) -> Sequence[str]:
     names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     addresses = names.get_values_for_type(x509.IPAddress)
     return [*names.get_values_for_type(x509.DNSName), *map(str, addresses)]
@@ -162,7 +167,7 @@ def _signing(folder: Path, node: int, finish: bool) -> Sequence[str]:
     write_record(own, record)
     return [
         f"{ROLL}: node {node} holds both pairs",
-        f"ballot node rotate {own / RECORD_FILE}, on this node: from that entry on the new pair signs",
+        f"ballot node rotate /dev/stdin < {own / RECORD_FILE}, on this node: from that entry on the new pair signs",
         "rotate with --finish; roll",
     ]
 

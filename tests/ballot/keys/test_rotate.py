@@ -1,5 +1,6 @@
 """`ballot keys rotate`: the new fits in, the old goes on counting for as long as it must, nothing is thrown away."""
 
+import shutil
 import stat
 import time
 from pathlib import Path
@@ -9,8 +10,8 @@ import yaml
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.ec import EllipticCurvePublicKey
 
-from ballot.keys.certificates import pem
-from ballot.keys.make import KeysError, init_keys, load_genesis, load_record
+from ballot.keys.certificates import make_authority, pem
+from ballot.keys.make import KeysError, init_keys, load_genesis, load_record, make_gateway
 from ballot.keys.pem import load_token_keys
 from ballot.keys.rotate import JWT_DELAY_S, rotate
 from ballot.ledger.format import rsa
@@ -113,12 +114,23 @@ def test_two_authorities_are_trusted_until_every_certificate_is_the_new_ones(fol
 
 def test_a_new_gateway_certificate_is_good_for_the_same_names(folder: Path) -> None:
     [before] = certificates(folder / "gateway" / "certificate")
+    rotate(folder, "ca")
     rotate(folder, "gateway")
     [after] = certificates(folder / "gateway" / "certificate")
     names = [one.extensions.get_extension_for_class(x509.SubjectAlternativeName).value for one in (before, after)]
     assert names[0] == names[1]
     assert isinstance(after.public_key(), EllipticCurvePublicKey)
     assert after.public_key() != before.public_key()
+
+
+def test_a_certificate_from_another_authority_is_not_replaced_by_one_that_browsers_reject(folder: Path) -> None:
+    shutil.rmtree(folder / "gateway")
+    make_gateway(folder, make_authority("public.example"), ["vote.example.org"])
+    before = contents(folder)
+    with pytest.raises(KeysError, match="--given"):
+        rotate(folder, "gateway")
+    assert contents(folder) == before
+    assert rotate(folder, "gateway", given=True)
 
 
 def test_a_node_holds_both_pairs_of_signing_keys_until_the_log_has_named_the_new_one(folder: Path) -> None:
