@@ -91,10 +91,11 @@ async def take_codes(stage: Stage, page: Page) -> None:
 
 
 async def take_trustee(stage: Stage, page: Page) -> None:
-    """Invites a trustee to the draft that the console shows."""
+    """Invites three trustees to the draft that the console shows."""
     tess = Person(stage, "tess@club.example", "Tess Teller")
+    others = [Person(stage, address_of(name), name) for name in ("Theo", "Tina")]
     await go(page, "trustees")
-    await console.invite(page, [tess])
+    await console.invite(page, [tess, *others])
     async with tess.sitting("laptop", f"{stage.url}/trustee/#{console.election_on(page)}") as hers:
         await hers.wait_for_selector("#passphrase")
         await crop(hers, "main", FOLDER / "trustee.png")
