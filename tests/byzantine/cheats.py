@@ -73,7 +73,7 @@ class Target:
 def issue(scene: Target, election: bytes, **changes: Any) -> c.IssueCredential:
     """The newest request for a credential, with changes."""
     said = scene.last(e.CredentialIssued, election)
-    fields = {name: getattr(said, name) or None for name in c.IssueCredential.__struct_fields__}
+    fields = {name: getattr(said, name, None) or None for name in c.IssueCredential.__struct_fields__}
     return c.IssueCredential(**(fields | changes))
 
 
