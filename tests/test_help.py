@@ -23,7 +23,9 @@ ALL = dict(commands(main))
 
 
 @pytest.mark.parametrize("path", ALL, ids=" ".join)
-def test_a_command_says_what_it_does_and_what_its_options_and_arguments_are(path: tuple[str, ...]) -> None:
+def test_a_command_says_what_it_does_and_what_its_options_and_arguments_are(path, monkeypatch) -> None:
+    # Click keeps the help option of a command's first use, and other tests use commands without `ballot` above them.
+    monkeypatch.setattr(ALL[path], "_help_option", None)
     short, long = (CliRunner().invoke(main, [*path, option], prog_name="ballot") for option in ("-h", "--help"))
     assert short.exit_code == long.exit_code == 0
     assert short.output == long.output
