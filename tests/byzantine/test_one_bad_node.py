@@ -102,6 +102,8 @@ def test_a_leader_that_swaps_ballots_on_the_board_is_replaced_and_so_is_its_boar
 
 
 async def is_swapped_and_rejected(town: Town) -> bool:
+    await town.all_applied()
+    earlier = await town.audit()  # Other tests leave their cheats in the log.
     voters = [await town.voter() for _ in range(3)]
     election = await town.opened(voters)
     for voter in voters:
@@ -112,8 +114,9 @@ async def is_swapped_and_rejected(town: Town) -> bool:
     assert results["tally"]["questions"][0]["rounds"][0]["votes"]["0"] == 3 and results["final"]
     names = await boards.names(voters[0].account.api, election.id)
     assert all(voter.is_published(election, names) for voter in voters)
-    assert {finding.name for finding in (await town.audit()).findings} <= {"BoardDisputed", "CredentialsMinted"}
-    return "BoardRejected" in [entry.kind for entry in await town.entries()]
+    found = {finding.name for finding in (await town.audit()).findings if finding not in earlier.findings}
+    assert found <= {"BoardDisputed", "CredentialsMinted"}
+    return "BoardRejected" in [entry.kind for entry in await town.entries() if entry.index > earlier.entries]
 
 
 async def test_every_cheat_ends_as_promised_while_the_elections_finish_rightly(town: Town) -> None:

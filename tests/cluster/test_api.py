@@ -121,6 +121,9 @@ async def test_a_board_is_packed_and_goes_on_where_a_reader_stopped(town: Town) 
     assert packed.headers["Content-Encoding"] == "gzip" and gzip.decompress(packed.body) == whole.body
     rest = await town.ask("GET", f"{path}?after={names[0]}", organiser)
     assert rest.body == b"".join(whole.body.splitlines(keepends=True)[1:])
+    bucket = await town.ask("GET", f"{path}?prefix=", organiser)
+    assert (bucket.body, bucket.headers["Ballot-Bucket"]) == (whole.body, "0")
+    assert (await town.ask("GET", f"{path}?prefix=1", organiser)).json["refusal"] == "BadParameter"
     same = await town.ask("GET", path, organiser, If_None_Match=whole.headers["ETag"])
     assert (same.status, same.body) == (304, b"")
     listed = await town.ask("GET", f"/api/elections/{b64(election.id)}/board/names", organiser)

@@ -73,6 +73,10 @@ class LocalProvider:
         finally:
             _restart(nodes, before)
 
+    def make_unknown_to(self, node: ClusterNode) -> None:
+        """A worker that still has the provider's configuration sends people there without asking it again."""
+        _restart([node], [node.environment])
+
     async def sign_in(self, page: Page, email: str) -> None:
         """From one of our pages to the provider's form, and through it."""
         await page.click(BUTTON)

@@ -90,6 +90,7 @@ async def test_an_answer_for_another_browser_is_refused_and_leaves_the_address_b
 
 async def test_beside_it_a_mailed_code_lets_a_voter_with_a_letter_in_while_the_provider_is_down(pages, provider):
     town, email = pages.town, newcomer(pages.town)
+    provider.make_unknown_to(town.cluster.nodes[1])
     election = await Coded.opened(town, "both", (email, newcomer(town), newcomer(town)))
     async with pages.at(town.cluster.nodes[1].url + link_of(election, 0, "both"), "phone") as page:
         await page.wait_for_selector("text=Your voting code is right")
