@@ -327,9 +327,15 @@ async def test_a_node_that_counts_otherwise_makes_the_election_disputed_and_noth
     assert await town.vote(voter, another), "the ledger goes on"
 
 
-async def test_a_leader_that_does_not_close_on_time_loses_the_lead_and_cannot_take_it_back(town: Town) -> None:
+@pytest.fixture
+def own_town() -> Iterator[Town]:
+    """A node that has led terms without being elected may not catch up again, even after a restart."""
+    yield from running_town(BadCluster, BALLOT_DRILLS="1")
+
+
+async def test_a_leader_that_does_not_close_on_time_loses_the_lead_and_cannot_take_it_back(own_town: Town) -> None:
     """It also stops speaking to one follower, so that only the other one knows who leads."""
-    town.cluster.needs_restart = True
+    town = own_town
     voter = await town.voter(first=1)
     election = await town.draft([voter])
     assert (await submitted(await lead(town, BAD), CLING)).refusal == "Clinging"
