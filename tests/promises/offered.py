@@ -19,15 +19,16 @@ from ballot.http.plumbing import openapi
 from tests.support.services import StubLedger, make_deps
 
 PACKAGE = Path(ballot.__file__).parent
-FOR_PROGRAMS = (
-    *("client/*", "schemes/blind/client/*", "ledger/format/*"),
-    *("replay/export/*", "replay/audit/run", "replay/audit/report", "replay/receipt"),
-    *("voting/counting/*", "voting/cryptography/*", "voting/definitions/*"),
-    *(f"schemes/blind/voting/{name}" for name in ("ballot", "definition", "envelope", "opener", "signatures")),
-    *(f"schemes/blind/voting/{name}" for name in ("oaep", "primitives", "shamir", "trustee")),
-    *(f"voting/{name}" for name in ("attestation", "choice", "roll_leaf", "tally", "trustee", "write_in")),
-)
-"""The modules that programs outside the servers use."""
+FOR_PROGRAMS = {
+    "": "client/* ledger/format/* replay/export/* replay/audit/run replay/audit/report replay/receipt",
+    "voting/": "counting/* cryptography/* definitions/* attestation choice roll_leaf tally trustee write_in",
+    "schemes/blind/": "client/*",
+    "schemes/blind/voting/": "ballot definition envelope opener signatures oaep primitives shamir trustee",
+    "schemes/mixnet/": "client/*",
+    "schemes/mixnet/voting/": "ballots ceremony decryption definition embedding errors group keys mix schnorr shuffle",
+    "schemes/open/": "client voting/ballot voting/definition",
+}
+"""The modules that programs outside the servers use, by folder."""
 METHODS = ("get", "put", "post", "patch", "delete")
 
 
@@ -88,8 +89,9 @@ def javascript():
         yield from (f"javascript {path.relative_to(folder).as_posix()} {name}" for name in names)
 
 
-def python(patterns=FOR_PROGRAMS):
+def python():
     """Public names, each function and method with its parameters: `name=` may be left out."""
+    patterns = [folder + name for folder, names in FOR_PROGRAMS.items() for name in names.split()]
     for path in (path for pattern in patterns for path in PACKAGE.glob(f"{pattern}.py")):
         name = ".".join(("ballot", *path.relative_to(PACKAGE).with_suffix("").parts)).removesuffix(".__init__")
         module = import_module(name)
