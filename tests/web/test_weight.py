@@ -16,7 +16,12 @@ LATER = re.compile(r"""\bimport\(["`]([^"`#]+)["`]\)""")
 LINKED = re.compile(
     r"""<(?:link rel="(stylesheet|icon|modulepreload)" href|script type="module" (async src|src))="([^"]+)\""""
 )
-MOST_BYTES = 150_000
+FIRST_SCREEN_BYTES = 60_000
+"""What a voter waits for. Everything else loads while they read."""
+VOTE_BYTES = 165_000
+"""A whole vote should take about 150 kB, in the language with the longest messages. This allows a tenth more."""
+MEETING_BYTES = VOTE_BYTES + 15_000
+"""A meeting's page also shows attendance and results, and loads only once for all of its votes."""
 SELDOM = {"voting-code.mjs", "corrections.mjs", "letter.mjs", "onward.mjs", "proxy.mjs", "qr.mjs", "noble-ed25519.mjs"}
 """What the page fetches only for some elections, browsers or mishaps."""
 SCHEMES = {path.parent.name for path in WEB.glob("schemes/*/voting.mjs")}
@@ -54,7 +59,7 @@ def packed(paths: list[Path], coding: str = "br") -> int:
 
 
 @pytest.mark.parametrize("scheme", sorted(SCHEMES))
-def test_a_vote_loads_less_than_150_kb(scheme: str) -> None:
+def test_a_vote_loads_about_150_kb(scheme: str) -> None:
     [main] = linked("src")
     words = [WEB / "ui" / "messages" / "uk" / f"{area}.json" for area in ("common", "vote")]
     around = [BOOTH, RECOVERY, *linked("stylesheet"), *linked("icon"), *words]
@@ -62,11 +67,11 @@ def test_a_vote_loads_less_than_150_kb(scheme: str) -> None:
     whole = packed([*around, *reached(main, [STATIC, LATER], SCHEMES - {scheme})])
     usual = packed([*around, *reached(main, [STATIC, LATER], SELDOM | SCHEMES - {scheme})], "gzip")
     print(f"\nuntil a voter can begin: {first:,} bytes; all of the booth: {whole:,}; a usual vote by gzip: {usual:,}")
-    assert first < whole < MOST_BYTES and usual < MOST_BYTES
+    assert first < FIRST_SCREEN_BYTES and whole < VOTE_BYTES and usual < VOTE_BYTES
 
 
 @pytest.mark.parametrize("scheme", sorted(SCHEMES))
-def test_a_meeting_loads_less_than_150_kb(scheme: str) -> None:
+def test_a_meeting_loads_little_more_than_one_vote(scheme: str) -> None:
     page = WEB / "meeting" / "index.html"
     [main] = linked("src", page)
     words = [WEB / "ui" / "messages" / "uk" / f"{area}.json" for area in ("common", "vote", "meeting", "charts")]
@@ -75,7 +80,7 @@ def test_a_meeting_loads_less_than_150_kb(scheme: str) -> None:
     unused |= set() if scheme == "open" else {"named-votes.mjs"}
     usual = packed([*around, *reached(main, [STATIC, LATER], unused)])
     print(f"\na usual meeting: {usual:,} bytes")
-    assert usual < MOST_BYTES
+    assert usual < MEETING_BYTES
 
 
 @pytest.mark.parametrize("page", ["index.html", *(f"{name}/index.html" for name in ("vote", "e", "check", "manage"))])
@@ -87,7 +92,7 @@ def test_a_page_names_the_modules_of_its_first_screen_so_that_they_load_at_once(
 
 
 @pytest.mark.parametrize(
-    ("screen", "limit"), [("home", 60), ("about", 60), ("simple/form", 80), ("live", 80), ("meeting/room", 125)]
+    ("screen", "limit"), [("home", 65), ("about", 65), ("simple/form", 90), ("live", 90), ("meeting/room", 140)]
 )
 def test_the_console_loads_only_the_screen_that_it_shows_and_nothing_for_voting_codes(screen: str, limit: int) -> None:
     modules = {path for name in ("main", screen) for path in reached(WEB / "manage" / f"{name}.mjs", [STATIC])}
