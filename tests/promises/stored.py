@@ -3,8 +3,9 @@
 One node holds two elections with one trustee. The first is counted. In the second, which is still open, `early` has
 voted, `holder` has a credential, and `late` has not begun. A meeting is running, in which `holder` has the proxy of
 `late`: its first vote is counted, its second is open, and its third waits. An election with voting codes is open: its
-first member has voted, and the code of its second was replaced. A separate host with one counted election and one
-draft has made a backup. Nothing in the file is a secret of anybody.
+first member has voted, and the code of its second was replaced. Of two mix-net elections, one is open and the other
+half counted. A named vote with an attachment and personal links is open. A separate host with one counted election and
+one draft has made a backup. Nothing in the file is a secret of anybody.
 """
 
 import asyncio
@@ -25,16 +26,22 @@ from ballot.client.trustee import Trustee
 from ballot.client.voter import Voter
 from ballot.client.voting_code import sign_in_with_code
 from ballot.client.wallet import FolderStore, MemoryStore
-from ballot.ledger.format.base64url import b64
+from ballot.ledger.format.base64url import b64, unb64
 from ballot.local.cluster import Cluster
 from ballot.schemes.blind.commands.trustee_key import make_key
+from ballot.schemes.mixnet.client.key_file import make_trustee_file
+from ballot.schemes.mixnet.client.trustee import MixTrustee
 from tests.support.club import sitting
 from tests.support.hosting import backup_key, outside_world
+from tests.support.links import mailed_link
+from tests.support.mix_town import make_keys
 from tests.support.postgres import postgres_tool
 from tests.support.town import FRUIT, PASSWORD, Town
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import PATIENCE_S, until
 
 VOTERS = ("early", "holder", "late")
+TRUSTEES = ("ada", "zoe", "chidi")
+PDF = b"%PDF-1.4\n%%EOF\n"
 MOTION = {"questions": [{"text": "Approved?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}]}
 
 
@@ -94,6 +101,53 @@ async def hold_with_codes(town, folder):
     return {"codes": election}
 
 
+async def open_mixnet(town, folder, title, voters, trustee_accounts):
+    """Two of the three trustees are needed. Their key files go into `folder`."""
+    organiser, trustees = town.organiser, []
+    election = await organiser.draft(title, [FRUIT], scheme="mixnet")
+    await organiser.upload_roll(election, [account.email for account in voters])
+    for name, account in zip(TRUSTEES, trustee_accounts, strict=True):
+        await organiser.invite_trustee(election, account.email, name.title())
+        scope = (await organiser.mixnet(election))["scope"]
+        file = make_trustee_file(folder / f"{title} {name}.key", scope, PASSWORD)
+        trustees.append(MixTrustee(account, town.log(), election, file.seed, unb64(file.scope)))
+    await make_keys(town, trustees)
+    await organiser.open(election)
+    return election, trustees
+
+
+async def hold_mixnets(town, folder, accounts):
+    """In the half counted one, Ada and Chidi have shuffled, and Chidi has given her shares of the decryption."""
+    trustee_accounts = [await town.account(f"{name}@example.org", password=True) for name in TRUSTEES]
+    still_open, _ = await open_mixnet(town, folder, "open mixnet", accounts, trustee_accounts)
+    await vote_for_all(town, accounts[0], still_open, [1])
+    half, (ada, _, chidi) = await open_mixnet(town, folder, "half counted", accounts, trustee_accounts)
+    for account, option in zip(accounts, (0, 2, 2), strict=True):
+        await vote_for_all(town, account, half, [option])
+    await town.organiser.close(half)
+
+    async def may_shuffle():
+        return (await ada.status())["stage"] == "shuffle"
+
+    await until(may_shuffle)
+    approved = (await ada.inspect()).input
+    assert not await ada.count(approved, wait=False)
+    assert await chidi.count(approved, wait=False)
+    return {"open mixnet": still_open, "half counted": half}
+
+
+async def hold_named_vote(town, folder, accounts):
+    organiser, (early, _, late) = town.organiser, accounts
+    election = await organiser.draft("named", [FRUIT], scheme="open", personal_links=True)
+    await organiser.attach(election, "Motion.pdf", PDF)
+    await organiser.upload_roll(election, [account.email for account in accounts])
+    await organiser.open(election)
+    await organiser.mail(election, "invitation")
+    (folder / "link").write_text(await mailed_link(town, election, late.email))
+    await vote_for_all(town, early, election, [1])
+    return {"named": election}
+
+
 async def back_up_a_host(folder):
     with outside_world() as outside:
         machine = outside.machine("host")
@@ -130,6 +184,7 @@ async def hold(town, folder):
     made["draft"] = await organiser.draft("draft", [FRUIT])
     await organiser.upload_roll(made["draft"], [one.email for one in accounts])
     made |= await hold_meeting(town, accounts) | await hold_with_codes(town, folder)
+    made |= await hold_mixnets(town, folder, accounts) | await hold_named_vote(town, folder, accounts)
     (folder / "elections.json").write_text(json.dumps({title: b64(one) for title, one in made.items()}))
 
 

@@ -1,0 +1,59 @@
+"""Keeps the folder of a real `ballot host`, for later versions to upgrade: `python -m tests.promises.stored_host FILE`.
+
+The host has counted one election. In a second, which is still open, Ada has voted. PostgreSQL's own files would fit
+only one of its versions and one kind of processor, so a dump takes their place. Of the backups, only the newest is kept.
+Nothing in the file is a secret of anybody.
+"""
+
+import asyncio
+import json
+import shutil
+import subprocess
+import sys
+import tarfile
+import tempfile
+from pathlib import Path
+
+from ballot.ledger.format.base64url import b64
+from ballot.local.embedded import EmbeddedPostgres
+from tests.support.club import sitting
+from tests.support.hosting import backup_key, outside_world
+
+
+async def hold(outside, machine):
+    async with sitting(outside, machine) as club:
+        await club.vote("ada@example.org", counted := await club.open("counted"))
+        await club.count(counted)
+        await club.vote("ada@example.org", still_open := await club.open("open"))
+    return {"counted": b64(counted), "open": b64(still_open)}
+
+
+def dump(home):
+    postgres = EmbeddedPostgres(home)
+    postgres.start()
+    try:
+        return subprocess.check_output([postgres.programs / "pg_dump", "--format=custom", "-Z0", postgres.dsn])
+    finally:
+        postgres.stop()
+
+
+def keep(file):
+    with outside_world() as outside, tempfile.TemporaryDirectory() as name:
+        kept, machine = Path(name), outside.machine("host")
+        machine.run("localhost", "--behind-proxy", str(outside.port()), *outside.options)
+        (kept / "elections.json").write_text(json.dumps(asyncio.run(hold(outside, machine))))
+        newest = Path(machine.ballot_host("backup").strip())
+        machine.stop()
+        (kept / "backup.key").write_text(backup_key(machine.output.read_text()))
+        (kept / "database").write_bytes(dump(machine.folder.path / "node1" / "postgres"))
+        # The logs name folders of this machine.
+        left_out = shutil.ignore_patterns("postgres", "*.sock", "metrics-*", "*.log", "ballot-*")
+        shutil.copytree(machine.folder.path, kept / "host", ignore=left_out)
+        for part in (newest, newest.with_suffix(".json")):
+            shutil.copy(part, kept / "host" / "backups")
+        with tarfile.open(file, "w:xz") as archive:
+            archive.add(kept, ".")
+
+
+if __name__ == "__main__":
+    keep(sys.argv[1])
