@@ -20,7 +20,7 @@ compared byte for byte:
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import dataclass
 from typing import Any
@@ -28,6 +28,7 @@ from typing import Any
 from .counting import Tally
 from .counting.conditions import Electorates, electorates, needs_roll
 from .counting.lot import Seed
+from .counting.result_types import CountDocument
 from .counting.stability import could_change
 from .counting.withdrawal import Withdrawn
 from .definitions import document
@@ -151,7 +152,7 @@ def _share(batches: Sequence[PaperBatch]) -> dict[str, int]:
     }
 
 
-def valid_ballots(definition: Definition, tally: Mapping[str, Any]) -> dict[Franchise, int]:
+def valid_ballots(definition: Definition, tally: CountDocument) -> dict[Franchise, int]:
     """How many valid ballots a count document states for each franchise."""
     ballots = tally.get("registrars") or [tally["weights"][str(weight)] for weight, _ in definition.weight_classes()]
     return dict(zip(definition.franchises(), ballots, strict=True))

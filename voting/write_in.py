@@ -11,7 +11,7 @@ different versions of Unicode's tables cannot lead to different results.
 import unicodedata
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from typing import Any
+from typing import TypedDict
 
 from .definitions import document
 from .definitions.question import DefinitionError, InvalidChoice, Question
@@ -23,6 +23,18 @@ MOST_LISTED = 100
 
 Marks = tuple[int | str, ...]
 """An answer as the ballot has it."""
+
+
+class WrittenVotes(TypedDict):
+    name: str
+    votes: int
+
+
+class WriteIns(TypedDict):
+    """The most frequent written names that are no candidate's, and the votes for all `more` of them."""
+
+    listed: list[WrittenVotes]
+    more: int
 
 
 def normal_form(name: str) -> str:
@@ -75,7 +87,7 @@ def longest(question: Question, numbers: Sequence[int]) -> list[int | str]:
     return [*(numbers[-kept:] if kept else ()), *texts]
 
 
-def resolve(question: Question, given: Iterable[tuple[Marks, int]]) -> tuple[Counter[tuple[int, ...]], dict[str, Any]]:
+def resolve(question: Question, given: Iterable[tuple[Marks, int]]) -> tuple[Counter[tuple[int, ...]], WriteIns]:
     """Replaces all names by numbers. Also returns what the result says about other names.
 
     That is `{"listed": [{"name": "jane doe", "votes": 7}, ...], "more": 0}`: the most frequent names, and the number of
@@ -105,9 +117,9 @@ def _numbers(marks: Marks, numbers: dict[str, int], other: int) -> list[int]:
     return answer
 
 
-def _listed(others: Counter[str]) -> dict[str, Any]:
+def _listed(others: Counter[str]) -> WriteIns:
     ordered = sorted(others.items(), key=lambda item: (-item[1], item[0]))
-    listed = [{"name": name, "votes": votes} for name, votes in ordered[:MOST_LISTED]]
+    listed: list[WrittenVotes] = [{"name": name, "votes": votes} for name, votes in ordered[:MOST_LISTED]]
     return {"listed": listed, "more": sum(votes for _, votes in ordered[MOST_LISTED:])}
 
 

@@ -9,6 +9,7 @@ from typing import Any
 
 import msgspec
 
+from ...voting.counting import METHODS
 from ..services import Routes, Services
 from .describe import KEY, Body, Media, Operation, media_of, route
 from .limits import RATE_HEADERS
@@ -112,6 +113,8 @@ def _schemas(operations: Sequence[Operation]) -> tuple[Document, dict[type, Docu
     for operation in operations:
         types += [shape for shape in _shapes(operation) if shape not in types]
     written, shapes = msgspec.json.schema_components(types, schema_hook=_schema_hook, ref_template=_SCHEMA)
+    if "Question" in shapes:  # A question cannot import the methods that count it.
+        shapes["Question"]["properties"]["method"]["enum"] = list(METHODS)
     return dict(shapes), dict(zip(types, written, strict=True))
 
 

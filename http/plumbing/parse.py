@@ -3,6 +3,7 @@
 import asyncio
 import json
 import sys
+from collections.abc import Iterable
 from functools import cache
 from typing import Annotated, Any, TypeVar
 
@@ -195,6 +196,11 @@ def read_query(req: Request, shape: type[S]) -> S:
         return msgspec.convert(given, shape, strict=False, dec_hook=_decode_hook)
     except msgspec.ValidationError as error:
         raise Refused("BadParameter", in_words(error)) from error
+
+
+def one_of(names: Iterable[str]) -> msgspec.Meta:
+    """Lists a field's values in the OpenAPI document. The route checks them, so that it can refuse by its own name."""
+    return msgspec.Meta(extra_json_schema={"enum": list(names)})
 
 
 def doc(text: str) -> msgspec.Meta:

@@ -5,7 +5,7 @@ Drills break things on purpose in the running cluster, if the operator allows it
 
 import asyncio
 from collections.abc import AsyncIterator
-from typing import Any
+from typing import Any, Literal
 
 import msgspec
 from falcon.asgi import Request, Response, SSEvent
@@ -25,13 +25,15 @@ from ..views.mailbox import Mailbox, mail_in
 STATUS_TIMEOUT_S = 2.0
 MOST_LOCKS = 1000
 
+RaftRole = Literal["follower", "precandidate", "candidate", "leader"]
+
 
 class Health(msgspec.Struct, frozen=True):
     """`leader` is 0 if none is known. `member` is false on a node that was removed or is not added yet."""
 
     status: str
     node: int
-    role: str
+    role: RaftRole
     leader: int
     term: int
     commit: int
@@ -65,7 +67,7 @@ class ClusterEvent(msgspec.Struct, frozen=True):
     """`leader` is 0 if this node knows none."""
 
     node: int
-    role: str
+    role: RaftRole
     leader: int
     term: int
     voters: list[int]

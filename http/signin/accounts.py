@@ -8,7 +8,7 @@ import ipaddress
 import logging
 import secrets
 from functools import partial
-from typing import NamedTuple
+from typing import Annotated, NamedTuple
 
 import msgspec
 from falcon.asgi import Request, Response
@@ -17,12 +17,14 @@ from ...ledger.format.base64url import b64
 from ...ledger.format.entry import decode_map
 from ...mail.letter import Language
 from ...projections import people, queries
+from ...projections.committee import COMMITTEE
 from ...projections.private import address_in
 from ...voting import commands as c
+from ...voting.election.accounts import ROLES
 from ...voting.events import PasswordChanged
 from ..actions.trial_cluster import LocalState
 from ..plumbing.limits import HELD, RETRY_AFTER_S, too_many
-from ..plumbing.parse import B64
+from ..plumbing.parse import B64, one_of
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from .access import erased
@@ -46,7 +48,7 @@ ALLOWED_S = 900
 class User(msgspec.Struct, frozen=True):
     id: B64
     email: str
-    roles: list[str]
+    roles: list[Annotated[str, one_of([*ROLES, COMMITTEE])]]
 
 
 class Asking(NamedTuple):

@@ -2,6 +2,7 @@
 
 import secrets
 from contextlib import suppress
+from typing import Annotated
 
 import msgspec
 from falcon.asgi import Request
@@ -13,7 +14,7 @@ from ...projections import people, queries
 from ...voting import commands as c
 from ...voting.election.accounts import ROLES
 from ..plumbing.describe import route
-from ..plumbing.parse import B64, Input, Text
+from ..plumbing.parse import B64, Input, Text, one_of
 from ..plumbing.problems import Refused
 from ..services import derive_id
 from .accounts import User
@@ -22,21 +23,23 @@ from .auth import AccountRoutes
 WELCOMES: dict[str, tuple[Kind, str]] = {"organiser": ("organiser_role", "manage"), "admin": ("admin_role", "ops")}
 """For each role that opens a page, the mail to whoever gets it, and the page that it links to."""
 
+RoleName = Annotated[Text, one_of(ROLES)]
+
 
 class RoleBody(Input, frozen=True):
-    role: Text
+    role: RoleName
 
 
 class AddressRole(Input, frozen=True):
     email: Text
-    role: Text
+    role: RoleName
 
 
 class UserRole(msgspec.Struct, frozen=True):
     """What was given or taken away."""
 
     user_id: B64
-    role: str
+    role: RoleName
 
 
 class RoleHolders(msgspec.Struct, frozen=True):

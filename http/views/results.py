@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Annotated, Any
+from typing import Annotated
 
 import msgspec
 
@@ -14,6 +14,7 @@ from ...replay.audit.report import CAVEAT
 from ...schemes.blind.projections import boards
 from ...voting.counting.at_opening import OtherVerdict
 from ...voting.counting.outcome import QuestionOutcome, outcomes_of
+from ...voting.counting.result_types import CountDocument
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.question import Question
@@ -79,7 +80,7 @@ class ResultsView(msgspec.Struct, frozen=True):
     status: StatusWord
     title: str
     questions: list[Question]
-    tally: dict[str, Any] | None
+    tally: CountDocument | None
     outcome: list[QuestionOutcome] | None
     final: bool
     disputed: bool
@@ -95,11 +96,10 @@ class ResultsView(msgspec.Struct, frozen=True):
     paper: PaperResult | None = None
 
 
-def accounting_of(row: queries.ElectionRow, tally: dict[str, Any] | None, issued: Counter[Franchise]) -> Accounting:
+def accounting_of(row: queries.ElectionRow, tally: CountDocument | None, issued: Counter[Franchise]) -> Accounting:
     """`issued`: the credentials of each franchise."""
     if tally is not None and row.definition is not None:
         issued = issued - Counter(valid_ballots(decode_definition(row.definition), tally))
-    counted = {} if tally is None else tally["ballots"]
     complete = row.status in (PUBLISHED, TALLIED)
     silent = row.issued - row.published - row.unused if complete else None
     return Accounting(
@@ -107,8 +107,8 @@ def accounting_of(row: queries.ElectionRow, tally: dict[str, Any] | None, issued
         issued=row.issued,
         cast=row.cast_count,
         published=row.published,
-        valid=counted.get("valid"),
-        invalid=counted.get("invalid"),
+        valid=tally["ballots"]["valid"] if tally else None,
+        invalid=tally["ballots"]["invalid"] if tally else None,
         unused=row.unused,
         silent=silent,
         silent_votes=None if silent is None else most_votes(silent, issued),
@@ -134,7 +134,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
     needed, board = await queries.majority_of_nodes(connection), await boards.attesting(connection, row.election)
     issued = await franchises.voted(connection, row.election, only_online=True)
     draft = await services.draft(connection, row)
-    tally: dict[str, Any] | None = None if row.tally is None else msgspec.json.decode(row.tally)
+    tally: CountDocument | None = None if row.tally is None else msgspec.json.decode(row.tally)
     # Before the count is published, nobody can agree with it.
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]
     may_expose = tally is not None and len(issued) > 1 and not is_named_vote(draft.scheme)

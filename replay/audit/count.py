@@ -3,12 +3,12 @@
 import hashlib
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any
 
 from ...ledger.format.entry import Entry
 from ...voting import events as e
 from ...voting import tables as t
 from ...voting.counting.outcome import outcome_of
+from ...voting.counting.result_types import Result
 from ...voting.counting.withdrawal import Withdrawn
 from ...voting.counting.words import headline
 from ...voting.definitions import document
@@ -110,7 +110,7 @@ def check_attestations(state: AuditState, election: AuditedElection, made: bytes
 
 
 def _outcomes(definition: Definition, made: bytes) -> list[Outcome]:
-    results: list[dict[str, Any]] = document.decode(made)["questions"]
+    results: list[Result] = document.decode(made)["questions"]
     return [
         Outcome(
             text=question.text,

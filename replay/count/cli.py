@@ -3,7 +3,6 @@
 import json
 from collections import Counter
 from pathlib import Path
-from typing import Any
 
 import click
 import msgspec
@@ -84,8 +83,10 @@ def count_command(
     except (BallotFileError, DefinitionError, OSError) as error:
         raise click.ClickException(str(error)) from error
     drawn = lot.draw(_seed(seed), 0, len(question.candidates))
-    with_point = {"decimals": contest.decimals} if contest.decimals else {}
-    result = _decided(question, count_question(question, ballots.items(), drawn) | with_point, roll)
+    result = count_question(question, ballots.items(), drawn)
+    if contest.decimals:
+        result["decimals"] = contest.decimals
+    result = _decided(question, result, roll)
     if as_json:
         counted = {"question": question, "result": result, "outcome": outcome_of(question, result)}
         click.echo(json.dumps(msgspec.to_builtins(counted | {"notes": contest.notes})))
@@ -221,7 +222,7 @@ def _seed(text: str | None) -> bytes:
     return bytes.fromhex(text)
 
 
-def _print(question: Question, result: dict[str, Any]) -> None:
+def _print(question: Question, result: Result) -> None:
     from .show import print_count
 
     console = literal_console()

@@ -7,7 +7,8 @@ from rich.table import Table
 from rich.text import Text
 
 from ...voting.counting.conditions import MOTION
-from ...voting.counting.outcome import Counted, OptionLine, QuestionOutcome, RoundOutcome, outcome_of, with_point
+from ...voting.counting.outcome import OptionLine, QuestionOutcome, RoundOutcome, outcome_of, with_point
+from ...voting.counting.result_types import Result
 from ...voting.counting.words import headline, remarks
 from ...voting.definitions.question import Question
 from ...voting.harmless import plain
@@ -15,7 +16,7 @@ from ...voting.harmless import plain
 FATES = {"elected": (" ✓", "green"), "out": (" out", "dim"), "": ("", "")}
 
 
-def print_count(console: Console, question: Question, result: Counted) -> None:
+def print_count(console: Console, question: Question, result: Result) -> None:
     """Prints a table with a row for each candidate and a column for each round, then the outcome."""
     names, outcome = [_text(name) for name in question.candidates], outcome_of(question, result)
     console.print(_rounds(names, result, outcome))
@@ -33,7 +34,7 @@ def _text(text: str, style: str = "") -> Text:
     return Text(plain(text), style)
 
 
-def _votes(votes: int | str | None, result: Counted) -> str:
+def _votes(votes: int | str | None, result: Result) -> str:
     return "" if votes is None else str(with_point(votes, result.get("decimals", 0)))
 
 
@@ -44,7 +45,7 @@ def _last_line(question: Question, outcome: QuestionOutcome) -> str:
     return f"elected: {winners}   margin: {outcome.margin}"
 
 
-def _rounds(names: Sequence[Text], result: Counted, outcome: QuestionOutcome) -> Table:
+def _rounds(names: Sequence[Text], result: Result, outcome: QuestionOutcome) -> Table:
     entries = result["rounds"]
     table = Table("option", title=f"the count: {result['method']}")
     for one in outcome.rounds:
@@ -71,7 +72,7 @@ def _cell(line: OptionLine | None) -> Text:
     return Text(f"{line.votes}{sign}", style)
 
 
-def _comparisons(names: Sequence[Text], result: Counted) -> Table:
+def _comparisons(names: Sequence[Text], result: Result) -> Table:
     pairwise = result["pairwise"]
     table = Table(title="votes that rank the row above the column")
     for heading in (Text(), *names):
@@ -85,7 +86,7 @@ def _comparisons(names: Sequence[Text], result: Counted) -> Table:
     return table
 
 
-def _grades(names: Sequence[Text], grades: Sequence[str], result: Counted) -> Table:
+def _grades(names: Sequence[Text], grades: Sequence[str], result: Result) -> Table:
     table = Table(title="how often each grade was given")
     for heading in ("option", *grades, "above", "majority grade", "below"):
         table.add_column(_text(heading), justify="right")

@@ -70,6 +70,14 @@ def test_every_refusal_in_the_document_has_the_status_it_is_listed_under(operati
                 assert {REFUSALS[refused][0] for refused in listed} == {int(status)}, name
 
 
+def test_the_document_describes_the_tally_and_lists_methods_and_roles(described: dict[str, Any]) -> None:
+    schemas = described["components"]["schemas"]
+    assert {"$ref": "#/components/schemas/CountDocument"} in schemas["ResultsView"]["properties"]["tally"]["anyOf"]
+    assert {"rounds", "winners", "margin"} <= set(schemas["Result"]["required"])
+    assert {"motion", "stv"} <= set(schemas["Question"]["properties"]["method"]["enum"])
+    assert schemas["RoleBody"]["properties"]["role"]["enum"] == ["admin", "organiser", "trustee"]
+
+
 def test_who_needs_a_token_can_be_read_from_the_document(operations: dict[str, Any]) -> None:
     assert operations["cast"]["security"] == [] and operations["cast"]["x-who"] == "nobody"
     assert operations["me"]["security"] == [{"bearer": []}]

@@ -113,13 +113,15 @@ def count_question(
     method = METHODS[question.method]
     if (none := none_of(question)) is not None:  # A candidate must do better than "none of these".
         drawn = (none, *(option for option in drawn if option != none))
-    ballots, more = cast("Iterable[tuple[Answer, int]]", given), {}
+    ballots, write_ins = cast("Iterable[tuple[Answer, int]]", given), None
     if question.write_ins:
-        resolved, more["write_ins"] = resolve(question, given)
+        resolved, write_ins = resolve(question, given)
         ballots = resolved.items()
     if withdrawn:
-        return count_without(method, question, ballots, drawn, withdrawn) | more
-    return method.count(question, ballots, drawn) | more
+        counted = count_without(method, question, ballots, drawn, withdrawn)
+    else:
+        counted = method.count(question, ballots, drawn)
+    return counted | {"write_ins": write_ins} if write_ins else counted
 
 
 def count_election(questions: Sequence[Question], choices: Iterable[Choice], seed: bytes = NO_SEED) -> list[Result]:

@@ -5,7 +5,7 @@ election it says which rule would be met or missed.
 """
 
 from collections.abc import Mapping
-from typing import Any, Literal
+from typing import Literal
 
 import msgspec
 
@@ -23,8 +23,8 @@ from .conditions import (
     read_share,
 )
 from .heads import double_majority, is_by_heads
-from .method import Result
 from .motion import carried_or_not
+from .result_types import CountDocument, Result
 
 Verdict = Literal["carried", "not_carried", "no_quorum", "quorum", "no_majority", "majority"]
 
@@ -45,7 +45,7 @@ def depends_on_roll(definition: Definition) -> bool:
 
 
 def verdicts_at_opening(
-    definition: Definition, tally: Mapping[str, Any], earlier: Mapping[Franchise, int]
+    definition: Definition, tally: CountDocument, earlier: Mapping[Franchise, int]
 ) -> list[OtherVerdict | None]:
     """One for each question, None where it is the same. `earlier`: how many voters each franchise had then."""
     if definition.meeting:
@@ -74,7 +74,7 @@ def _other_verdict(question: Question, result: Result, people: Electorate, in_me
         if heads := result.get("heads"):
             by_heads = carried_or_not(question, heads, people.voters if is_of_them else heads["whole"])
             decided = double_majority(decided, by_heads)
-        verdict: Verdict = decided["verdict"]
+        verdict: Verdict = "carried" if decided["verdict"] == "carried" else "not_carried"
         return None if verdict == result["verdict"] else verdict
     if not has_quorum:
         return "quorum"
@@ -83,7 +83,7 @@ def _other_verdict(question: Question, result: Result, people: Electorate, in_me
 
 def _other_majority(question: Question, result: Result, whole: int) -> Verdict | None:
     needed = max(1, read_share("needs", question.rules["needs"]).of(whole))
-    votes = {int(option): count for option, count in result["rounds"][-1]["votes"].items()}
+    votes = {int(option): int(count) for option, count in result["rounds"][-1]["votes"].items()}
     if any(votes[winner] < needed for winner in result["winners"]):
         return "no_majority"
     others = votes.keys() - {*result["winners"], none_of(question)}

@@ -6,7 +6,7 @@ the one by heads as `heads`. Its verdict and winners are those of the two togeth
 
 from ..definitions.question import Question
 from .conditions import Electorate, rule_of
-from .method import Result
+from .result_types import Result, VerdictName
 
 
 def is_by_heads(question: Question) -> bool:
@@ -25,6 +25,7 @@ def double_majority(by_weight: Result, by_heads: Result) -> Result:
     """The margin stays a lower bound, because each head has at least one vote."""
     failed = [result["margin"] for result in (by_weight, by_heads) if not result["winners"]]
     margin = max(failed) if failed else min(by_weight["margin"], by_heads["margin"])
-    verdict, winners = ("not_carried", []) if failed else ("carried", by_weight["winners"])
+    verdict: VerdictName = "not_carried" if failed else "carried"
+    winners = [] if failed else by_weight["winners"]
     rounds = [by_weight["rounds"][0] | {"elected": winners}]
     return by_weight | {"rounds": rounds, "winners": winners, "margin": margin, "verdict": verdict, "heads": by_heads}

@@ -29,11 +29,12 @@ official figures of every round.
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from itertools import chain
-from typing import Any, cast
+from typing import cast
 
 from ..definitions.question import InvalidChoice, Question
 from .lot import Lot
 from .method import NO_NUMBER, Answer, Method, Result, break_tie, result, round_entry, split, tie_entry
+from .result_types import Round, RoundTie
 
 SKIPPED = NO_NUMBER
 OVERVOTED = -2
@@ -125,8 +126,8 @@ def holder_of(ranks: Answer, continuing: Collection[int], rules: Rules) -> int |
     return "exhausted_choices"
 
 
-def _run(runoff: _Runoff, rules: Rules, dropped: Collection[int], lot: Lot) -> list[dict[str, Any]]:
-    rounds: list[dict[str, Any]] = []
+def _run(runoff: _Runoff, rules: Rules, dropped: Collection[int], lot: Lot) -> list[Round]:
+    rounds: list[Round] = []
     history: list[dict[int, int]] = []
     while True:
         votes = dict(runoff.votes)
@@ -145,7 +146,7 @@ def _run(runoff: _Runoff, rules: Rules, dropped: Collection[int], lot: Lot) -> l
 
 def _eliminated(
     history: Sequence[Mapping[int, int]], rules: Rules, dropped: Collection[int], lot: Lot
-) -> tuple[list[int], dict[str, Any] | None]:
+) -> tuple[list[int], RoundTie | None]:
     if len(history) == 1 and dropped:
         return list(dropped), None
     votes = {option: count for option, count in history[-1].items() if option != rules.get("none_of_these")}

@@ -20,11 +20,11 @@ Rule: `seats` (default 1).
 from bisect import bisect_right
 from collections.abc import Iterable, Sequence
 from itertools import accumulate
-from typing import Any
 
 from ..definitions.question import DefinitionError, Question
 from .lot import Lot
 from .method import NO_NUMBER, Answer, Form, NumberMethod, Result, result, round_entry, seats_of, split, tie_entry
+from .result_types import MajorityGrade, Round, RoundTie
 
 MOST_GRADES = 20
 
@@ -58,12 +58,12 @@ class MajorityJudgement(NumberMethod):
         }
 
 
-def _rounds(given: Sequence[Grades], votes: int, seats: int, lot: Lot) -> list[dict[str, Any]]:
+def _rounds(given: Sequence[Grades], votes: int, seats: int, lot: Lot) -> list[Round]:
     """One round for each grade, from the best down, until the seats are filled."""
     at_least = [list(accumulate(grades)) for grades in given]
     standing = sorted(range(len(given)), key=lambda option: (majority_value(given, option), lot.index(option)))
     threshold = votes // 2 + 1
-    rounds: list[dict[str, Any]] = []
+    rounds: list[Round] = []
     for grade in range(len(given[0]) if given else 1):
         reached = {option: at_least[option][grade] for option in standing}
         passed = [option for option in standing if reached[option] >= threshold]
@@ -77,7 +77,7 @@ def _rounds(given: Sequence[Grades], votes: int, seats: int, lot: Lot) -> list[d
     return rounds
 
 
-def _tie(given: Sequence[Grades], passed: Sequence[int], elected: Sequence[int]) -> dict[str, Any]:
+def _tie(given: Sequence[Grades], passed: Sequence[int], elected: Sequence[int]) -> RoundTie:
     """Decides which options with the same majority grade are elected: by their majority value, else by lot."""
     last = given[elected[-1]]
     equal = [option for option in passed if given[option] == last]
@@ -104,7 +104,7 @@ def majority_value(given: Sequence[Grades], option: int) -> list[int]:
     return value
 
 
-def _gauge(grades: Grades) -> dict[str, int]:
+def _gauge(grades: Grades) -> MajorityGrade:
     """The majority grade, and how many votes are better and worse than it."""
     ends = list(accumulate(grades))
     grade = bisect_right(ends, ends[-1] // 2)

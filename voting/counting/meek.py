@@ -17,12 +17,12 @@ Rule: `seats` (default 1). Source: prfound.org/resources/reference/reference-mee
 
 from collections import Counter
 from collections.abc import Iterable
-from typing import Any
 
 from ..definitions.question import Question
 from .conditions import none_of
 from .lot import Lot
 from .method import Answer, Method, Result, result, round_entry, seats_of, split, tie_entry
+from .result_types import Round, RoundTie
 from .stv import with_none
 
 DECIMALS = 9
@@ -49,10 +49,10 @@ class _Count:
         self._keep = dict.fromkeys(range(len(question.candidates)), ONE)
         self._votes: dict[int, int] = {}
         self._quota = 0
-        self._rounds: list[dict[str, Any]] = []
+        self._rounds: list[Round] = []
         self.elected: list[int] = []
 
-    def run(self) -> list[dict[str, Any]]:
+    def run(self) -> list[Round]:
         if not self._valid or self._other is not None or not self._hopeful():
             self._distribute(self._paths())
             self._note([], [self._other] if self._valid and self._other is not None else [])
@@ -123,7 +123,7 @@ class _Count:
         tie = tie_entry(tied, [loser], "lot") if len(tied) > 1 else None
         self._note(hopeful if self._none is None and len(hopeful) == self._vacancies() else [], [loser], tie)
 
-    def _note(self, elected: list[int], defeated: list[int], tie: dict[str, Any] | None = None) -> None:
+    def _note(self, elected: list[int], defeated: list[int], tie: RoundTie | None = None) -> None:
         """Ends a round."""
         elected = sorted(elected, key=lambda option: (-self._votes[option], self._lot.index(option)))
         votes = {option: _text(count) for option, count in self._votes.items()}

@@ -1,6 +1,6 @@
 """What all counting methods have in common.
 
-All results have the same form, a document (see `..document`) that a page can show round by round:
+All results have the same form, a document (see `..document` and `.result_types`) that a page can show round by round:
 
     {
       "method": "irv",
@@ -34,15 +34,15 @@ Majority, quorum and the like are applied to this result afterwards (see `.verdi
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from enum import StrEnum
-from typing import Any
 
 from ..definitions.question import DefinitionError, InvalidChoice, Question
 from .conditions import CONDITIONS
 from .conditions import Electorate as Electorate
 from .lot import Lot
+from .result_types import Figure, Round, RoundTie
+from .result_types import Result as Result
 
 Answer = tuple[int, ...]
-Result = dict[str, Any]
 NO_NUMBER = -1
 MOST_POINTS = 100
 """Points that one vote can give at most: the counts of the largest electorates must stay below 2^53."""
@@ -165,7 +165,7 @@ def in_order(votes: Mapping[int, int], lot: Lot) -> list[int]:
     return sorted((number for number in votes if votes[number]), key=lambda number: (-votes[number], lot.index(number)))
 
 
-def elect_by_votes(number: int, votes: Mapping[int, int], seats: int, lot: Lot) -> dict[str, Any]:
+def elect_by_votes(number: int, votes: Mapping[int, int], seats: int, lot: Lot) -> Round:
     """The round in which the options with the most votes win the `seats`. Options without votes do not win."""
     standing = in_order(votes, lot)
     elected = standing[:seats]
@@ -197,15 +197,15 @@ def break_tie(
 
 def round_entry(
     number: int,
-    votes: Mapping[int, int | str],
-    inactive: Mapping[str, int | str] | None = None,
-    threshold: int | str = 0,
+    votes: Mapping[int, Figure],
+    inactive: Mapping[str, Figure] | None = None,
+    threshold: Figure = 0,
     elected: Sequence[int] = (),
     eliminated: Iterable[int] = (),
-    tie: dict[str, Any] | None = None,
-) -> dict[str, Any]:
+    tie: RoundTie | None = None,
+) -> Round:
     """One round of a result."""
-    entry = {
+    entry: Round = {
         "round": number,
         "votes": {str(option): votes[option] for option in sorted(votes)},
         "inactive": dict(inactive or {}),
@@ -216,7 +216,7 @@ def round_entry(
     return entry if tie is None else entry | {"tie": tie}
 
 
-def tie_entry(options: Iterable[int], chosen: Iterable[int], broken_by: str) -> dict[str, Any]:
+def tie_entry(options: Iterable[int], chosen: Iterable[int], broken_by: str) -> RoundTie:
     """How a tie was broken; `broken_by` is "lot", or the name of the method's rule."""
     return {"options": sorted(options), "chosen": sorted(chosen), "broken_by": broken_by}
 
@@ -225,7 +225,7 @@ def result(
     question: Question,
     total: int,
     blank: int,
-    rounds: list[dict[str, Any]],
+    rounds: list[Round],
     winners: Sequence[int],
     margin: int | None = None,
 ) -> Result:
@@ -240,7 +240,7 @@ def result(
     }
 
 
-def _margin(rounds: Sequence[Mapping[str, Any]], winners: Sequence[int], other: int | None) -> int:
+def _margin(rounds: Sequence[Round], winners: Sequence[int], other: int | None) -> int:
     """Whole votes between the last winner and the first loser in the latest round that still had a loser.
 
     Winners elected before that round do not count. All of the winner's votes where nobody lost, 0 without a winner.
@@ -256,5 +256,5 @@ def _margin(rounds: Sequence[Mapping[str, Any]], winners: Sequence[int], other: 
     return max(0, min(votes[str(winner)] for winner in winners if winner not in early) - max(lost, default=0))
 
 
-def _whole(votes: int | str) -> int:
+def _whole(votes: Figure) -> int:
     return int(str(votes).partition(".")[0])

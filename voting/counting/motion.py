@@ -14,6 +14,7 @@ from ..definitions.question import DefinitionError, Question
 from .conditions import read_share, rule_of
 from .lot import Lot
 from .method import Answer, Method, Result, check_rules, result, round_entry, split
+from .result_types import VerdictName
 
 YES, NO = 0, 1
 
@@ -35,7 +36,7 @@ class Motion(Method):
 
 def yes_and_no(counted: Result) -> tuple[int, int]:
     votes = counted["rounds"][0]["votes"]
-    return votes[str(YES)], votes[str(NO)]
+    return int(votes[str(YES)]), int(votes[str(NO)])
 
 
 def carried_or_not(question: Question, counted: Result, whole: int) -> Result:
@@ -44,7 +45,8 @@ def carried_or_not(question: Question, counted: Result, whole: int) -> Result:
     needed = max(1, needs.of(whole))
     if 2 * needs.part >= needs.whole and 2 * needed == yes + no:
         needed += 1
-    verdict, margin = ("carried", yes - needed + 1) if yes >= needed else ("not_carried", needed - yes)
+    verdict: VerdictName = "carried" if yes >= needed else "not_carried"
+    margin = yes - needed + 1 if yes >= needed else needed - yes
     winners = [YES] if verdict == "carried" else []
     rounds = [counted["rounds"][0] | {"threshold": needed, "elected": winners}]
     return counted | {"rounds": rounds, "winners": winners, "margin": margin, "verdict": verdict, "whole": whole}

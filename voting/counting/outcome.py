@@ -24,12 +24,13 @@ from . import METHODS
 from .conditions import MOTION, rule_of
 from .method import Form, seats_of
 from .motion import yes_and_no
+from .result_types import CountDocument, QuorumBy, Result, Round, VerdictName
 from .score import max_score
 from .star import STARS
 from .verdict import favoured
 
 Counted = Mapping[str, Any]
-"""A result, or one of its rounds, as the tally has it (see `.method`)."""
+"""Any part of a count document. `.result_types` has the exact types."""
 Unit = Literal["votes", "points", "options_beaten"]
 Votes = int | float
 Part = TypeVar("Part", bound=msgspec.Struct)
@@ -82,7 +83,7 @@ class WrittenName(msgspec.Struct, frozen=True):
 class Quorum(msgspec.Struct, frozen=True):
     """So many were `needed` to take part, and so many did: voters, or their votes."""
 
-    by: Literal["heads", "weight"]
+    by: QuorumBy
     needed: Votes
     reached: Votes
 
@@ -135,7 +136,7 @@ class QuestionOutcome(msgspec.Struct, frozen=True, kw_only=True):
     `turnout`: only for a question with groups. `heads`: only for a motion that needs a majority of heads too.
     """
 
-    verdict: Literal["elected", "nobody", "no_majority", "none_of_these", "tied", "carried", "not_carried", "no_quorum"]
+    verdict: VerdictName
     winners: list[int]
     open_seats: int
     counted: Votes
@@ -160,18 +161,19 @@ class QuestionOutcome(msgspec.Struct, frozen=True, kw_only=True):
         return self.rounds[self.round - 1]
 
 
-def outcomes_of(questions: Sequence[Question], tally: Counted) -> list[QuestionOutcome]:
+def outcomes_of(questions: Sequence[Question], tally: CountDocument) -> list[QuestionOutcome]:
     """One for each question of a count document."""
     outcomes = [outcome_of(question, result) for question, result in zip(questions, tally["questions"], strict=True)]
     for number, share in enumerate(tally["paper"]["questions"] if "paper" in tally else ()):
         if share["ballots"]:
-            counted = share["ballots" if rule_of(questions[number], "count_by") == "heads" else "votes"]
+            counted = share["ballots"] if rule_of(questions[number], "count_by") == "heads" else share["votes"]
             votes = as_number(joined(counted, outcomes[number].decimals))
-            outcomes[number] = replace(outcomes[number], paper=PaperShare(**share | {"votes": votes}))
+            paper = PaperShare(share["ballots"], votes, share["spoilt"], share["could_change"])
+            outcomes[number] = replace(outcomes[number], paper=paper)
     return outcomes
 
 
-def outcome_of(question: Question, result: Counted) -> QuestionOutcome:
+def outcome_of(question: Question, result: Result) -> QuestionOutcome:
     is_motion = question.method == MOTION
     winners: list[int] = [] if is_motion else result["winners"]
     rounds = [_motion_round(question, result)] if is_motion else _rounds(question, result)
@@ -193,7 +195,7 @@ def outcome_of(question: Question, result: Counted) -> QuestionOutcome:
         by_lot=any(tie.decisive and tie.broken_by == "lot" for tie in ties),
         ties=ties,
         passed_over=_passed_over(question, result),
-        needed=result["rounds"][-1]["threshold"] if "whole" in result else None,
+        needed=int(result["rounds"][-1]["threshold"]) if "whole" in result else None,
         quorum=Quorum(**result["quorum"]) if "quorum" in result else None,
         rounds=rounds,
         decimals=result.get("decimals", 0),
@@ -206,8 +208,8 @@ def outcome_of(question: Question, result: Counted) -> QuestionOutcome:
     return _with_point(outcome, outcome.decimals) if outcome.decimals else outcome
 
 
-def _head_count(result: Counted) -> HeadCount:
-    return HeadCount(*yes_and_no(dict(result)), result["rounds"][0]["threshold"])
+def _head_count(result: Result) -> HeadCount:
+    return HeadCount(*yes_and_no(result), int(result["rounds"][0]["threshold"]))
 
 
 def _with_point(outcome: QuestionOutcome, decimals: int) -> QuestionOutcome:
@@ -255,7 +257,7 @@ def percent(votes: int | str, whole: int) -> float | None:
     return (min(max(tenths, 1), 999) if 0 < part < whole else tenths) / 10
 
 
-def _rounds(question: Question, result: Counted) -> list[RoundOutcome]:
+def _rounds(question: Question, result: Result) -> list[RoundOutcome]:
     order, seated, rounds = _order(result), set[int](), []
     for entry in result["rounds"]:
         seated.update(entry["elected"])
@@ -271,7 +273,7 @@ def _rounds(question: Question, result: Counted) -> list[RoundOutcome]:
     return rounds
 
 
-def _motion_round(question: Question, result: Counted) -> RoundOutcome:
+def _motion_round(question: Question, result: Result) -> RoundOutcome:
     """Yes, no, abstain. Abstentions have a share only where they are part of the whole."""
     votes, whole = result["rounds"][0]["votes"], result["whole"]
     wholes = [whole, whole, 0 if rule_of(question, "of") == "yes_no" else whole][: len(votes)]
@@ -279,7 +281,7 @@ def _motion_round(question: Question, result: Counted) -> RoundOutcome:
     return RoundOutcome(1, "votes", whole, standing)
 
 
-def _order(result: Counted) -> list[int]:
+def _order(result: Result) -> list[int]:
     """The winners as they were elected, then whoever stayed longest, then by their last votes."""
     last = {
         int(option): (-entry["round"], -Decimal(votes), int(option))
@@ -289,7 +291,7 @@ def _order(result: Counted) -> list[int]:
     return [*result["winners"], *sorted(last.keys() - result["winners"], key=last.__getitem__)]
 
 
-def _measure(question: Question, result: Counted, entry: Counted) -> tuple[Unit, int]:
+def _measure(question: Question, result: Result, entry: Round) -> tuple[Unit, int]:
     counted = result["ballots"] - result["blank"]
     match METHODS[question.method].form:
         case Form.POINTS if "finalists" in entry:
@@ -302,20 +304,21 @@ def _measure(question: Question, result: Counted, entry: Counted) -> tuple[Unit,
             return "votes", result.get("whole", counted)
 
 
-def _tie(entry: Counted, winners: Sequence[int]) -> Tie:
+def _tie(entry: Round, winners: Sequence[int]) -> Tie:
     options, chosen = entry["tie"]["options"], entry["tie"]["chosen"]
     leaves = bool(chosen) and set(chosen) <= set(entry["eliminated"])
     return Tie(entry["round"], options, chosen, entry["tie"]["broken_by"], leaves, bool(favoured(entry, winners)))
 
 
-def _passed_over(question: Question, result: Counted) -> list[WrittenName]:
+def _passed_over(question: Question, result: Result) -> list[WrittenName]:
     if question.other is None:
         return []
     first = {int(option): Decimal(votes) for option, votes in result["rounds"][0]["votes"].items()}
     together, winners, seats = first.pop(question.other), result["winners"], seats_of(question)
     lacks_candidates = len(winners) < seats and result.get("verdict", "nobody") in ("elected", "nobody")
-    most = max(first.values(), default=0)
-    enough = 1 if lacks_candidates else max(1, min((first[one] for one in winners), default=most))
+    most = max(first.values(), default=Decimal(0))
+    fewest = min((first[winner] for winner in winners), default=most)
+    enough = Decimal(1) if lacks_candidates else max(Decimal(1), fewest)
     # On a ranked ballot a name is listed whatever its rank. So it has at most the first choices of all written names,
     # and at least those that the others leave.
     listed = result["write_ins"]["listed"]
@@ -325,6 +328,6 @@ def _passed_over(question: Question, result: Counted) -> list[WrittenName]:
     for place, one in enumerate(listed[:seats]):
         least = together - (written - one["votes"]) if is_ranked else one["votes"]
         is_first = place == 0 and all(other["votes"] < one["votes"] for other in listed[1:2])
-        if min(one["votes"], together) >= enough:
+        if one["votes"] >= enough and together >= enough:
             found.append(WrittenName(one["name"], one["votes"], is_first and least > most))
     return found

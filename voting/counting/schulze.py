@@ -21,11 +21,11 @@ Rule: `seats` (default 1).
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from typing import Any
 
 from ..definitions.question import DefinitionError, Question
 from .lot import Lot
 from .method import NO_NUMBER, Answer, Form, NumberMethod, Result, result, round_entry, seats_of, split, tie_entry
+from .result_types import RoundTie
 
 MOST_OPTIONS = 100
 """The result has two tables with a number for each pair of options."""
@@ -117,7 +117,7 @@ def _strength(link: Link) -> tuple[int, int, int]:
     return (0, 0, 0) if support == opposition else (-1, -opposition, support)
 
 
-def _elect(better: Sequence[set[int]], seats: int, lot: Lot) -> tuple[list[int], dict[str, Any] | None]:
+def _elect(better: Sequence[set[int]], seats: int, lot: Lot) -> tuple[list[int], RoundTie | None]:
     winners: list[int] = []
     left = set(range(len(better)))
     while left and len(winners) < seats:

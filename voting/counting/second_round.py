@@ -16,7 +16,7 @@ from ..definitions.question import About, Question
 from . import METHODS
 from .conditions import none_of
 from .method import Form, seats_of
-from .outcome import Counted
+from .result_types import CountDocument, Result
 
 UNDECIDED = ("no_majority", "tied")
 _NOT_AGAIN = ("needs", "of", "seats", "none_of_these", "drop_in_round_1", "max_skipped_ranks")
@@ -36,7 +36,7 @@ NAME: dict[Language, str] = {
 }
 
 
-def second_round(questions: Sequence[Question], tally: Counted, best: int | None = None) -> list[Question]:
+def second_round(questions: Sequence[Question], tally: CountDocument, best: int | None = None) -> list[Question]:
     """Empty if there is nothing left to decide. `best`: so many go on, but more than there are open seats."""
     counted = zip(questions, tally["questions"], strict=True)
     again = [_again(question, result, best) for question, result in counted if result.get("verdict") in UNDECIDED]
@@ -60,7 +60,7 @@ def second_title(title: str, language: Language) -> str:
     return title if title.endswith(ending) or len(title + ending) > MAX_TITLE else title + ending
 
 
-def _again(question: Question, result: Counted, best: int | None) -> Question:
+def _again(question: Question, result: Result, best: int | None) -> Question:
     seats, none = seats_of(question) - len(result["winners"]), none_of(question)
     others = set(range(len(question.candidates))) - {*result["winners"], none, question.other}
     others.discard(question.rules.get("drop_in_round_1"))
@@ -85,12 +85,12 @@ def _again(question: Question, result: Counted, best: int | None) -> Question:
     )
 
 
-def _tied(result: Counted) -> set[int]:
+def _tied(result: Result) -> set[int]:
     ties = [entry["tie"] for entry in result["rounds"] if "tie" in entry]
     return {option for tie in ties if tie["broken_by"] == "open" for option in tie["options"]}
 
 
-def _best(result: Counted, options: set[int], places: int) -> set[int]:
+def _best(result: Result, options: set[int], places: int) -> set[int]:
     """By the last round that had more of them than there are places: no elimination by lot keeps anybody out."""
     rounds = [
         {int(option): Decimal(votes) for option, votes in entry["votes"].items() if int(option) in options}

@@ -9,8 +9,9 @@ from collections.abc import Callable, Mapping, Sequence
 from ..definitions.question import Question
 from .conditions import MOTION, none_of, read_share, rule_of
 from .heads import double_majority, is_by_heads
-from .method import Result, seats_of
+from .method import seats_of
 from .motion import NO, YES, carried_or_not
+from .result_types import Result, Round
 from .score import max_score
 from .star import STARS
 
@@ -33,7 +34,7 @@ def could_change(question: Question, without: Result, final: Result, extra: int,
     return not _HOLDS[question.method](question, without, extra)
 
 
-def _votes(entry: Mapping[str, Mapping[str, int | str]]) -> dict[int, int]:
+def _votes(entry: Round) -> dict[int, int]:
     """Whole votes, rounded down."""
     return {int(option): int(str(votes).partition(".")[0]) for option, votes in entry["votes"].items()}
 
@@ -43,7 +44,7 @@ def _losers(question: Question, result: Result) -> set[int]:
 
 
 def _largest_whole(question: Question, result: Result, extra: int) -> int:
-    whole: int = result["whole"]
+    whole = result["whole"]
     return whole if rule_of(question, "of") in ("roll", "members") else whole + extra
 
 
@@ -59,13 +60,14 @@ def _motion_holds(question: Question, result: Result, extra: int, ballots: int) 
 
     def at_worst(counted: Result, more: int) -> Result:
         [entry] = counted["rounds"]
-        worst = counted | {"rounds": [entry | {"votes": entry["votes"] | {against: entry["votes"][against] + more}}]}
+        votes = entry["votes"] | {against: int(entry["votes"][against]) + more}
+        worst = counted | {"rounds": [entry | {"votes": votes}]}
         return carried_or_not(question, worst, _largest_whole(question, counted, more))
 
     decided = at_worst(result, extra)
     if "heads" in result:
         decided = double_majority(decided, at_worst(result["heads"], ballots))
-    return bool(decided["verdict"] == result["verdict"])
+    return decided["verdict"] == result["verdict"]
 
 
 def _seats_stay_open(question: Question, result: Result, extra: int) -> bool:

@@ -14,12 +14,12 @@ Rule: `seats` (default 1).
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any
 
 from ..definitions.question import Question
 from .conditions import none_of
 from .lot import Lot
 from .method import Answer, Form, NumberMethod, Result, result, round_entry, seats_of, split, tie_entry
+from .result_types import Round, RoundTie
 
 STARS = 5
 
@@ -37,7 +37,7 @@ class Star(NumberMethod):
         marked = [(tuple(max(0, given) for given in answer), weight) for answer, weight in filled]
         scores = _Scores(marked, lot, none_of(question))
         left = {option: scores.points(option) for option in range(len(question.options))}
-        rounds: list[dict[str, Any]] = []
+        rounds: list[Round] = []
         winners: list[int] = []
         while len(winners) < seats_of(question) and any(left.values()):
             rounds += scores.fill_seat(left, len(rounds) + 1)
@@ -53,7 +53,7 @@ class _Scores:
     def points(self, option: int) -> int:
         return sum(answer[option] * weight for answer, weight in self._ballots)
 
-    def fill_seat(self, points: Mapping[int, int], number: int) -> list[dict[str, Any]]:
+    def fill_seat(self, points: Mapping[int, int], number: int) -> list[Round]:
         """The rounds for one seat, from the one with this number on. A last option needs no final."""
         if len(points) == 1:
             return [round_entry(number, points, elected=list(points)) | {"finalists": list(points)}]
@@ -74,7 +74,7 @@ class _Scores:
 
     def _best(
         self, votes: Mapping[int, int], places: int, rule: str, measure: Measure
-    ) -> tuple[list[int], dict[str, Any] | None]:
+    ) -> tuple[list[int], RoundTie | None]:
         """Those with the most votes. Equal ones at the last place go by `measure`, top marks, and the lot."""
         least = sorted(votes.values())[-places]
         ahead = [option for option in votes if votes[option] > least]

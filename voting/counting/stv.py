@@ -32,6 +32,7 @@ from ..definitions.question import Question
 from .conditions import none_of
 from .lot import Lot
 from .method import Answer, Method, Result, break_tie, result, round_entry, seats_of, split, tie_entry
+from .result_types import Round, RoundTie
 
 DECIMALS = 5
 ONE = 10**DECIMALS
@@ -73,7 +74,7 @@ class _Count:
         for paper in papers:
             self._put(paper)
 
-    def run(self) -> list[dict[str, Any]]:
+    def run(self) -> list[Round]:
         """The rounds of the whole count."""
         rounds = []
         while True:
@@ -116,7 +117,7 @@ class _Count:
         past = self._history[::-1]
         return sorted(options, key=lambda option: ([-votes[option] for votes in past], self._lot.index(option)))
 
-    def _next(self) -> tuple[list[int], list[int], dict[str, Any] | None]:
+    def _next(self) -> tuple[list[int], list[int], RoundTie | None]:
         """Whose surplus goes on, or else who is excluded; neither once the count is over."""
         if not self._vacancies() or not (self._continuing - {self._other, self._none}) or not self._valid:
             return [], [], None
@@ -128,7 +129,7 @@ class _Count:
         chosen, tie = self._choose([option for option in self._continuing if option != self._none], min)
         return [], [chosen], tie
 
-    def _choose(self, options: Iterable[int], pick: Any) -> tuple[int, dict[str, Any] | None]:
+    def _choose(self, options: Iterable[int], pick: Any) -> tuple[int, RoundTie | None]:
         extreme = pick(self._votes[option] for option in options)
         tied = [option for option in options if self._votes[option] == extreme]
         if len(tied) == 1:
@@ -158,9 +159,7 @@ class _Count:
                 self._put((ranks, following, count, value))
                 return
 
-    def _entry(
-        self, elected: list[int], surplus: list[int], eliminated: list[int], tie: dict[str, Any] | None
-    ) -> dict[str, Any]:
+    def _entry(self, elected: list[int], surplus: list[int], eliminated: list[int], tie: RoundTie | None) -> Round:
         votes = {option: _text(self._votes[option]) for option in self._votes}
         inactive = {"non_transferable": _text(self._valid * ONE - sum(self._votes.values()))}
         entry = round_entry(len(self._history), votes, inactive, self.quota, elected, eliminated, tie)

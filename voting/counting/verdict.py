@@ -7,8 +7,7 @@ leaves a seat open. Then it names the last of these that does: `no_majority`, `n
 With `needs` the result has the `whole` that `of` names, and with a quorum it has `quorum`.
 """
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from ..definitions.question import Question
 from .conditions import (
@@ -24,10 +23,9 @@ from .conditions import (
     rule_of,
 )
 from .heads import as_heads, double_majority, is_by_heads
-from .method import Result, result, seats_of
+from .method import result, seats_of
 from .motion import carried_or_not, yes_and_no
-
-Round = dict[str, Any]
+from .result_types import QuorumBy, Result, Round, VerdictName
 
 
 def decide(
@@ -60,7 +58,8 @@ def decide(
     if (needed := quorum_of(question, quorum_whole(question, roll, members), counted.get("decimals", 0))) is None:
         return decided
     reached = measured(question, present)
-    decided["quorum"] = {"by": rule_of(question, "quorum_by"), "needed": needed, "reached": reached}
+    by: QuorumBy = "heads" if rule_of(question, "quorum_by") == "heads" else "weight"
+    decided["quorum"] = {"by": by, "needed": needed, "reached": reached}
     if reached < needed:
         return _only(decided, [], "no_quorum") | {"margin": needed - reached}
     return decided | {"margin": min(decided["margin"], reached - needed + 1)}
@@ -69,9 +68,9 @@ def decide(
 def _whole(question: Question, counted: Result, roll: Electorate, members: Electorate) -> int:
     if (of := rule_of(question, "of")) == "yes_no":
         return sum(yes_and_no(counted))
-    took_part: int = counted["ballots"]
+    took_part = counted["ballots"]
     wholes = {"took_part": took_part, "roll": roll.weight, "members": members.weight}
-    return took_part - int(counted["blank"]) if of == "counted" else wholes[of]
+    return took_part - counted["blank"] if of == "counted" else wholes[of]
 
 
 def _election(question: Question, counted: Result, whole: int) -> Result:
@@ -88,7 +87,7 @@ def _election(question: Question, counted: Result, whole: int) -> Result:
 def _by_majority(question: Question, counted: Result, whole: int) -> Result:
     """A runoff has gone on until two were left. It ends with the first round in which the winner has enough."""
     needed, winners = max(1, read_share("needs", question.rules["needs"]).of(whole)), counted["winners"]
-    rounds = [entry | {"threshold": max(entry["threshold"], needed)} for entry in counted["rounds"]]
+    rounds = [entry | {"threshold": max(int(entry["threshold"]), needed)} for entry in counted["rounds"]]
     for entry in rounds[:-1]:
         if winners and _lead(entry, winners[0]) >= 0:
             rounds = [*rounds[: entry["round"] - 1], _untied(entry) | {"elected": winners, "eliminated": []}]
@@ -102,37 +101,41 @@ def _by_majority(question: Question, counted: Result, whole: int) -> Result:
 
 
 def _lead(entry: Round, option: int) -> int:
-    return int(entry["votes"][str(option)] - entry["threshold"])
+    return int(entry["votes"][str(option)]) - int(entry["threshold"])
 
 
 def _without_lots(counted: Result) -> Result:
     """Whoever the lot put before a loser loses the seat. The count ends there, unless others are elected later."""
     winners, rounds, lucky = counted["winners"], [], set[int]()
     for entry in counted["rounds"]:
-        won = favoured(entry, winners) if entry.get("tie", {}).get("broken_by") == "lot" else set()
+        won = favoured(entry, winners) if _broken_by(entry) == "lot" else set()
         rounds.append(entry | {"tie": entry["tie"] | {"chosen": [], "broken_by": "open"}} if won else entry)
         lucky |= won
     if not lucky:
         return counted
     decided = _only(counted | {"rounds": rounds}, [winner for winner in winners if winner not in lucky], "tied")
     rounds = decided["rounds"]
-    first_open = next(entry for entry in rounds if entry.get("tie", {}).get("broken_by") == "open")
+    first_open = next(entry for entry in rounds if _broken_by(entry) == "open")
     end = max(entry["round"] for entry in rounds if entry["elected"] or entry is first_open)
     return decided | {"rounds": [*rounds[: end - 1], rounds[end - 1] | {"eliminated": []}], "margin": 0}
 
 
-def favoured(entry: Mapping[str, Any], winners: Sequence[int]) -> set[int]:
+def _broken_by(entry: Round) -> str:
+    return entry["tie"]["broken_by"] if "tie" in entry else ""
+
+
+def favoured(entry: Round, winners: Sequence[int]) -> set[int]:
     """The winners whom this round's tie put before a loser."""
     tied, chosen = set(entry["tie"]["options"]), set(entry["tie"]["chosen"])
     ahead = tied - chosen if chosen and chosen <= set(entry["eliminated"]) else chosen
     return ahead.intersection(winners) if tied.difference(ahead, winners) else set()
 
 
-def _only(counted: Result, winners: list[int], verdict: str) -> Result:
+def _only(counted: Result, winners: list[int], verdict: VerdictName) -> Result:
     """The result in which only these stay elected. A tie that elected only others has decided nothing."""
     gone, rounds = set(counted["winners"]) - set(winners), []
     for entry in counted["rounds"]:
-        chosen = set(entry.get("tie", {}).get("chosen", ()))
+        chosen = set(entry["tie"]["chosen"] if "tie" in entry else ())
         is_idle = chosen and chosen <= gone.intersection(entry["elected"])
         elected = [option for option in entry["elected"] if option not in gone]
         rounds.append((_untied(entry) if is_idle else entry) | {"elected": elected})
@@ -140,4 +143,6 @@ def _only(counted: Result, winners: list[int], verdict: str) -> Result:
 
 
 def _untied(entry: Round) -> Round:
-    return {name: value for name, value in entry.items() if name != "tie"}
+    untied = entry.copy()
+    untied.pop("tie", None)
+    return untied

@@ -8,7 +8,7 @@ stay part of the whole (docs/counting.md).
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence, Set
-from typing import Any
+from typing import Any, cast
 
 from msgspec.structs import replace
 
@@ -123,4 +123,4 @@ def _renumbered(counted: Result, question: Question, standing: Sequence[int]) ->
         "grades": lambda rows: padded(rows, [0] * len(question.grades)),
         "majority": lambda rows: rows and padded(rows, {"grade": len(question.grades) - 1, "above": 0, "below": 0}),
     }
-    return renumbered(counted)
+    return cast("Result", renumbered(counted))

@@ -68,10 +68,12 @@ export class Desk extends Work {
     return /** @type {Draft} */ (this.#edit?.draft ?? null);
   }
 
+  /** @returns {`/api/elections/${string}`} */
   get path() {
     return `/api/elections/${this.election.id}`;
   }
 
+  /** @returns {`/api/meetings/${string}`} */
   get meetingPath() {
     return `/api/meetings/${this.election.id}`;
   }

@@ -61,7 +61,7 @@ export class Edit {
       } catch (error) {
         if (/** @type {Refused} */ (error).refusal !== "DraftChanged" || attempt >= ATTEMPTS) throw error;
       }
-      this.take(await api.get(`${path}?consistency=linearizable`));
+      this.take(await api.get(`/api/elections/${this.election.id}?consistency=linearizable`));
       if (this.conflicts.length) throw new Stopped(t("conflict.unsaved"));
       if (!Object.keys(this.#changes).length) return void (this.base = null);
     }

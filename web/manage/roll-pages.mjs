@@ -10,7 +10,7 @@ const ORDER = new Intl.Collator(undefined, { numeric: true });
 export const inOrder = (one, other) =>
   ["number", "name", "email"].reduce((found, field) => found || ORDER.compare(one[field] ?? "", other[field] ?? ""), 0);
 
-/** `wanted`: the parameters of GET /roll. Throws Refused, NoAnswer. */
+/** `wanted`: the parameters of GET /roll. Throws Refused, NoAnswer. @param {import("./desk.mjs").Desk} desk */
 export async function rollPage(desk, wanted, cursor = null, limit = MOST) {
   // With the way "code" no node has a name, and none must learn one from a search.
   const isNameless = desk.election.way === "code";

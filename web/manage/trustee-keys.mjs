@@ -57,7 +57,8 @@ export class TrusteeKeys {
   async load({ id, scheme }) {
     if (!takesTurns({ scheme })) return;
     const { fingerprintsIn, path } = await loadTurns({ scheme });
-    const [progress] = await Promise.all([api.get(path(id)), has("prints.agree") || this.page.learn("trustee-keys")]);
+    const answer = /** @type {Promise<Known["progress"]>} */ (api.get(path(id)));
+    const [progress] = await Promise.all([answer, has("prints.agree") || this.page.learn("trustee-keys")]);
     if (JSON.stringify(progress) === JSON.stringify(this.#known.get(id)?.progress)) return;
     /** @type {Known} */
     const known = { progress, fingerprints: [], fault: "" };

@@ -49,7 +49,7 @@ export class Proxies extends Work {
    */
   constructor(page, id, owner, onChange) {
     super(page);
-    this.path = `/api/elections/${id}/proxy`;
+    this.path = /** @type {const} */ (`/api/elections/${id}/proxy`);
     this.owner = owner;
     this.onChange = onChange;
   }

@@ -1,12 +1,13 @@
 """What every method promises: no ballot, no option and no order is special, and a weight is so many ballots."""
 
+import msgspec
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from votelib.evaluate.cardinal import ScoreVoting
 
 from ballot.voting.counting import METHODS, NO_SEED, count_election
-from ballot.voting.counting.method import Answer, Form
+from ballot.voting.counting.method import Answer, Form, Result
 from ballot.voting.definitions import document
 from ballot.voting.definitions.question import Question
 from tests.support.counts import ELECTING, Ballots, count, elections, question, tallied
@@ -62,6 +63,7 @@ def test_a_result_is_a_document_that_accounts_for_all_ballots(method: str, data:
     asked, ballots = data.draw(elections(method))
     result = count(asked, ballots)
     assert document.decode(document.encode(result)) == result
+    assert msgspec.convert(result, Result) == result, "the type names every field"
     assert result["ballots"] == sum(weight for _, weight in ballots)
     assert [entry["round"] for entry in result["rounds"]] == list(range(1, len(result["rounds"]) + 1))
     assert result["winners"] == [winner for entry in result["rounds"] for winner in entry["elected"]]

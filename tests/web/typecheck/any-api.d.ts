@@ -2,3 +2,4 @@
 
 // biome-ignore lint/suspicious/noExplicitAny: the strict check has the real types
 export type Schemas = any;
+export type Answer<_Path> = Schemas;

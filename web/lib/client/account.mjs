@@ -164,6 +164,7 @@ export class Account {
     if (login?.refresh && !login.link) await send(this.nodes, "/api/auth/logout", { method: "POST", headers, body });
   }
 
+  /** @type {<Path extends string>(path: Path) => Promise<import("#api").Answer<Path>>} */
   get = (path) => this.#json("GET", path);
   post = (path, body) => this.#json("POST", path, body);
   put = (path, body) => this.#json("PUT", path, body);

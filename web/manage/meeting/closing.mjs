@@ -43,8 +43,7 @@ export class Closing {
     this.#asked = null;
     await this.hands.settled();
     await this.run(async () => {
-      const path = `/api/elections/${id}`;
-      /** @type {Schemas["ElectionView"]} */
+      const path = /** @type {const} */ (`/api/elections/${id}`);
       const vote = await api.get(path);
       if (vote.status !== "open" || votesIn(vote) >= vote.roll_size) return this.hands.close(vote);
       if (lacksNames(desk) && !desk.meeting?.code_file_lost_at) await desk.codes.need();

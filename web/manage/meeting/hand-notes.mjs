@@ -10,7 +10,7 @@ import { cellOf, marksOf, typedFor } from "../paper/typing.mjs";
  * @import { PaperForm, Part } from "../paper/form.mjs"
  */
 
-/** @param {PaperForm} form */
+/** @param {PaperForm} form @returns {`/api/elections/${string}/paper/hands`} */
 const pathOf = ({ votes }) => `/api/elections/${votes.election.id}/paper/hands`;
 
 /** @param {PaperForm} form @param {Member} member @returns {Part} */

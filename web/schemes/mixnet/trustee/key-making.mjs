@@ -38,7 +38,7 @@ import { checkAttempt, checkDeals, checkEnrolment, checkKeys, fingerprint, trans
 /** No bytes for what is missing or malformed, which every check then refuses. @param {string | null} text */
 export const bytesOf = (text) => unbase64url(text ?? "") ?? new Uint8Array();
 
-/** @param {string} election */
+/** @param {string} election @returns {`/api/elections/${string}/mixnet`} */
 export const mixnetPath = (election) => `/api/elections/${election}/mixnet`;
 
 /** Whether the trustees make the key in three rounds. Otherwise each only enrols. @param {Progress} progress */
