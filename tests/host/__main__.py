@@ -6,14 +6,15 @@ hung process, a full disk and the upgrade to Debian 13. Then it restores a new m
 
 import argparse
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
 from contextlib import contextmanager
 from pathlib import Path
 
-from .container import PATH, run
+from tests.release.machine import conclude, require
+
+from .container import run
 from .downloads import fetch
 from .life import live, readme_lines
 
@@ -56,30 +57,30 @@ def settle_in(group):
         run("mount", "-t", "tmpfs", "none", "/run")
 
 
+def check(since):
+    require(NEEDED)
+    download(since)
+    with tempfile.TemporaryDirectory(prefix="ballot-host-") as folder, control_group(Path(folder).name) as group:
+        again = [sys.executable, "-m", __package__, "--since", since, "--inside", folder, group]
+        return subprocess.run(["unshare", "--net", "--mount", *again]).returncode == 0
+
+
+def download(since):
+    return fetch(readme_lines()[0].split()[2:], since)
+
+
 def main():
     parser = argparse.ArgumentParser(prog="python -m tests.host", description=__doc__)
     parser.add_argument("--since", default="", metavar="COMMIT", help="install this release first, and upgrade it")
     parser.add_argument("--inside", nargs=2, help=argparse.SUPPRESS)
     arguments = parser.parse_args()
-    os.environ["PATH"] += f":{PATH}"
-    if missing := sorted({package for program, package in NEEDED.items() if not shutil.which(program)}):
-        print(f"host-test: nothing was tested: on Debian, apt-get install {' '.join(missing)}")
-        return 2
-    if os.geteuid():
-        print("host-test: nothing was tested: only root can start containers")
-        return 2
-    downloads = fetch(readme_lines()[0].split()[2:], arguments.since)
-    if arguments.inside:
-        folder, group = arguments.inside
-        assert os.readlink("/proc/self/ns/mnt") != os.readlink(f"/proc/{os.getppid()}/ns/mnt"), "not in a namespace"
-        settle_in(group)
-        live(Path(folder), downloads, arguments.since)
-        return 0
-    with tempfile.TemporaryDirectory(prefix="ballot-host-") as folder, control_group(Path(folder).name) as group:
-        again = [sys.executable, "-m", __package__, "--since", arguments.since, "--inside", folder, group]
-        status = subprocess.run(["unshare", "--net", "--mount", *again]).returncode
-    print(f"host-test: {'FAIL' if status else 'PASS'}")
-    return int(status != 0)
+    if not arguments.inside:
+        return conclude("host-test", lambda: check(arguments.since))
+    folder, group = arguments.inside
+    assert os.readlink("/proc/self/ns/mnt") != os.readlink(f"/proc/{os.getppid()}/ns/mnt"), "not in a namespace"
+    settle_in(group)
+    live(Path(folder), download(arguments.since), arguments.since)
+    return 0
 
 
 if __name__ == "__main__":

@@ -9,12 +9,10 @@ from contextlib import suppress
 from pathlib import Path
 
 from ballot.host.config import HostFolder
+from tests.release.machine import PATH, copy_source, quietly
 from tests.support.hosting import NAME
 
-from .downloads import ROOT
-
 SOURCE, DATA = "/root/ballot-ledger", "/var/lib/ballot-host"
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 DISK_SIZE = "1g"
 PATIENCE_S, COMMAND_S = 240, 1200
 
@@ -54,7 +52,7 @@ class Container:
         for number, certificate in enumerate(trusted):
             self.write(f"/usr/local/share/ca-certificates/test{number}.crt", certificate)
         self._prepare_clock()
-        run("chroot", self.root, "sh", "-c", f"PATH={PATH} update-ca-certificates >/dev/null 2>&1")
+        quietly(["chroot", self.root, "update-ca-certificates"], env={"PATH": PATH})
 
     def file(self, name):
         return self.root / name.lstrip("/")
@@ -70,9 +68,7 @@ class Container:
         source.mkdir(exist_ok=True)
         for old in set(source.iterdir()) - {source / "build"}:
             shutil.rmtree(old) if old.is_dir() else old.unlink()
-        working = "git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T -"
-        script = f"""{'git archive "$2"' if revision else working} | tar -x -C "$1" """
-        subprocess.run(["bash", "-o", "pipefail", "-c", script, "-", source, revision], cwd=ROOT, check=True)
+        copy_source(source, revision)
 
     def _prepare_clock(self):
         library = "/usr/local/lib/wrong_clock.so"

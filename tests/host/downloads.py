@@ -1,11 +1,8 @@
 """Everything that the containers need from the network, fetched beforehand with this machine's own apt and pip.
 
-It is kept under the system's temporary folder, by what was asked for, so that a second run downloads nothing.
+It is cached by what was asked for, so that a second run downloads nothing.
 """
 
-import hashlib
-import os
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -13,7 +10,8 @@ from configparser import ConfigParser
 from dataclasses import dataclass
 from pathlib import Path
 
-ROOT = Path(__file__).parents[2]
+from tests.release.machine import ROOT, bootstrap, cached, quietly
+
 OLD, NEW = "bookworm", "trixie"
 PYTHONS = ("3.11", "3.13")
 BASE = "systemd,systemd-sysv,dbus,ca-certificates"
@@ -36,34 +34,10 @@ def fetch(packages, since=""):
     wanted = " ".join(sorted({*packages, *OPTIONAL}))
     versions = [(_read("constraints.txt", commit), _requirements(commit)) for commit in sorted({"", since})]
     return Downloads(
-        _cached(OLD, BASE + wanted, lambda folder: _debian(folder, wanted)),
-        _cached(NEW, BASE + wanted, lambda folder: _upgrade(folder, wanted)),
-        _cached("wheels", repr(versions), lambda folder: _wheels(folder, versions)),
+        cached(OLD, BASE + wanted, lambda folder: _debian(folder, wanted)),
+        cached(NEW, BASE + wanted, lambda folder: _upgrade(folder, wanted)),
+        cached("wheels", repr(versions), lambda folder: _wheels(folder, versions)),
     )
-
-
-def _cached(name, key, make):
-    cache = Path(tempfile.gettempdir()) / "ballot-host-test"
-    cache.mkdir(mode=0o755, exist_ok=True)
-    if cache.lstat().st_uid != os.geteuid():
-        raise PermissionError(f"{cache} belongs to somebody else, and what is in it would run as root")
-    folder = cache / f"{name}-{hashlib.sha256(key.encode()).hexdigest()[:12]}"
-    if not folder.exists():
-        print(f"downloading into {folder}", flush=True)
-        unfinished = folder.with_suffix(".part")
-        shutil.rmtree(unfinished, ignore_errors=True)
-        unfinished.mkdir()
-        make(unfinished)
-        unfinished.rename(folder)
-    return folder
-
-
-def _bootstrap(target, hooks, *options):
-    settings = subprocess.run(["apt-config", "dump"], check=True, capture_output=True, text=True).stdout.splitlines()
-    inherited = [line for line in settings if line.startswith(("Acquire::Check-", "Acquire::http::Proxy"))]
-    command = ["mmdebstrap", "--quiet", "--variant=apt", f"--include={BASE}", *options]
-    command += [f"--aptopt={line}" for line in inherited] + [f"--customize-hook={hook}" for hook in hooks]
-    _quietly([*command, OLD, str(target)])
 
 
 def _apt(arguments):
@@ -71,7 +45,7 @@ def _apt(arguments):
 
 
 def _debian(folder, packages):
-    _bootstrap(folder, [_apt(f"--download-only install {packages}")], "--skip=cleanup/apt")
+    bootstrap(OLD, folder, BASE, [_apt(f"--download-only install {packages}")], ["--skip=cleanup/apt"])
 
 
 def _upgrade(folder, packages):
@@ -88,7 +62,7 @@ def _upgrade(folder, packages):
         f"sync-out /var/lib/apt/lists {folder}/lists",
         f"sync-out /var/cache/apt/archives {folder}/archives",
     ]
-    _bootstrap("/dev/null", hooks, "--format=null")
+    bootstrap(OLD, "/dev/null", BASE, hooks, ["--format=null"])
 
 
 def _read(name, commit):
@@ -114,10 +88,4 @@ def _wheels(folder, versions):
             constraints.write(pins)
             constraints.flush()
             for python in PYTHONS:
-                _quietly([*pip, "--python-version", python, "--constraint", constraints.name, *requirements])
-
-
-def _quietly(command):
-    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace")
-    if done.returncode:
-        raise RuntimeError(f"{command[0]} failed:\n{done.stdout[-3000:]}")
+                quietly([*pip, "--python-version", python, "--constraint", constraints.name, *requirements])

@@ -2,32 +2,26 @@
 
 Builds the image, deploys the stack, runs the drills, opens the pages, votes on a phone, and holds a whole election
 through the gateway while a node and another one's PostgreSQL are killed and while a rolling update replaces everything,
-checks that nothing was lost, and takes the stack away again. Ends with 0 and says so where no Docker daemon can run;
-what was there before stays.
+checks that nothing was lost, and takes the stack away again. It starts a Docker daemon of its own.
 """
 
 import argparse
+import shutil
 import sys
 import tempfile
-import time
 from pathlib import Path
 
 from aiosmtpd.controller import Controller
 from aiosmtpd.handlers import Mailbox
 
 from ballot.local.ports import free_port
+from tests.release.machine import conclude, require, say
 from tests.support.town import Town
 
 from . import standins
-from .docker import NoDocker, daemon, docker, missing_packages, swarm
+from .docker import NEEDED, daemon, docker, swarm
 from .election import Note, Run
-from .stack import NODES, Stack, build
-
-STARTED = time.monotonic()
-
-
-def say(text: str) -> None:
-    print(f"{time.monotonic() - STARTED:7.1f} s  {text}", flush=True)
+from .stack import NODES, Stack, build, prepare
 
 
 def check_silence(stack: Stack, bridge: str, note: Note) -> None:
@@ -45,17 +39,14 @@ def check_silence(stack: Stack, bridge: str, note: Note) -> None:
     note("logs that hold a password", leaking or "none", not leaking)
 
 
-def run(voters: int, keep: bool, note: Note) -> None:
-    for tag in standins.make_missing():
-        say(f"made a stand-in for {tag}: {standins.VERSIONS[tag]}")
-    build(say)
+def run(voters: int, note: Note) -> None:
     bridge = docker("network", "inspect", "docker_gwbridge", "--format", "{{(index .IPAM.Config 0).Gateway}}")
     with tempfile.TemporaryDirectory(prefix="ballot-swarm-") as name:
         folder = Path(name)
         # On the bridge to the containers alone.
         mail = Controller(Mailbox(folder / "mailbox"), hostname=bridge, port=free_port(), ready_timeout=10)
         mail.start()
-        stack = Stack(folder, f"{bridge}:{mail.port}", keep=keep)
+        stack = Stack(folder, f"{bridge}:{mail.port}")
         town = Town(stack, stack.tls)
         try:
             say("deploying the stack")
@@ -67,26 +58,28 @@ def run(voters: int, keep: bool, note: Note) -> None:
             mail.stop()
 
 
+def check(voters: int) -> bool:
+    browser = "chromium" if shutil.which("chromium") else "chromium-headless-shell"
+    require({**NEEDED, "gcc": "gcc", "make": "make", browser: browser})
+    facts: list[tuple[str, object, bool]] = []
+    archives = standins.fetch()
+    with tempfile.TemporaryDirectory(prefix="ballot-context-") as context:
+        compiled = prepare(Path(context), say)
+        with daemon(), swarm():
+            say(f"building the images on stand-ins: {standins.VERSIONS}")
+            standins.load(archives)
+            build(Path(context), compiled)
+            run(voters, lambda *fact: facts.append(fact))
+    for what, value, fine in facts:
+        print(f"  {what:<60}{value}{'' if fine else '   <- WRONG'}")
+    return bool(facts) and all(fine for _, _, fine in facts)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.swarm", description=__doc__)
     parser.add_argument("--voters", type=int, default=40, help="how many vote")
-    parser.add_argument("--keep", action="store_true", help="leave the stack (where the daemon is not our own)")
     arguments = parser.parse_args()
-    if missing := missing_packages():
-        print(f"swarm-test: nothing was tested: on Debian, apt-get install {' '.join(missing)}")
-        return 2
-    facts: list[tuple[str, object, bool]] = []
-    try:
-        with daemon() as own, swarm():
-            run(arguments.voters, arguments.keep and not own, lambda *fact: facts.append(fact))
-    except NoDocker as error:
-        print(f"swarm-test: SKIPPED, nothing was tested: {error}")
-        return 0
-    for what, value, fine in facts:
-        print(f"  {what:<60}{value}{'' if fine else '   <- WRONG'}")
-    passed = bool(facts) and all(fine for _, _, fine in facts)
-    print(f"swarm-test: {'PASS' if passed else 'FAIL'}")
-    return 0 if passed else 1
+    return conclude("swarm-test", lambda: check(arguments.voters))
 
 
 if __name__ == "__main__":

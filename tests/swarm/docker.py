@@ -1,9 +1,8 @@
-"""The docker command, a daemon of our own where none runs, and a swarm of one host."""
+"""The docker command, a daemon of our own, and a swarm of one host."""
 
 import json
 import os
 import shutil
-import signal
 import subprocess
 import tempfile
 import time
@@ -12,26 +11,22 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-START_S, STOP_S = 60.0, 60.0
+from tests.release.machine import CannotRun, isolate
+
+START_S, STOP_S = 120.0, 120.0
 LABELS = ("ballot", "ballot_gateway")
-
-
-class NoDocker(Exception):
-    """No Docker daemon runs here and none can be started; the message says why."""
+NEEDED = {
+    "docker": "docker.io",
+    "dockerd": "docker.io",
+    "git": "git",
+    "ip": "iproute2",
+    "iptables": "iptables",
+    "mmdebstrap": "mmdebstrap",
+}
 
 
 class DockerError(Exception):
     """A docker command that failed, with what it said."""
-
-
-def missing_packages() -> list[str]:
-    """Debian's packages of the programs that are needed here and not found."""
-    needed = {"docker": "docker.io", "gcc": "gcc"}
-    if not shutil.which("chromium"):
-        needed |= {"chromium-headless-shell": "chromium-headless-shell"}
-    if not shutil.which("docker") or not answers():
-        needed |= {"dockerd": "docker.io", "mmdebstrap": "mmdebstrap"}
-    return sorted({package for program, package in needed.items() if not shutil.which(program)})
 
 
 def docker(*arguments: str, environment: Mapping[str, str] | None = None, text: str | None = None) -> str:
@@ -49,82 +44,49 @@ def inspect(what: str, name: str) -> dict[str, Any]:
     return dict(found)
 
 
-def has_image(tag: str) -> bool:
-    return bool(docker("image", "ls", "--quiet", tag))
-
-
-def answers() -> bool:
+def _answers() -> bool:
     done = subprocess.run(["docker", "info", "--format", "{{.ServerVersion}}"], capture_output=True, text=True)
     return done.returncode == 0 and bool(done.stdout.strip())
 
 
 @contextmanager
-def daemon() -> Iterator[bool]:
-    """The daemon that runs here, or one of our own with a folder of its own, which ends with the context.
+def daemon() -> Iterator[None]:
+    """A daemon with its own folder and socket, in a network namespace that the caller enters for good.
 
-    Gives whether it is our own. Raises NoDocker.
+    So download first. The machine's own daemon, firewall and ports are never touched. Raises CannotRun.
     """
-    if answers():
-        yield False
-        return
-    if os.geteuid() != 0:
-        raise NoDocker("no Docker daemon answers, and only root can start one with dockerd")
+    isolate()
     folder = Path(tempfile.mkdtemp(prefix="ballot-docker-"))
-    process = _start(folder)
-    try:
-        yield True
-    finally:
-        process.send_signal(signal.SIGTERM)
-        process.wait(STOP_S)
-        _remove(folder)
-
-
-def _remove(folder: Path) -> None:
-    """With the network namespaces that the daemon leaves mounted in it."""
-    mounted = [line.split()[1] for line in Path("/proc/self/mounts").read_text().splitlines()]
-    for place in sorted((one for one in mounted if one.startswith(f"{folder}/")), reverse=True):
-        subprocess.run(["umount", place], check=False)
-    shutil.rmtree(folder, ignore_errors=True)
-
-
-def _start(folder: Path) -> subprocess.Popen[bytes]:
-    log = folder / "log"
-    command = ["dockerd", "--data-root", str(folder / "data"), "--exec-root", str(folder / "exec")]
-    with log.open("wb") as output:
+    for name in [name for name in os.environ if name.startswith("DOCKER_") and name != "DOCKER_CONFIG"]:
+        del os.environ[name]
+    os.environ["DOCKER_HOST"] = "unix:///run/ballot-docker.sock"
+    (folder / "daemon.json").write_text("{}")
+    command = ["dockerd", f"--host={os.environ['DOCKER_HOST']}", f"--config-file={folder}/daemon.json"]
+    with (folder / "log").open("wb") as log:
         process = subprocess.Popen(
-            [*command, "--pidfile", str(folder / "pid")], stdout=output, stderr=output, start_new_session=True
+            [*command, f"--data-root={folder}/data"], stdout=log, stderr=log, start_new_session=True
         )
-    deadline = time.monotonic() + START_S
-    while not answers():
-        if process.poll() is not None or time.monotonic() > deadline:
-            process.terminate()
-            process.wait(STOP_S)
-            reason = log.read_text(errors="replace").strip().splitlines()[-1:]
-            _remove(folder)
-            raise NoDocker(f"dockerd does not start: {''.join(reason)}")
-        time.sleep(0.2)
-    return process
+    try:
+        deadline = time.monotonic() + START_S
+        while not _answers():
+            if process.poll() is not None or time.monotonic() > deadline:
+                reason = (folder / "log").read_text(errors="replace").strip().splitlines()[-1:]
+                raise CannotRun(f"dockerd does not start: {''.join(reason)}")
+            time.sleep(0.2)
+        yield
+    finally:
+        process.terminate()
+        process.wait(STOP_S)
+        shutil.rmtree(folder, ignore_errors=True)
 
 
 @contextmanager
 def swarm() -> Iterator[None]:
-    """A swarm in which this host carries everything. What was not there before is gone afterwards."""
-    initialised = docker("info", "--format", "{{.Swarm.LocalNodeState}}") != "active"
-    if initialised:
-        docker("swarm", "init", "--advertise-addr", "127.0.0.1", "--listen-addr", "127.0.0.1")
-    before = inspect("node", "self")["Spec"].get("Labels") or {}
+    """A swarm in which this host carries everything."""
+    docker("swarm", "init", "--advertise-addr", "127.0.0.1", "--listen-addr", "127.0.0.1")
     try:
-        for label in LABELS:
-            docker("node", "update", "--label-add", f"{label}=1", _this_node())
+        node = docker("info", "--format", "{{.Swarm.NodeID}}")
+        docker("node", "update", *(f"--label-add={label}=1" for label in LABELS), node)
         yield
     finally:
-        if initialised:
-            docker("swarm", "leave", "--force")
-        else:
-            for label in LABELS:
-                change = ["--label-add", f"{label}={before[label]}"] if label in before else ["--label-rm", label]
-                docker("node", "update", *change, _this_node())
-
-
-def _this_node() -> str:
-    return docker("info", "--format", "{{.Swarm.NodeID}}")
+        docker("swarm", "leave", "--force")

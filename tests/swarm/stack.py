@@ -6,8 +6,6 @@ import os
 import shutil
 import ssl
 import subprocess
-import sys
-import tempfile
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -17,10 +15,10 @@ from ballot.keys.make import init_keys
 from ballot.keys.rotate import rotate
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.local.ports import free_port
+from tests.release.machine import ROOT, copy_source, wheels
 
 from .docker import docker, inspect
 
-ROOT = Path(__file__).parents[2]
 STACK, ORIGIN, NODES = "ballot", "swarm.example.org", (1, 2, 3)
 ROTATED = (("jwt", 0), ("data_key", 0), ("postgres", 2), ("tls", 3), ("signing", 1))
 IMAGE, NEXT = "ballot-ledger:swarm-test", "ballot-ledger:swarm-test-next"
@@ -35,34 +33,24 @@ class NotReady(Exception):
     """The stack did not become what it should be in time."""
 
 
-def build(say: Report) -> None:
-    """The image from this checkout, of wheels fetched as this machine fetches them. The next one has the compiled
-    build, so both kinds of nodes work together during the update.
-    """
+def prepare(context: Path, say: Report) -> str:
+    """Fills the folder from which the images are built without a network. Returns the compiled wheel's name in it."""
     say("compiling")
     subprocess.run(["make", "--silent", "wheels"], cwd=ROOT, check=True)
-    with tempfile.TemporaryDirectory(prefix="ballot-context-") as folder:
-        context = Path(folder)
-        listing = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
-        copied = subprocess.run(listing, cwd=ROOT, check=True, capture_output=True).stdout
-        for name in filter(None, copied.decode().split("\0")):
-            if (ROOT / name).is_file() and not (ROOT / name).is_symlink():
-                (context / name).parent.mkdir(parents=True, exist_ok=True)
-                shutil.copy2(ROOT / name, context / name)
-        say("fetching wheels")
-        pip = [sys.executable, "-m", "pip", "download", "--quiet", "--dest", str(context / "wheels")]
-        # Those for this Python, what an older 3.11 needs besides, and what packages without a wheel are built with.
-        hashed = ["--require-hashes", "--requirement", "deploy/requirements.txt"]
-        for wanted in (hashed, ["--constraint", "constraints.txt", "async-timeout", "setuptools", "wheel"]):
-            subprocess.run([*pip, *wanted], cwd=context, check=True, stderr=subprocess.DEVNULL)
-        say("building the images")
-        [compiled] = ROOT.glob("wheels/ballot_ledger-*-cp3*.whl")
-        shutil.copy(compiled, context / "wheels")
-        for tag, package, ending in ((IMAGE, ".", ".py"), (NEXT, f"wheels/{compiled.name}", ".so")):
-            arguments = ("--build-arg", "PIP_NO_INDEX=1", "--build-arg", f"PACKAGE={package}")
-            docker("build", "--quiet", *arguments, "--tag", tag, str(context))
-            program = f"from ballot.ledger.raft import core; assert core.__file__.endswith({ending!r})"
-            docker("run", "--rm", "--network=none", "--entrypoint=python3", tag, "-c", program)
+    copy_source(context)
+    shutil.copytree(wheels(ROOT / "deploy/requirements.txt", "3.11"), context / "wheels")
+    [compiled] = ROOT.glob("wheels/ballot_ledger-*-cp3*.whl")
+    shutil.copy(compiled, context / "wheels")
+    return f"wheels/{compiled.name}"
+
+
+def build(context: Path, compiled: str) -> None:
+    """The image of this checkout. The next one has the compiled build, so both kinds work together in the update."""
+    for tag, package, ending in ((IMAGE, ".", ".py"), (NEXT, compiled, ".so")):
+        arguments = ("--build-arg", "PIP_NO_INDEX=1", "--build-arg", f"PACKAGE={package}")
+        docker("build", "--quiet", *arguments, "--tag", tag, str(context))
+        program = f"from ballot.ledger.raft import core; assert core.__file__.endswith({ending!r})"
+        docker("run", "--rm", "--network=none", "--entrypoint=python3", tag, "-c", program)
 
 
 class Gateway(ClusterNode):
@@ -83,9 +71,9 @@ class Gateway(ClusterNode):
 class Stack(Cluster):
     """A deployed stack with keys of its own. `smtp` is host:port of where its mail goes, as the nodes see it."""
 
-    def __init__(self, folder: Path, smtp: str, *, keep: bool = False) -> None:
+    def __init__(self, folder: Path, smtp: str) -> None:
         super().__init__(folder)
-        self.keys, self._keep, port = folder / "keys", keep, free_port()
+        self.keys, port = folder / "keys", free_port()
         init_keys(self.keys, len(NODES), ORIGIN, ["localhost", "127.0.0.1"])
         self.nodes = [Gateway(port)]
         self._environment = {
@@ -198,8 +186,6 @@ class Stack(Cluster):
         return docker("service", "inspect", *services) + docker("inspect", *containers)
 
     def remove(self) -> None:
-        if self._keep:
-            return
         docker("stack", "rm", STACK)
         mine = f"label=com.docker.stack.namespace={STACK}"
         deadline = time.monotonic() + REMOVE_S
