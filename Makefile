@@ -25,7 +25,7 @@ COMPILED_TESTS = byzantine cluster/test_failover.py fuzz ledger projections repl
 
 .DEFAULT_GOAL := help
 .PHONY: help venv demo up test test-all unit election-test slow-test cluster-test story-test test-long test-versions wheel wheels \
-	test-compiled fuzz-api mutations search sim chaos load fuzz swarm-test host-test bench city golden lock pictures audit lint fmt clean
+	test-compiled fuzz-api mutations search sim chaos load fuzz swarm-test host-test bench bench-loops city golden lock pictures audit lint fmt clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-15s %s\n", $$1, $$2}' Makefile
@@ -173,6 +173,9 @@ bench: $(STAMP) ## measure the ledger beside etcd, casts over HTTP, audit, tally
 	$(BIN)/python -m bench.roll --check
 	$(BIN)/python -m bench.codes --check
 	$(BIN)/python -m bench.console --check
+
+bench-loops: $(STAMP) $(NODE_STAMP) ## run the cluster tests on a quiet machine, and fail if a function blocks an event loop
+	$(TEST_FILES) -m '($(SERVERS)) and not long' -W 'error:something held an event loop'
 
 city: $(STAMP) ## hold the election of a whole city again, with 105,928 voters (BALLOTS=1000)
 	$(BIN)/python -m bench.city $(if $(BALLOTS),--ballots $(BALLOTS))

@@ -2,84 +2,123 @@
 
 import asyncio
 import logging
+import threading
 import time
-from collections.abc import Awaitable, Callable
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
-from ballot.ledger.format import rsa
+from ballot import loop_watch
 from ballot.loop_watch import LoopWatch
 from ballot.node.logs import JsonLines
 from tests.support.held import accused, logged
+from tests.support.waiting import PATIENCE_S
 
 LIMIT_S = 0.03
 
 
-def held(caplog: pytest.LogCaptureFixture, work: Callable[[], Awaitable[object]]) -> list[Any]:
-    """The log lines that a watch writes while `work` runs."""
+class Machine:
+    """The clocks and the event loop that a watch sees. Time passes, and the watch's thread wakes, only in `spend`."""
 
-    async def run() -> None:
-        LoopWatch(LIMIT_S, threads=True).start()
-        await asyncio.sleep(0.05)
-        await work()
-        await asyncio.sleep(0.05)
+    def __init__(self):
+        self.now_s = self.loop_s = self.others_s = self.delay_s = 0.0
+        self._asleep, self._woken = threading.Semaphore(0), threading.Semaphore(0)
 
-    with caplog.at_level(logging.WARNING, logger="ballot.loop"):
-        asyncio.run(run())
-    return list(caplog.records)
+    def monotonic(self):
+        return self.now_s
+
+    def process_time(self):
+        return self.loop_s + self.others_s
+
+    def pthread_getcpuclockid(self, thread):
+        return 0
+
+    def clock_gettime(self, clock):
+        return self.loop_s
+
+    def sleep(self, seconds):
+        self._wakes_at = self.now_s + seconds
+        self._asleep.release()
+        self._woken.acquire()
+
+    def call_later(self, seconds, callback):
+        self._timer = self.now_s + seconds, callback
+
+    def wait_for_the_watch(self):
+        assert self._asleep.acquire(timeout=PATIENCE_S)
+
+    def spend(self, seconds, on=""):
+        """One step of the loop, during which `on` has the processor: "loop", "thread", "stranger" or nobody."""
+        self.now_s += seconds
+        self.loop_s += seconds * (on == "loop")
+        self.others_s += seconds * (on in ("thread", "stranger"))
+        self.delay_s += seconds * (on == "stranger")
+        if self.now_s >= self._wakes_at:
+            self._woken.release()
+            self.wait_for_the_watch()
+        due_s, callback = self._timer
+        if self.now_s >= due_s:
+            callback()
 
 
-def compute(seconds: float) -> None:
-    until = time.thread_time() + seconds
-    while time.thread_time() < until:
+@pytest.fixture
+def machine(monkeypatch):
+    machine = Machine()
+    monkeypatch.setattr(loop_watch, "time", machine)
+    monkeypatch.setattr(loop_watch, "asyncio", SimpleNamespace(get_running_loop=lambda: machine))
+    monkeypatch.setattr(loop_watch, "_delay_s", lambda schedstat: machine.delay_s)
+    LoopWatch(LIMIT_S, threads=True).start()
+    machine.wait_for_the_watch()
+    return machine
+
+
+def test_a_long_step_is_named_with_what_it_did(machine, caplog):
+    machine.spend(0.5, on="loop")
+    (record,) = caplog.records
+    assert (record.getMessage(), record.ms, record.waited_ms) == ("a step held the event loop", 500, 0)
+    assert "test_a_long_step" in record.where
+
+
+def test_a_thread_that_keeps_the_interpreter_is_named(machine, caplog):
+    started, done = threading.Event(), threading.Event()
+
+    def keep_the_interpreter():
+        started.set()
+        done.wait()
+
+    threading.Thread(target=keep_the_interpreter, daemon=True).start()
+    started.wait()
+    machine.spend(0.5, on="thread")
+    done.set()
+    (record,) = caplog.records
+    assert record.getMessage() == "a thread held the interpreter" and "keep_the_interpreter" in record.where
+
+
+def test_many_short_steps_waiting_and_a_busy_machine_are_nothing(machine, caplog):
+    for _ in range(40):
+        machine.spend(0.005, on="loop")
+    machine.spend(0.5)
+    machine.spend(0.5, on="stranger")
+    assert caplog.records == []
+
+
+def test_short_steps_before_a_step_do_not_make_it_a_long_one(machine, caplog):
+    for short_steps in range(10, 20):
+        for _ in range(short_steps):
+            machine.spend(0.002, on="loop")
+        machine.spend(LIMIT_S - 0.007, on="loop")
+    assert caplog.records == []
+
+
+async def test_the_real_clocks_show_a_long_step(caplog):
+    LoopWatch(LIMIT_S, threads=False).start()
+    end_s = time.thread_time() + 2 * LIMIT_S
+    while time.thread_time() < end_s:
         pass
-
-
-def test_a_long_step_is_named_with_what_it_did(caplog: pytest.LogCaptureFixture) -> None:
-    async def work() -> None:
-        compute(0.5)
-
-    (record,) = held(caplog, work)
-    assert record.getMessage() == "a step held the event loop"
-    assert record.ms >= 490 and "compute" in record.where
-
-
-def test_a_thread_that_keeps_the_interpreter_is_named(caplog: pytest.LogCaptureFixture) -> None:
-    pem = rsa.dump_private(rsa.generate(3072))
-
-    def load_checked() -> None:
-        for _ in range(3):
-            load_pem_private_key(pem, None)
-
-    records = held(caplog, lambda: asyncio.to_thread(load_checked))
-    assert {record.getMessage() for record in records} == {"a thread held the interpreter"}
-    assert any("load_checked" in record.where for record in records)
-
-
-def test_many_short_steps_and_waiting_are_nothing(caplog: pytest.LogCaptureFixture) -> None:
-    async def work() -> None:
-        for _ in range(40):
-            compute(0.005)
-            await asyncio.sleep(0)
-        await asyncio.sleep(0.1)
-        time.sleep(0.1)  # noqa: ASYNC251 The loop stands still, but computes nothing: the machine could be to blame.
-
-    assert held(caplog, work) == []
-
-
-def test_short_steps_before_a_step_do_not_make_it_a_long_one(caplog: pytest.LogCaptureFixture) -> None:
-    async def work() -> None:
-        for _ in range(5):
-            for _ in range(14):
-                compute(0.002)
-                await asyncio.sleep(0)
-            compute(LIMIT_S - 0.007)
-            await asyncio.sleep(0)
-
-    assert held(caplog, work) == []
+    await asyncio.sleep(LIMIT_S)  # The watch's timer is due before this one.
+    assert caplog.records[0].ms >= 2000 * LIMIT_S
 
 
 def told(ms: int = 90, waited_ms: int = 0, where: str = "tally.py:7 count < jobs.py:9 run") -> dict[str, Any]:

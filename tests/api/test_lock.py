@@ -3,19 +3,36 @@
 import asyncio
 import os
 import signal
-from time import monotonic
+from unittest.mock import patch
 
 import pytest
 from redis.asyncio import Redis
 
 from ballot.http.deps import REDIS_TIMEOUT_S, make_redis
-from ballot.http.plumbing.lock import Mutex
+from ballot.http.plumbing.lock import FAILURE_SHOWN_S, Mutex
 from ballot.local.embedded import EmbeddedRedis
 from tests.support.services import refuses
+from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.cluster
 
-HOLD_S = 60.0
+HOLD_S = 3600.0
+
+
+class Clock:
+    """The lock's clock. It moves by `step_s` with each reading, and otherwise only when a test sets it."""
+
+    now_s = step_s = 0.0
+
+    def __call__(self) -> float:
+        self.now_s += self.step_s
+        return self.now_s
+
+
+@pytest.fixture(autouse=True)
+def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
+    monkeypatch.setattr("ballot.http.plumbing.lock.monotonic", clock := Clock())
+    return clock
 
 
 async def passes(mutex: Mutex, name: str = "one", seconds: float = 0.0) -> None:
@@ -35,19 +52,19 @@ async def test_two_blocks_of_one_name_run_one_after_the_other(redis: Redis) -> N
             inside -= 1
         await mutex.close()
 
-    await asyncio.gather(*(block(Mutex(redis, wait_s=60)) for _ in range(5)))
+    await asyncio.gather(*(block(Mutex(redis, hold_s=HOLD_S)) for _ in range(5)))
     assert most == 1
 
 
-async def test_a_lock_held_by_another_is_refused_by_name_after_a_while(redis: Redis) -> None:
-    mutex = Mutex(redis, wait_s=0.3, hold_s=HOLD_S)
+async def test_a_lock_held_by_another_is_refused_by_name_after_a_while(redis: Redis, clock: Clock) -> None:
+    mutex = Mutex(redis, wait_s=3, hold_s=HOLD_S)
     with pytest.raises(ZeroDivisionError):
         async with mutex.hold("one"):
             await passes(mutex, "two")
-            began = monotonic()
+            clock.step_s = 1
             with refuses("VoteInProgress"):
                 await passes(mutex)
-            assert 0.15 < monotonic() - began < HOLD_S, "it does not wait until the other's time is over"
+            assert 3 <= clock.now_s <= 5, "it does not wait until the other's time is over"
             raise ZeroDivisionError
     await passes(mutex)  # Free again, also after an error.
     await mutex.close()
@@ -71,46 +88,49 @@ async def test_without_redis_the_block_goes_on_and_says_so(no_redis: Redis, capl
     assert len([line for line in caplog.messages if line == "lock not taken"]) == 1
 
 
-async def test_a_failure_is_no_longer_shown_after_a_while(no_redis: Redis, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_failure_is_no_longer_shown_after_a_while(no_redis: Redis, clock: Clock) -> None:
     mutex = Mutex(no_redis, rest_s=0.0)
     await passes(mutex)
     assert mutex.state()["failing"]
-    monkeypatch.setattr("ballot.http.plumbing.lock.FAILURE_SHOWN_S", 0.0)
+    clock.now_s += FAILURE_SHOWN_S
     assert not mutex.state()["failing"]
 
 
-async def finds_redis(mutex: Mutex) -> None:
-    async with asyncio.timeout(60):
-        await passes(mutex)
+async def finds_redis(mutex: Mutex, clock: Clock) -> None:
+    """Each try has its own name, because one that timed out may have left its lock behind."""
+    async with asyncio.timeout(PATIENCE_S):
+        await passes(mutex, f"try {clock.now_s}")
         while mutex.state()["failing"]:
             await asyncio.sleep(0.1)
-            await passes(mutex)
+            clock.now_s += 1
+            await passes(mutex, f"try {clock.now_s}")
     await mutex.close()
 
 
-async def test_a_redis_that_hangs_costs_few_short_waits_and_is_found_again(redis_server: EmbeddedRedis) -> None:
+async def test_a_redis_that_hangs_costs_one_wait_and_is_found_again(redis_server: EmbeddedRedis, clock: Clock) -> None:
     """Not one for every vote, which fifty of them would take fifteen seconds for."""
     async with make_redis(redis_server.url, REDIS_TIMEOUT_S) as redis:
         mutex = Mutex(redis, rest_s=0.5)
-        await finds_redis(mutex)
+        await finds_redis(mutex, clock)
+        clock.now_s += 1
         os.kill(redis_server.pid, signal.SIGSTOP)
-        began = monotonic()
         try:
-            for number in range(50):
-                await passes(mutex, f"vote {number}")
+            with patch.object(redis, "execute_command", wraps=redis.execute_command) as sent:
+                for number in range(50):
+                    await passes(mutex, f"vote {number}")
         finally:
             os.kill(redis_server.pid, signal.SIGCONT)
-        assert 0.1 < monotonic() - began < 50 * REDIS_TIMEOUT_S / 2
-        assert mutex.state()["failing"]
-        await finds_redis(mutex)
+        assert sent.call_count == 1 and mutex.state()["failing"]
+        await finds_redis(mutex, clock)
 
 
 async def test_locks_are_told_by_kind_and_node_and_never_by_name(redis: Redis) -> None:
-    first, second, off = Mutex(redis, node=1), Mutex(redis, node=2), Mutex(redis, enabled=False)
+    first, second = Mutex(redis, node=1, hold_s=HOLD_S), Mutex(redis, node=2, hold_s=HOLD_S)
+    off = Mutex(redis, enabled=False)
     async with first.hold("cast:election:ballot"), second.hold("credential:election:voter"), off.hold("cast:other"):
         held = sorted(await first.held(10))
         assert [(kind, node) for kind, node, _ in held] == [("cast", 1), ("credential", 2)]
-        assert all(0 < left <= 15_000 for _, _, left in held)
+        assert all(0 < left <= 1000 * HOLD_S for _, _, left in held)
         assert len(await first.held(1)) == 1
     await first.close()
     await second.close()
@@ -118,7 +138,7 @@ async def test_locks_are_told_by_kind_and_node_and_never_by_name(redis: Redis) -
 
 
 async def test_locks_asked_for_at_once_share_round_trips(redis: Redis) -> None:
-    mutex, all_inside = Mutex(redis), asyncio.Barrier(50)
+    mutex, all_inside = Mutex(redis, hold_s=HOLD_S), asyncio.Barrier(50)
 
     async def calls() -> int:
         await passes(mutex, "warm")

@@ -4,7 +4,6 @@ import asyncio
 import gzip
 import json
 from collections.abc import AsyncIterator
-from time import monotonic
 from typing import Any
 
 import aiohttp
@@ -22,8 +21,6 @@ from tests.support.waiting import PATIENCE_S
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
-GRACE_S = 10
-"""How long gunicorn would wait for open connections."""
 QUESTION = {"text": "Who?", "method": "plurality", "options": ["Ada", "Grace"], "max_choices": 1}
 
 
@@ -194,11 +191,10 @@ async def test_a_user_has_few_streams_and_a_worker_that_is_told_to_end_lets_them
         assert await anext(one) == ("status", {"status": "draft"})
     refused = await town.ask("GET", path, organiser)
     assert (refused.status, refused.json["refusal"]) == (429, "TooManyRequests")
-    began = monotonic()
+    # A stream that gunicorn cuts off after its grace period lacks its last chunk, and reading it raises.
     stopping = asyncio.create_task(asyncio.to_thread(node.stop_http))
     rest = [event for one in streams async for event in one]
     await stopping
-    took = monotonic() - began
     node.start_http()
     await asyncio.to_thread(town.cluster.wait_ready)
-    assert rest == [] and took < GRACE_S, "gunicorn did not wait for them"
+    assert rest == []

@@ -1,15 +1,13 @@
 """HTTP as it should not be, over raw sockets to real gunicorn: one meaning or a refusal, and no one holds it up."""
 
 import json
+import selectors
 import socket
-import statistics
 import time
-import urllib.request
 
 import pytest
 
 from ballot.ledger.format.base64url import b64
-from ballot.node import worker
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
 
@@ -51,15 +49,6 @@ class Node:
         problem = json.loads(body)
         assert int(head.split(b" ")[1]) == problem["status"]
         return problem["status"], problem["refusal"]
-
-    def latency_s(self, times: int = 40) -> float:
-        """The median of so many requests of somebody else."""
-        found = []
-        for _ in range(times):
-            began = time.monotonic()
-            urllib.request.urlopen(f"{self.url}/api/_diag/health", timeout=PATIENCE_S).read()
-            found.append(time.monotonic() - began)
-        return statistics.median(found)
 
 
 def read_all(connection: socket.socket) -> bytes:
@@ -199,15 +188,23 @@ def test_a_client_that_goes_away_in_the_middle_of_a_roll_adds_nobody(node: Node,
 
 
 def test_slow_and_silent_clients_hold_nobody_up(node: Node) -> None:
-    """A hundred who never finish their head, a hundred who never finish their body, ten who never read: who had to wait
-    for these would wait for as long as they are borne with."""
+    """The server drops slow clients after a while, so an attempt during which this machine paused proves nothing."""
+    assert any(is_answered_before_slow_clients_are_dropped(node) for _ in range(5))
+
+
+def is_answered_before_slow_clients_are_dropped(node: Node) -> bool:
+    """A hundred never finish their head, a hundred never finish their body, and ten never read."""
     heads = [node.connect(GET + HOST) for _ in range(HUNDRED)]
     bodies = [node.connect(POST + HOST + b"Content-Length: 100\r\n\r\n{") for _ in range(HUNDRED)]
     readers = [node.connect((b"GET /api/openapi.json HTTP/1.1\r\n" + HOST + b"\r\n") * 300) for _ in range(10)]
     try:
         for body in bodies:
             body.sendall(b" ")
-        assert node.latency_s() < 0.1 * worker.HEAD_S
+        assert node.ask(GET + CLOSE + b"\r\n").startswith(b"HTTP/1.1 200 ")
+        with selectors.DefaultSelector() as answered:
+            for connection in (*heads, *bodies):
+                answered.register(connection, selectors.EVENT_READ)
+            return not answered.select(0)
     finally:
         for connection in (*heads, *bodies, *readers):
             connection.close()

@@ -98,6 +98,18 @@ FILLS: dict[str, Callable[[bytes], bytes]] = {
 }
 
 
+MOST_PASSES = 500
+
+
+def passes_over(target: Target, data: bytes) -> float:
+    """The target's processor time, in units of one pass over `data` in Python, so the machine's speed cancels out."""
+    began = time.thread_time()
+    sum(byte & 1 for byte in data)
+    between = time.thread_time()
+    target.take(data)
+    return (time.thread_time() - between) / (between - began)
+
+
 @every_target
 def test_long_input_costs_time_and_memory_in_proportion(target: Target) -> None:
     """128 KiB of what parsers are known to choke on. Twice the square of that many steps would take hours."""
@@ -105,10 +117,7 @@ def test_long_input_costs_time_and_memory_in_proportion(target: Target) -> None:
     target.take(example)  # Whatever is made once and kept.
     for name, fill in FILLS.items():
         data = fill(example)
-        before = time.process_time()
-        target.take(data)
-        took = time.process_time() - before
-        assert took < 2, f"{name}: {took:.1f} s"
+        assert any(passes_over(target, data) < MOST_PASSES for _ in range(3)), name
         tracemalloc.start()
         target.take(data)
         peak = tracemalloc.get_traced_memory()[1]

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 import pytest
 
 from ballot.ledger import turns
+from tests.support.waiting import PATIENCE_S
 
 
 @pytest.mark.parametrize(("turn_s", "order"), [(0, [1, "other", 2]), (3600, [1, 2])])
@@ -44,7 +45,7 @@ async def test_who_gives_up_waiting_leaves_the_queue(monkeypatch: pytest.MonkeyP
     first, leaving, last = (asyncio.create_task(turns.take_turn()) for _ in range(3))
     await asyncio.sleep(0)
     assert leaving.cancel()
-    await asyncio.wait_for(asyncio.gather(first, last), 5)
+    await asyncio.wait_for(asyncio.gather(first, last), PATIENCE_S)
 
 
 @pytest.mark.parametrize("leaving", [(), (1, 2, 3), (2, 3, 4), (4, 9), range(1, 9)])
@@ -58,5 +59,5 @@ async def test_a_long_queue_keeps_its_order_whoever_leaves_it(
     await asyncio.sleep(0)
     for number in leaving:
         assert tasks[number].cancel()
-    await asyncio.wait_for(asyncio.wait(tasks), 5)
+    await asyncio.wait_for(asyncio.wait(tasks), PATIENCE_S)
     assert done == [number for number in range(10) if number not in leaving]

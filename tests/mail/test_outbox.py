@@ -16,6 +16,7 @@ from ballot.mail.outbox import Outbox
 from ballot.mail.refusal import read_refusal
 from ballot.mail.transport import Delivery, MailboxMailer, MailDown, MailSession, State
 from tests.support.mail import TurnedClock, alone
+from tests.support.waiting import PATIENCE_S
 
 
 class Server:
@@ -50,7 +51,7 @@ async def test_a_message_lands_in_the_mailbox_and_can_be_shown(tmp_path: Path) -
     assert read_mailbox(tmp_path / "none") == []
     outbox = Outbox(alone(MailboxMailer(tmp_path / "box"), TurnedClock()), "ballot@example.org")
     post(outbox)
-    await outbox.drain(5)
+    await outbox.drain(PATIENCE_S)
     (mail,) = read_mailbox(tmp_path / "box")
     assert (mail.to, mail.subject) == ("voter@example.org", "Your code")
     assert "Your code: 012345" in mail.text.splitlines()
@@ -61,7 +62,7 @@ async def test_a_message_lands_in_the_mailbox_and_can_be_shown(tmp_path: Path) -
 async def test_mail_that_cannot_go_out_disturbs_nobody(caplog: pytest.LogCaptureFixture) -> None:
     outbox = Outbox(alone(Server(refuse), TurnedClock()), "ballot@example.org")
     post(outbox)
-    await outbox.drain(5)
+    await outbox.drain(PATIENCE_S)
     lines = [vars(line) for line in caplog.records]
     assert (lines[0]["reason"], lines[-1]["levelname"], lines[-1]["outcome"]) == ("no route to host", "ERROR", "held")
     assert "012345" not in repr(lines) and "voter@example.org" not in repr(lines)
@@ -72,21 +73,21 @@ async def test_pretending_does_all_but_sends_nothing_and_says_nothing(caplog: py
     server = Server()
     outbox = Outbox(alone(server, TurnedClock()), "ballot@example.org")
     post(outbox, pretend=True)
-    await outbox.drain(5)
+    await outbox.drain(PATIENCE_S)
     assert (server.sessions, server.messages) == (1, 0)
     assert not [record for record in caplog.records if record.name.startswith("ballot")]
 
 
 async def test_mail_that_waits_for_a_slow_server_has_an_end_and_keeps_no_other_thread(monkeypatch) -> None:
     released = threading.Event()
-    outbox = Outbox(alone(Server(lambda: released.wait(60)), TurnedClock()), "ballot@example.org")
+    outbox = Outbox(alone(Server(lambda: released.wait(2 * PATIENCE_S)), TurnedClock()), "ballot@example.org")
     monkeypatch.setattr("ballot.mail.outbox.MOST_WAITING", 20)
     for _ in range(25):
         post(outbox)
     assert outbox.full and len(outbox._sending) == 20
-    await asyncio.wait_for(asyncio.to_thread(int), 10)
+    await asyncio.wait_for(asyncio.to_thread(int), PATIENCE_S)
     released.set()
-    await outbox.drain(60)
+    await outbox.drain(PATIENCE_S)
     assert not outbox.full
 
 
@@ -100,7 +101,7 @@ async def test_messages_share_a_line_and_one_that_failed_is_tried_again_over_a_n
         assert (server.sessions, server.states) == (lines, [])
     assert server.messages == 6, "one in doubt is sent once more, and no more"
     post(outbox)
-    await outbox.drain(5)
+    await outbox.drain(PATIENCE_S)
     assert server.ended == server.sessions == 4
 
 
@@ -123,7 +124,7 @@ async def test_unclear_refusals_of_several_addresses_raise_the_alarm_and_keep_th
     assert (await outbox.send("c@example.org", letter, 5)).state == "held"
     assert "not verified" in (await provider.grave_trouble()).words
     assert (await outbox.send("d@example.org", letter, 600)).state == "sent"
-    await outbox.drain(5)
+    await outbox.drain(PATIENCE_S)
 
 
 async def test_a_pause_that_began_while_the_clock_was_ahead_ends_when_it_comes_back():

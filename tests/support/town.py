@@ -5,6 +5,7 @@ import io
 import itertools
 import json
 import ssl
+import warnings
 from collections.abc import Awaitable, Coroutine, Iterator, Mapping, Sequence
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
@@ -317,6 +318,7 @@ def running_town(kind: type[Cluster] = Cluster, /, nodes: int = 3, **settings: s
         town.start()
         yield town
         if held := held_loops(town.cluster):
-            raise AssertionError(f"something held an event loop: {held}")
+            # Only a warning, because a slow machine can cause it too. `make bench-loops` makes it an error.
+            warnings.warn(f"something held an event loop: {held}", stacklevel=1)
     finally:
         town.stop()

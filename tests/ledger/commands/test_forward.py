@@ -254,7 +254,7 @@ async def test_a_false_answer_is_no_verdict_and_leaves_nothing_waiting(answer: A
     node._ask = lie  # type: ignore[method-assign, assignment]
     with pytest.raises(Unavailable):
         await node.forwarder.forward(b"command", receipt=True, timeout_s=0.01)
-    await asyncio.wait_for(asyncio.gather(*node.forwarder._tasks), 5)
+    await asyncio.wait_for(asyncio.gather(*node.forwarder._tasks), PATIENCE_S)
 
 
 @pytest.mark.parametrize(

@@ -190,14 +190,26 @@ async def test_nor_can_two_in_flight_nor_one_after_the_other_is_applied() -> Non
     assert bench.machine.spent == {b"vote": (b"ada", first.index)}
 
 
-async def test_what_comes_soon_after_a_batch_waits_for_company() -> None:
-    bench = leading()
-    bench.queue._every_s = 1.0
+async def test_what_comes_soon_after_a_batch_waits_for_company(monkeypatch: pytest.MonkeyPatch) -> None:
+    bench, sleep, pausing, pause_ends = leading(), asyncio.sleep, asyncio.Event(), asyncio.Event()
+    bench.queue._every_s = 3600.0
+
+    async def pause(seconds: float) -> None:
+        if seconds < 1:
+            await sleep(seconds)
+        else:
+            pausing.set()
+            await pause_ends.wait()
+
+    monkeypatch.setattr(asyncio, "sleep", pause)
     async with bench.deciding():
         await bench.submit(b"ada:vote")
         second = asyncio.ensure_future(bench.submit(b"bo:other"))
-        await asyncio.sleep(0.01)
-        await asyncio.gather(second, bench.submit(b"cy:third"))
+        await pausing.wait()
+        third = asyncio.ensure_future(bench.submit(b"cy:third"))
+        await until(lambda: len(bench.queue._waiting) == 2)
+        pause_ends.set()
+        await asyncio.gather(second, third)
     assert bench.machine.batches == [[b"ada:vote"], [b"bo:other", b"cy:third"]]
 
 
@@ -352,8 +364,7 @@ async def test_whoever_waits_for_a_hanging_database_is_sent_to_the_next_leader()
         first = asyncio.ensure_future(bench.submit(b"ada:vote", b"bo:other"))
         await until(lambda: bench.queue.waits_s > 0)
         late = asyncio.ensure_future(bench.submit(b"cy:more"))
-        await asyncio.sleep(0.02)
-        assert bench.queue.waits_s >= 0.02
+        await until(lambda: len(bench.queue._waiting) == 1 and bench.queue.waits_s >= 0.02)
         bench.queue.abandon()
         assert [type(outcome) for outcome in [*await first, *await late]] == [NotLeader] * 3
 

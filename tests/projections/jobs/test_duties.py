@@ -153,16 +153,15 @@ async def test_an_election_that_waits_fails_or_takes_long_keeps_no_other_waiting
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(duty, "POLL_S", 0.01)
+    monkeypatch.setattr(duty, "FIRST_REST_S", 1000.0)
     connect(monkeypatch, Database())
     some = Some()
-    with pytest.raises(TimeoutError):
-        async with asyncio.timeout(0.3):
-            await some.run()
     served = some.served
+    async with beside(some.run()):
+        await until(lambda: min(served.count(1), served.count(4)) > 3)
     assert served[:4] == [1, 2, 3, 4]
     assert served.count(3) == 1, "what is being served is not begun again"
     assert served.count(2) == 1, "what failed rests"
-    assert min(served.count(1), served.count(4)) > 3
 
 
 async def test_an_entry_that_may_bring_work_ends_the_pause(monkeypatch: pytest.MonkeyPatch) -> None:
