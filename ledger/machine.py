@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple, Protocol
 
-from .decision import Decision
+from .decision import Decision, NewEvent
 from .format.entry import Entry
 from .store.lane import Statement
 
@@ -38,6 +38,9 @@ class StateMachine(Protocol):
 
     def decide_forwarded(self, command: bytes, now_us: int) -> Decision:
         """The same for a command that another node sends, which may be dishonest."""
+
+    def version_needed(self, command: bytes, events: Sequence[NewEvent] = ()) -> int:
+        """The oldest version that understands this command, and the events that were decided for it."""
 
     def checked(self, commands: Sequence[bytes]) -> None:
         """The signatures in these commands need no other check here: this node's own HTTP worker has checked them."""

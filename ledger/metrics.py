@@ -10,6 +10,7 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from prometheus_client.registry import Collector
 
 from .clock import Clock
+from .cluster_version import ClusterVersion
 from .commands.queue import CommandQueue
 from .peers.transport import Transport
 from .raft.core import LEADER, RaftCore
@@ -32,6 +33,7 @@ class Measured(Protocol):
     clock: Clock
     transport: Transport
     queue: CommandQueue
+    version: ClusterVersion
 
 
 class NodeMetrics(Collector):
@@ -100,6 +102,7 @@ class NodeMetrics(Collector):
         yield _gauge("term", "The term of consensus.", core.term)
         yield _gauge("is_leader", "1 on the node that leads.", core.role == LEADER)
         yield _gauge("leader", "The node that leads as seen from here, 0 while none is known.", core.leader)
+        yield _gauge("cluster_version", "The oldest version that a member runs.", node.version.current)
         yield _gauge("last_index", "The newest entry here, durable or not.", core.log.last_index)
         yield _gauge("durable_index", "The newest entry on this node's disk.", core.log.durable)
         yield _gauge("commit_index", "The newest entry known to be on a majority's disks.", core.commit)

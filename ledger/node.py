@@ -15,6 +15,8 @@ from contextlib import suppress
 from typing import Any, NoReturn, cast
 
 from .clock import Clock, steady_time_us
+from .cluster_version import TOPIC as VERSIONS
+from .cluster_version import ClusterVersion, VersionGate
 from .commands.forward import Forwarder
 from .commands.queue import CommandQueue
 from .commands.reads import SafeReads
@@ -44,6 +46,7 @@ from .store.table import LogTable, open_held, place
 log = logging.getLogger("ballot.node")
 
 IDLE_CHECKPOINT_S = 1.0
+ANNOUNCE_S = 1.0
 SLOW_WRITE_S = 0.5
 MAX_LEAD_US = 300_000_000  # How far ahead of this machine's clock an entry may be dated.
 
@@ -72,6 +75,9 @@ class Node:
         self.applier = Applier(settings.dsn, machine, self.read_committed, self._on_grown, self._on_applied)
         self.transport = Transport(settings.node, settings.listen, dict(settings.peers), settings.tls, self.clock, self)
         self.members = Members(settings.node, dict(settings.peers), self.transport, self.clock)
+        self.version = ClusterVersion(
+            settings.node, lambda: self.core.log.conf, lambda: self.transport.connected(), self.table.keep_version
+        )
         self.metrics = NodeMetrics(self)
         self.watchers: list[Callable[[Sequence[Entry]], None]] = []  # They hear of entries that are in the tables.
         self.core: RaftCore
@@ -85,6 +91,8 @@ class Node:
         self.answers: dict[str, Callable[[Any], Awaitable[Any]]] = {}
         self._tasks: set[asyncio.Task[None]] = set()
         self._awake, self._waits_for = False, 0
+        self._announced_to: list[int] = []
+        self._announced_at = 0.0
         self._role_changed = asyncio.Event()
         self.failed: asyncio.Future[NoReturn]
 
@@ -95,13 +103,15 @@ class Node:
         self.failed = asyncio.get_running_loop().create_future()
         await self._reread()
         await self._open_views()
-        decider = MembershipDecider(self.core, self.members, self.machine, self.transport.connected, self.cosigner)
+        self.version.restore(await self.table.versions())
+        gate, too_old = VersionGate(self.machine, self.version), self.version.too_old_to_vote
+        decider = MembershipDecider(self.core, self.members, gate, self.transport.connected, self.cosigner, too_old)
         self.reads = SafeReads(self.core, self.wake)
         confirm, every_s = self.reads.confirm_leading, self.settings.batch_ms / 1000
         self.queue = CommandQueue(self.core, decider, self.clock, self.wake, self.cosigner.want, confirm, every_s)
         alarm = self.metrics.disputes.labels("leader").inc
         self.office = Office(self.core, self.clock, self.queue, lambda: self.transport, self.wake, alarm)
-        self.forwarder = Forwarder(self.core, self.queue, self.applier, lambda: self.transport)
+        self.forwarder = Forwarder(self.core, self.queue, self.applier, lambda: self.transport, gate)
         self.answers["submit"] = self.forwarder.receive
         core = self.core
         marks = {"last": core.log.last_index, "commit": core.commit, "applied": self.applier.applied}
@@ -239,6 +249,7 @@ class Node:
             await asyncio.sleep(due - loop.time())
             self.machine_clock.watch(alone=alone)
             self.office.keep_bar()
+            self._announce_version(loop.time())
             for _ in range(ticks):
                 self.core.tick()
             if self.core.leadership is not None:
@@ -249,6 +260,13 @@ class Node:
                     idle_since = loop.time()
                     self.cosigner.remind(self.core.commit)
             self.wake()
+
+    def _announce_version(self, now: float) -> None:
+        """At once to a peer that has just connected, and now and then to all, because a message may get lost."""
+        connected = self.transport.connected()
+        if connected != self._announced_to or now > self._announced_at + ANNOUNCE_S:
+            self._announced_to, self._announced_at = connected, now
+            self._tell(VERSIONS, self.version.announcement(), 0)
 
     def _tell_pace(self, waits_for: int) -> None:
         if waits_for != self._waits_for:
@@ -363,6 +381,8 @@ class Node:
             self.cosigner.on_note(body)
         elif topic == "doubt":
             self.office.on_doubt(peer, body)
+        elif topic == VERSIONS:
+            self.spawn(self.version.hear(peer, body))
         elif topic == "removed":
             self.members.told_removed(peer)
 

@@ -20,6 +20,7 @@ from .commands.queue import Verdict
 from .errors import Unavailable
 from .format.entry import Entry
 from .format.merkle import MissingTile
+from .format.newer import VERSION
 from .format.proof import ProofError
 from .format.rsa import modulus
 from .members.orders import signed
@@ -169,6 +170,9 @@ class RpcServer:
             "checkpoint": node.notes.newest_size,
             "voters": list(core.log.conf.voters),
             "learners": list(core.log.conf.learners),
+            "version": VERSION,
+            "cluster_version": node.version.current,
+            "versions": {str(member): version for member, version in node.version.members().items()},
             "connected": node.transport.connected(),
             "match": {peer: p.match for peer, p in core.leadership.peers.items()} if core.leadership else {},
             "waits_for": core.leadership.pace.waits_for if core.leadership else 0,

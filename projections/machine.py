@@ -8,7 +8,7 @@ from contextlib import suppress
 from msgspec.structs import replace
 from psycopg import AsyncConnection
 
-from ..ledger.decision import Decision, Known, Refusal
+from ..ledger.decision import Decision, Known, NewEvent, Refusal
 from ..ledger.format.entry import Entry
 from ..ledger.machine import Erased
 from ..ledger.store.lane import Lane, Statement
@@ -18,7 +18,9 @@ from ..voting import commands as c
 from ..voting import tables as t
 from ..voting.commands import CommandError, decode_command
 from ..voting.decide import decide, is_leaders_duty, reads
+from ..voting.election.book import Happening
 from ..voting.state import Change, Put
+from ..voting.versions import version_needed
 from .applied_view import AppliedView
 from .backfill import backfill_history
 from .erasing import Erasures
@@ -116,6 +118,13 @@ class ElectionMachine:
             return decision
         refusals = (check.refusal(self._ahead, asked) for check in self._applied.signature_checks)
         return next(filter(None, refusals), decision)
+
+    def version_needed(self, command: bytes, events: Sequence[NewEvent] = ()) -> int:
+        try:
+            messages = [self._decoded(command), *(new.event for new in events if isinstance(new, Happening))]
+        except CommandError:
+            return 1  # Every version refuses it.
+        return max([*map(version_needed, messages), *(new.since for new in events)])
 
     def checked(self, commands: Sequence[bytes]) -> None:
         for command in commands:

@@ -33,6 +33,9 @@ class NoteMachine:
 
     decide_forwarded = decide
 
+    def version_needed(self, command: bytes, events: Sequence[NewEvent] = ()) -> int:
+        return 1
+
     def checked(self, commands: Sequence[bytes]) -> None: ...
 
     def proposed(self, entries: Sequence[Entry]) -> None: ...

@@ -52,7 +52,9 @@ class NodeView(msgspec.Struct, frozen=True):
 
 
 class ClusterView(msgspec.Struct, frozen=True):
-    """What this node knows of the others. `match` is filled only on the leader."""
+    """What this node knows of the others. `match` is filled only on the leader. `cluster_version` is the lowest of the
+    members' `versions`: newer features are refused.
+    """
 
     node: int
     leader: int
@@ -61,6 +63,8 @@ class ClusterView(msgspec.Struct, frozen=True):
     learners: list[int]
     connected: list[int]
     match: dict[str, int]
+    cluster_version: int
+    versions: dict[str, int]
 
 
 class ClusterEvent(msgspec.Struct, frozen=True):

@@ -11,7 +11,11 @@ import logging
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from typing import Protocol
 
+from msgspec.structs import replace
+
+from ..decision import Refusal
 from ..errors import Unavailable
 from ..peers.transport import PeerLost, Transport
 from ..raft.core import RaftCore
@@ -43,10 +47,18 @@ def _fail(waiting: Sequence[_Waiting], error: Exception) -> None:
             one.verdict.set_result(error)
 
 
+class Gate(Protocol):
+    """For a leader of an older version: see `cluster_version.VersionGate`."""
+
+    def before_sending(self, leader: int, command: bytes) -> Refusal | None: ...
+    def explain(self, leader: int, refusal: Refusal) -> Refusal: ...
+
+
 class Forwarder:
     def __init__(
-        self, core: RaftCore, queue: CommandQueue, applier: Applier, transport: Callable[[], Transport]
+        self, core: RaftCore, queue: CommandQueue, applier: Applier, transport: Callable[[], Transport], gate: Gate
     ) -> None:
+        self._gate = gate
         self._core, self._queue, self._applier, self._transport = core, queue, applier, transport
         self._waiting: list[_Waiting] = []
         self._tasks: set[asyncio.Task[None]] = set()
@@ -105,7 +117,7 @@ class Forwarder:
     async def _carry(self, waiting: list[_Waiting]) -> None:
         """Asks the leader again and again, until each request has a final result or nobody waits for it."""
         try:
-            while waiting := [one for one in waiting if not one.verdict.done()]:
+            while waiting := [one for one in waiting if not one.verdict.done() and not self._is_too_new(one)]:
                 outcomes = await self._ask_leader([one.request for one in waiting])
                 await self._settled([outcome for outcome in outcomes if isinstance(outcome, Verdict)], waiting)
                 for one, outcome in zip(waiting, outcomes, strict=True):
@@ -114,6 +126,15 @@ class Forwarder:
                     await asyncio.sleep(RETRY_S)
         except Exception as error:
             _fail(waiting, error)
+
+    def _is_too_new(self, waiting: _Waiting) -> bool:
+        """Refuses a command that the leader's version would misunderstand."""
+        leader = self._core.leader
+        if leader in (0, self._core.node) or not (no := self._gate.before_sending(leader, waiting.request.command)):
+            return False
+        index = self._applier.applied
+        waiting.verdict.set_result(Verdict(self._core.log.term(index), index, False, no.name, no.detail))
+        return True
 
     def _conclude(self, verdict: asyncio.Future[Result], outcome: Outcome) -> None:
         if verdict.done():
@@ -138,7 +159,13 @@ class Forwarder:
         except PeerLost as error:
             log.debug("asking the leader failed", extra={"leader": leader, "error": str(error)})
             return [NotLeader(0)] * len(requests)
-        return [_decode(answer) for answer in answers]
+        return [self._explained(leader, _decode(answer)) for answer in answers]
+
+    def _explained(self, leader: int, outcome: Outcome) -> Outcome:
+        if not isinstance(outcome, Verdict) or not outcome.refusal:
+            return outcome
+        refusal = self._gate.explain(leader, Refusal(outcome.refusal, outcome.detail))
+        return replace(outcome, refusal=refusal.name, detail=refusal.detail)
 
     async def receive(self, body: list[list[object]]) -> list[list[object]]:
         """On the leader: decides on commands that another node forwarded. Raises ValueError if they cannot be read."""

@@ -148,7 +148,10 @@ class CheckpointStatus(Protocol):
 
 
 class MembershipDecider:
-    """Decides on changes of members. All other commands go to the state machine."""
+    """Decides on changes of members. All other commands go to the state machine.
+
+    `too_old(node)` says why a learner's version keeps it from voting, if it does.
+    """
 
     def __init__(
         self,
@@ -157,9 +160,10 @@ class MembershipDecider:
         machine: Decider,
         connected: Callable[[], Sequence[int]],
         witness: CheckpointStatus,
+        too_old: Callable[[int], str] = lambda node: "",
     ) -> None:
         self._core, self._members, self._machine = core, members, machine
-        self._connected, self._witness = connected, witness
+        self._connected, self._witness, self._too_old = connected, witness, too_old
         self._announced: dict[Membership, tuple[int, int]] = {}
         self._voices: dict[int, tuple[int, bytes, bytes]] = {}
 
@@ -213,6 +217,8 @@ class MembershipDecider:
         lag = self._core.commit - match
         if lag > MAX_LAG or not match or node not in self._connected():
             return Refusal("NotCaughtUp", f"node {node} still lacks {lag} of {self._core.commit} entries")
+        if reason := self._too_old(node):
+            return Refusal("NotCaughtUp", reason)
         if not self._witness.agrees(node):
             # The node checked the chain of what it received. Only its signature shows that it has the same log as a
             # majority.

@@ -18,6 +18,7 @@ TERM_OPENED = "TermOpened"
 
 Size = Annotated[int, msgspec.Meta(ge=1, le=2**63 - 1)]
 Correction = Annotated[int, msgspec.Meta(ge=1 - 2**63, le=2**63 - 1)]
+Versions = Annotated[list[tuple[Size, Size]], msgspec.Meta(max_length=1000)]
 EntryParts = tuple[bytes, bytes, bytes | None, bytes]
 
 
@@ -102,6 +103,8 @@ def decode_tell(topic: Any, body: Any) -> tuple[str, Any]:
             _read(Size, size)
         case "note", bytes() if len(body) <= MAX_NOTE_BYTES:
             pass
+        case "versions", _:
+            _read(Versions, body)
         case (("sign" | "signed" | "note" | "removed"), _):
             raise CodecError(f"a malformed statement: {topic}")
         case str(), _:

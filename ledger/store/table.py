@@ -54,7 +54,8 @@ insert into ledger_private select * from unnest(%b::bigint[], %b::bytea[]) on co
 _CONFS = (
     f"select header, public from ledger_entry where kind in ({', '.join(map(repr, sorted(CONF_KINDS)))}) order by index"
 )
-
+_KEEP_VERSION = """
+insert into ledger_version values (%b, %b) on conflict (node) do update set version = excluded.version returning node"""
 _ANNOUNCEMENTS = f"select header, public from ledger_entry where kind = '{ANNOUNCED}' order by index"
 
 
@@ -178,6 +179,13 @@ class LogTable:
     async def announcements(self) -> list[Entry]:
         """Every change of members that was announced."""
         return [parse(header, public) for header, public in await self._all(self._reader, _ANNOUNCEMENTS)]
+
+    async def versions(self) -> dict[int, int]:
+        """The version that each peer has announced."""
+        return dict(await self._all(self._reader, "select node, version from ledger_version"))
+
+    async def keep_version(self, node: int, version: int) -> None:
+        await self._all(self._reader, _KEEP_VERSION, (node, version))
 
     def _seal(self, entry: Entry) -> bytes:
         return self._vault.seal(entry.salt + (entry.private or b""), u64(entry.index) + entry.private_digest)

@@ -1,0 +1,90 @@
+"""Which cluster version a command or an event needs. The leader refuses it until every node runs that version.
+
+An event's class has its `since`. For something new in a command or event that existed before:
+
+    Since           marks a new field
+    @needs_version  recognises new content, such as a new field of a draft or definition
+    only_from       marks the events of a decision, if it depends on the state whether older nodes would accept them
+"""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from functools import cache
+from typing import Any, NamedTuple, TypeVar, get_args, get_type_hints
+
+import msgspec
+from msgspec.structs import replace
+
+from ..ledger.decision import NewEvent
+
+_Test = TypeVar("_Test", bound=Callable[[Any], bool])
+_New = TypeVar("_New", bound=NewEvent)
+
+_TESTS: dict[type, list[tuple[int, Callable[[Any], bool]]]] = {}
+
+
+@dataclass(frozen=True)
+class Since:
+    """`rules: Annotated[bytes, Since(5)] = b""` is a field that version 5 added. It comes last and has a default.
+
+    While it has that value, it is left out of a command's bytes, so an older leader can read them.
+    """
+
+    version: int
+
+
+class _LaterField(NamedTuple):
+    name: str
+    version: int
+    default: object
+
+
+def needs_version(version: int) -> Callable[[_Test], _Test]:
+    """Registers a test of the commands and events that its argument `message` is annotated with.
+
+    Name the command too, not only its event: an older leader would not check the event.
+    """
+
+    def register(test: _Test) -> _Test:
+        annotation = test.__annotations__["message"]
+        for kind in get_args(annotation) or (annotation,):
+            _TESTS.setdefault(kind, []).append((version, test))
+        return test
+
+    return register
+
+
+def only_from(version: int, events: Iterable[_New]) -> list[_New]:
+    return [replace(event, since=version) for event in events]
+
+
+def version_needed(message: msgspec.Struct) -> int:
+    """The oldest version that understands all of this command or event."""
+    kind = type(message)
+    by_field = [field.version for field in _later_fields(kind) if getattr(message, field.name) != field.default]
+    by_content = [version for version, test in _TESTS.get(kind, ()) if test(message)]
+    return max([getattr(kind, "since", 1), *by_field, *by_content])
+
+
+def unused_later_fields(message: msgspec.Struct) -> int:
+    """How many fields at its end are marked with `Since` and have their defaults."""
+    unused = 0
+    for field in reversed(_later_fields(type(message))):
+        if getattr(message, field.name) != field.default:
+            break
+        unused += 1
+    return unused
+
+
+@cache
+def _later_fields(kind: type[msgspec.Struct]) -> list[_LaterField]:
+    """Raises TypeError if they are not the last fields of a command, or lack a default."""
+    hints, later = get_type_hints(kind, include_extras=True), []
+    for field in msgspec.structs.fields(kind):
+        marks = [mark for mark in getattr(hints[field.name], "__metadata__", ()) if isinstance(mark, Since)]
+        if (marks and field.required) or (later and not marks and kind.__struct_config__.array_like):
+            raise TypeError(f"{kind.__name__}.{field.name}: fields marked with Since come last, and have defaults")
+        if marks:
+            default = field.default if field.default_factory is msgspec.NODEFAULT else field.default_factory()
+            later.append(_LaterField(field.name, marks[0].version, default))
+    return later
