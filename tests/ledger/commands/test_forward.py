@@ -20,6 +20,7 @@ from tests.support.waiting import PATIENCE_S
 
 RECORDED = Verdict(5, 10)
 REFUSED = Verdict(5, 11, False, "AlreadyCast", "spent before")
+SAME_VERSION = SimpleNamespace(before_sending=lambda leader, command: None, explain=lambda leader, refusal: refusal)
 Reply = Verdict | Exception
 
 
@@ -41,6 +42,7 @@ class Node:
             cast(CommandQueue, SimpleNamespace(decide_all=self._queue)),
             cast(Applier, self.applier),
             lambda: FakeLine(lambda *question: self._ask(*question)),
+            SAME_VERSION,
         )
 
     def _term(self, index: int) -> int:
@@ -75,7 +77,7 @@ class Node:
         other = Node()
         other._queue = lambda orders: self._answer(peer, orders)  # type: ignore[method-assign]
         queue = cast(CommandQueue, SimpleNamespace(decide_all=other._queue))
-        at_peer = Forwarder(cast(RaftCore, other.core), queue, cast(Applier, other.applier), FakeLine)
+        at_peer = Forwarder(cast(RaftCore, other.core), queue, cast(Applier, other.applier), FakeLine, SAME_VERSION)
         return await at_peer.receive([list(order) for order in body])
 
     async def _answer(self, peer: int, orders: Sequence[Request]) -> list[Outcome]:
