@@ -79,7 +79,8 @@ def unused_later_fields(message: msgspec.Struct) -> int:
 @cache
 def _later_fields(kind: type[msgspec.Struct]) -> list[_LaterField]:
     """Raises TypeError if they are not the last fields of a command, or lack a default."""
-    hints, later = get_type_hints(kind, include_extras=True), []
+    hints = get_type_hints(kind, include_extras=True)
+    later: list[_LaterField] = []
     for field in msgspec.structs.fields(kind):
         marks = [mark for mark in getattr(hints[field.name], "__metadata__", ()) if isinstance(mark, Since)]
         if (marks and field.required) or (later and not marks and kind.__struct_config__.array_like):

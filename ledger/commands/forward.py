@@ -47,7 +47,7 @@ def _fail(waiting: Sequence[_Waiting], error: Exception) -> None:
             one.verdict.set_result(error)
 
 
-class Gate(Protocol):
+class LeaderGate(Protocol):
     """For a leader of an older version: see `cluster_version.VersionGate`."""
 
     def before_sending(self, leader: int, command: bytes) -> Refusal | None: ...
@@ -56,7 +56,12 @@ class Gate(Protocol):
 
 class Forwarder:
     def __init__(
-        self, core: RaftCore, queue: CommandQueue, applier: Applier, transport: Callable[[], Transport], gate: Gate
+        self,
+        core: RaftCore,
+        queue: CommandQueue,
+        applier: Applier,
+        transport: Callable[[], Transport],
+        gate: LeaderGate,
     ) -> None:
         self._gate = gate
         self._core, self._queue, self._applier, self._transport = core, queue, applier, transport
