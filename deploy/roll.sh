@@ -12,6 +12,7 @@ stack=${1:-ballot}
 keys=${BALLOT_KEYS:-./keys}
 if [ -f "$keys/stack.env" ]; then
     set -a
+    # shellcheck source=/dev/null
     . "$keys/stack.env"
     set +a
 fi
@@ -33,7 +34,8 @@ only() {
 }
 
 # Newer docker commands say at length that they do not wait, unless told not to.
-detach=$(docker stack deploy --help | grep -q -e --detach && echo --detach=true || true)
+detach=
+if docker stack deploy --help | grep -q -e --detach; then detach=--detach=true; fi
 
 deploy() {
     # shellcheck disable=SC2086

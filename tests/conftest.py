@@ -55,6 +55,15 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestR
     return report
 
 
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    """Says what was not tested. Each reason names what to install."""
+    skipped: dict[str, list[str]] = {}
+    for report in terminalreporter.stats.get("skipped", ()):
+        skipped.setdefault(report.longrepr[2].removeprefix("Skipped: "), []).append(report.nodeid.partition("::")[0])
+    for reason, files in skipped.items():
+        terminalreporter.line(f"NOT TESTED, {len(files)} in {', '.join(sorted(set(files)))}: {reason}", yellow=True)
+
+
 @pytest.hookimpl(tryfirst=True)
 def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool:
     """A test may be a coroutine: it runs on the loop of its town, or on one like a node's."""

@@ -31,11 +31,15 @@ def test_the_hashes_are_of_the_versions_in_constraints() -> None:
     assert asked_for(*extras) - set(locked) == {"ballot-ledger"}, "one extra asks for another"
 
 
-def test_the_image_is_made_of_the_same_files_without_what_only_tests_need() -> None:
-    image, everything = ((ROOT / name).read_text() for name in ("deploy/requirements.txt", "requirements.txt"))
+@pytest.mark.parametrize(
+    ("file", "extras"),
+    [("requirements.txt", ["node"]), ("demo-requirements.txt", ["node", "host", "embedded", "build"])],
+)
+def test_the_image_and_the_demo_have_the_same_files_without_the_test_tools(file: str, extras: list[str]) -> None:
+    image, everything = (ROOT / "deploy" / file).read_text(), LOCK.read_text()
     blocks = set(re.split(r"\n(?=\S)", image.strip()))
     assert blocks < set(re.split(r"\n(?=\S)", everything.strip()))
-    assert asked_for("node") <= set(pins(image)) and "pytest" not in pins(image)
+    assert asked_for(*extras) - {"ballot-ledger"} <= set(pins(image)) and "pytest" not in pins(image)
 
 
 @pytest.mark.parametrize("file", ["Dockerfile", "Makefile"])

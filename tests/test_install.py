@@ -10,10 +10,13 @@ from pathlib import Path
 import pytest
 
 from tests.test_dependencies import asked_for
+from tests.test_layout import needs_git
 
 ROOT = Path(__file__).parents[1]
 SERVER = ("falcon", "gunicorn", "psycopg", "redis", "jwt", "uvloop", "prometheus_client", "zxcvbn")
 GOLDEN = ROOT / "tests" / "data" / "golden" / "cluster.ballots.gz"
+
+pytestmark = needs_git
 
 UNIX_MODULES = ("fcntl", "grp", "pwd", "resource", "termios")
 UNIX_NAMES = (

@@ -4,6 +4,7 @@ import ast
 import configparser
 import os
 import re
+import shutil
 import subprocess
 import sys
 from collections import Counter
@@ -35,6 +36,10 @@ IMPURE_CALLS = {
     *("open", "print", "input", "uuid.uuid1", "uuid1", "uuid.uuid4", "uuid4"),
     *("datetime.now", "datetime.utcnow", "datetime.today", "date.today"),
 }
+
+needs_git = pytest.mark.skipif(
+    not (shutil.which("git") and (ROOT / ".git").exists()), reason="this needs git, and a clone of the repository"
+)
 
 NAMES_USED_TWICE = {"Refused"}
 """One refusal at both ends of a request: the server raises it, and then the client."""
@@ -251,6 +256,7 @@ def test_functions_stay_short() -> None:
     assert long == []
 
 
+@needs_git
 def test_no_file_names_a_place_on_somebodys_machine_or_is_half_merged() -> None:
     found = subprocess.run(["git", "grep", "-InE", NEVER], cwd=ROOT, capture_output=True, text=True)
     assert (found.returncode, found.stdout) == (1, ""), found.stderr

@@ -2,6 +2,7 @@
 
 import os
 import shutil
+import sys
 from collections.abc import AsyncIterator
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from pathlib import Path
@@ -12,6 +13,8 @@ from playwright.async_api import Browser, BrowserContext, Page, async_playwright
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
 
+# `make` may have unpacked a browser into the virtual environment. chromium.sh looks for it on the path too.
+os.environ["PATH"] += os.pathsep + str(Path(sys.prefix, "debian", "bin"))
 PROGRAM = shutil.which("chromium-headless-shell") or shutil.which("chromium")
 """The shell is Chromium without its windows, which cost more than most pages do."""
 LAUNCHER = Path(__file__).with_name("chromium.sh")
