@@ -5,6 +5,7 @@ from dataclasses import dataclass
 import msgspec
 
 from ..ledger.format.entry import parse
+from ..voting.events import KINDS, Cause
 from .rows import Connection, column, select
 
 COMMITTEE = "committee"
@@ -26,15 +27,7 @@ SEATED = _seated("%(user)b")
 """A condition: the user is a further organiser or an observer."""
 ROLES = roles_of("%(user)b")
 
-ACTS = (
-    *("ElectionDrafted", "ElectionAmended", "VotersAdded", "VoterChanged", "TrusteeInvited", "TrusteeWithdrawn"),
-    *("ElectionOpened", "MailOrdered", "ElectionClosed", "ElectionCancelled"),
-    *("ElectionStartedEarly", "OpeningTakenBack", "DeadlineMoved", "NoticeShown", "ElectionGivenUp"),
-    *("RemindersPlanned", "CodesGiven", "ProxyGiven", "ProxyTakenBack"),
-    *("MeetingCalled", "VoteAdded", "AgendaOrdered", "MeetingBegan", "AttendanceChanged", "MeetingEnded"),
-    *("AttendanceRetracted", "CodeFileLost"),
-    *("CommitteeChanged", "ElectionHandedOver", "RecordsKept"),
-)
+ACTS = [kind for kind, event in KINDS.items() if event.cause in (Cause.ORGANISER, Cause.ADMIN)]
 """The kinds of entries that organisers and admins cause."""
 
 # The election stands before all long fields.
@@ -74,7 +67,7 @@ async def acts(connection: Connection, election: bytes, drafted_at: int) -> list
     """What people did to an election, oldest first."""
     found: list[Act] = []
     organiser = b""
-    for header, public in await select(connection, _ACTS, (drafted_at, list(ACTS), election)):
+    for header, public in await select(connection, _ACTS, (drafted_at, ACTS, election)):
         try:
             said = msgspec.msgpack.decode(public, type=_Doers)
         except msgspec.MsgspecError:

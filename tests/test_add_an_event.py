@@ -1,4 +1,4 @@
-"""The steps of docs/contributing.md lead to an event, a rule and a field that leader, nodes and both verifiers know."""
+"""The steps of docs/contributing.md lead to a signed correction that the leader, both audits and the pages know."""
 
 import re
 import shutil
@@ -8,59 +8,61 @@ import textwrap
 from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
-GUIDE = (ROOT / "docs" / "contributing.md").read_text().partition("## Add an event, a rule and a field")[2]
+GUIDE = (ROOT / "docs" / "contributing.md").read_text().partition("## Add an event")[2].partition("\n## ")[0]
 
 TRIED = """
-import re
 from pathlib import Path
 
-from ballot.voting import commands as c, events as e, tables as t
-from ballot.voting.election.book import happens
-from ballot.voting.rules import asks, check
+from ballot.http.plumbing.problems import REFUSALS
+from ballot.projections.committee import ACTS
+from ballot.replay.corrections import correction_words
+from ballot.voting import commands as c, tables as t
+from tests import test_declarations as declarations
 from tests.replay.test_second_verifier import both
-from tests.world.election import ELECTION, election_log
-from tests.world.life import Life, accepted, refused
-from tests.world.log import Draft, OnlyWhatWasRead, chain, seal_drafts
+from tests.support.attacks import codes, corrections
+from tests.world.life import Life, refused
+from tests.world.log import seal_drafts
 
+# The generated files are current, and the pages have words for the event.
+declarations.test_the_generated_files_are_current()
+declarations.test_the_pages_have_words_for_every_act_and_correction()
+
+# The leader records it once, for an organiser, and only while the vote runs.
 life = Life()
-notes = [c.LeaveNote(bytes([number]) * 16, life.election, "Thank you") for number in range(4)]
+def complaint(text="The link came late", by=life.organiser, key=b"c" * 16):
+    return c.RecordComplaint(key, life.election, by, text)
 
-# The leader: three notes, each once, and in a draft alone.
-made = life.until("draft", *notes[:3])
-assert b"Thank you" in made.entries[-1].private and b"Thank you" not in made.entries[-1].public
-assert made.submit(notes[2]).index == len(made.entries)
-assert made.state.get(t.Election, life.election).notes == 3
-refused(made, notes[3], "TooLate")
-refused(life.until("open"), notes[0], "NotADraft")
+made = life.until("open", complaint())
+assert made.submit(complaint()).index == len(made.entries)
+refused(made, complaint("", key=b"d" * 16), "EmptyComplaint")
+refused(made, complaint(by=b"x" * 16, key=b"d" * 16), "NotOrganiser")
+refused(life.until("draft"), complaint(), "NotOpen")
+assert REFUSALS["EmptyComplaint"][0] == 422
 
-# A node: a fourth is void. Nothing else has changed, so the election still opens.
-[forged] = chain(happens(e.NoteLeft(election=life.election)), after=made.entries[-1])
-assert check(OnlyWhatWasRead(made.state, asks(forged)), forged) == "TooManyNotes"
-before, after = life.until("draft").row("elections", life.election), made.row("elections", life.election)
-assert {column for column in after if after[column] != before.get(column)} == {"notes", "at"}
-accepted(made, life.open())
+# The minutes list the rows of corrections, and "Who did what" the entries of these kinds.
+[row] = made.state.under(t.Correction, life.election)
+assert correction_words(row.kind, row.text, None, None) == "a complaint was recorded: The link came late"
+assert "ComplaintRecorded" in ACTS
 
-# The database.
-[migration] = Path("projections/migrations").glob("*_notes.sql")
-added = re.fullmatch(r"alter table (\\w+) add column (\\w+) (\\w+);\\s*", migration.read_text())
-assert t.TABLES[added[1]].types[added[2]] == added[3]
+# Both audits, in an election with a code file.
+def recorded(text, signed):
+    drafts = corrections.then(codes.until("NoticeShown"), "ComplaintRecorded", text=text)
+    return seal_drafts(drafts if signed is None else codes.ordered(drafts, (b"complaint", signed.encode())))
 
-# Both verifiers.
-def noted(count, before):
-    log = election_log()
-    place, note = log.find(before), Draft("NoteLeft", {"election": ELECTION})
-    return seal_drafts([*log.drafts[:place], *[note] * count, *log.drafts[place:]])
-
-logs = {"three": noted(3, "RollFrozen"), "four": noted(4, "RollFrozen"), "late": noted(1, "ElectionClosed")}
-found = [[one["name"] for one in report["findings"]] for report in both(logs, Path.cwd())]
-assert found == [[], ["TooManyNotes"], ["ChangedAfterFreeze"]], found
+logs = {"honest": recorded("A", "A"), "unsigned": recorded("A", None)}
+logs |= {"altered": recorded("B", "A"), "empty": recorded("", "")}
+honest, *forged = both(logs, Path.cwd())
+assert honest["findings"] == [], honest["findings"]
+assert [(found["kind"], found["text"]) for found in honest["elections"][0]["corrections"]][-1] == ("complaint", "A")
+names = [[finding["name"] for finding in report["findings"]] for report in forged]
+assert names == [["OrderMissing"], ["OrderSignature"], ["EmptyComplaint"]], names
 """
 
 
 def follow(guide: str, root: Path) -> None:
     """Each block goes into the file that was named last. A diff adds lines after its first one."""
     for before, language, block in re.findall(r"(.*?)```(\w+)\n(.*?) *```", guide, re.DOTALL):
-        path = root / re.findall(r"`([\w/-]+\.(?:py|sql|mjs))`", before)[-1]
+        path = root / re.findall(r"`([\w/-]+\.(?:py|json|mjs))`", before)[-1]
         text = path.read_text() if path.exists() else ""
         if language == "diff":
             anchor, *added = (line[4:] + "\n" for line in block.splitlines())
@@ -70,11 +72,12 @@ def follow(guide: str, root: Path) -> None:
             path.write_text(text + "\n\n" * bool(text) + textwrap.dedent(block))
 
 
-def test_the_guide_adds_an_event_a_rule_and_a_field(tmp_path: Path) -> None:
+def test_the_guide_adds_a_signed_correction(tmp_path: Path) -> None:
     linked = [path.name for path in (ROOT / "ballot").iterdir() if path.is_symlink()]
-    for folder in ("ballot", "bench", "tests", *linked):
+    for folder in ("ballot", "bench", "docs", "tests", *linked):
         shutil.copytree(ROOT / folder, tmp_path / folder, symlinks=True)
     follow(GUIDE, tmp_path)
     # Python looks in the working directory first, and so not at the installed package.
+    subprocess.run([sys.executable, "-m", "tests.support.declarations"], check=True, cwd=tmp_path)
     told = subprocess.run([sys.executable, "-c", TRIED], capture_output=True, text=True, cwd=tmp_path)
     assert told.returncode == 0, told.stderr

@@ -1,4 +1,4 @@
-"""The index of all commands, and how one is read. Each stands in its topic, in `election/` or in a scheme's folder."""
+"""All commands, and how one is read. As in `events.py`, a new one needs no line here."""
 
 # ruff: noqa: F401
 # mypy: implicit-reexport
@@ -8,6 +8,7 @@ from operator import or_
 
 import msgspec
 
+from . import events  # It loads every topic.
 from .election.accounts import ChangePassword, GrantRole, RegisterUser, WithdrawRole
 from .election.agenda import WriteAgenda
 from .election.annulment import AnnulVote
@@ -43,9 +44,7 @@ from .election.trustees import InviteTrustee, WithdrawTrustee
 from .election.vote_opening import CallRoll, OpenMeetingVote
 from .election.voting_codes import GiveCodes
 from .election.withdrawals import WithdrawCandidate
-from .scheme import schemes
 
-schemes()  # Their commands are here at run time too. Typed code imports one from its topic.
 globals().update({kind.__name__: kind for kind in Command.__subclasses__()})
 
 _decoder = msgspec.msgpack.Decoder(reduce(or_, Command.__subclasses__()))

@@ -1,4 +1,6 @@
-"""The index of all events. Each stands in its topic, in `election/` or in the folder of its ballot scheme.
+"""All events. Importing this loads every topic in `election/` and every ballot scheme, which declare them.
+
+The names that are imported here are only shortcuts for typed code. A new event needs no line.
 
 >>> MailOrdered(election=bytes(16), kind="reminder", round=2).encode().endswith(b"round\\x02")
 True
@@ -7,6 +9,10 @@ True
 # ruff: noqa: F401
 # mypy: implicit-reexport
 
+from importlib import import_module
+from pkgutil import iter_modules
+
+from . import election, history
 from .election.accounts import PasswordChanged, RoleGranted, RoleWithdrawn, UserRegistered
 from .election.addresses import ListedAddress, PrivateAddress, PrivateAddresses
 from .election.agenda import AgendaWritten
@@ -27,7 +33,7 @@ from .election.instructions import HolderInstructed
 from .election.lost_code_file import CodeFileLost
 from .election.mail import MailBounced, MailClaimed, MailOrdered, MailReported
 from .election.meetings import AgendaOrdered, AttendanceChanged, MeetingBegan, MeetingCalled, MeetingEnded, VoteAdded
-from .election.messages import KINDS, Event, EventError, PrivatePart, UnknownKind, read_event, read_private
+from .election.messages import KINDS, Cause, Event, EventError, PrivatePart, UnknownKind, read_event, read_private
 from .election.retraction import AttendanceRetracted
 
 from .election.messages import Count, Epoch, Hash, Id, Name, Node, P, Prime, Rsa2048, Rsa3072, Weight  # isort: skip
@@ -39,13 +45,20 @@ from .election.reminders import RemindersPlanned
 from .election.retention import ErasureAsked, RecordsKept
 from .election.roll import RollListed, VoterChanged, VotersAdded
 from .election.roll_call import RollCalled
+from .election.topic import FINDINGS, REFUSALS
 from .election.trustees import TrusteeInvited, TrusteeWithdrawn
 from .election.voting_codes import CodesGiven
 from .election.withdrawals import CandidateReinstated, CandidateWithdrawn
 from .scheme import schemes
 
-# These modules have no events of their own, and add to the book for those above.
-from .election import acts, branding, history, listing, ordering  # isort: skip
-
-schemes()  # Their events are here at run time too. Typed code imports one from its topic.
+for _topic in iter_modules(election.__path__):
+    import_module(f"{election.__name__}.{_topic.name}")
+schemes()
 globals().update({kind.__name__: kind for kind in KINDS.values()})
+
+CORRECTIONS = {event.correction.kind: event.correction.words for event in KINDS.values() if event.correction}
+"""Every kind of correction, in words."""
+CORRECTIONS |= history.KINDS
+
+if _undeclared := {event.when.finding for event in KINDS.values() if event.when} - {"", *FINDINGS}:
+    raise ImportError(f"no topic declares the findings {sorted(_undeclared)}")

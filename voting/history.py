@@ -14,6 +14,19 @@ from msgspec import structs
 from . import tables as t
 from .state import MOST
 
+KINDS = {
+    "guests_marked": "people on the list who were marked as not being members: {count}",
+    "voters_added": "voters added to the roll: {count}",
+    "voters_removed": "voters taken off the roll: {count}",
+    "voters_replaced": "entries on the roll replaced, as when a name or address is corrected: {count}",
+    "voters_changed": "voters whose weight or group was changed: {count}",
+    "codes_replaced": "voting codes replaced: {count}",
+    "codes_added": "voters who were given a voting code: {count}",
+    "closed_early": "voting was closed before its deadline, which was {before}",
+    "cancelled_unsigned": "it was cancelled without the signature of its code file",
+    "counted_unsigned": "the count was started without the signature of its code file",
+}
+"""These corrections, in words. The others are declared by their events."""
 TOGETHER_US = 3_600_000_000
 """Changes of one kind that one person makes within this time are one correction, so that the list stays short."""
 _HALVES = {"corrected_from": "voters_removed", "corrected_to": "voters_added"}

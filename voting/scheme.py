@@ -5,7 +5,7 @@ Each scheme is a folder in `schemes/`, and an election's definition names the on
 - **Its part of the definition**, such as keys: a subclass of `Definition`.
 - **Its own topics in the rule book**, which check a ballot and a trustee's part. Their events name the scheme in
   `Event.scheme`, and are void in an election of any other. Its `scheme.py` imports them all.
-- **Its own tables**, in `tables.py`, and the states in which its events may come, in `life_cycle.py`.
+- **Its own tables**, in `tables.py`, and its findings and refusals, in `../problems.py`.
 - **No list of who has voted.** It uses the common one, through `election/online_voting.py`.
 - **The way from the close to plain ballots.** Its events lead from `closed` to `published`. From there on, every node
   and every auditor must be able to derive the same `tally.OpenedBallot`s.
@@ -21,7 +21,7 @@ from collections.abc import Iterable
 from functools import cache
 from importlib import import_module
 from types import ModuleType
-from typing import TYPE_CHECKING, Any, Generic, Literal, TypeVar, get_args
+from typing import TYPE_CHECKING, Any, Generic, Literal, Protocol, TypeVar, get_args
 
 from msgspec import UNSET, UnsetType
 
@@ -31,7 +31,6 @@ if TYPE_CHECKING:
     from . import tables as t
     from .definitions.definition import CommonDefinition, Definition
     from .definitions.draft import ElectionDraft
-    from .election.giving_up import ElectionGivenUp
     from .state import Change, Place, View
 
 SchemeName = Literal["blind", "mixnet", "open"]
@@ -47,6 +46,19 @@ class SchemeError(Exception):
     """What somebody sent does not fit the scheme. The API refuses it under this `name`."""
 
     name: str
+
+
+class GivingUp(Protocol):
+    """What a scheme reads of `ElectionGivenUp`."""
+
+    @property
+    def election(self) -> bytes: ...
+    @property
+    def eid(self) -> bytes: ...
+    @property
+    def missing(self) -> list[tuple[int, bytes]]: ...
+    @property
+    def reason(self) -> str: ...
 
 
 class Scheme(ABC, Generic[D]):
@@ -118,7 +130,7 @@ class Scheme(ABC, Generic[D]):
         """A result may be published. The election is in the state `published` already."""
 
     @abstractmethod
-    def require_uncountable(self, view: View, event: ElectionGivenUp, now_us: int) -> None:
+    def require_uncountable(self, view: View, event: GivingUp, now_us: int) -> None:
         """The ballots cannot be opened, so giving the election up hides no result."""
 
 

@@ -17,7 +17,7 @@ from ...projections.electors import Elector, own_electors
 from ...projections.rows import Connection
 from ...voting import commands as c
 from ...voting.events import HolderInstructed, read_private
-from ...voting.life_cycle import LIFE_CYCLE
+from ...voting.life_cycle import PROXIES_OPEN
 from ..plumbing.limits import Limit
 from ..plumbing.parse import B64, Input, Text
 from ..plumbing.problems import Refused
@@ -111,7 +111,7 @@ async def give_own_proxy(
     member = await _own(services, req, place, user, body.voter)
     await services.limits.take(resp, LOOKUPS, "proxy", member.voter.hex())
     place.require_proxies()
-    if place.row.status not in LIFE_CYCLE["ProxyGiven"].during:
+    if place.row.status not in PROXIES_OPEN.during:
         raise Refused("TooLate", f"the election is {place.row.status}")
     named = body.holder.strip()
     if await signer_for(services, place, member.voter) and not await _is_id(services, place, named):

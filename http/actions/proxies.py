@@ -13,7 +13,7 @@ from ...projections import proxies, queries, roll_views
 from ...voting import commands as c
 from ...voting.cryptography.ed25519 import SIGNATURE_BYTES
 from ...voting.definitions.draft import ElectionDraft
-from ...voting.life_cycle import LIFE_CYCLE
+from ...voting.life_cycle import PROXIES_OPEN
 from ..plumbing.parse import B64, Input, Text, b64_pattern, matching
 from ..plumbing.problems import Refused
 from ..services import Services
@@ -68,7 +68,7 @@ def offers_at(services: Services, place: ProxyPlace) -> Offers:
 
 async def waiting_offers(services: Services, place: ProxyPlace, of: Collection[bytes] | None = None) -> list[Offer]:
     """The offers that can still be accepted. Perhaps only those that these members made or got."""
-    if not place.draft.proxies or place.row.status not in LIFE_CYCLE["ProxyGiven"].during:
+    if not place.draft.proxies or place.row.status not in PROXIES_OPEN.during:
         return []
     offers = [
         one for one in await offers_at(services, place).all() if of is None or one.voter in of or one.holder in of

@@ -14,9 +14,10 @@ from redis.exceptions import RedisError
 
 from ...ledger.errors import Unavailable
 from ...mail.address import BadAddress
+from ...voting import events
 from ...voting.cryptography.keycheck import WeakKey
 from ...voting.definitions.definition import DefinitionError
-from ...voting.scheme import SCHEME_NAMES, SchemeError, import_from_scheme
+from ...voting.scheme import SchemeError
 from .lock import LockHeld
 
 log = logging.getLogger("ballot.http")
@@ -24,7 +25,7 @@ log = logging.getLogger("ballot.http")
 MEDIA_TYPE = "application/problem+json"
 RETRY_AFTER_S = 1
 
-# Some names come from voting/election, the others from this folder. Each ballot scheme adds its own.
+# The topics and the ballot schemes declare their own.
 REFUSALS: dict[str, tuple[int, str]] = {
     "MalformedBody": (400, "The body cannot be read"),
     "MalformedRequest": (400, "This is not valid HTTP"),
@@ -39,22 +40,16 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "SignInExpired": (401, "The sign-in is too old, or was begun elsewhere"),
     "SignInCancelled": (401, "The sign-in was cancelled"),
     "UnknownCode": (401, "No election here has this voting code"),
-    "CodeEnded": (410, "This voting code has ended"),
     "CodeOfAnotherElection": (403, "This voting code is for another election"),
     "LinkEnded": (410, "This personal link has ended"),
     "OnlyForVoting": (403, "A voting code or personal link is not enough for this"),
     "CodeNeeded": (403, "This voter needs the voting code"),
     "MailboxNeeded": (403, "Sign in with the mailbox too"),
-    "OrderMissing": (403, "This needs an order, signed with the code file"),
-    "BadOrder": (403, "The order is not the organiser's for this act"),
-    "OrderOutOfTurn": (409, "The order does not follow the newest one"),
-    "OrderExpired": (409, "The order is too old"),
     "NotPrepared": (409, "This opening is not prepared"),
     "CodesMissing": (409, "Not every voter has a voting code"),
     "NoNames": (422, "This election keeps no names and addresses on a server"),
     "BadBranding": (422, "The name, colour or logo cannot be used"),
     "BadVoter": (422, "The voter cannot be on the roll like this"),
-    "BadKey": (422, "This is not the key of a voting code"),
     "AddressNotVerified": (403, "The provider has not verified the address"),
     "ProviderNeeded": (403, "Sign in with the organisation's provider"),
     "NoProvider": (404, "There is no provider here"),
@@ -72,14 +67,11 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "WasCorrected": (409, "The member was corrected, and is on the roll with other details"),
     "NoAddress": (409, "The member has no address"),
     "WhoseVote": (409, "Several members share this address: say whose vote it is"),
-    "NewWeight": (409, "No voter had this weight when the election was opened"),
-    "NotOnRoll": (403, "This voter is not on the roll"),
     "NotInvited": (403, "Not invited as a trustee"),
     "NotFound": (404, "There is nothing here"),
     "UnknownDrill": (404, "There is no such drill"),
     "UnknownAttachment": (404, "There is no such attachment"),
     "UnknownElection": (404, "There is no such election"),
-    "UnknownTrustee": (404, "There is no such trustee"),
     "UnknownUser": (404, "There is no such user"),
     "NoCheckpoint": (404, "There is no checkpoint yet"),
     "NotLocal": (404, "Only a cluster that `ballot up` started has this"),
@@ -87,62 +79,17 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "MethodNotAllowed": (405, "The method is not allowed here"),
     "NotAcceptable": (406, "There is no answer of a type that you accept"),
     "RequestTimeout": (408, "The request took too long to arrive"),
-    "MailInProgress": (409, "Mails of this kind are still being sent"),
-    "RollEmpty": (409, "The roll is empty"),
-    "RollTooLarge": (409, "There would be too many voters on the roll"),
     "TooManyWeights": (409, "There are too many different weights"),
     "TooSoon": (409, "It is too soon to do this again"),
-    "AddressTaken": (409, "The address already has an account"),
     "AccountChanged": (409, "The account was changed at the same time"),
-    "UnknownMeeting": (404, "There is no such meeting"),
-    "InAMeeting": (409, "This is a vote of a meeting"),
-    "IsAMeeting": (409, "This is a meeting, whose votes are opened one by one"),
-    "MeetingNotBegun": (409, "The meeting has not begun"),
-    "MeetingEnded": (410, "The meeting has ended"),
-    "CodeFileLost": (409, "The meeting's code file was declared lost"),
-    "TookPart": (409, "The member has taken part in a vote"),
-    "VoteRunning": (409, "A vote of the meeting is open"),
-    "AgendaFull": (409, "The agenda has no more room"),
     "UnknownItem": (404, "The agenda has no such item"),
     "NotesChanged": (409, "Somebody changed the notes meanwhile"),
     "ExclusionOutdated": (409, "Somebody who may not vote is no longer on the list"),
-    "NoMember": (409, "A guest has no vote"),
-    "BadAgenda": (422, "These are not the votes of the meeting"),
-    "NoProxies": (409, "This election allows no proxies"),
-    "BadProxy": (422, "This cannot be a proxy"),
-    "UnknownProxy": (404, "There is no such proxy"),
-    "ProxyGiven": (409, "A proxy is in force"),
-    "ProxyChain": (409, "A proxy cannot be passed on"),
-    "TooManyProxies": (409, "The holder cannot take another proxy"),
     "AmbiguousMember": (409, "This names several members"),
-    "OwnsElection": (409, "This is the election's own organiser"),
-    "CommitteeFull": (409, "The committee has no more seats"),
-    "BadRetention": (422, "The records cannot be kept until this date"),
-    "OnActiveRoll": (409, "The person takes part in an election that is not over"),
-    "AlreadyIssued": (409, "The voter has already voted, or begun to"),
-    "NoPaper": (409, "The election has no paper ballots"),
-    "VotedOnline": (409, "The member has voted online"),
-    "AlreadyTicked": (409, "The member is ticked off already"),
-    "NotTicked": (409, "The member is not ticked off"),
-    "BadPaperBallots": (422, "These cannot be ballots of the election"),
-    "PaperDiffers": (409, "The ballots do not match the members who are ticked off"),
-    "PaperChanged": (409, "The paper ballots were changed meanwhile"),
-    "SecondOrganiserNeeded": (403, "Another organiser has to confirm"),
     "AlreadyEnrolled": (409, "Another key is already enrolled"),
-    "AlreadyInvited": (409, "The address is invited under another name"),
-    "AttestedTooEarly": (409, "There is nothing to attest now"),
-    "BadDigest": (422, "This is not the SHA-256 of a list of pages"),
-    "CountNotAttested": (409, "A majority of the nodes must find this result first"),
     "KeysNotReady": (409, "The keys for the opening are still being made"),
     "KeyReused": (409, "The key was used before"),
-    "CountWaits": (409, "The count has to wait"),
-    "NotWaiting": (409, "The count is not waiting for the organiser"),
-    "UnknownCandidate": (422, "There is no such candidate"),
-    "AlreadyWithdrawn": (409, "The candidate has withdrawn already"),
-    "NotWithdrawn": (409, "The candidate has not withdrawn"),
     "NotPublished": (409, "The ballots are not published yet"),
-    "TrusteeMissing": (409, "An invited trustee has not enrolled a key"),
-    "AlreadyOpened": (409, "The election was opened before"),
     "DrillRunning": (409, "A drill is already running"),
     "ElectionRunning": (409, "An election is open"),
     "ElectionNotOpen": (409, "The election has not opened yet"),
@@ -150,14 +97,8 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "NotClosed": (409, "The election is not closed"),
     "NotDue": (409, "It is too early for this"),
     "NotOpen": (409, "The election is not open"),
-    "NotScheduled": (409, "The election is not waiting for its opening time"),
-    "NotLater": (422, "A deadline can only be moved later"),
-    "BadReminder": (422, "No reminder can be sent at this time"),
-    "Countable": (409, "The election can still be counted"),
     "DraftChanged": (409, "The draft changed"),
     "RollChanged": (409, "The roll changed"),
-    "TooManyTrustees": (409, "There are too many trustees"),
-    "TrusteesChanged": (409, "The trustees changed"),
     "NoSecondRound": (409, "There is nothing for a second round to decide"),
     "TooLate": (409, "It is too late for this"),
     "UnknownCheckpoint": (409, "This node does not have this checkpoint"),
@@ -179,10 +120,7 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "MalformedBallot": (422, "The bytes are not a ballot"),
     "MalformedNote": (422, "The text is not a signed note"),
     "BadEncoding": (422, "The text is not in UTF-8"),
-    "UnknownMail": (422, "There is no such mail"),
     "UnknownSession": (404, "There is no such login"),
-    "RoleNotHeld": (404, "This user does not have this role"),
-    "UnknownRole": (422, "There is no such role"),
     "WeakKey": (422, "The key is weak"),
     "WeakPassword": (422, "The password is too weak"),
     "WrongClass": (409, "The ballot is for another weight or group"),
@@ -197,8 +135,7 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "Unavailable": (503, "The service is not available now"),
     "VoteInProgress": (503, "The same request is still being processed"),
 }
-for _scheme in SCHEME_NAMES:
-    REFUSALS |= import_from_scheme(_scheme, "problems").REFUSALS
+REFUSALS |= events.REFUSALS
 _OF_STATUS = {400: "MalformedRequest", 404: "NotFound", 405: "MethodNotAllowed", 413: "BodyTooLarge"}
 
 

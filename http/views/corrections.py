@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Annotated, Literal, cast
+from typing import Annotated
 
 import msgspec
 
@@ -11,32 +11,11 @@ from ...projections.queries import ElectionRow
 from ...projections.trustees import TrusteeRow
 from ...voting.definitions.moment import to_time
 from ...voting.election.giving_up import PATIENCE_US, closing_time_us
+from ...voting.events import CORRECTIONS
 from ...voting.life_cycle import UNCOUNTED
 from ..plumbing.parse import B64, doc
 
-CorrectionKind = Literal[
-    "started_early",
-    "back_to_draft",
-    "deadline_moved",
-    "notice",
-    "withdrawn",
-    "reinstated",
-    "key_lost",
-    "given_up",
-    "handed_over",
-    "voters_added",
-    "voters_removed",
-    "voters_replaced",
-    "voters_changed",
-    "codes_replaced",
-    "codes_added",
-    "closed_early",
-    "cancelled_unsigned",
-    "counted_early",
-    "counted_unsigned",
-    "annulled",
-    "guests_marked",
-]
+CorrectionKind = Annotated[str, msgspec.Meta(extra_json_schema={"enum": list(CORRECTIONS)})]
 
 
 class CorrectionView(msgspec.Struct, frozen=True):
@@ -63,7 +42,7 @@ class CorrectionView(msgspec.Struct, frozen=True):
 def correction_views(rows: Sequence[CorrectionRow]) -> list[CorrectionView]:
     return [
         CorrectionView(
-            kind=cast(CorrectionKind, row.kind),
+            kind=row.kind,
             at=to_time(row.time_us),
             index=row.made_at,
             by=B64(row.made_by),

@@ -10,8 +10,8 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from ...ledger.format.newer import NEWER
+from ...voting import events
 from ...voting.franchise import Franchise
-from ...voting.scheme import SCHEME_NAMES, import_from_scheme
 
 # How many findings with the same name are kept. A log without its first entry would otherwise fill the memory.
 KEPT_OF_A_NAME = 20
@@ -28,39 +28,23 @@ class Level(StrEnum):
 
 
 LEVELS = tuple(Level)
-_NAMES = {
+_FOUND_BY_THE_AUDIT = {
     Level.STRUCTURE: """
         MalformedExport ExportGoesOn ExportBreaksOff EndDiffers MalformedEntry UnknownKind MalformedEvent
         MalformedCheckpoint MalformedDefinition""",
     Level.CHAIN: """
-        GenesisMissing GenesisDiffers GenesisRepeated ChainBroken CheckpointRolledBack CheckpointMisplaced RootDiffers
-        EndNotCovered RecoveryMisstated""",
+        GenesisMissing GenesisDiffers GenesisRepeated ChainBroken CheckpointRolledBack CheckpointMisplaced
+        RootDiffers EndNotCovered RecoveryMisstated""",
     Level.SIGNATURES: """
-        CheckpointSignature NotHandedOver KeyReused KeySuperseded WeakKey IdentityKeySignature AttestationSignature
-        OrderMissing OrderSignature OrderOutOfTurn OrderExpired RequestSignature OrganiserKeyDiffers ProxySignature
-        DatedAhead DatedBack""",
+        CheckpointSignature NotHandedOver KeySuperseded IdentityKeySignature OrganiserKeyDiffers DatedAhead
+        DatedBack""",
     Level.BALLOTS: """
-        UnknownMeeting OutsideMeeting AgendaWrongly MeetingDiffers StrangerOnRoll AbsentOnRoll VoteRunning
-        RetractedWrongly CodeFileLostWrongly AfterCodeFileLost FirstRoundWrongly WithdrawnWrongly GuestWrongly
-        ExcludedWrongly ExcludedOnRoll AnnulledWrongly WrongClass PaperNotAllowed PaperTooLate TickedWrongly
-        MalformedPaper PaperDiffers PaperNotConfirmed NotOnCommittee SeatedTwice HandedOverWrongly
-        RetentionShortened CodeGivenWrongly CodeGivenTooLate RollNotChecked ProxyWrongly ProxyChained TooManyProxies
-        ProxyTooLate IssuedWithoutProxy UnknownElection WrongElection DraftedTwice ChangedAfterFreeze RollUnsorted
-        RollRootDiffers RollDiffers VoterChangedWrongly VoterTwiceOnRoll KeptWrongly TrusteeNotInvited
-        TrusteeMisnumbered TrusteeWithdrawnWrongly TrusteeMissing TrusteesDiffer DraftDiffers NotAttested
-        ThresholdDiffers WrongLedger PagesUnknown OpenedWrongly StartedWrongly StartedTooEarly CancelledAfterClose
-        IssuedTwice NotOnRoll NoRegistrar CastOutsideElection ClosedWrongly ClosedTooEarly CloseCountDiffers
-        PublishedWrongly MalformedBallot ErasedTooEarly ClaimsEndDiffers CorrectedTooLate DeadlineNotLater
-        KeyLostWrongly GivenUpWrongly GivenUpTooEarly InvitedTwice""",
-    Level.COUNT: """
-        CountedTooEarly CountAllowedWrongly UnknownTrustee TalliedTooEarly TalliedTwice CannotRecount TallyDiffers
-        CountNotAttested AttestedTooEarly AttestedTwice AttestationMisstated TallyDisputed UnknownNode""",
+        WrongClass UnknownElection WrongElection RollUnsorted TrusteeNotInvited TrusteeMisnumbered TrusteesDiffer
+        ThresholdDiffers WrongLedger PagesUnknown MalformedBallot """,
+    Level.COUNT: "CannotRecount TallyDiffers AttestationMisstated TallyDisputed",
 }
-FINDINGS = {
-    name: Level(level)
-    for table in (*(import_from_scheme(scheme, "problems").FINDINGS for scheme in SCHEME_NAMES), _NAMES)
-    for level, names in table.items()
-    for name in names.split()
+FINDINGS = {name: Level(level) for name, level in events.FINDINGS.items()} | {
+    name: level for level, names in _FOUND_BY_THE_AUDIT.items() for name in names.split()
 }
 """The level of everything that an audit can find. docs/protocol.md says when it does."""
 

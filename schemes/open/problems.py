@@ -1,6 +1,10 @@
 """The findings of named votes, by their level in an audit, and the refusals with their HTTP status."""
 
-FINDINGS = {
-    "ballots": "BallotDiffers",
-}
-REFUSALS: dict[str, tuple[int, str]] = {}
+from ...voting.election.topic import Topic
+
+TOPIC = Topic(
+    findings={
+        "ballots": "BallotDiffers",
+    },
+    refusals={},
+)

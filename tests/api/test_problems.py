@@ -11,7 +11,8 @@ from redis.exceptions import ConnectionError as RedisConnectionError
 from ballot.http.plumbing.lock import LockHeld
 from ballot.http.plumbing.problems import REFUSALS, Refused, problem_of, refusal_of
 from ballot.ledger.errors import Unavailable
-from ballot.voting.life_cycle import LIFE_CYCLE, Status
+from ballot.voting.events import KINDS
+from ballot.voting.life_cycle import Status
 
 ROOT = Path(__file__).parents[2]
 # Made only by nodes, of what nodes submit: no request leads to these.
@@ -26,7 +27,7 @@ NAMED = r'(?:(?:Refusal|Refused|Denied)\(\s*|refusal=)"(\w+)"'
 def test_every_refusal_has_a_status() -> None:
     files = [*(ROOT / "voting" / "election").glob("*.py"), *(ROOT / "http").glob("*.py")]
     named = {name for path in files for name in re.findall(NAMED, path.read_text())}
-    named |= {step.refusal_in(status) for step in LIFE_CYCLE.values() for status in Status}
+    named |= {event.when.refusal_in(status) for event in KINDS.values() if event.when for status in Status} - {""}
     assert len(named) > 50
     assert named - BY_DUTY - REFUSALS.keys() == set()
 

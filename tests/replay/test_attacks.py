@@ -5,13 +5,12 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from ballot.replay.audit.report import FINDINGS, LEVELS, Finding, Report
-from ballot.voting.events import KINDS
 from tests.replay.test_second_verifier import told
 from tests.support import node
 from tests.support.attacks import ATTACKS, INSIDER, OUTSIDE, SILENT
 from tests.support.attacks.base import kind_at
 from tests.support.attacks.outside import STOPPED_WITH
-from tests.support.attacks.page import CATALOGUE, listed_findings, listed_kinds, place_of, tables
+from tests.support.attacks.page import CATALOGUE, listed_findings, place_of, tables
 from tests.support.auditing import audited
 from tests.support.exporting import as_bytes
 from tests.world.election import ElectionLog
@@ -83,12 +82,3 @@ def test_the_page_lists_every_finding_with_its_level() -> None:
 def test_the_catalogue_lists_every_attack() -> None:
     """Not so? `python -m tests.support.attacks.page` prints what belongs there."""
     assert tables() in CATALOGUE.read_text()
-
-
-def test_the_page_lists_every_kind_with_its_fields() -> None:
-    listed = listed_kinds()
-    assert listed.keys() == KINDS.keys()
-    for kind, event in KINDS.items():
-        fields = set(event.__struct_fields__) - {"command", "actor", "order", "origin"}
-        assert {field for field in fields if f"`{field}" not in listed[kind]} == set(), kind
-        assert {field for field in ("election", "eid") if f"`{field}" in listed[kind]} <= fields, kind

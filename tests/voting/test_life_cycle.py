@@ -1,9 +1,9 @@
-"""The table of the life cycle says what really happens, and the book is complete."""
+"""What events declare of the life cycle is what really happens, and the book is complete."""
 
 from ballot.voting import commands, events
 from ballot.voting import tables as t
 from ballot.voting.election.book import DECISIONS
-from ballot.voting.life_cycle import LIFE_CYCLE, Status
+from ballot.voting.life_cycle import Status
 from tests.world.courses import everything, until_judged
 from tests.world.life import OPENS_US, Ledger, Life
 from tests.world.log import State
@@ -21,19 +21,17 @@ def steps(made):
             yield entry.kind, before.status, state.get(t.Election, name).status
 
 
-def test_events_lead_to_the_states_that_the_table_names_and_to_no_others():
+def test_events_lead_to_the_states_that_they_declare_and_to_no_others():
     judged = Ledger()
     until_judged(Life("attested", attested=True), judged)
     logs = Ledger(*everything()), judged, Life(opens_us=OPENS_US).until("open"), Life(opens_us=0).until("open")
     moves = {
         (kind, after) for made in (*logs, interrupted()) for kind, before, after in steps(made) if before is not after
     }
-    assert moves == {(kind, status) for kind, when in LIFE_CYCLE.items() for status in when.leads_to}
+    assert moves == {
+        (kind, status) for kind, event in events.KINDS.items() if event.when for status in event.when.leads_to
+    }
     assert {status for _, status in moves} == set(Status)
-
-
-def test_the_table_names_events_that_name_an_election():
-    assert all("election" in events.KINDS[kind].__struct_fields__ for kind in LIFE_CYCLE)
 
 
 def test_every_command_has_a_decision_and_every_command_and_event_is_in_its_index():

@@ -1,16 +1,14 @@
-"""Both verifiers allow an event in the same states, and take it through their topics in the same order."""
+"""Both verifiers take an event through their topics in the same order."""
 
 import pytest
 
 from ballot.voting import events
 from ballot.voting.election.book import RULES, topic_of
-from ballot.voting.life_cycle import LIFE_CYCLE, Status
 from ballot.voting.scheme import SCHEME_NAMES
 from tests.support import node
 
 BOOK = """
 import { readdirSync } from "node:fs";
-import { LIFE_CYCLE } from "./web/lib/audit/events.mjs";
 import { AFTER_SCHEME, BEFORE_SCHEME } from "./web/lib/audit/topics.mjs";
 const [names, ofSchemes] = [new Map(), []];
 for (const owner of ["election", ...SCHEMES]) {
@@ -24,7 +22,7 @@ for (const owner of ["election", ...SCHEMES]) {
 const topics = {};
 for (const topic of [...BEFORE_SCHEME, ...ofSchemes, ...AFTER_SCHEME])
   for (const [kind, { rules }] of Object.entries(topic)) if (rules) (topics[kind] ??= []).push(names.get(topic));
-console.log(JSON.stringify({ topics, life_cycle: LIFE_CYCLE }));
+console.log(JSON.stringify({ topics }));
 """
 IN_PYTHON = {
     "election.attestation": ["election.opening", "election.count"],
@@ -44,13 +42,6 @@ def javascript():
 
 def runs(topics):
     return [topic for before, topic in zip([None, *topics], topics, strict=False) if topic != before]
-
-
-def test_the_life_cycles_are_the_same(javascript):
-    """Python has no row for an event that may come in any state."""
-    theirs = {kind: (set(when["during"]), when["finding"]) for kind, when in javascript["life_cycle"].items()}
-    ours = {kind: (when.during, when.finding) for kind, when in LIFE_CYCLE.items()}
-    assert theirs == dict.fromkeys(theirs, (set(Status), "")) | ours
 
 
 def test_topics_that_share_an_event_come_in_the_same_order(javascript):

@@ -54,9 +54,9 @@ def test_an_import_a_name_and_an_event_of_a_scheme_are_all_noticed():
 def test_every_scheme_is_listed_and_has_the_parts_that_are_imported_by_its_name():
     traits, *lists = node.evaluate("""
         import { DEFINITIONS } from "./web/schemes/definitions.mjs";
-        import { EVENTS } from "./web/schemes/events.mjs";
+        import { SCHEME_OF } from "./web/schemes/events.mjs";
         import { SCHEMES } from "./web/schemes/index.mjs";
-        const lists = [SCHEMES, Object.keys(DEFINITIONS), Object.keys(EVENTS)];
+        const lists = [SCHEMES, Object.keys(DEFINITIONS), Object.values(SCHEME_OF)];
         for (const listed of lists) console.log(JSON.stringify(listed));
     """)
     assert [set(listed) for listed in (traits, *lists)] == 3 * [set(SCHEMES)]

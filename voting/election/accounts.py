@@ -8,7 +8,17 @@ from .. import tables as t
 from ..state import View, put
 from .addresses import PrivateAddress
 from .book import Changes, Decided, Denied, change, decision, happens
-from .messages import Command, Event, Id, Name, PrivatePart, Text, read_private
+from .messages import Cause, Command, Event, Id, Name, PrivatePart, Text, read_private
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={},
+    refusals={
+        "AddressTaken": (409, "The address already has an account"),
+        "RoleNotHeld": (404, "This user does not have this role"),
+        "UnknownRole": (422, "There is no such role"),
+    },
+)
 
 ROLES = ("admin", "organiser", "trustee")
 
@@ -26,6 +36,7 @@ class RegisterUser(Command, frozen=True):
     password_hash: bytes
 
 
+@TOPIC.event(Cause.USER, None, correction=None, since=1)
 class UserRegistered(Event, frozen=True, kw_only=True):
     user: Id
 
@@ -58,6 +69,7 @@ class ChangePassword(Command, frozen=True):
     password_hash: bytes
 
 
+@TOPIC.event(Cause.USER, None, correction=None, since=1)
 class PasswordChanged(Event, frozen=True, kw_only=True):
     user: Id
 
@@ -91,6 +103,7 @@ class GrantRole(Command, frozen=True):
     by: bytes
 
 
+@TOPIC.event(Cause.ADMIN, None, correction=None, since=1)
 class RoleGranted(Event, frozen=True, kw_only=True):
     user: Id
     role: Name
@@ -121,6 +134,7 @@ class WithdrawRole(Command, frozen=True):
     by: bytes
 
 
+@TOPIC.event(Cause.ADMIN, None, correction=None, since=1)
 class RoleWithdrawn(Event, frozen=True, kw_only=True):
     user: Id
     role: Name

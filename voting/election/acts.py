@@ -8,35 +8,24 @@ from ..franchise import why_not_addable
 from ..life_cycle import RUNNING
 from ..state import View
 from .book import Violation, also_reads, definition_of, election_of, objection
-from .closing import ElectionCancelled, ElectionClosed
-from .corrections import DeadlineMoved, ElectionStartedEarly, NoticeShown, OpeningTakenBack
-from .count_gate import CountAllowed
-from .giving_up import ElectionGivenUp
-from .meetings import AttendanceChanged, CallMeeting, MeetingCalled
-from .proxies import ProxyGiven, ProxyTakenBack
+from .meetings import CallMeeting, MeetingCalled
+from .messages import Cause, Event
 from .roll import VoterChanged, VotersAdded, franchise_of
-from .withdrawals import CandidateReinstated, CandidateWithdrawn
 
-Named = (
-    ElectionStartedEarly
-    | OpeningTakenBack
-    | DeadlineMoved
-    | NoticeShown
-    | CandidateWithdrawn
-    | CandidateReinstated
-    | ElectionClosed
-    | CountAllowed
-    | ElectionCancelled
-    | ElectionGivenUp
-    | AttendanceChanged
-    | ProxyGiven
-    | ProxyTakenBack
-)
-"""The events with a field `by`. It is empty if the clock or a member did it."""
+
+class AttributedAct(Event, frozen=True, kw_only=True):
+    """Stands for every organiser's event that has a field `by`, which is empty if the clock or a member did it."""
+
+    election: bytes
+    by: bytes
+
+    @classmethod
+    def covers(cls, event: type[Event]) -> bool:
+        return event.cause is Cause.ORGANISER and "by" in event.__struct_fields__
 
 
 @objection
-def an_act_is_by_an_organiser(view: View, event: Named, now_us: int) -> None:
+def an_act_is_by_an_organiser(view: View, event: AttributedAct, now_us: int) -> None:
     if event.by and not election_of(view, event.election).is_organised_by(event.by):
         raise Violation("NotOnCommittee", "it was done by somebody who is no organiser", refusal="NotOrganiser")
 

@@ -8,10 +8,14 @@ from typing import Literal
 
 from ...ledger.format.entry import Entry
 from .. import tables as t
+from ..life_cycle import CANCELLED, DRAFT, When
 from ..state import View, put
 from .book import Changes, Decided, Denied, change, decision, happens, organised_by, rule
 from .meetings import meeting_of, require_no_open_vote, require_not_ended, require_running
-from .messages import Command, Event, Id
+from .messages import Cause, Command, Event, Id
+from .topic import Topic
+
+TOPIC = Topic(findings={}, refusals={})
 
 AgendaPart = Literal["record", "items", "debate"]
 """Items change until the meeting ends, the debate only between its votes, and the rest of the record at any time."""
@@ -28,6 +32,7 @@ class WriteAgenda(Command, frozen=True):
     changes: AgendaPart = "record"
 
 
+@TOPIC.event(Cause.ORGANISER, When({DRAFT, CANCELLED}, "UnknownMeeting", "UnknownMeeting"), correction=None, since=4)
 class AgendaWritten(Event, frozen=True, kw_only=True):
     election: Id
 

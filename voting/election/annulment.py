@@ -5,13 +5,17 @@ from msgspec import UNSET
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from ...ledger.format.frame import frame_hash
+from .. import orders
 from .. import tables as t
-from ..life_cycle import Status
+from ..life_cycle import AFTER_CLOSE, CANCELLED, Status, When
 from ..state import Place, View, put
 from .book import Changes, Decided, Violation, change, decision, definition_of, election_of, happens, organised_by, rule
-from .corrections import Statement, corrected
-from .messages import Command, Hash, Id, OrderBytes, OrderedEvent
+from .corrections import Statement
+from .messages import Cause, Command, Correction, Hash, Id, OrderBytes, OrderedEvent
 from .opening import ElectionOpened
+from .topic import Topic
+
+TOPIC = Topic(findings={"ballots": "AnnulledWrongly"}, refusals={})
 
 
 def repeat_of(vote: bytes) -> bytes:
@@ -27,6 +31,12 @@ class AnnulVote(Command, frozen=True):
     order: OrderBytes | None = None
 
 
+@TOPIC.event(
+    Cause.ORGANISER,
+    When({*AFTER_CLOSE, CANCELLED}, "AnnulledWrongly", "NotClosed"),
+    correction=Correction("annulled", "it was annulled, and its result does not stand: {text}", text="reason"),
+    since=4,
+)
 class VoteAnnulled(OrderedEvent, frozen=True, kw_only=True):
     """A vote that is open is cancelled first."""
 
@@ -35,6 +45,9 @@ class VoteAnnulled(OrderedEvent, frozen=True, kw_only=True):
     meeting: Id
     by: bytes
     reason: Statement
+
+    def act(self, view: View) -> orders.Act:
+        return orders.annulling(self.reason)
 
 
 def _meeting_rows(request: AnnulVote | VoteAnnulled) -> list[Place]:
@@ -79,4 +92,3 @@ def an_annulled_vote_has_no_second_round(view: View, event: ElectionOpened, now_
 @change
 def vote_annulled(event: VoteAnnulled, entry: Entry) -> Changes:
     yield put(t.Election, event.election, annulled_at=entry.index)
-    yield corrected(event.election, entry, "annulled", event.by, event.reason)

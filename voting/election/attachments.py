@@ -4,11 +4,15 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..definitions.attachment import PART_BYTES
+from ..life_cycle import IN_DRAFT
 from ..state import View, put
 from .book import Changes, Decided, Denied, change, decision, happens, organised_by, rows_for
 from .drafts import AmendElection, amend_as
 from .erasing import attachments_erased
-from .messages import Command, Count, Event, Hash, Id, Number
+from .messages import Cause, Command, Count, Event, Hash, Id, Number
+from .topic import Topic
+
+TOPIC = Topic(findings={}, refusals={})
 
 
 class StoreAttachment(Command, frozen=True):
@@ -22,6 +26,7 @@ class StoreAttachment(Command, frozen=True):
     erased_at: Number = 0
 
 
+@TOPIC.event(Cause.ORGANISER, IN_DRAFT, correction=None, since=4)
 class AttachmentStored(Event, frozen=True, kw_only=True):
     election: Id
     file: Hash

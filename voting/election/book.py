@@ -2,8 +2,8 @@
 
     @decision   The leader checks who asks, recognises a repeat, and builds the events. It raises `Denied` for what only
                 the leader can know: private parts, and limits that another version may set otherwise.
-    @rule       Leader, nodes and auditors check an event: first its step in `LIFE_CYCLE`, then its rules in the order
-                of `TOPIC_ORDER`. On a `Violation` the leader refuses the command, and an entry is void for everybody.
+    @rule       Leader, nodes and auditors check an event: first the states that it declares, then its rules in the
+                order of `TOPIC_ORDER`. On a `Violation` the leader refuses the command, and an entry is void.
     @objection  As a rule, but the entry counts: the leader refuses, and an audit reports. Nodes have applied such
                 entries before, and a log must keep its meaning.
     @change     What an event changes in the tables. Several topics may have one for an event, but not for the same row.
@@ -25,10 +25,10 @@ from ...ledger.decision import Known, NewEvent, Refusal
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..definitions.definition import Definition, DefinitionError, decode_definition
-from ..life_cycle import LIFE_CYCLE, Status, When
+from ..life_cycle import Status, When
 from ..scheme import Scheme, scheme_named
 from ..state import Change, Place, View
-from .messages import Command, Event, PrivatePart
+from .messages import KINDS, Command, Event, PrivatePart
 
 
 class Denied(Exception):
@@ -72,6 +72,7 @@ RULES: dict[type[Event], list[Callable[[View, Any, int], None]]] = defaultdict(l
 OBJECTIONS: dict[type[Event], list[Callable[[View, Any, int], None]]] = defaultdict(list)
 CHANGES: dict[type[Event], list[Callable[[Any, Entry], Changes]]] = {}
 _READS: dict[type[Command | Event], list[Reads]] = defaultdict(list)
+_FOR_LATER_EVENTS: list[Callable[[type[Event]], None]] = []
 
 
 TOPIC_ORDER = (
@@ -114,8 +115,28 @@ def _rank(function: Callable[..., object]) -> tuple[int, str]:
     return TOPIC_ORDER.index(topic if topic in TOPIC_ORDER else "*"), topic
 
 
-def _insert(functions: list[Any], function: Callable[..., object]) -> None:
-    insort(functions, function, key=_rank)
+def _insert(book: dict[type[Event], list[Any]], function: Callable[..., object], reads: Sequence[Reads] = ()) -> None:
+    """Adds the function for each event that its annotation covers, including those that are declared later."""
+    annotated = kinds_of(function, "event")
+    if undeclared := [kind for kind in annotated if "covers" not in vars(kind) and "since" not in vars(kind)]:
+        raise TypeError(f"{undeclared[0].__name__} is not declared: decorate it with its topic's `event`")
+
+    def add_if_covered(event: type[Event]) -> None:
+        if any(kind.covers(event) for kind in annotated):
+            insort(book.setdefault(event, []), function, key=_rank)
+            _READS[event] += reads
+
+    is_general = any("covers" in vars(kind) for kind in annotated)
+    for event in dict.fromkeys(KINDS.values()) if is_general else annotated:
+        add_if_covered(event)
+    if is_general:
+        _FOR_LATER_EVENTS.append(add_if_covered)
+
+
+def add_to_book(event: type[Event]) -> None:
+    """Gives a newly declared event the rules and changes that cover it."""
+    for add_if_covered in _FOR_LATER_EVENTS:
+        add_if_covered(event)
 
 
 def kinds_of(function: Callable[..., object], argument: str) -> tuple[Any, ...]:
@@ -136,17 +157,14 @@ def decision(*reads: Reads) -> Callable[[_Decide], _Decide]:
 
 def rule(*reads: Reads) -> Callable[[_Check], _Check]:
     def register(function: _Check) -> _Check:
-        for kind in kinds_of(function, "event"):
-            _insert(RULES[kind], function)
-            _READS[kind] += reads
+        _insert(RULES, function, reads)
         return function
 
     return register
 
 
 def objection(function: _Check) -> _Check:
-    for kind in kinds_of(function, "event"):
-        _insert(OBJECTIONS[kind], function)
+    _insert(OBJECTIONS, function)
     return function
 
 
@@ -156,8 +174,7 @@ def also_reads(kind: type[Command | Event], reads: Reads) -> None:
 
 
 def change(function: _Fold) -> _Fold:
-    for kind in kinds_of(function, "event"):
-        _insert(CHANGES.setdefault(kind, []), function)
+    _insert(CHANGES, function)
     return function
 
 
@@ -177,8 +194,8 @@ def enforce(view: View, event: Event, now_us: int) -> None:
     kind = type(event)
     if event.actor is not UNSET:
         _require_seat(view, event, event.actor)
-    if step := LIFE_CYCLE.get(kind.__name__):
-        _require_step(view, event, step)
+    if event.when:
+        _require_step(view, event, event.when)
     for check in RULES[kind]:
         check(view, event, now_us)
 
@@ -203,7 +220,7 @@ def _require_seat(view: View, event: Event, actor: bytes) -> None:
 def _require_step(view: View, event: Any, step: When) -> None:
     election = election_of(view, event.election)
     # The opening brings the eid. Every later event names it.
-    is_meant = getattr(event, "eid", election.eid) == election.eid or step is LIFE_CYCLE["ElectionOpened"]
+    is_meant = getattr(event, "eid", election.eid) == election.eid or type(event).__name__ == "ElectionOpened"
     if election.status not in step.during:
         finding = step.finding if is_meant else "WrongElection"
         raise Violation(finding, f"the election is {election.status}", refusal=step.refusal_in(election.status))

@@ -4,8 +4,9 @@ from msgspec import UNSET, UnsetType
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
+from .. import orders
 from .. import tables as t
-from ..life_cycle import Status
+from ..life_cycle import BEFORE_CLOSE, CANCELLED, CLOSED, OPEN, Status, When
 from ..state import Place, View, put
 from .book import (
     Changes,
@@ -22,7 +23,13 @@ from .book import (
     rule,
     scheme_of,
 )
-from .messages import Command, Count, Hash, Id, OrderBytes, OrderedEvent, content_key
+from .messages import Cause, Command, Count, Hash, Id, OrderBytes, OrderedEvent, content_key
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "CancelledAfterClose ClosedWrongly ClosedTooEarly CloseCountDiffers ClaimsEndDiffers"},
+    refusals={},
+)
 
 # -- closing
 
@@ -35,12 +42,16 @@ class CloseElection(Command, frozen=True):
     order: OrderBytes | None = None
 
 
+@TOPIC.event(Cause.ORGANISER, When({OPEN}, "ClosedWrongly", "NotOpen", leads_to={CLOSED}), correction=None, since=1)
 class ElectionClosed(OrderedEvent, frozen=True, kw_only=True):
     election: Id
     eid: Hash
     casts: Count
     by: bytes
     claims_until_us: Count | UnsetType = UNSET
+
+    def act(self, view: View) -> orders.Act:
+        return orders.CLOSING
 
 
 @decision()
@@ -110,9 +121,18 @@ class CancelElection(Command, frozen=True):
     known_by_content = True
 
 
+@TOPIC.event(
+    Cause.ORGANISER,
+    When(BEFORE_CLOSE, "CancelledAfterClose", "TooLate", leads_to={CANCELLED}),
+    correction=None,
+    since=1,
+)
 class ElectionCancelled(OrderedEvent, frozen=True, kw_only=True):
     election: Id
     by: bytes
+
+    def act(self, view: View) -> orders.Act:
+        return orders.CANCELLING
 
 
 def _open_vote_rows(cmd: CancelElection) -> list[Place]:

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
+from ..life_cycle import ANY_STATE
 from ..state import View, put
 from .book import (
     Changes,
@@ -27,8 +28,17 @@ from .book import (
     organised_by,
     rule,
 )
-from .corrections import corrected
-from .messages import Command, Event, Id
+from .messages import Cause, Command, Correction, Event, Id
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "NotOnCommittee SeatedTwice HandedOverWrongly"},
+    refusals={
+        "InAMeeting": (409, "This is a vote of a meeting"),
+        "OwnsElection": (409, "This is the election's own organiser"),
+        "CommitteeFull": (409, "The committee has no more seats"),
+    },
+)
 
 Seat = Literal["organiser", "observer"]
 MOST_SEATS = 500
@@ -48,6 +58,7 @@ class Appoint(Command, frozen=True):
     seat: Seat | None
 
 
+@TOPIC.event(Cause.ORGANISER, ANY_STATE, correction=None, since=3)
 class CommitteeChanged(Event, frozen=True, kw_only=True):
     """The whole committee from now on, besides the election's own organiser."""
 
@@ -116,6 +127,12 @@ class HandOver(Command, frozen=True):
     meeting: bytes = b""  # Of a vote that follows its meeting.
 
 
+@TOPIC.event(
+    Cause.ADMIN,
+    ANY_STATE,
+    correction=Correction("handed_over", "an admin handed it over to another organiser"),
+    since=3,
+)
 class ElectionHandedOver(Event, frozen=True, kw_only=True):
     """From now on the election is `organiser`'s. `by` is an admin."""
 
@@ -165,4 +182,3 @@ def a_vote_is_handed_over_after_its_meeting(view: View, event: ElectionHandedOve
 @change
 def handed_over(event: ElectionHandedOver, entry: Entry) -> Changes:
     yield put(t.Election, event.election, organiser=event.organiser)
-    yield corrected(event.election, entry, "handed_over", event.by)

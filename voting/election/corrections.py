@@ -1,7 +1,7 @@
 """What an organiser may correct after the opening: when voting begins and ends, and a notice beside the ballot.
 
 The definition never changes. Until voting begins its opening can be taken back, and the next one has another eid.
-Every correction is public, and has a row in `Correction`.
+Every correction is public, and has a row in `tables.Correction`.
 """
 
 from typing import Annotated
@@ -10,14 +10,24 @@ from msgspec import UNSET, Meta
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
+from .. import orders
 from .. import tables as t
 from ..definitions.document import MAX_INTEGER
 from ..definitions.moment import to_time
-from ..life_cycle import Status
+from ..life_cycle import CORRECTABLE, DRAFT, OPEN, SCHEDULED, Status, When
 from ..state import Put, View, clear, put
 from .book import Changes, Decided, Violation, change, decision, election_of, happens, organised_by, rule
 from .drafts import ElectionAmended
-from .messages import Command, Hash, Id, OrderBytes, OrderedEvent
+from .messages import Cause, Command, Correction, Event, Hash, Id, OrderBytes, OrderedEvent
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "CorrectedTooLate DeadlineNotLater KeyLostWrongly"},
+    refusals={
+        "NotScheduled": (409, "The election is not waiting for its opening time"),
+        "NotLater": (422, "A deadline can only be moved later"),
+    },
+)
 
 MOST_LETTERS = 1000
 Statement = Annotated[str, Meta(max_length=MOST_LETTERS, pattern=r"\A[^\x00-\x09\x0b-\x1f\x7f-\x9f]*\Z")]
@@ -25,9 +35,26 @@ Statement = Annotated[str, Meta(max_length=MOST_LETTERS, pattern=r"\A[^\x00-\x09
 Moment = Annotated[int, Meta(ge=0, le=MAX_INTEGER)]
 
 
-def corrected(election: bytes, entry: Entry, kind: str, by: bytes, text: str | None = None) -> Put:
-    """The row of a correction."""
-    return put(t.Correction, election, entry.index, kind=kind, time_us=entry.time_us, made_by=by, text=text)
+KEY_LOST = Correction("key_lost", "trustee {text} said that the key is lost", by="user", text="name")
+
+
+class Correcting(Event, frozen=True, kw_only=True):
+    """Stands for every event that is declared to be a correction."""
+
+    election: bytes
+
+    @classmethod
+    def covers(cls, event: type[Event]) -> bool:
+        return event.correction is not None
+
+
+@change
+def correction_listed(event: Correcting, entry: Entry) -> Changes:
+    listed = event.correction
+    if listed and (not listed.only_if or getattr(event, listed.only_if)):
+        details = {name: getattr(event, name) for name in listed.details}
+        details |= {"made_by": getattr(event, listed.by), "text": getattr(event, listed.text, None)}
+        yield put(t.Correction, event.election, entry.index, kind=listed.kind, time_us=entry.time_us, **details)
 
 
 # -- voting begins at once
@@ -40,10 +67,19 @@ class StartEarly(Command, frozen=True):
     order: OrderBytes | None = None
 
 
+@TOPIC.event(
+    Cause.ORGANISER,
+    When({SCHEDULED}, "CorrectedTooLate", "NotScheduled", leads_to={OPEN}),
+    correction=Correction("started_early", "voting began before the planned time"),
+    since=3,
+)
 class ElectionStartedEarly(OrderedEvent, frozen=True, kw_only=True):
     election: Id
     eid: Hash
     by: bytes
+
+    def act(self, view: View) -> orders.Act:
+        return orders.STARTING
 
 
 @decision()
@@ -61,7 +97,6 @@ def start_early(view: View, cmd: StartEarly, now_us: int) -> Decided:
 @change
 def started_early(event: ElectionStartedEarly, entry: Entry) -> Changes:
     yield put(t.Election, event.election, status=Status.OPEN, started_at=entry.index, opens_us=entry.time_us)
-    yield corrected(event.election, entry, "started_early", event.by)
 
 
 # -- back to a draft
@@ -74,12 +109,21 @@ class TakeOpeningBack(Command, frozen=True):
     order: OrderBytes | None = None
 
 
+@TOPIC.event(
+    Cause.ORGANISER,
+    When({SCHEDULED}, "CorrectedTooLate", "NotScheduled", leads_to={DRAFT}),
+    correction=Correction("back_to_draft", "it went back to a draft before voting began"),
+    since=3,
+)
 class OpeningTakenBack(OrderedEvent, frozen=True, kw_only=True):
     """Draft, roll and enrolled keys stay. The keys that the servers held are never used again."""
 
     election: Id
     eid: Hash
     by: bytes
+
+    def act(self, view: View) -> orders.Act:
+        return orders.REDRAFTING
 
 
 @decision()
@@ -99,7 +143,6 @@ def opening_taken_back(event: OpeningTakenBack, entry: Entry) -> Changes:
     forgotten = dict.fromkeys((*opened, "roll_root", "roll_listed", "count_held", "counts_us"))
     yield put(t.Election, event.election, status=Status.DRAFT) | Put(t.Election.table, (event.election,), forgotten)
     yield clear(t.Trustee, election=event.election)
-    yield corrected(event.election, entry, "back_to_draft", event.by)
 
 
 # -- a later deadline
@@ -113,6 +156,14 @@ class MoveDeadline(Command, frozen=True):
     order: OrderBytes | None = None
 
 
+@TOPIC.event(
+    Cause.ORGANISER,
+    CORRECTABLE,
+    correction=Correction(
+        "deadline_moved", "the deadline was moved from {before} to {closes}", details=("before_us", "closes_us")
+    ),
+    since=3,
+)
 class DeadlineMoved(OrderedEvent, frozen=True, kw_only=True):
     """The closing time was `before_us`."""
 
@@ -121,6 +172,9 @@ class DeadlineMoved(OrderedEvent, frozen=True, kw_only=True):
     by: bytes
     before_us: Moment
     closes_us: Moment
+
+    def act(self, view: View) -> orders.Act:
+        return orders.extending(self.closes_us)
 
 
 @decision()
@@ -157,8 +211,6 @@ def a_deadline_moves_later_before_it_has_passed(view: View, event: DeadlineMoved
 @change
 def deadline_moved(event: DeadlineMoved, entry: Entry) -> Changes:
     yield put(t.Election, event.election, closes_us=event.closes_us)
-    times = put(t.Correction, event.election, entry.index, before_us=event.before_us, closes_us=event.closes_us)
-    yield corrected(event.election, entry, "deadline_moved", event.by) | times
 
 
 # -- a notice
@@ -172,6 +224,12 @@ class ShowNotice(Command, frozen=True):
     order: OrderBytes | None = None
 
 
+@TOPIC.event(
+    Cause.ORGANISER,
+    CORRECTABLE,
+    correction=Correction("notice", "a notice was shown on the ballot: {text}", text="text"),
+    since=3,
+)
 class NoticeShown(OrderedEvent, frozen=True, kw_only=True):
     """It replaces the notice before. An empty one takes that off the ballot."""
 
@@ -179,6 +237,9 @@ class NoticeShown(OrderedEvent, frozen=True, kw_only=True):
     eid: Hash
     by: bytes
     text: Statement
+
+    def act(self, view: View) -> orders.Act:
+        return orders.noticing(self.text)
 
 
 @decision()
@@ -194,8 +255,3 @@ def show_notice(view: View, cmd: ShowNotice, now_us: int) -> Decided:
             order=cmd.order or UNSET,
         )
     )
-
-
-@change
-def notice_shown(event: NoticeShown, entry: Entry) -> Changes:
-    yield corrected(event.election, entry, "notice", event.by, event.text)

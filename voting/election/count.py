@@ -7,12 +7,21 @@ from msgspec.structs import asdict
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
-from ..life_cycle import Status
+from ..life_cycle import PUBLISHED, TALLIED, Status, When
 from ..state import Place, Plus, View, put
 from .book import Changes, Decided, Violation, change, decision, election_of, happens, rule, scheme_of
 from .count_gate import require_count_may_start
-from .messages import Command, Event, Hash, Id, Node, Number, Rsa3072
+from .messages import Cause, Command, Event, Hash, Id, Node, Number, Rsa3072
 from .nodes import attested_election, count_word_rows, is_majority, member_rows, require_first_word_on_count
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "PublishedWrongly", "count": "TalliedTooEarly TalliedTwice CountNotAttested AttestedTooEarly"},
+    refusals={
+        "AttestedTooEarly": (409, "There is nothing to attest now"),
+        "CountNotAttested": (409, "A majority of the nodes must find this result first"),
+    },
+)
 
 # -- each node says which count it found
 
@@ -24,6 +33,7 @@ class AttestCount(Command, frozen=True):
     signature: bytes
 
 
+@TOPIC.event(Cause.NODE, When({PUBLISHED, TALLIED}, "AttestedTooEarly", "AttestedTooEarly"), correction=None, since=2)
 class CountAttested(Event, frozen=True, kw_only=True):
     """`digest` is the SHA-256 of the node's count document. `signature` is PSS(node, `attestation_message`)."""
 
@@ -63,6 +73,12 @@ class PublishTally(Command, frozen=True):
     leaders_duty = True
 
 
+@TOPIC.event(
+    Cause.NODE,
+    When({PUBLISHED, TALLIED}, "TalliedTooEarly", "NotPublished", leads_to={TALLIED}),
+    correction=None,
+    since=1,
+)
 class TallyPublished(Event, frozen=True, kw_only=True):
     """The count document (RFC 8785)."""
 

@@ -11,12 +11,22 @@ from msgspec import UNSET
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
+from .. import orders
 from .. import tables as t
 from ..definitions.moment import to_time
+from ..life_cycle import UNCOUNTED, When, before_close_or
 from ..state import View, put
 from .book import Changes, Decided, Violation, change, decision, election_of, happens, organised_by, rule
-from .corrections import corrected
-from .messages import Command, Hash, Id, OrderBytes, OrderedEvent
+from .messages import Cause, Command, Correction, Hash, Id, OrderBytes, OrderedEvent
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"count": "CountedTooEarly CountAllowedWrongly"},
+    refusals={
+        "CountWaits": (409, "The count has to wait"),
+        "NotWaiting": (409, "The count is not waiting for the organiser"),
+    },
+)
 
 WaitReason = Literal["time", "organiser", "paper"]
 
@@ -50,6 +60,12 @@ class AllowCount(Command, frozen=True):
     order: OrderBytes | None = None
 
 
+@TOPIC.event(
+    Cause.ORGANISER,
+    When(UNCOUNTED, "CountAllowedWrongly", before_close_or("NotClosed", "NotWaiting")),
+    correction=Correction("counted_early", "the count was started before its planned time", only_if="early"),
+    since=4,
+)
 class CountAllowed(OrderedEvent, frozen=True, kw_only=True):
     """The wait is over. It is `early` if the definition names a later time."""
 
@@ -57,6 +73,9 @@ class CountAllowed(OrderedEvent, frozen=True, kw_only=True):
     eid: Hash
     by: bytes
     early: bool
+
+    def act(self, view: View) -> orders.Act:
+        return orders.COUNTING
 
 
 @decision()
@@ -85,5 +104,3 @@ def the_time_or_an_organiser_ends_the_wait(view: View, event: CountAllowed, now_
 @change
 def count_allowed(event: CountAllowed, entry: Entry) -> Changes:
     yield put(t.Election, event.election, count_held=False, count_allowed_at=entry.index, waited_until_us=entry.time_us)
-    if event.early:
-        yield corrected(event.election, entry, "counted_early", event.by)

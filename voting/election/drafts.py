@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
-from ..life_cycle import Status
+from ..life_cycle import IN_DRAFT, Status
 from ..state import Place, Plus, Put, View, put
 from . import earlier
 from .book import (
@@ -27,9 +27,12 @@ from .book import (
 )
 from .closing import ElectionCancelled
 from .erasing import attachments_erased
-from .messages import Command, Event, Id, Number
+from .messages import Cause, Command, Event, Id, Number
 from .proxies import ProxySettings, require_proxies_kept
 from .roll import roll_version
+from .topic import Topic
+
+TOPIC = Topic(findings={"ballots": "DraftedTwice ChangedAfterFreeze"}, refusals={})
 
 
 class DraftElection(Command, frozen=True):
@@ -38,6 +41,7 @@ class DraftElection(Command, frozen=True):
     draft: bytes
 
 
+@TOPIC.event(Cause.ORGANISER, None, correction=None, since=1)
 class ElectionDrafted(Event, frozen=True, kw_only=True):
     election: Id
     organiser: Id
@@ -81,6 +85,7 @@ class AmendElection(Command, frozen=True):
     roll_version: int | None = None
 
 
+@TOPIC.event(Cause.ORGANISER, IN_DRAFT, correction=None, since=1)
 class ElectionAmended(Event, frozen=True, kw_only=True):
     election: Id
     draft: bytes | UnsetType = UNSET  # Only in earlier versions.

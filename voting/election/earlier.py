@@ -9,11 +9,15 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..known_keys import key_hash
+from ..life_cycle import FINISHED, TALLIED, When
 from ..state import Put, View, put
 from .addresses import addresses_stored
 from .book import Changes, Decided, Violation, change, decision, election_of, happens, rule
-from .messages import Command, Count, Event, Hash, Id, Node, Number, Rsa3072
+from .messages import Cause, Command, Count, Event, Hash, Id, Node, Number, Rsa3072
 from .nodes import count_word_rows, key_used, require_first_word_on_count
+from .topic import Topic
+
+TOPIC = Topic(findings={"ballots": "KeptWrongly"}, refusals={})
 
 # -- exceptions from today's rules
 
@@ -32,6 +36,7 @@ def is_before_offers(view: View) -> bool:
 # -- voters had keys of their own, and signed their requests for credentials
 
 
+@TOPIC.event(Cause.USER, None, correction=None, since=1)
 class IdentityKeyEnrolled(Event, frozen=True, kw_only=True):
     user: Id
     n: Rsa3072
@@ -49,6 +54,7 @@ def identity_key_enrolled(event: IdentityKeyEnrolled, entry: Entry) -> Changes:
 # -- an erasure said in public whose addresses were kept
 
 
+@TOPIC.event(Cause.NODE, When(FINISHED, "KeptWrongly", "MalformedCommand"), correction=None, since=1)
 class VotersKept(Event, frozen=True, kw_only=True):
     """The addresses of `voters`, copied from entry `source`, as `without` was erased."""
 
@@ -76,6 +82,7 @@ class AttestTally(Command, frozen=True):
     signature: bytes
 
 
+@TOPIC.event(Cause.NODE, When({TALLIED}, "AttestedTooEarly", "NotTallied"), correction=None, since=1)
 class TallyAttested(Event, frozen=True, kw_only=True):
     """As `CountAttested`. `agrees`: the digest is that of the published count."""
 

@@ -26,11 +26,18 @@ from .book import (
     scheme_of,
 )
 from .mail import REPEATED
-from .messages import Command, Count, Event, Hash, Id, Number, PrivatePart, Text, read_private
+from .messages import Cause, Command, Count, Event, Hash, Id, Number, PrivatePart, Text, read_private
 from .roll import weight_of
+from .topic import Topic
 from .trustees import invitation_of
 
+TOPIC = Topic(
+    findings={"ballots": "ErasedTooEarly"},
+    refusals={"OnActiveRoll": (409, "The person takes part in an election that is not over")},
+)
 
+
+@TOPIC.event(Cause.NODE, None, correction=None, since=1)
 class PrivateErased(Event, frozen=True, kw_only=True):
     """With an `election`, it erases casts: from `first` to `last`, or those in `parts` (entry, kind). `final`: these
     are the last ones. Without one it erases a person or a removed attachment, and the private part says what.
@@ -164,6 +171,7 @@ class EraseUser(Command, frozen=True):
     taken_off: list[tuple[bytes, bytes]] = msgspec.field(default_factory=list)
 
 
+@TOPIC.event(Cause.NODE, None, correction=None, since=2)
 class AddressesKept(Event, frozen=True, kw_only=True):
     """Addresses that were stored with an erased one. Nothing is public: it would show who was erased."""
 

@@ -10,13 +10,17 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..definitions.meeting import Excluded
+from ..life_cycle import IN_DRAFT
 from ..state import Place, Plus, View, put
 from .book import Changes, Decided, Violation, also_reads, change, decision, election_of, happens, organised_by, rule
 from .corrections import Statement
 from .guests import stated_meeting
-from .messages import Command, Event, Id, PrivatePart
+from .messages import Cause, Command, Event, Id, PrivatePart
 from .opening import ElectionOpened, OpenElection
 from .roll import weight_of
+from .topic import Topic
+
+TOPIC = Topic(findings={"ballots": "ExcludedWrongly ExcludedOnRoll"}, refusals={})
 
 
 class ChangeExclusion(Command, frozen=True):
@@ -30,6 +34,7 @@ class ChangeExclusion(Command, frozen=True):
     reason: Statement
 
 
+@TOPIC.event(Cause.ORGANISER, IN_DRAFT, correction=None, since=4)
 class ExclusionChanged(Event, frozen=True, kw_only=True):
     election: Id
     meeting: Id

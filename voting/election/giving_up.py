@@ -8,9 +8,10 @@ count could start. The election's ballot scheme knows when that is.
 from msgspec import UNSET
 
 from ...ledger.format.entry import Entry
+from .. import orders
 from .. import tables as t
 from ..definitions.moment import to_time
-from ..life_cycle import Status
+from ..life_cycle import CANCELLED, UNCOUNTED, Status, When, before_close_or
 from ..state import View, put
 from .book import (
     Changes,
@@ -24,9 +25,15 @@ from .book import (
     rule,
     scheme_of,
 )
-from .corrections import Statement, corrected
+from .corrections import Statement
 from .count_gate import count_waits_for
-from .messages import Command, Hash, Id, Node, OrderBytes, OrderedEvent, Rsa3072
+from .messages import Cause, Command, Correction, Hash, Id, Node, OrderBytes, OrderedEvent, Rsa3072
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "GivenUpWrongly GivenUpTooEarly"},
+    refusals={"Countable": (409, "The election can still be counted")},
+)
 
 PATIENCE_US = 14 * 86_400_000_000
 
@@ -41,6 +48,12 @@ class GiveUp(Command, frozen=True):
     order: OrderBytes | None = None
 
 
+@TOPIC.event(
+    Cause.ORGANISER,
+    When(UNCOUNTED, "GivenUpWrongly", before_close_or("NotClosed", "TooLate"), leads_to={CANCELLED}),
+    correction=Correction("given_up", "it was given up without a count: {text}", text="reason"),
+    since=3,
+)
 class ElectionGivenUp(OrderedEvent, frozen=True, kw_only=True):
     """`missing`: number and key of each trustee who has not released it."""
 
@@ -49,6 +62,9 @@ class ElectionGivenUp(OrderedEvent, frozen=True, kw_only=True):
     by: bytes
     missing: list[tuple[Node, Rsa3072]]
     reason: Statement
+
+    def act(self, view: View) -> orders.Act:
+        return orders.giving_up(self.reason)
 
 
 @decision()
@@ -89,4 +105,3 @@ def closing_time_us(claims_until_us: int, claims_s: int) -> int:
 @change
 def given_up(event: ElectionGivenUp, entry: Entry) -> Changes:
     yield put(t.Election, event.election, status=Status.CANCELLED)
-    yield corrected(event.election, entry, "given_up", event.by, event.reason)

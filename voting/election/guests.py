@@ -9,6 +9,7 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..definitions.meeting import InMeeting
+from ..life_cycle import IN_MEETING
 from ..state import Place, View, put
 from .book import (
     Changes,
@@ -24,9 +25,12 @@ from .book import (
     rule,
 )
 from .meetings import meeting_of
-from .messages import Command, Event, Id
+from .messages import Cause, Command, Event, Id
 from .opening import ElectionOpened, OpenElection
 from .proxies import ProxyGiven, proxy_of
+from .topic import Topic
+
+TOPIC = Topic(findings={"ballots": "GuestWrongly"}, refusals={"NoMember": (409, "A guest has no vote")})
 
 
 class MarkGuest(Command, frozen=True):
@@ -37,6 +41,7 @@ class MarkGuest(Command, frozen=True):
     guest: bool
 
 
+@TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=4)
 class GuestMarked(Event, frozen=True, kw_only=True):
     """From now on this person on the list is a guest, or is a member again."""
 

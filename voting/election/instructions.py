@@ -10,11 +10,15 @@ from ...ledger.format.entry import Entry
 from .. import proxy
 from .. import tables as t
 from ..cryptography.ed25519 import is_signed
+from ..life_cycle import PROXIES_OPEN
 from ..state import Place, View, put
 from .book import Changes, Decided, Violation, change, decision, definition_of, election_of, happens, organised_by, rule
 from .corrections import Statement
-from .messages import Command, Ed25519, Event, Hash, Id, PrivatePart
+from .messages import Cause, Command, Ed25519, Event, Hash, Id, PrivatePart
 from .proxies import proxy_of, require_signer
+from .topic import Topic
+
+TOPIC = Topic(findings={}, refusals={})
 
 
 class InstructHolder(Command, frozen=True):
@@ -31,6 +35,7 @@ class InstructHolder(Command, frozen=True):
     signature: bytes = b""
 
 
+@TOPIC.event(Cause.ORGANISER, PROXIES_OPEN, correction=None, since=4)
 class HolderInstructed(Event, frozen=True, kw_only=True):
     election: Id
     by: bytes

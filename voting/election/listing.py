@@ -15,6 +15,9 @@ from ..weight import joined
 from .book import Violation, definition_of, election_of, rule
 from .opening import ElectionOpened, RollFrozen
 from .roll import RollListed, leaf_rows
+from .topic import Topic
+
+Topic(findings={"ballots": "RollNotChecked RollRootDiffers RollDiffers"}, refusals={})
 
 
 @rule(leaf_rows)

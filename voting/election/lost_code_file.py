@@ -10,6 +10,7 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..definitions.definition import Definition
+from ..life_cycle import IN_MEETING
 from ..state import Place, View, put
 from .annulment import VoteAnnulled
 from .book import (
@@ -27,11 +28,17 @@ from .book import (
 from .closing import ElectionCancelled, ElectionClosed
 from .giving_up import ElectionGivenUp
 from .meetings import require_running
-from .messages import Command, Event, Id
+from .messages import Cause, Command, Event, Id
 from .opening import ElectionOpened
 from .paper import PaperBallotsEntered, PaperVotersUnticked
 from .roll import VoterChanged, VotersAdded
+from .topic import Topic
 from .voting_codes import CodesGiven
+
+TOPIC = Topic(
+    findings={"ballots": "CodeFileLostWrongly AfterCodeFileLost"},
+    refusals={"CodeFileLost": (409, "The meeting's code file was declared lost")},
+)
 
 
 class DeclareCodeFileLost(Command, frozen=True):
@@ -41,6 +48,7 @@ class DeclareCodeFileLost(Command, frozen=True):
     draft_version: int | None = None  # It has a way that needs the file.
 
 
+@TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=4)
 class CodeFileLost(Event, frozen=True, kw_only=True):
     """`vote` is the one that is open."""
 

@@ -17,8 +17,18 @@ from .. import tables as t
 from ..life_cycle import BEFORE_CLOSE, RUNNING, Status
 from ..state import Place, Plus, View, put
 from .book import Changes, Decided, Denied, Happening, change, decision, happens, organised_by
-from .messages import Command, Count, Event, Id, Name, Number, PrivatePart, Text, read_private
+from .messages import Cause, Command, Count, Event, Id, Name, Number, PrivatePart, Text, read_private
 from .roll import weight_of
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={},
+    refusals={
+        "MailInProgress": (409, "Mails of this kind are still being sent"),
+        "RollEmpty": (409, "The roll is empty"),
+        "UnknownMail": (422, "There is no such mail"),
+    },
+)
 
 INVITATION, REMINDER, RESULT, ISSUED, RELEASE = "invitation", "reminder", "result", "issued", "release"
 DATES, NOTICE, CANCELLATION = "dates", "notice", "cancellation"
@@ -75,6 +85,7 @@ class MailFailedAgain(Command, frozen=True):
     voters: list[bytes]
 
 
+@TOPIC.event(Cause.ORGANISER, None, correction=None, since=1)
 class MailOrdered(Event, frozen=True, kw_only=True):
     election: Id
     kind: Name
@@ -167,6 +178,7 @@ class ClaimMail(Command, frozen=True):
     last: bool
 
 
+@TOPIC.event(Cause.NODE, None, correction=None, since=1)
 class MailClaimed(Event, frozen=True, kw_only=True):
     """`first` of the voters had no mail of this kind before. `last`: these are the last ones of this round."""
 
@@ -259,6 +271,7 @@ class Settled(NamedTuple):
     retry_us: int
 
 
+@TOPIC.event(Cause.NODE, None, correction=None, since=1)
 class MailReported(Event, frozen=True, kw_only=True):
     """How many mails of a claim were sent, came back, will be tried again, or may have arrived."""
 
@@ -342,6 +355,7 @@ class RecordBounce(Command, frozen=True):
     reason: Text
 
 
+@TOPIC.event(Cause.NODE, None, correction=None, since=1)
 class MailBounced(Event, frozen=True, kw_only=True):
     election: Id
     kind: Name

@@ -14,12 +14,25 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from ...ledger.format.frame import frame_hash
 from .. import tables as t
-from ..life_cycle import Status
+from ..life_cycle import CANCELLED, DRAFT, IN_MEETING, Status, When
 from ..state import Place, Plus, View, clear, put
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
 from .closing import ElectionCancelled, ElectionClosed
-from .messages import Command, Event, Id, Name
+from .messages import Cause, Command, Event, Id, Name
 from .roll import weight_of
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "UnknownMeeting OutsideMeeting AgendaWrongly VoteRunning"},
+    refusals={
+        "UnknownMeeting": (404, "There is no such meeting"),
+        "MeetingNotBegun": (409, "The meeting has not begun"),
+        "MeetingEnded": (410, "The meeting has ended"),
+        "VoteRunning": (409, "A vote of the meeting is open"),
+        "AgendaFull": (409, "The agenda has no more room"),
+        "BadAgenda": (422, "These are not the votes of the meeting"),
+    },
+)
 
 MOST_VOTES = 500
 """Also those that were dropped."""
@@ -64,6 +77,7 @@ class CallMeeting(Command, frozen=True):
     version: int | None = None
 
 
+@TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=3)
 class MeetingCalled(Event, frozen=True, kw_only=True):
     """`quorum`: so many members must be present, as a number or a share of all. Empty for none. It binds no count."""
 
@@ -108,6 +122,7 @@ class AddVote(Command, frozen=True):
     vote: bytes
 
 
+@TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=3)
 class VoteAdded(Event, frozen=True, kw_only=True):
     election: Id
     vote: Id
@@ -123,6 +138,7 @@ class OrderAgenda(Command, frozen=True):
     version: int | None = None
 
 
+@TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=3)
 class AgendaOrdered(Event, frozen=True, kw_only=True):
     """These come first, in this order."""
 
@@ -203,6 +219,7 @@ class BeginMeeting(Command, frozen=True):
     title: Name
 
 
+@TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=3)
 class MeetingBegan(Event, frozen=True, kw_only=True):
     """It has the title, because the list's draft is never shown."""
 
@@ -216,6 +233,9 @@ class EndMeeting(Command, frozen=True):
     organiser: bytes
 
 
+@TOPIC.event(
+    Cause.ORGANISER, When({DRAFT}, "OutsideMeeting", "MeetingEnded", leads_to={CANCELLED}), correction=None, since=3
+)
 class MeetingEnded(Event, frozen=True, kw_only=True):
     election: Id
 
@@ -299,6 +319,7 @@ class MarkAttendance(Command, frozen=True):
     present: bool
 
 
+@TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=3)
 class AttendanceChanged(Event, frozen=True, kw_only=True):
     election: Id
     voter: Id

@@ -3,7 +3,8 @@
 All ids are raw bytes. `election` is the 16-byte id of a draft, `eid` the 32-byte hash of its definition.
 """
 
-from typing import Annotated, ClassVar, TypeVar
+from enum import StrEnum
+from typing import Annotated, ClassVar, NamedTuple, TypeVar
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
@@ -12,7 +13,9 @@ from msgspec.structs import astuple
 from ...ledger.format.entry import Entry, EntryError
 from ...ledger.format.frame import frame_hash
 from ...ledger.format.newer import NEWER, NewerFormat
-from ..orders import ORDER_BYTES
+from ..life_cycle import When
+from ..orders import ORDER_BYTES, Act
+from ..state import View
 from ..weight import MOST_DECIMALS
 
 # The limits of the tables. No node could apply an entry with larger values.
@@ -74,6 +77,32 @@ def natural_key(command: Command) -> bytes | None:
 
 
 KINDS: dict[str, type["Event"]] = {}
+"""Every event that a topic has declared, by the kind of its entries."""
+
+
+class Cause(StrEnum):
+    """Who causes an event. "Who did what" lists what organisers and admins do to an election.
+
+    Where an organiser's event has an empty `by`, the clock or a member caused it instead.
+    """
+
+    ORGANISER = "organiser"
+    ADMIN = "admin"
+    USER = "user"
+    VOTER = "voter"
+    TRUSTEE = "trustee"
+    NODE = "node"
+
+
+class Correction(NamedTuple):
+    """How an event is listed among its election's corrections. All but the first two are names of its fields."""
+
+    kind: str
+    words: str  # For terminals. See `replay/corrections.py` for the placeholders.
+    by: str = "by"
+    text: str = ""
+    details: tuple[str, ...] = ()  # These go into the columns of `tables.Correction` that have the same names.
+    only_if: str = ""
 
 
 class Event(msgspec.Struct, frozen=True, kw_only=True):
@@ -83,13 +112,19 @@ class Event(msgspec.Struct, frozen=True, kw_only=True):
     """
 
     scheme: ClassVar[str] = ""  # If the event belongs to one ballot scheme, its name.
+    # `Topic.event` sets these.
+    cause: ClassVar[Cause]
+    when: ClassVar[When | None]
+    correction: ClassVar[Correction | None]
+    since: ClassVar[int]
 
     command: Annotated[bytes, Meta(max_length=64)] | UnsetType = UNSET
     actor: Id | UnsetType = UNSET
 
-    def __init_subclass__(cls) -> None:
-        """The kind of its entries is the name of the class, unless that lists its `kinds`."""
-        KINDS.update(dict.fromkeys(vars(cls).get("kinds", [cls.__name__]), cls))
+    @classmethod
+    def covers(cls, event: type["Event"]) -> bool:
+        """Whether a rule or change that is annotated with this class applies to that event."""
+        return event is cls
 
     def encode(self) -> bytes:
         return _encoder.encode(self)
@@ -98,8 +133,11 @@ class Event(msgspec.Struct, frozen=True, kw_only=True):
 class OrderedEvent(Event, frozen=True, kw_only=True):
     """An act of an organiser. `ordering.py` says when it needs its `order`."""
 
-    kinds: ClassVar[frozenset[str]] = frozenset()
     order: OrderBytes | UnsetType = UNSET
+
+    def act(self, view: View) -> Act:
+        """What the order signs. `Topic.event` refuses a class that does not override this."""
+        return ()
 
 
 class PrivatePart(msgspec.Struct, frozen=True):

@@ -1,6 +1,6 @@
 """The cluster: its members, their signed word, the keys that were ever used, and the pages that it serves."""
 
-from typing import Any, ClassVar
+from typing import Any
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry, decode_map
@@ -12,29 +12,37 @@ from ..attestation import attestation_message
 from ..known_keys import key_hash
 from ..state import Place, Plus, Put, View, put
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, rule
-from .messages import Command, Event, Hash
+from .messages import Cause, Command, Event, Hash
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"signatures": "AttestationSignature", "count": "AttestedTwice UnknownNode"},
+    refusals={"BadDigest": (422, "This is not the SHA-256 of a list of pages")},
+)
 
 # -- members. The ledger makes these entries, and checks them.
 
 
+@TOPIC.event(Cause.NODE, None, correction=None, since=1)
 class TermOpened(Event, frozen=True, kw_only=True):
     node: int
 
 
+@TOPIC.event(Cause.ADMIN, None, correction=None, since=4)
 class ClockSetBack(Event, frozen=True, kw_only=True):
     """The entries before it were dated by a clock that was ahead. It alone may be earlier than the one before."""
 
 
+@TOPIC.event(Cause.NODE, None, correction=None, since=1)
 class MembersAnnounced(Event, frozen=True, kw_only=True):
     """Announces the next list of members, which `ledger.format.members` reads."""
 
     origin: str
 
 
+@TOPIC.event(Cause.NODE, None, correction=None, since=1, kinds=CONF_KINDS)
 class MembersChanged(MembersAnnounced, frozen=True, kw_only=True):
     """From here on this list of members counts."""
-
-    kinds: ClassVar[frozenset[str]] = CONF_KINDS
 
 
 @change
@@ -126,6 +134,7 @@ class PublishPages(Command, frozen=True):
     digest: bytes
 
 
+@TOPIC.event(Cause.ADMIN, None, correction=None, since=2)
 class PagesPublished(Event, frozen=True, kw_only=True):
     digest: Hash
 

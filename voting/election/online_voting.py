@@ -6,13 +6,19 @@ from msgspec import UNSET
 
 from ...ledger.format.entry import Entry
 from .. import tables as t
-from ..life_cycle import LIFE_CYCLE
+from ..life_cycle import CASTING
 from ..state import Place, Plus, View, put
 from .book import Changes, Denied, Violation, definition_of, election_of
 from .participation import VoteCommand, VoteRequest, require_first_vote
 from .proxies import holder_rows, proxy_used, require_proxy_in_force
 from .roll import has_key, weight_of
+from .topic import Topic
 from .voting_codes import require_code_signature, signers_key
+
+Topic(
+    findings={"ballots": "IssuedTwice NotOnRoll CastOutsideElection"},
+    refusals={"CodeEnded": (410, "This voting code has ended"), "NotOnRoll": (403, "This voter is not on the roll")},
+)
 
 
 def request_rows(request: VoteRequest) -> list[Place]:
@@ -54,9 +60,9 @@ def require_right_to_vote(view: View, event: VoteRequest, message: bytes, now_us
 
 
 def require_before_closing_time(election: t.Election, event: object, now_us: int) -> None:
-    """A leader could put off the close. The finding is the one that the life cycle has for the event."""
+    """A leader could put off the close. The finding is the one that the event has in a wrong state."""
     if election.is_past_closing_time(now_us):
-        finding = LIFE_CYCLE[type(event).__name__].finding
+        finding = getattr(event, "when", CASTING).finding
         raise Violation(finding, "the closing time has passed", refusal="ElectionClosed")
 
 

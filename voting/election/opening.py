@@ -6,12 +6,13 @@ from msgspec import UNSET, UnsetType, field
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry, private_digest
+from .. import orders
 from .. import tables as t
 from ..counting.second_round import leaves_seat_open
 from ..definitions.definition import election_id
 from ..definitions.drafting import differences
 from ..definitions.moment import to_time
-from ..life_cycle import Status
+from ..life_cycle import DRAFT, FROZEN, OPEN, RUNNING, SCHEDULED, Status, When
 from ..scheme import DEFAULT_SCHEME, scheme_named
 from ..state import Place, View, put
 from ..trustee import asked_threshold
@@ -30,10 +31,23 @@ from .book import (
     organised_by,
     rule,
 )
-from .messages import Command, Count, Event, Hash, Id, Number, OrderBytes, OrderedEvent, PrivatePart
+from .messages import Cause, Command, Count, Event, Hash, Id, Number, OrderBytes, OrderedEvent, PrivatePart
 from .nodes import member_rows
 from .roll import leaf_rows, roll_version
 from .roll_call import require_roll_call, roll_call_rows, roll_called
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={
+        "ballots": """
+            FirstRoundWrongly TrusteeMissing DraftDiffers NotAttested OpenedWrongly StartedWrongly StartedTooEarly"""
+    },
+    refusals={
+        "IsAMeeting": (409, "This is a meeting, whose votes are opened one by one"),
+        "TrusteeMissing": (409, "An invited trustee has not enrolled a key"),
+        "AlreadyOpened": (409, "The election was opened before"),
+    },
+)
 
 # -- opening
 
@@ -58,6 +72,7 @@ class OpenElection(Command, frozen=True):
     roll_version: Number | None = None  # From which the leaves were made, if the nodes do not check them.
 
 
+@TOPIC.event(Cause.NODE, When({DRAFT}, "ChangedAfterFreeze", "NotADraft", leads_to={FROZEN}), correction=None, since=1)
 class RollFrozen(Event, frozen=True, kw_only=True):
     """The roll has `size` leaves. Those that are not here were listed before."""
 
@@ -68,6 +83,7 @@ class RollFrozen(Event, frozen=True, kw_only=True):
     peaks: bytes | UnsetType = UNSET
 
 
+@TOPIC.event(Cause.ORGANISER, When({FROZEN}, "OpenedWrongly", "NotADraft", leads_to=RUNNING), correction=None, since=1)
 class ElectionOpened(OrderedEvent, frozen=True, kw_only=True):
     """`draft` and `draft_salt` show the newest draft, and prove that it is the one that was recorded."""
 
@@ -80,6 +96,9 @@ class ElectionOpened(OrderedEvent, frozen=True, kw_only=True):
     class Private(PrivatePart, frozen=True):
         registrars: list[bytes]  # `OpenElection.private_keys`, under the name that the first scheme stored them.
         trustee: bytes = b""  # Only in earlier versions: one trustee's key for the whole cluster.
+
+    def act(self, view: View) -> orders.Act:
+        return orders.opening(self.eid)
 
 
 def _opening_rows(said: OpenElection | ElectionOpened) -> list[Place]:
@@ -268,6 +287,7 @@ class StartElection(Command, frozen=True):
     leaders_duty = True
 
 
+@TOPIC.event(Cause.NODE, When({SCHEDULED}, "StartedWrongly", "NotOpen", leads_to={OPEN}), correction=None, since=1)
 class ElectionStarted(Event, frozen=True, kw_only=True):
     election: Id
     eid: Hash

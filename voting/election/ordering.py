@@ -10,43 +10,38 @@ from ...ledger.format.entry import Entry
 from .. import orders
 from .. import tables as t
 from ..definitions.definition import Definition
-from ..paper import paper_digest
 from ..state import Plus, View, put
-from ..weight import joined
-from .annulment import VoteAnnulled
 from .book import Changes, Violation, change, definition_of, election_of, rule
 from .closing import ElectionCancelled, ElectionClosed
-from .corrections import DeadlineMoved, ElectionStartedEarly, NoticeShown, OpeningTakenBack
 from .count_gate import CountAllowed
 from .giving_up import PATIENCE_US, ElectionGivenUp
 from .lost_code_file import goes_on_without_order
+from .messages import Event, OrderedEvent
 from .opening import ElectionOpened
-from .paper import PaperBallotsConfirmed, PaperBallotsEntered, PaperVotersTicked, PaperVotersUnticked
-from .roll import VoterChanged, VotersAdded
+from .roll import VotersAdded
+from .topic import Topic
 from .voting_codes import CodesGiven
-from .withdrawals import CandidateReinstated, CandidateWithdrawn
 
-Ordered = (
-    ElectionOpened
-    | ElectionStartedEarly
-    | OpeningTakenBack
-    | VotersAdded
-    | VoterChanged
-    | CodesGiven
-    | DeadlineMoved
-    | NoticeShown
-    | CandidateWithdrawn
-    | CandidateReinstated
-    | ElectionClosed
-    | CountAllowed
-    | ElectionCancelled
-    | ElectionGivenUp
-    | VoteAnnulled
-    | PaperVotersTicked
-    | PaperVotersUnticked
-    | PaperBallotsEntered
-    | PaperBallotsConfirmed
+Topic(
+    findings={"signatures": "OrderMissing OrderSignature OrderOutOfTurn OrderExpired"},
+    refusals={
+        "OrderMissing": (403, "This needs an order, signed with the code file"),
+        "BadOrder": (403, "The order is not the organiser's for this act"),
+        "OrderOutOfTurn": (409, "The order does not follow the newest one"),
+        "OrderExpired": (409, "The order is too old"),
+    },
 )
+
+
+class Ordered(OrderedEvent, frozen=True, kw_only=True):
+    """Stands for every event that can have an order."""
+
+    election: bytes
+
+    @classmethod
+    def covers(cls, event: type[Event]) -> bool:
+        return issubclass(event, OrderedEvent)
+
 
 AFTER_RECOVERY_US = 3_600_000_000
 """A recovery may have lost credentials, whose voters would get a second one. For so long the operator may cancel."""
@@ -76,9 +71,9 @@ def codes_in_a_meeting_have_the_order_that_they_name(view: View, event: CodesGiv
     _require_order(view, event, event.meeting_order, event.meeting_key, now_us)
 
 
-def _require_order(view: View, event: Ordered, signed: bytes, key: bytes, now_us: int) -> None:
+def _require_order(view: View, event: Ordered | CodesGiven, signed: bytes, key: bytes, now_us: int) -> None:
     order = orders.read_order(signed)
-    if not order.is_signed(key, event.election, _act_of(view, event)):
+    if not order.is_signed(key, event.election, event.act(view)):
         detail = "the organiser's key did not sign this act in this election" if key else "no key can sign an order yet"
         raise Violation("OrderSignature", detail, refusal="BadOrder")
     newest = view.get(t.Orders, event.election) or t.Orders(event.election)
@@ -119,58 +114,6 @@ def _codes_in(event: Ordered) -> int:
     if isinstance(event, VotersAdded):
         return sum(map(bool, event.keys or ()))
     return len(event.keys) if isinstance(event, CodesGiven) else 0
-
-
-def _act_of(view: View, event: Ordered) -> orders.Act:
-    match event:
-        case ElectionOpened():
-            return orders.opening(event.eid)
-        case ElectionStartedEarly():
-            return orders.STARTING
-        case OpeningTakenBack():
-            return orders.REDRAFTING
-        case VotersAdded():
-            return orders.adding(map(_as_added, event.rows()))
-        case VoterChanged():
-            return _change_of(view, event)
-        case CodesGiven():
-            return orders.giving_codes(event.keys)
-        case DeadlineMoved():
-            return orders.extending(event.closes_us)
-        case NoticeShown():
-            return orders.noticing(event.text)
-        case CandidateWithdrawn() | CandidateReinstated():
-            return orders.withdrawing(event.question, event.name, undo=isinstance(event, CandidateReinstated))
-        case ElectionClosed():
-            return orders.CLOSING
-        case CountAllowed():
-            return orders.COUNTING
-        case ElectionCancelled():
-            return orders.CANCELLING
-        case ElectionGivenUp():
-            return orders.giving_up(event.reason)
-        case VoteAnnulled():
-            return orders.annulling(event.reason)
-        case PaperVotersTicked() | PaperVotersUnticked():
-            return orders.ticking(event.voters, undo=isinstance(event, PaperVotersUnticked))
-        case PaperBallotsEntered():
-            return orders.entering_paper(paper_digest(event.document))
-        case PaperBallotsConfirmed():
-            return orders.confirming_paper(event.digest)
-
-
-def _change_of(view: View, event: VoterChanged) -> orders.Act:
-    """Putting a voter back is adding that voter, so that the signer need not know who was on the roll before."""
-    before = view.get(t.Voter, event.election, event.voter)
-    if before is None or not event.weight:
-        return orders.removing(event.voter)
-    decimals = before.decimals if event.decimals is UNSET else event.decimals
-    group = before.group if event.group is UNSET else event.group
-    return orders.adding([(event.voter, joined(event.weight, decimals), group, before.key)])
-
-
-def _as_added(voter: t.Voter) -> orders.LateVoter:
-    return voter.voter, joined(voter.weight or 0, voter.decimals), voter.group, voter.key
 
 
 @change

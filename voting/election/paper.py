@@ -6,16 +6,17 @@ the election has one. In a meeting everybody has seen the hands, and the chair's
 
 from contextlib import suppress
 from functools import lru_cache
-from typing import Annotated, ClassVar
+from typing import Annotated
 
 from msgspec import UNSET, Meta
 
 from ...ledger.decision import Known
 from ...ledger.format.base64url import unb64
 from ...ledger.format.entry import Entry
+from .. import orders
 from .. import tables as t
 from ..franchise import Franchise
-from ..life_cycle import Status
+from ..life_cycle import OPEN, UNCOUNTED, Status, When, before_close_or
 from ..orders import MOST_ORDERED
 from ..paper import MAX_PAPER_VOTERS, PaperDocument, PaperError, check_batch, decode_paper, paper_digest, takes_paper
 from ..state import Place, View, put
@@ -34,9 +35,26 @@ from .book import (
     rule,
 )
 from .count_gate import count_waits_for
-from .messages import Command, Hash, Id, Number, OrderBytes, OrderedEvent
+from .messages import Cause, Command, Hash, Id, Number, OrderBytes, OrderedEvent
 from .participation import has_voted, has_voted_offline, offline_votes_undone, voted_offline
 from .roll import franchise_of, weight_of
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "PaperNotAllowed PaperTooLate TickedWrongly MalformedPaper PaperDiffers PaperNotConfirmed"},
+    refusals={
+        "NoPaper": (409, "The election has no paper ballots"),
+        "VotedOnline": (409, "The member has voted online"),
+        "AlreadyTicked": (409, "The member is ticked off already"),
+        "NotTicked": (409, "The member is not ticked off"),
+        "BadPaperBallots": (422, "These cannot be ballots of the election"),
+        "PaperDiffers": (409, "The ballots do not match the members who are ticked off"),
+        "PaperChanged": (409, "The paper ballots were changed meanwhile"),
+        "SecondOrganiserNeeded": (403, "Another organiser has to confirm"),
+    },
+)
+TICKING = When({OPEN, *UNCOUNTED}, "PaperTooLate", before_close_or("ElectionNotOpen", "TooLate"))
+ENTERING = When(UNCOUNTED, "PaperTooLate", before_close_or("NotClosed", "TooLate"))
 
 Voters = Annotated[list[Id], Meta(min_length=1, max_length=MOST_ORDERED)]
 
@@ -44,35 +62,50 @@ Voters = Annotated[list[Id], Meta(min_length=1, max_length=MOST_ORDERED)]
 class PaperEvent(OrderedEvent, frozen=True, kw_only=True):
     """`by` is an organiser."""
 
-    kinds: ClassVar[frozenset[str]] = frozenset()
     election: Id
     eid: Hash
     by: Id
 
 
+@TOPIC.event(Cause.ORGANISER, TICKING, correction=None, since=4)
 class PaperVotersTicked(PaperEvent, frozen=True, kw_only=True):
     """These voters have voted on paper or by hand, and so cannot vote online."""
 
     voters: Voters
 
+    def act(self, view: View) -> orders.Act:
+        return orders.ticking(self.voters)
 
+
+@TOPIC.event(Cause.ORGANISER, TICKING, correction=None, since=4)
 class PaperVotersUnticked(PaperEvent, frozen=True, kw_only=True):
     """They were ticked off by mistake, and have their vote again."""
 
     voters: Voters
 
+    def act(self, view: View) -> orders.Act:
+        return orders.ticking(self.voters, undo=True)
 
+
+@TOPIC.event(Cause.ORGANISER, ENTERING, correction=None, since=4)
 class PaperBallotsEntered(PaperEvent, frozen=True, kw_only=True):
     """The `document` (see `voting/paper.py`) replaces any earlier one. If it is `final`, nobody has to confirm it."""
 
     document: bytes
     final: bool
 
+    def act(self, view: View) -> orders.Act:
+        return orders.entering_paper(paper_digest(self.document))
 
+
+@TOPIC.event(Cause.ORGANISER, ENTERING, correction=None, since=4)
 class PaperBallotsConfirmed(PaperEvent, frozen=True, kw_only=True):
     """`digest` is the SHA-256 of the document."""
 
     digest: Hash
+
+    def act(self, view: View) -> orders.Act:
+        return orders.confirming_paper(self.digest)
 
 
 AnyPaperEvent = PaperVotersTicked | PaperVotersUnticked | PaperBallotsEntered | PaperBallotsConfirmed

@@ -6,7 +6,7 @@ organiser's key. Therefore a proxy keeps the key that signed it, and both are ch
 
 from collections import Counter
 from collections.abc import Iterable
-from typing import Any, ClassVar
+from typing import Any
 
 from msgspec import UNSET, Struct, UnsetType
 
@@ -16,6 +16,7 @@ from .. import proxy
 from .. import tables as t
 from ..cryptography.ed25519 import is_signed
 from ..definitions.definition import Definition
+from ..life_cycle import PROXIES_OPEN
 from ..state import Place, Plus, Put, View, put
 from .book import (
     Changes,
@@ -31,10 +32,26 @@ from .book import (
     require_draft_version,
     rule,
 )
-from .messages import Command, Count, Ed25519, Event, Hash, Id
+from .messages import Cause, Command, Count, Ed25519, Event, Hash, Id
 from .participation import VoteRequest, has_voted
 from .roll import VoterChanged, weight_of
+from .topic import Topic
 from .voting_codes import CodesGiven, EidOrEmpty, guest_keys
+
+TOPIC = Topic(
+    findings={
+        "signatures": "ProxySignature",
+        "ballots": "ProxyWrongly ProxyChained TooManyProxies ProxyTooLate IssuedWithoutProxy",
+    },
+    refusals={
+        "NoProxies": (409, "This election allows no proxies"),
+        "BadProxy": (422, "This cannot be a proxy"),
+        "UnknownProxy": (404, "There is no such proxy"),
+        "ProxyGiven": (409, "A proxy is in force"),
+        "ProxyChain": (409, "A proxy cannot be passed on"),
+        "TooManyProxies": (409, "The holder cannot take another proxy"),
+    },
+)
 
 # -- giving a proxy, and taking it back
 
@@ -70,7 +87,6 @@ class TakeProxyBack(Command, frozen=True):
 class _ProxyEvent(Event, frozen=True, kw_only=True):
     """`signer` is the member's key or the organiser's, or that of a holder who declines."""
 
-    kinds: ClassVar[frozenset[str]] = frozenset()
     election: Id
     eid: EidOrEmpty
     by: bytes
@@ -80,10 +96,12 @@ class _ProxyEvent(Event, frozen=True, kw_only=True):
     signature: Ed25519 | UnsetType = UNSET
 
 
+@TOPIC.event(Cause.ORGANISER, PROXIES_OPEN, correction=None, since=3)
 class ProxyGiven(_ProxyEvent, frozen=True, kw_only=True):
     """From now on the holder may vote for the voter."""
 
 
+@TOPIC.event(Cause.ORGANISER, PROXIES_OPEN, correction=None, since=3)
 class ProxyTakenBack(_ProxyEvent, frozen=True, kw_only=True):
     """From now on the holder may not."""
 

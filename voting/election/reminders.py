@@ -12,7 +12,10 @@ from ..state import View, put
 from .book import Changes, Decided, Denied, change, decision, election_of, happens, organised_by
 from .corrections import Moment
 from .mail import REMIND_EVERY_US, REMINDER, next_round
-from .messages import Command, Event, Id
+from .messages import Cause, Command, Event, Id
+from .topic import Topic
+
+TOPIC = Topic(findings={}, refusals={"BadReminder": (422, "No reminder can be sent at this time")})
 
 MOST_REMINDERS = 20
 
@@ -24,6 +27,7 @@ class PlanReminders(Command, frozen=True):
     times_us: list[Moment]
 
 
+@TOPIC.event(Cause.ORGANISER, None, correction=None, since=3)
 class RemindersPlanned(Event, frozen=True, kw_only=True):
     """It replaces the plan before."""
 

@@ -7,10 +7,16 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..definitions.moment import to_time
-from ..life_cycle import Status
+from ..life_cycle import ANY_STATE, Status
 from ..state import View, put
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
-from .messages import Command, Count, Event, Id, Number, PrivatePart, read_private
+from .messages import Cause, Command, Count, Event, Id, Number, PrivatePart, read_private
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "RetentionShortened"},
+    refusals={"BadRetention": (422, "The records cannot be kept until this date")},
+)
 
 MOST_YEARS = 30
 YEAR_US = 366 * 86_400 * 1_000_000
@@ -27,6 +33,7 @@ class KeepRecords(Command, frozen=True):
     until_us: Number
 
 
+@TOPIC.event(Cause.ORGANISER, ANY_STATE, correction=None, since=3)
 class RecordsKept(Event, frozen=True, kw_only=True):
     election: Id
     until_us: Count
@@ -75,6 +82,7 @@ class AskErasure(Command, frozen=True):
     due_us: Number
 
 
+@TOPIC.event(Cause.USER, None, correction=None, since=3)
 class ErasureAsked(Event, frozen=True, kw_only=True):
     """Nothing is public: it would show who wants to be erased."""
 

@@ -3,11 +3,17 @@
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
+from ..life_cycle import IN_MEETING
 from ..state import Place, View, put
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
 from .meetings import has_come, meeting_of, require_no_open_vote, require_running
-from .messages import Command, Event, Id
+from .messages import Cause, Command, Event, Id
 from .participation import has_voted
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "RetractedWrongly"}, refusals={"TookPart": (409, "The member has taken part in a vote")}
+)
 
 
 class RetractAttendance(Command, frozen=True):
@@ -20,6 +26,7 @@ class RetractAttendance(Command, frozen=True):
     votes: list[tuple[bytes, bytes]]
 
 
+@TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=4)
 class AttendanceRetracted(Event, frozen=True, kw_only=True):
     """The member never came. Votes that were opened meanwhile keep their rolls."""
 

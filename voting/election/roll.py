@@ -11,9 +11,10 @@ from msgspec.structs import replace
 
 from ...ledger.format.entry import Entry
 from ...ledger.format.frame import FrameError
+from .. import orders
 from .. import tables as t
 from ..franchise import Franchise, normal_group, why_not_addable
-from ..life_cycle import RUNNING, Status
+from ..life_cycle import DRAFT, IN_DRAFT, RUNNING, Status, When
 from ..roll_leaf import voter_in
 from ..state import Place, Plus, View, put
 from ..weight import joined, normal_weight, split
@@ -36,6 +37,7 @@ from .book import (
     rule,
 )
 from .messages import (
+    Cause,
     Command,
     Count,
     Decimals,
@@ -50,6 +52,16 @@ from .messages import (
     WeightOrZero,
 )
 from .participation import has_voted
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "VoterChangedWrongly VoterTwiceOnRoll NoRegistrar"},
+    refusals={
+        "NewWeight": (409, "No voter had this weight when the election was opened"),
+        "RollTooLarge": (409, "There would be too many voters on the roll"),
+        "AlreadyIssued": (409, "The voter has already voted, or begun to"),
+    },
+)
 
 MOST_VOTERS = 1_000_000
 """The worker that opens the election needs 60 bytes of memory for each voter, and more for a group or a key."""
@@ -147,6 +159,7 @@ class AddVoters(Command, frozen=True):
     key_holders: list[Id] | None = None  # See `require_free_keys`.
 
 
+@TOPIC.event(Cause.ORGANISER, When({DRAFT, *RUNNING}, "ChangedAfterFreeze", "NotADraft"), correction=None, since=1)
 class VotersAdded(OrderedEvent, frozen=True, kw_only=True):
     """The last three have one item for each voter, and are left out if no voter needs them. The private part has the
     `PrivateAddresses`.
@@ -191,6 +204,9 @@ class VotersAdded(OrderedEvent, frozen=True, kw_only=True):
             keys=keys if any(keys) else UNSET,
         )
 
+    def act(self, view: View) -> orders.Act:
+        return orders.adding(map(_as_added, self.rows()))
+
 
 class ChangeVoter(Command, frozen=True):
     """Takes a voter off the roll (`weight` 0), puts one back, or changes weight and group. `eid` is empty in a draft.
@@ -210,6 +226,7 @@ class ChangeVoter(Command, frozen=True):
         _check_franchise(self.weight, self.group or "")
 
 
+@TOPIC.event(Cause.ORGANISER, When({DRAFT, *RUNNING}, "ChangedAfterFreeze", "NotADraft"), correction=None, since=2)
 class VoterChanged(OrderedEvent, frozen=True, kw_only=True):
     """`step` is how the number of voters changes. `decimals` and `group` are left out if they stay as they are."""
 
@@ -219,6 +236,19 @@ class VoterChanged(OrderedEvent, frozen=True, kw_only=True):
     step: Annotated[int, msgspec.Meta(ge=-1, le=1)]
     decimals: Decimals | UnsetType = UNSET
     group: Name | UnsetType = UNSET
+
+    def act(self, view: View) -> orders.Act:
+        """Putting a voter back is adding that voter, so that the signer need not know who was on the roll before."""
+        before = view.get(t.Voter, self.election, self.voter)
+        if before is None or not self.weight:
+            return orders.removing(self.voter)
+        decimals = before.decimals if self.decimals is UNSET else self.decimals
+        group = before.group if self.group is UNSET else self.group
+        return orders.adding([(self.voter, joined(self.weight, decimals), group, before.key)])
+
+
+def _as_added(voter: t.Voter) -> orders.LateVoter:
+    return voter.voter, joined(voter.weight or 0, voter.decimals), voter.group, voter.key
 
 
 def require_free_keys(
@@ -386,6 +416,7 @@ class ListRoll(Command, frozen=True):
     peaks: bytes = b""
 
 
+@TOPIC.event(Cause.NODE, IN_DRAFT, correction=None, since=2)
 class RollListed(Event, frozen=True, kw_only=True):
     """A part of the leaves, from number `first` on. 0 begins again. With `peaks`, those of the tree up to here, the
     nodes check it: see `listing.py`.

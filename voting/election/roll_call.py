@@ -15,16 +15,21 @@ from ..counting.heads import is_by_heads
 from ..definitions.definition import Definition
 from ..definitions.draft import ElectionDraft
 from ..definitions.meeting import census, encode_census
+from ..life_cycle import FROZEN, When
 from ..scheme import is_named_vote
 from ..state import Place, View, put
 from .book import Changes, Violation, change, election_of, rule
 from .meetings import has_come, require_no_open_vote, require_running
-from .messages import Event, Id
+from .messages import Cause, Event, Id
+from .topic import Topic
+
+TOPIC = Topic(findings={"ballots": "MeetingDiffers StrangerOnRoll AbsentOnRoll"}, refusals={})
 
 MOST_MEMBERS = 10_000
 """Every node reads all of them at each opening."""
 
 
+@TOPIC.event(Cause.NODE, When({FROZEN}, "OpenedWrongly", "NotADraft"), correction=None, since=3)
 class RollCalled(Event, frozen=True, kw_only=True):
     """`members` has the guests too. `census` leaves them out, and is the document that the definition has as
     `meeting.members`. `entitled` is its `meeting.entitled`, if it has that.

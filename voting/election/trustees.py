@@ -3,7 +3,7 @@
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
-from ..life_cycle import Status
+from ..life_cycle import IN_DRAFT, Status
 from ..state import Place, Plus, View, put
 from ..trustee import MOST_TRUSTEES
 from .addresses import PrivateAddress
@@ -19,7 +19,18 @@ from .book import (
     organised_by,
     rule,
 )
-from .messages import Command, Event, Id, Name, Text, read_private
+from .messages import Cause, Command, Event, Id, Name, Text, read_private
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "TrusteeWithdrawnWrongly InvitedTwice", "count": "UnknownTrustee"},
+    refusals={
+        "UnknownTrustee": (404, "There is no such trustee"),
+        "AlreadyInvited": (409, "The address is invited under another name"),
+        "TooManyTrustees": (409, "There are too many trustees"),
+        "TrusteesChanged": (409, "The trustees changed"),
+    },
+)
 
 
 def invitation_rows(said: "InviteTrustee | TrusteeInvited") -> list[Place]:
@@ -47,6 +58,7 @@ class InviteTrustee(Command, frozen=True):
     name: Text
 
 
+@TOPIC.event(Cause.ORGANISER, IN_DRAFT, correction=None, since=1)
 class TrusteeInvited(Event, frozen=True, kw_only=True):
     """The private part is the `PrivateAddress`."""
 
@@ -99,6 +111,7 @@ class WithdrawTrustee(Command, frozen=True):
     user: bytes
 
 
+@TOPIC.event(Cause.ORGANISER, IN_DRAFT, correction=None, since=1)
 class TrusteeWithdrawn(Event, frozen=True, kw_only=True):
     election: Id
     user: Id

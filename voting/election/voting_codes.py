@@ -7,11 +7,12 @@ from msgspec.structs import replace
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
+from .. import orders
 from .. import tables as t
 from ..codes import login_of_key
 from ..cryptography.ed25519 import is_signed, is_sound
 from ..definitions.definition import Definition
-from ..life_cycle import Status
+from ..life_cycle import DRAFT, RUNNING, Status, When
 from ..state import Place, View, put
 from .book import (
     Changes,
@@ -27,9 +28,15 @@ from .book import (
     require_draft_version,
     rule,
 )
-from .messages import Command, Count, Hash, Id, OrderBytes, OrderedEvent
+from .messages import Cause, Command, Count, Hash, Id, OrderBytes, OrderedEvent
 from .participation import VoteRequest, has_voted
 from .roll import VotersAdded, require_free_keys
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"signatures": "KeyReused WeakKey RequestSignature", "ballots": "CodeGivenWrongly CodeGivenTooLate"},
+    refusals={"BadKey": (422, "This is not the key of a voting code")},
+)
 
 EidOrEmpty = Annotated[bytes, Meta(max_length=32)]
 
@@ -50,6 +57,7 @@ class GiveCodes(Command, frozen=True):
     draft_version: int | None = None  # Of the draft that has `meeting_key`.
 
 
+@TOPIC.event(Cause.ORGANISER, When({DRAFT, *RUNNING}, "ChangedAfterFreeze", "TooLate"), correction=None, since=3)
 class CodesGiven(OrderedEvent, frozen=True, kw_only=True):
     """Each voter has this key from now on. So many of them had another one, whose code ends: it is `replaced`.
 
@@ -63,6 +71,9 @@ class CodesGiven(OrderedEvent, frozen=True, kw_only=True):
     replaced: Count
     meeting_key: Hash | UnsetType = UNSET
     meeting_order: OrderBytes | UnsetType = UNSET
+
+    def act(self, view: View) -> orders.Act:
+        return orders.giving_codes(self.keys)
 
 
 def _keys_in(said: GiveCodes | CodesGiven | VotersAdded) -> list[tuple[bytes, bytes]]:

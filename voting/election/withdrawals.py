@@ -8,8 +8,10 @@ from typing import Annotated
 from msgspec import UNSET, Meta
 
 from ...ledger.format.entry import Entry
+from .. import orders
 from .. import tables as t
 from ..counting.withdrawal import can_withdraw
+from ..life_cycle import CORRECTABLE
 from ..state import Place, View, clear, put
 from .book import (
     Changes,
@@ -23,8 +25,19 @@ from .book import (
     organised_by,
     rule,
 )
-from .corrections import OpeningTakenBack, Statement, corrected
-from .messages import Command, Count, Hash, Id, OrderBytes, OrderedEvent
+from .corrections import OpeningTakenBack, Statement
+from .messages import Cause, Command, Correction, Count, Hash, Id, OrderBytes, OrderedEvent
+from .topic import Topic
+
+TOPIC = Topic(
+    findings={"ballots": "WithdrawnWrongly"},
+    refusals={
+        "UnknownCandidate": (422, "There is no such candidate"),
+        "AlreadyWithdrawn": (409, "The candidate has withdrawn already"),
+        "NotWithdrawn": (409, "The candidate has not withdrawn"),
+    },
+)
+_DETAILS = ("question", "option", "casts")
 
 Position = Annotated[int, Meta(ge=0, le=2**32 - 1)]
 
@@ -42,6 +55,14 @@ class WithdrawCandidate(Command, frozen=True):
     order: OrderBytes | None = None
 
 
+@TOPIC.event(
+    Cause.ORGANISER,
+    CORRECTABLE,
+    correction=Correction(
+        "withdrawn", "a candidate withdrew: {text} (online votes until then: {count})", text="name", details=_DETAILS
+    ),
+    since=4,
+)
 class CandidateWithdrawn(OrderedEvent, frozen=True, kw_only=True):
     """`casts`: so many ballots were cast before."""
 
@@ -53,7 +74,21 @@ class CandidateWithdrawn(OrderedEvent, frozen=True, kw_only=True):
     name: Statement
     casts: Count
 
+    def act(self, view: View) -> orders.Act:
+        return orders.withdrawing(self.question, self.name)
 
+
+@TOPIC.event(
+    Cause.ORGANISER,
+    CORRECTABLE,
+    correction=Correction(
+        "reinstated",
+        "a withdrawal was taken back: {text} (online votes in the meantime: {count})",
+        text="name",
+        details=_DETAILS,
+    ),
+    since=4,
+)
 class CandidateReinstated(OrderedEvent, frozen=True, kw_only=True):
     """`casts`: so many ballots were cast since the withdrawal, by voters who were not offered the candidate."""
 
@@ -64,6 +99,9 @@ class CandidateReinstated(OrderedEvent, frozen=True, kw_only=True):
     option: Position
     name: Statement
     casts: Count
+
+    def act(self, view: View) -> orders.Act:
+        return orders.withdrawing(self.question, self.name, undo=True)
 
 
 def _candidate_rows(said: WithdrawCandidate | CandidateWithdrawn | CandidateReinstated) -> list[Place]:
@@ -122,8 +160,6 @@ def candidacy_changed(event: CandidateWithdrawn | CandidateReinstated, entry: En
     name, question, option = event.election, event.question, event.option
     withdraws = isinstance(event, CandidateWithdrawn)
     yield put(t.Withdrawal, name, question, option, in_force=withdraws, casts=event.casts)
-    candidate = put(t.Correction, name, entry.index, question=question, option=option, casts=event.casts)
-    yield corrected(name, entry, "withdrawn" if withdraws else "reinstated", event.by, event.name) | candidate
 
 
 @change

@@ -29,10 +29,11 @@ from ....voting.election.book import (
     happens,
     rule,
 )
-from ....voting.election.messages import Command, Count, Epoch, Hash, Id, Node, Number, Rsa3072, content_key
+from ....voting.election.messages import Cause, Command, Count, Epoch, Hash, Id, Node, Number, Rsa3072, content_key
 from ....voting.election.nodes import attested_election, is_majority, member_rows, require_word
-from ....voting.life_cycle import Status
+from ....voting.life_cycle import CLOSED, OPEN, PUBLISHED, Status, When
 from ....voting.state import Place, Plus, View, clear, put
+from ..problems import TOPIC
 from . import tables as own
 from .ballot import BallotError, parse_ballot
 from .casting import CastBallot, ballot_rows
@@ -50,6 +51,7 @@ class EndEpoch(Command, frozen=True):
     leaders_duty = known_by_content = True
 
 
+@TOPIC.event(Cause.NODE, When({OPEN}, "EpochWrongly", "NotOpen"), correction=None, since=1)
 class EpochEnded(BlindEvent, frozen=True, kw_only=True):
     election: Id
     eid: Hash
@@ -108,6 +110,9 @@ class PublishBallots(Command, frozen=True):
     leaders_duty = known_by_content = True
 
 
+@TOPIC.event(
+    Cause.NODE, When({OPEN, CLOSED}, "PublishedWrongly", "NotClosed", leads_to={PUBLISHED}), correction=None, since=1
+)
 class BallotsPublished(BlindEvent, frozen=True, kw_only=True):
     """`end` marks the last chunk of an epoch, `last` the last chunk of all. Earlier versions had no epochs."""
 
@@ -228,6 +233,7 @@ class AttestBoard(Command, frozen=True):
     signature: bytes
 
 
+@TOPIC.event(Cause.NODE, When({PUBLISHED}, "AttestedTooEarly", "AttestedTooEarly"), correction=None, since=2)
 class BoardAttested(BlindEvent, frozen=True, kw_only=True):
     """`board` is the entry with the last ballots, `digest` the SHA-256 of all their names in their order. `agrees`:
     these are the ballots that this node recorded. `signature` is PSS(node, `board_message`).
@@ -301,6 +307,9 @@ class RejectBoard(Command, frozen=True):
     leaders_duty = known_by_content = True
 
 
+@TOPIC.event(
+    Cause.NODE, When({PUBLISHED}, "RejectedWrongly", "RejectedWrongly", leads_to={CLOSED}), correction=None, since=2
+)
 class BoardRejected(BlindEvent, frozen=True, kw_only=True):
     election: Id
     eid: Hash

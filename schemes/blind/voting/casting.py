@@ -26,7 +26,7 @@ from ....voting.election.book import (
     rule,
 )
 from ....voting.election.closing import ElectionClosed
-from ....voting.election.messages import Command, Ed25519, Hash, Id, Rsa2048, Rsa3072
+from ....voting.election.messages import Cause, Command, Ed25519, Hash, Id, Rsa2048, Rsa3072
 from ....voting.election.online_voting import (
     admit_request,
     list_rows,
@@ -37,8 +37,9 @@ from ....voting.election.online_voting import (
 )
 from ....voting.election.roll import franchise_of
 from ....voting.franchise import Franchise
-from ....voting.life_cycle import Status
+from ....voting.life_cycle import AFTER_CLOSE, CASTING, NO_VOTING, OPEN, Status, When
 from ....voting.state import Place, Plus, View, put
+from ..problems import TOPIC
 from . import tables as own
 from .ballot import Ballot, BallotError, parse_ballot, verify_signature
 from .definition import as_blind
@@ -62,6 +63,7 @@ class IssueCredential(Command, frozen=True):
     omits_empty_last_field = True
 
 
+@TOPIC.event(Cause.VOTER, When({OPEN}, "IssuedOutsideElection", NO_VOTING), correction=None, since=1)
 class CredentialIssued(BlindEvent, frozen=True, kw_only=True):
     election: Id
     eid: Hash
@@ -87,6 +89,7 @@ class CastBallot(Command, frozen=True, dict=True):
         return parse_ballot(self.body)
 
 
+@TOPIC.event(Cause.VOTER, CASTING, correction=None, since=1)
 class BallotCast(BlindEvent, frozen=True, kw_only=True):
     """The private part is the ballot."""
 
@@ -178,6 +181,7 @@ class ClaimUnused(Command, frozen=True):
     signature: bytes
 
 
+@TOPIC.event(Cause.VOTER, When(AFTER_CLOSE, "ClaimedTooEarly", "NotClosed"), correction=None, since=1)
 class CredentialUnused(BlindEvent, frozen=True, kw_only=True):
     election: Id
     eid: Hash

@@ -15,12 +15,14 @@ from ....voting.election.book import (
     happens,
     rule,
 )
-from ....voting.election.corrections import corrected
+from ....voting.election.corrections import KEY_LOST
 from ....voting.election.giving_up import ElectionGivenUp, GiveUp, closing_time_us, require_trustees_overdue
-from ....voting.election.messages import Command, Count, Hash, Id, Name, Rsa3072
+from ....voting.election.messages import Cause, Command, Count, Hash, Id, Name, Rsa3072
 from ....voting.election.trustees import invitation_of
-from ....voting.life_cycle import Status
+from ....voting.life_cycle import IN_DRAFT, RUNNING, UNCOUNTED, Status, When
+from ....voting.scheme import GivingUp
 from ....voting.state import Place, Plus, View, clear, put
+from ..problems import TOPIC
 from . import tables as own
 from .definition import as_blind
 from .messages import BlindEvent
@@ -35,6 +37,7 @@ class LoseTrusteeKey(Command, frozen=True):
     number: Count = 0  # The trustee's, in the definition.
 
 
+@TOPIC.event(Cause.TRUSTEE, When(RUNNING | UNCOUNTED, "KeyLostWrongly", "TooLate"), correction=KEY_LOST, since=3)
 class TrusteeKeyLost(BlindEvent, frozen=True, kw_only=True):
     """It changes no key: the trustee can still release it."""
 
@@ -45,6 +48,7 @@ class TrusteeKeyLost(BlindEvent, frozen=True, kw_only=True):
     n: Rsa3072
 
 
+@TOPIC.event(Cause.TRUSTEE, IN_DRAFT, correction=None, since=3)
 class TrusteeKeyDropped(BlindEvent, frozen=True, kw_only=True):
     """In a draft a lost key is dropped. The trustee stays invited, and enrols another."""
 
@@ -80,7 +84,6 @@ def a_trustee_loses_its_own_key(view: View, event: TrusteeKeyLost | TrusteeKeyDr
 @change
 def key_lost(event: TrusteeKeyLost, entry: Entry) -> Changes:
     yield put(own.LostKey, event.election, event.n, lost_at=entry.index)
-    yield corrected(event.election, entry, "key_lost", event.user, event.name)
 
 
 @change
@@ -95,7 +98,7 @@ def missing_key_rows(said: GiveUp | ElectionGivenUp) -> list[Place]:
     return [own.ClaimWindow.place(said.eid), *released, *(own.LostKey.place(said.election, n) for _, n in said.missing)]
 
 
-def require_too_few_keys(view: View, event: ElectionGivenUp, now_us: int) -> None:
+def require_too_few_keys(view: View, event: GivingUp, now_us: int) -> None:
     definition = as_blind(definition_of(election_of(view, event.election).definition))
     keys = {(number, bytes.fromhex(trustee.n)) for number, trustee in enumerate(definition.trustees, 1)}
     missing = {n for number, n in keys.intersection(event.missing) if not _is_released(view, event.election, number, n)}

@@ -17,8 +17,10 @@ from ....voting.election.book import (
     rule,
 )
 from ....voting.election.count_gate import require_count_may_start
-from ....voting.election.messages import Command, Count, Hash, Id, Number, Prime, Rsa3072, content_key
+from ....voting.election.messages import Cause, Command, Count, Hash, Id, Number, Prime, Rsa3072, content_key
+from ....voting.life_cycle import PUBLISHED, TALLIED, When
 from ....voting.state import Place, Plus, View, put
+from ..problems import TOPIC
 from . import tables as own
 from .board import require_confirmed_board, verdict_rows
 from .messages import BlindEvent
@@ -37,6 +39,7 @@ class ReleaseTrusteeKey(Command, frozen=True):
     signature: bytes
 
 
+@TOPIC.event(Cause.TRUSTEE, When({PUBLISHED, TALLIED}, "ReleasedTooEarly", "NotPublished"), correction=None, since=1)
 class TrusteeKeyReleased(BlindEvent, frozen=True, kw_only=True):
     """`signature` is PSS(trustee, F(release, eid, u64 size, root)), for a checkpoint that covers the whole board."""
 
@@ -101,6 +104,7 @@ class PublishSeeds(Command, frozen=True):
     leaders_duty = known_by_content = True
 
 
+@TOPIC.event(Cause.NODE, When({PUBLISHED}, "SeedsOutOfOrder", "NotPublished"), correction=None, since=1)
 class TallySeeds(BlindEvent, frozen=True, kw_only=True):
     """The seeds of the published ballots in their order, 32 bytes each. Empty for an invalid ballot."""
 

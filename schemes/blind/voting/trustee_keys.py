@@ -6,11 +6,13 @@ from ....ledger.decision import Known
 from ....ledger.format.entry import Entry
 from ....voting import tables as t
 from ....voting.election.book import Changes, Decided, Violation, change, decision, election_of, happens, rule
-from ....voting.election.messages import Command, Hash, Id, Name, Node, Number, PrivatePart, Rsa3072, Text
+from ....voting.election.messages import Cause, Command, Hash, Id, Name, Node, Number, PrivatePart, Rsa3072, Text
 from ....voting.election.nodes import is_signed, key_used, member_rows, require_new_key, require_word
 from ....voting.election.trustees import TrusteeWithdrawn, invitation_of, invitation_rows
 from ....voting.known_keys import key_hash
+from ....voting.life_cycle import IN_DRAFT
 from ....voting.state import Plus, View, clear, put
+from ..problems import TOPIC
 from . import tables as own
 from .messages import BlindEvent
 from .trustee import enrolment_message, offer_message
@@ -28,6 +30,7 @@ class EnrolTrustee(Command, frozen=True):
     proof: bytes
 
 
+@TOPIC.event(Cause.TRUSTEE, IN_DRAFT, correction=None, since=1)
 class TrusteeEnrolled(BlindEvent, frozen=True, kw_only=True):
     """`number` counts the enrolments of this election, from 1."""
 
@@ -101,6 +104,7 @@ class OfferTrusteeKey(Command, frozen=True):
     sealed: bytes
 
 
+@TOPIC.event(Cause.NODE, None, correction=None, since=2)
 class TrusteeKeyOffered(BlindEvent, frozen=True, kw_only=True):
     """`signer` is H(rsa-key, the node's own RSA modulus). `proof` is made with the offered key, and `signature` with
     the node's own: PSS of F(trustee-offer, u32 node, n).

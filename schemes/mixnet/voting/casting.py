@@ -9,7 +9,7 @@ from ....ledger.decision import Known
 from ....ledger.format.entry import Entry
 from ....voting import tables as t
 from ....voting.election.book import Changes, Decided, change, decision, election_of, happens, rule
-from ....voting.election.messages import Command, Ed25519, Hash, Id
+from ....voting.election.messages import Cause, Command, Ed25519, Hash, Id
 from ....voting.election.online_voting import (
     admit_request,
     list_rows,
@@ -18,7 +18,9 @@ from ....voting.election.online_voting import (
     voted_online,
 )
 from ....voting.election.roll import franchise_of
+from ....voting.life_cycle import CASTING
 from ....voting.state import Place, Plus, View, put
+from ..problems import TOPIC
 from . import tables as own
 from .ballots import cast_message, check_ballot, empty_input, extend_input
 from .messages import U32, MixnetEvent, as_violation, violation
@@ -40,6 +42,7 @@ class CastMixBallot(Command, frozen=True):
     listed_as: bytes | None = None
 
 
+@TOPIC.event(Cause.VOTER, CASTING, correction=None, since=4)
 class MixBallotCast(MixnetEvent, frozen=True, kw_only=True):
     """`input` is the hash of the input with this ballot. The last three fields are those of a `VoteRequest`."""
 

@@ -27,11 +27,12 @@ from ....voting.election.book import (
 )
 from ....voting.election.count import AttestCount, CountAttested
 from ....voting.election.count_gate import count_waits_for
-from ....voting.election.messages import Command, Count, Ed25519, Hash, Id, Name, Node, Number, Rsa3072
+from ....voting.election.messages import Cause, Command, Count, Ed25519, Hash, Id, Name, Node, Number, Rsa3072
 from ....voting.election.nodes import is_majority, require_word
 from ....voting.franchise import MAX_WEIGHT_CLASSES
-from ....voting.life_cycle import Status
+from ....voting.life_cycle import CLOSED, PUBLISHED, Status, When
 from ....voting.state import Place, Plus, View, put
+from ..problems import TOPIC
 from . import tables as own
 from .casting import input_of
 from .keys import SERVERS
@@ -64,6 +65,9 @@ class StartMix(Command, frozen=True):
     leaders_duty = True
 
 
+@TOPIC.event(
+    Cause.NODE, When({CLOSED}, "MixStartedTooEarly", "NotClosed", leads_to={PUBLISHED}), correction=None, since=4
+)
 class MixStarted(MixnetEvent, frozen=True, kw_only=True):
     """`sizes` has the number of ballots in each class."""
 
@@ -124,6 +128,7 @@ class SendMixPart(Command, frozen=True):
     signature: Ed25519
 
 
+@TOPIC.event(Cause.TRUSTEE, When({PUBLISHED}, "StepOutOfTurn", "StepOutOfTurn"), correction=None, since=4)
 class MixPartSent(MixnetEvent, frozen=True, kw_only=True):
     """`digest` is the one after this part. The `last` part makes the step pending."""
 
@@ -224,6 +229,7 @@ class AttestMixStep(Command, frozen=True):
     signature: bytes
 
 
+@TOPIC.event(Cause.NODE, When({PUBLISHED}, "AttestedTooEarly", "AttestedTooEarly"), correction=None, since=4)
 class MixStepAttested(MixnetEvent, frozen=True, kw_only=True):
     """`step` is the entry with its last part. `fault` is empty if the node found none. `outcome` is the step's state
     after this attestation.

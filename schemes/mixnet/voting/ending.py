@@ -6,14 +6,16 @@ from ....ledger.decision import Known
 from ....ledger.format.entry import Entry
 from ....voting import tables as t
 from ....voting.election.book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, rule
-from ....voting.election.corrections import OpeningTakenBack, corrected
+from ....voting.election.corrections import KEY_LOST, OpeningTakenBack
 from ....voting.election.erasing import PrivateErased
-from ....voting.election.giving_up import ElectionGivenUp, require_trustees_overdue
-from ....voting.election.messages import Command, Hash, Id, Name
+from ....voting.election.giving_up import require_trustees_overdue
+from ....voting.election.messages import Cause, Command, Hash, Id, Name
 from ....voting.election.opening import ElectionOpened
 from ....voting.election.trustees import invitation_of, invitation_rows
-from ....voting.life_cycle import Status
+from ....voting.life_cycle import CANCELLED, RUNNING, UNCOUNTED, Status, When
+from ....voting.scheme import GivingUp
 from ....voting.state import Place, View, clear, put
+from ..problems import TOPIC
 from . import tables as own
 from .messages import U32, MixnetEvent, as_violation
 from .turns import MixTurns, count_rows, is_interrupted, opened_election, turn_rows
@@ -28,6 +30,7 @@ class LoseMixKey(Command, frozen=True):
     name: Name
 
 
+@TOPIC.event(Cause.TRUSTEE, When(RUNNING | UNCOUNTED, "KeyLostWrongly", "TooLate"), correction=KEY_LOST, since=4)
 class MixKeyLost(MixnetEvent, frozen=True, kw_only=True):
     """It changes no key: the trustee can still take part."""
 
@@ -61,7 +64,6 @@ def a_trustee_loses_their_own_key(view: View, event: MixKeyLost, now_us: int) ->
 @change
 def key_lost(event: MixKeyLost, entry: Entry) -> Changes:
     yield put(own.MixAuthor, event.election, event.trustee, lost_at=entry.index)
-    yield corrected(event.election, entry, "key_lost", event.user, event.name)
 
 
 @change
@@ -76,7 +78,7 @@ def giving_up_rows(election: bytes) -> list[Place]:
     return [*turn_rows(election), t.ClosingTime.place(election)]
 
 
-def require_too_few_shares(view: View, event: ElectionGivenUp, now_us: int) -> None:
+def require_too_few_shares(view: View, event: GivingUp, now_us: int) -> None:
     turns = MixTurns.of(view, election_of(view, event.election))
     trustees, k = turns.authors[1:], turns.opened.definition.k
     delivered = [turns.has_delivered(row.author) for row in trustees]
@@ -99,6 +101,12 @@ class CancelInterrupted(Command, frozen=True):
     leaders_duty = True
 
 
+@TOPIC.event(
+    Cause.NODE,
+    When(RUNNING | UNCOUNTED, "CancelledAfterClose", "TooLate", leads_to={CANCELLED}),
+    correction=None,
+    since=4,
+)
 class MixCancelled(MixnetEvent, frozen=True, kw_only=True):
     """The cluster was recovered during the election. This needs no order."""
 

@@ -7,9 +7,11 @@ from ....ledger.format.entry import Entry
 from ....voting import tables as t
 from ....voting.cryptography.ed25519 import KEY_BYTES
 from ....voting.election.book import Changes, Decided, Violation, change, decision, happens, rule
-from ....voting.election.messages import Command, Hash, Id, Name, Text
+from ....voting.election.messages import Cause, Command, Hash, Id, Name, Text
 from ....voting.election.trustees import invitation_of, invitation_rows
+from ....voting.life_cycle import IN_DRAFT
 from ....voting.state import Place, Plus, View, put
+from ..problems import TOPIC
 from .ceremony import ENROLMENT_BYTES, check_enrolment
 from .messages import Enrolment, MixnetEvent, as_violation, violation
 
@@ -29,6 +31,7 @@ class EnrolMixTrustee(Command, frozen=True):
     enrolment: Enrolment
 
 
+@TOPIC.event(Cause.TRUSTEE, IN_DRAFT, correction=None, since=4)
 class MixTrusteeEnrolled(MixnetEvent, frozen=True, kw_only=True):
     election: Id
     user: Id
@@ -83,6 +86,7 @@ class DropMixKey(Command, frozen=True):
     key: bytes
 
 
+@TOPIC.event(Cause.TRUSTEE, IN_DRAFT, correction=None, since=4)
 class MixKeyDropped(MixnetEvent, frozen=True, kw_only=True):
     """The trustee stays invited, and enrols another. `key` is the signing key."""
 

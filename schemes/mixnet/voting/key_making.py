@@ -11,9 +11,11 @@ from ....ledger.decision import Known
 from ....ledger.format.entry import Entry
 from ....voting import tables as t
 from ....voting.election.book import Changes, Decided, change, decision, election_of, happens, rule
-from ....voting.election.messages import Command, Ed25519, Id, Name
+from ....voting.election.messages import Cause, Command, Ed25519, Id, Name
 from ....voting.election.trustees import TrusteeInvited, TrusteeWithdrawn, invitation_of
+from ....voting.life_cycle import IN_DRAFT
 from ....voting.state import Place, Plus, View, clear, put
+from ..problems import TOPIC
 from . import tables as own
 from .ceremony import MAX_TRUSTEES, Ceremony, is_threshold
 from .enrolling import MixKeyDropped, enrolment_of
@@ -69,6 +71,7 @@ class StartCeremony(Command, frozen=True):
     leaders_duty = True
 
 
+@TOPIC.event(Cause.NODE, IN_DRAFT, correction=None, since=4)
 class CeremonyStarted(MixnetEvent, frozen=True, kw_only=True):
     election: Id
     attempt: Attempt
@@ -147,6 +150,7 @@ class DisputeDeal(Command, frozen=True):
     signature: Ed25519
 
 
+@TOPIC.event(Cause.TRUSTEE, IN_DRAFT, correction=None, since=4)
 class KeyDealt(MixnetEvent, frozen=True, kw_only=True):
     election: Id
     attempt: Attempt
@@ -154,6 +158,7 @@ class KeyDealt(MixnetEvent, frozen=True, kw_only=True):
     deal: bytes
 
 
+@TOPIC.event(Cause.TRUSTEE, IN_DRAFT, correction=None, since=4)
 class KeyConfirmed(MixnetEvent, frozen=True, kw_only=True):
     election: Id
     attempt: Attempt
@@ -161,6 +166,7 @@ class KeyConfirmed(MixnetEvent, frozen=True, kw_only=True):
     signature: Ed25519
 
 
+@TOPIC.event(Cause.TRUSTEE, IN_DRAFT, correction=None, since=4)
 class DealDisputed(MixnetEvent, frozen=True, kw_only=True):
     """The share from `dealer` is wrong, says `trustee`."""
 

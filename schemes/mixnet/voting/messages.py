@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Annotated, ClassVar
+from typing import Annotated
 
 from msgspec import Meta
 
@@ -17,7 +17,6 @@ Enrolment = Annotated[bytes, Meta(min_length=ENROLMENT_BYTES, max_length=ENROLME
 
 
 class MixnetEvent(Event, frozen=True, kw_only=True):
-    kinds: ClassVar[frozenset[str]] = frozenset()
     scheme = "mixnet"
 
 

@@ -22,7 +22,7 @@ from ....voting.election.book import (
     happens,
     rule,
 )
-from ....voting.election.messages import Command, Ed25519, Event, Hash, Id
+from ....voting.election.messages import Cause, Command, Ed25519, Event, Hash, Id
 from ....voting.election.online_voting import (
     admit_request,
     list_rows,
@@ -32,7 +32,9 @@ from ....voting.election.online_voting import (
 )
 from ....voting.election.roll import franchise_of
 from ....voting.franchise import Franchise
+from ....voting.life_cycle import CASTING
 from ....voting.state import View
+from ..problems import TOPIC
 from .ballot import answers_in, cast_message
 
 
@@ -47,6 +49,7 @@ class CastNamedBallot(Command, frozen=True):
     listed_as: bytes | None = None
 
 
+@TOPIC.event(Cause.VOTER, CASTING, correction=None, since=4)
 class NamedBallotCast(Event, frozen=True, kw_only=True):
     """`digest` is the SHA-256 of the ballot, which is the private part. The other fields are a `VoteRequest`."""
 

@@ -12,9 +12,10 @@ from ....voting import tables as t
 from ....voting.election.book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, rule
 from ....voting.election.count_gate import require_count_may_start
 from ....voting.election.erasing import PrivateErased
-from ....voting.election.messages import Command, Event, Hash, Id, Number
-from ....voting.life_cycle import Status
+from ....voting.election.messages import Cause, Command, Event, Hash, Id, Number
+from ....voting.life_cycle import CLOSED, PUBLISHED, Status, When
 from ....voting.state import Place, Plus, View, put
+from ..problems import TOPIC
 from . import tables as own
 from .casting import NamedBallotCast
 
@@ -30,6 +31,9 @@ class PublishNamedBallots(Command, frozen=True):
     leaders_duty = True
 
 
+@TOPIC.event(
+    Cause.NODE, When({CLOSED}, "PublishedWrongly", "NotClosed", leads_to={PUBLISHED}), correction=None, since=4
+)
 class NamedBallotsPublished(Event, frozen=True, kw_only=True):
     """`ballots` has pairs of a voter and their ballot. With the `last` entry, all that were cast are published."""
 

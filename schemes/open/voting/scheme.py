@@ -13,7 +13,7 @@ from ....voting.election.erasing import require_counted
 from ....voting.election.giving_up import ElectionGivenUp, GiveUp, require_trustees_overdue
 from ....voting.franchise import MAX_WEIGHT_CLASSES, Franchise
 from ....voting.life_cycle import Status
-from ....voting.scheme import Scheme
+from ....voting.scheme import GivingUp, Scheme
 from ....voting.state import View
 from . import casting, publishing  # noqa: F401 Importing a topic writes it into the book.
 from .definition import OpenDefinition, with_classes
@@ -44,7 +44,7 @@ class OpenScheme(Scheme[OpenDefinition]):
         if election.invited_count:
             raise Violation("TrusteesDiffer", NO_TRUSTEES, refusal="TrusteesChanged")
 
-    def require_uncountable(self, view: View, event: ElectionGivenUp, now_us: int) -> None:
+    def require_uncountable(self, view: View, event: GivingUp, now_us: int) -> None:
         """A dishonest leader can record a commitment without its ballot. Then the ballots are never complete."""
         election = election_of(view, event.election)
         if election.status is not Status.CLOSED or event.missing or not event.reason:

@@ -59,17 +59,6 @@ def _places() -> dict[str, str]:
     return {name: kind for kind, text in reversed(checks) for name in re.findall(r"`(\w+)`", text)}
 
 
-def listed_kinds() -> dict[str, str]:
-    """What the page says about each kind of entry: the heading of its table, which has common fields, and its row."""
-    listed = {}
-    mixnet = "`election: id`\n" + _part(13, "Entries of the mix-net")
-    for table in [*_section(3).split("\n### ")[1:], mixnet]:
-        heading, *lines = table.splitlines()
-        for kinds, _, fields in (line.strip("| ").partition(" | ") for line in lines if line.startswith("| `")):
-            listed |= dict.fromkeys(re.findall(r"`(\w+)`", kinds), f"{heading} {fields}")
-    return listed
-
-
 def _part(section: int, heading: str) -> str:
     return _section(section).partition(f"### {heading}\n")[2].partition("\n### ")[0]
 

@@ -11,7 +11,8 @@
 import { verifyPss } from "../cryptography/rsa.mjs";
 
 /**
- * @import { Event, Kind, LIFE_CYCLE } from "./events.mjs"
+ * @import { LIFE_CYCLE } from "../../schemes/events.mjs"
+ * @import { Event, Kind } from "./events.mjs"
  * @import { Level } from "./life-cycle.mjs"
  * @import { AuditState } from "./state.mjs"
  * @import { Election } from "./tables.mjs"

@@ -1,19 +1,20 @@
 // @ts-check
-// All kinds of events, those of every ballot scheme included, and how one is read from an entry.
+// How an event is read from an entry.
 
-import { SCHEME_KINDS, SCHEME_LIFE_CYCLE } from "../../schemes/events.mjs";
-import { COMMON_KINDS, SHARED_FIELDS } from "../format/events.mjs";
+import { KINDS } from "../../schemes/events.mjs";
+import { bytesUpTo, id, optional } from "../format/fields.mjs";
 import { UnpackError, unpack } from "../format/msgpack.mjs";
 import { NEWER } from "../format/newer.mjs";
-import { COMMON_LIFE_CYCLE } from "./life-cycle.mjs";
 
 /** @import { Field } from "../format/fields.mjs" */
 
 export class EventError extends Error {}
 export class UnknownKind extends Error {}
 
-export const KINDS = { ...COMMON_KINDS, ...SCHEME_KINDS };
-export const LIFE_CYCLE = { ...COMMON_LIFE_CYCLE, ...SCHEME_LIFE_CYCLE };
+export { KINDS };
+
+/** The fields that any event may have. */
+const SHARED_FIELDS = { command: optional(bytesUpTo(64)), actor: optional(id) };
 
 /** @typedef {keyof typeof KINDS} Kind */
 /**
@@ -25,9 +26,13 @@ export const LIFE_CYCLE = { ...COMMON_LIFE_CYCLE, ...SCHEME_LIFE_CYCLE };
  * @typedef {K extends Kind ? Values<(typeof KINDS)[K] & typeof SHARED_FIELDS> : never} Event
  */
 
-/** Whether the lists have one item for each voter, and no weight ends in a decimal 0. @param {Event<"VotersAdded">} event */
+/**
+ * Whether the lists have one item for each voter, each key is whole or empty, and no weight ends in a decimal 0.
+ * @param {Event<"VotersAdded">} event
+ */
 function listsFit({ voters, decimals, groups, keys }) {
   const areWhole = [decimals, groups, keys].every((items) => items === undefined || items.length === voters.length);
+  if (keys?.some((key) => ![0, 32].includes(key.length))) return false;
   return areWhole && !decimals?.some((places, at) => places > 0 && voters[at][1] % 10 === 0);
 }
 

@@ -1,8 +1,9 @@
 // @ts-check
 // The order of the rules, and how one event is taken through them.
 
+import { LIFE_CYCLE, SCHEME_OF } from "../../schemes/events.mjs";
 import { equal } from "../format/bytes.mjs";
-import { loadAudit, schemesWith } from "../scheme/audit.mjs";
+import { loadAudit } from "../scheme/audit.mjs";
 import { schemeOf } from "../scheme/name.mjs";
 import { ensure, holds } from "./book.mjs";
 import { ACCOUNTS } from "./election/accounts.mjs";
@@ -16,7 +17,7 @@ import { DRAFTS } from "./election/drafts.mjs";
 import { ERASING } from "./election/erasing.mjs";
 import { GIVING_UP } from "./election/giving-up.mjs";
 import { GUESTS } from "./election/guests.mjs";
-import { HISTORY } from "./election/history.mjs";
+import { CORRECTION_LIST, HISTORY } from "./election/history.mjs";
 import { LISTING } from "./election/listing.mjs";
 import { LOST_CODE_FILE } from "./election/lost-code-file.mjs";
 import { MEETINGS } from "./election/meetings.mjs";
@@ -32,7 +33,6 @@ import { ROLL_CALL } from "./election/roll-call.mjs";
 import { TRUSTEES } from "./election/trustees.mjs";
 import { VOTING_CODES } from "./election/voting-codes.mjs";
 import { WITHDRAWALS } from "./election/withdrawals.mjs";
-import { LIFE_CYCLE } from "./events.mjs";
 
 /**
  * @import { Chapter, Step, Topic } from "./book.mjs"
@@ -79,6 +79,7 @@ export const AFTER_SCHEME = [
   // The organiser's order is the last rule of every act.
   ORDERING,
   HISTORY,
+  CORRECTION_LIST,
 ];
 
 /** @type {Partial<Record<Kind, When>>} */
@@ -119,14 +120,13 @@ function theLifeCycleAllowsIt({ kind, event, election }) {
   const eid = "eid" in event && kind !== "ElectionOpened" ? event.eid : undefined;
   ensure(!eid || equal(eid, election.eid), "ballots", "WrongElection", "eid is not that of the election");
   ensure(when.during.includes(election.status), when.level, when.finding, `the election is ${election.status}`);
-  const owners = schemesWith(kind);
-  const fits = !owners.length || !election.definition || owners.includes(schemeOf(election.definition));
+  const fits = !SCHEME_OF[kind] || !election.definition || SCHEME_OF[kind] === schemeOf(election.definition);
   ensure(fits, "ballots", "WrongElection", "the election has another ballot scheme");
 }
 
 /** That of the election. Until it is opened, only a scheme's own events have one. @param {Step<Kind>} step */
 function schemeFor(step) {
   if (step.kind === "ElectionOpened") return loadAudit(schemeOf(definitionIn(step.event)));
-  const [owner] = schemesWith(step.kind);
+  const owner = SCHEME_OF[step.kind];
   return step.election?.scheme ?? (owner ? loadAudit(owner) : null);
 }

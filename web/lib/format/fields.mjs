@@ -37,14 +37,11 @@ export const truth = (value) => typeof value === "boolean";
 
 /** @template T @param {Field<T>} item @returns {Field<T[]>} */
 export const list =
-  (item, limit = Infinity) =>
+  (item, limit = Infinity, least = 0) =>
   (value) =>
-    Array.isArray(value) && value.length <= limit && value.every(item);
+    Array.isArray(value) && value.length >= least && value.length <= limit && value.every(item);
 /** @template A, B @param {Field<A>} first @param {Field<B>} second @returns {Field<[A, B]>} */
 export const pair = (first, second) => (value) =>
   Array.isArray(value) && value.length === 2 && first(value[0]) && second(value[1]);
 /** @template T @param {Field<T>} type @returns {Field<T | undefined>} */
 export const optional = (type) => (value) => value === undefined || type(value);
-
-/** The fields with which an event names an election that was opened. */
-export const named = { election: id, eid: hash };

@@ -9,7 +9,7 @@ export const ORDER_BYTES = 112;
 const LASTS_MS = 3_600_000;
 
 /** @typedef {Uint8Array[]} Act A name, and what is decided. */
-const act = (name, fields = []) => [utf8(name), ...fields];
+export const act = (name, fields = []) => [utf8(name), ...fields];
 
 export const CLOSING = act("close");
 export const CANCELLING = act("cancel");

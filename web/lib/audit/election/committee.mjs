@@ -1,10 +1,10 @@
 // @ts-check
 // Who runs an election (section 7).
 
+import { ATTRIBUTED_ACTS } from "../../../schemes/events.mjs";
 import { equal, hex } from "../../format/bytes.mjs";
 import { ensure } from "../book.mjs";
 import { roleOf } from "./accounts.mjs";
-import { noteCorrection } from "./history.mjs";
 
 /**
  * @import { Step, Topic } from "../book.mjs"
@@ -49,30 +49,15 @@ function aVoteIsHandedOverAfterItsMeeting({ event, election }) {
 /** @param {Step<"ElectionHandedOver">} step */
 function electionHandedOver(step) {
   step.election.committee.owner = step.event.organiser;
-  noteCorrection(step, "handed_over", step.event.by);
 }
-
-const ACT = { objections: [onlyOrganisersAct] };
 
 /** @type {Topic} */
 export const COMMITTEE = {
+  ...Object.fromEntries(ATTRIBUTED_ACTS.map((kind) => [kind, { objections: [onlyOrganisersAct] }])),
   CommitteeChanged: { rules: [nobodyHasTwoSeats], changes: [committeeChanged] },
   ElectionHandedOver: {
     rules: [anAdminHandsOverToAnOrganiser],
     objections: [aVoteIsHandedOverAfterItsMeeting],
     changes: [electionHandedOver],
   },
-  ElectionStartedEarly: ACT,
-  OpeningTakenBack: ACT,
-  DeadlineMoved: ACT,
-  NoticeShown: ACT,
-  CandidateWithdrawn: ACT,
-  CandidateReinstated: ACT,
-  ElectionClosed: ACT,
-  CountAllowed: ACT,
-  ElectionCancelled: ACT,
-  ElectionGivenUp: ACT,
-  AttendanceChanged: ACT,
-  ProxyGiven: ACT,
-  ProxyTakenBack: ACT,
 };

@@ -3,7 +3,6 @@
 
 import { ensure } from "../book.mjs";
 import { Listing, NO_BYTES } from "../tables.mjs";
-import { noteCorrection } from "./history.mjs";
 
 /** @import { Step, Topic } from "../book.mjs" */
 
@@ -18,7 +17,6 @@ function aDeadlineMovesOnlyLaterAndInTime({ timeUs, event, election }) {
 /** @param {Step<"ElectionStartedEarly">} step */
 function electionStartedEarly(step) {
   step.election.status = "open";
-  noteCorrection(step, "started_early", step.event.by);
 }
 
 /** @param {Step<"OpeningTakenBack">} step */
@@ -31,19 +29,11 @@ function openingTakenBack(step) {
   election.closesUs = 0;
   election.draft = undefined;
   election.listing = new Listing();
-  noteCorrection(step, "back_to_draft", step.event.by);
 }
 
 /** @param {Step<"DeadlineMoved">} step */
-function deadlineMoved(step) {
-  const times = { before_us: Number(step.event.before_us), closes_us: Number(step.event.closes_us) };
-  step.election.closesUs = times.closes_us;
-  noteCorrection(step, "deadline_moved", step.event.by, times);
-}
-
-/** @param {Step<"NoticeShown">} step */
-function noticeShown(step) {
-  noteCorrection(step, "notice", step.event.by, { text: step.event.text });
+function deadlineMoved({ event, election }) {
+  election.closesUs = Number(event.closes_us);
 }
 
 /** @type {Topic} */
@@ -51,5 +41,4 @@ export const CORRECTIONS = {
   ElectionStartedEarly: { changes: [electionStartedEarly] },
   OpeningTakenBack: { changes: [openingTakenBack] },
   DeadlineMoved: { rules: [aDeadlineMovesOnlyLaterAndInTime], changes: [deadlineMoved] },
-  NoticeShown: { changes: [noticeShown] },
 };

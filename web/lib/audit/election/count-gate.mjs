@@ -2,7 +2,6 @@
 // When the count may start: after the wait that the definition asks for, and once any paper ballots are final.
 
 import { ensure } from "../book.mjs";
-import { noteCorrection } from "./history.mjs";
 
 /**
  * @import { Step, Topic } from "../book.mjs"
@@ -32,7 +31,6 @@ function theTimeOrAnOrganiserEndsTheWait({ timeUs, event, election }) {
 /** @param {Step<"CountAllowed">} step */
 function countAllowed(step) {
   step.election.count.isAllowed = true;
-  if (step.event.early) noteCorrection(step, "counted_early", step.event.by);
 }
 
 /** @param {{timeUs: bigint, election: Election}} step */

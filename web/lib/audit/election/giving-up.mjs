@@ -3,7 +3,6 @@
 
 import { ensure } from "../book.mjs";
 import { countWaits } from "./count-gate.mjs";
-import { noteCorrection } from "./history.mjs";
 
 /** @import { Step, Topic } from "../book.mjs" */
 
@@ -27,7 +26,6 @@ function onlyWhatCannotBeCountedIsGivenUp(step) {
 /** @param {Step<"ElectionGivenUp">} step */
 function electionGivenUp(step) {
   step.election.status = "cancelled";
-  noteCorrection(step, "given_up", step.event.by, { text: step.event.reason });
 }
 
 /** @type {Topic} */

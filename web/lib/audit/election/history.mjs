@@ -1,12 +1,13 @@
 // @ts-check
 // Notes what was done to an election after its opening, for the list of corrections in ../history.mjs.
 
+import { CORRECTIONS } from "../../../schemes/events.mjs";
 import { equal, hex, utf8 } from "../../format/bytes.mjs";
 import { keysIn } from "./voting-codes.mjs";
 
 /**
  * @import { Step, Topic } from "../book.mjs"
- * @import { Act, Correction } from "../history.mjs"
+ * @import { Act } from "../history.mjs"
  * @import { Election } from "../tables.mjs"
  * @typedef {{index: number, timeUs: bigint, election: Election, event: {actor?: Uint8Array}}} Acting
  */
@@ -16,13 +17,24 @@ const MARK = utf8("correction");
 const BY_STEP = { 1: "voters_added", 0: "voters_changed", [-1]: "voters_removed" };
 
 /**
- * Notes a correction that an entry states.
- * @param {Acting} step @param {string} kind @param {Uint8Array} by @param {Partial<Correction>} values
+ * How an event is listed among the corrections. All but `kind` are names of its fields.
+ * @typedef {{kind: string, by: string, text: string, details: string[], only_if: string}} Listing
  */
-export function noteCorrection({ index, timeUs, election }, kind, by, values = {}) {
-  const defaults = { text: "", before_us: 0, closes_us: 0, count: 0, on_list: false, last_us: 0 };
-  election.history.corrections.push({ index, kind, time_us: Number(timeUs), by: hex(by), ...defaults, ...values });
+
+/** @param {Acting & {kind: string, event: Record<string, any>}} step */
+function listCorrection({ index, timeUs, election, event, kind: eventKind }) {
+  const { kind, by, text, details, only_if: condition } = CORRECTIONS[eventKind];
+  if (condition && !event[condition]) return;
+  const detail = (/** @type {string} */ name) => (details.includes(name) ? Number(event[name]) : 0);
+  const values = { before_us: detail("before_us"), closes_us: detail("closes_us"), count: detail("casts") };
+  const made = { index, kind, time_us: Number(timeUs), by: hex(event[by]), text: event[text] ?? "" };
+  election.history.corrections.push({ ...made, ...values, on_list: false, last_us: 0 });
 }
+
+/** @type {Topic} */
+export const CORRECTION_LIST = Object.fromEntries(
+  Object.keys(CORRECTIONS).map((kind) => [kind, { changes: [listCorrection] }]),
+);
 
 /** @param {Acting} step @param {string} kind @param {Partial<Act>} values */
 export function noteAct({ index, timeUs, event, election }, kind, values) {

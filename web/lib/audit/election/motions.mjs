@@ -3,7 +3,6 @@
 
 import { equal, hex } from "../../format/bytes.mjs";
 import { ensure } from "../book.mjs";
-import { noteCorrection } from "./history.mjs";
 import { definitionIn } from "./opening.mjs";
 
 /**
@@ -67,8 +66,5 @@ function exclusionChanged({ event, election }) {
 export const MOTIONS = {
   ExclusionChanged: { rules: [anExclusionIsFromAVoteOfTheMeeting], changes: [exclusionChanged] },
   ElectionOpened: { rules: [theExcludedAreInTheDefinitionAndOffTheRoll, anAnnulledVoteHasNoSecondRound] },
-  VoteAnnulled: {
-    rules: [aVoteIsAnnulledOnceWhileItsMeetingRuns],
-    changes: [(step) => noteCorrection(step, "annulled", step.event.by, { text: step.event.reason })],
-  },
+  VoteAnnulled: { rules: [aVoteIsAnnulledOnceWhileItsMeetingRuns] },
 };

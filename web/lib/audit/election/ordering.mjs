@@ -15,7 +15,7 @@ import { keysIn } from "./voting-codes.mjs";
 /**
  * @import { Definition } from "../../../schemes/interface.mjs"
  * @import { Step, Topic } from "../book.mjs"
- * @import { Kind } from "../events.mjs"
+ * @import { Event, Kind } from "../events.mjs"
  * @import { Voter } from "../roll.mjs"
  */
 
@@ -33,7 +33,10 @@ const ENDINGS = [
 /** @param {Uint8Array} id @param {Voter} voter */
 const asAdded = (id, { weight, decimals, group, key }) => [id, weight, decimals, group, key];
 
-/** What the organiser signs for each kind of act. @satisfies {{[K in Kind]?: (step: Step<K>) => orders.Act}} */
+/**
+ * What the organiser signs. The type check fails if an event that can have an order is missing here.
+ * @satisfies {{[K in Kind as "order" extends keyof Event<K> ? K : never]: (step: Step<K>) => orders.Act}}
+ */
 const ACTS = {
   ElectionOpened: ({ event }) => orders.opening(event.eid),
   ElectionStartedEarly: () => orders.STARTING,

@@ -4,7 +4,6 @@
 import { canWithdraw } from "../../counting/withdrawal.mjs";
 import { ensure } from "../book.mjs";
 import { definitionOf } from "../tables.mjs";
-import { noteCorrection } from "./history.mjs";
 
 /**
  * @import { Step, Topic } from "../book.mjs"
@@ -34,7 +33,6 @@ function candidacyChanged(step) {
   const [earlier, casts] = [withdrawalOf(step), Number(event.casts)];
   if (earlier) election.withdrawals = election.withdrawals.filter((withdrawal) => withdrawal !== earlier);
   else election.withdrawals.push({ question: event.question, option: event.option, casts });
-  noteCorrection(step, earlier ? "reinstated" : "withdrawn", event.by, { text: event.name, count: casts });
 }
 
 /** The next definition may number its candidates otherwise. @param {Step<"OpeningTakenBack">} step */

@@ -3,7 +3,6 @@
 
 import { ensure, ensureSigned } from "../../../lib/audit/book.mjs";
 import { weakness } from "../../../lib/audit/chain.mjs";
-import { noteCorrection } from "../../../lib/audit/election/history.mjs";
 import { ensureNodeSigned, votingNodes } from "../../../lib/audit/election/nodes.mjs";
 import { definitionIn } from "../../../lib/audit/election/opening.mjs";
 import { equal, hex, u32, unhex, utf8 } from "../../../lib/format/bytes.mjs";
@@ -112,7 +111,6 @@ function trusteeKeyDropped({ event, election }) {
 /** @param {Step<"TrusteeKeyLost">} step */
 function trusteeKeyLost(step) {
   step.election.trustees.lost.add(hex(step.event.n));
-  noteCorrection(step, "key_lost", step.event.user, { text: step.event.name });
 }
 
 /** @param {Step<"ElectionOpened">} step */

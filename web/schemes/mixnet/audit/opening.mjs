@@ -4,7 +4,6 @@
 
 import { ensure } from "../../../lib/audit/book.mjs";
 import { areTrusteesOverdue } from "../../../lib/audit/election/giving-up.mjs";
-import { noteCorrection } from "../../../lib/audit/election/history.mjs";
 import { definitionIn } from "../../../lib/audit/election/opening.mjs";
 import { FINISHED } from "../../../lib/audit/life-cycle.mjs";
 import { hex, unhex } from "../../../lib/format/bytes.mjs";
@@ -123,9 +122,7 @@ async function electionOpened(step) {
 
 /** @param {Step<"MixKeyLost">} step */
 function keyLost(step) {
-  const { user, trustee, name } = step.event;
-  openingOf(step.election).lost.add(trustee);
-  noteCorrection(step, "key_lost", user, { text: name });
+  openingOf(step.election).lost.add(step.event.trustee);
 }
 
 /** @param {Step<"MixCancelled">} step */
