@@ -16,7 +16,7 @@ from pathlib import Path
 from ballot.http.plumbing.problems import REFUSALS
 from ballot.projections.committee import ACTS
 from ballot.replay.corrections import correction_words
-from ballot.voting import commands as c, tables as t
+from ballot.voting import commands as c
 from tests import test_declarations as declarations
 from tests.replay.test_second_verifier import both
 from tests.support.attacks import codes, corrections
@@ -40,8 +40,8 @@ refused(life.until("draft"), complaint(), "NotOpen")
 assert REFUSALS["EmptyComplaint"][0] == 422
 
 # The minutes list the rows of corrections, and "Who did what" the entries of these kinds.
-[row] = made.state.under(t.Correction, life.election)
-assert correction_words(row.kind, row.text, None, None) == "a complaint was recorded: The link came late"
+[row] = made.state.tables["corrections"].values()
+assert correction_words(row["kind"], row["text"], None, None) == "a complaint was recorded: The link came late"
 assert "ComplaintRecorded" in ACTS
 
 # Both audits, in an election with a code file.

@@ -15,13 +15,13 @@ from ...voting.events import CORRECTIONS
 from ...voting.life_cycle import UNCOUNTED
 from ..plumbing.parse import B64, doc
 
-CorrectionKind = Annotated[str, msgspec.Meta(extra_json_schema={"enum": list(CORRECTIONS)})]
+KindName = Annotated[str, msgspec.Meta(extra_json_schema={"enum": list(CORRECTIONS)})]
 
 
 class CorrectionView(msgspec.Struct, frozen=True):
     """A correction. Changes of one kind that one person made within an hour are shown as one."""
 
-    kind: CorrectionKind
+    kind: KindName
     at: Annotated[datetime | None, doc("The time of the first change.")]
     index: Annotated[int, doc("The entry of the first change.")]
     by: Annotated[B64, doc("The id of an organiser, an admin or a trustee.")]

@@ -40,7 +40,7 @@ _FOUND_BY_THE_AUDIT = {
         DatedBack""",
     Level.BALLOTS: """
         WrongClass UnknownElection WrongElection RollUnsorted TrusteeNotInvited TrusteeMisnumbered TrusteesDiffer
-        ThresholdDiffers WrongLedger PagesUnknown MalformedBallot """,
+        ThresholdDiffers WrongLedger PagesUnknown MalformedBallot""",
     Level.COUNT: "CannotRecount TallyDiffers AttestationMisstated TallyDisputed",
 }
 FINDINGS = {name: Level(level) for name, level in events.FINDINGS.items()} | {

@@ -11,7 +11,7 @@ from ..life_cycle import AFTER_CLOSE, CANCELLED, Status, When
 from ..state import Place, View, put
 from .book import Changes, Decided, Violation, change, decision, definition_of, election_of, happens, organised_by, rule
 from .corrections import Statement
-from .messages import Cause, Command, Correction, Hash, Id, OrderBytes, OrderedEvent
+from .messages import Cause, Command, CorrectionKind, Hash, Id, OrderBytes, OrderedEvent
 from .opening import ElectionOpened
 from .topic import Topic
 
@@ -34,7 +34,7 @@ class AnnulVote(Command, frozen=True):
 @TOPIC.event(
     Cause.ORGANISER,
     When({*AFTER_CLOSE, CANCELLED}, "AnnulledWrongly", "NotClosed"),
-    correction=Correction("annulled", "it was annulled, and its result does not stand: {text}", text="reason"),
+    correction=CorrectionKind("annulled", "it was annulled, and its result does not stand: {text}", text="reason"),
     since=4,
 )
 class VoteAnnulled(OrderedEvent, frozen=True, kw_only=True):

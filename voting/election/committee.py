@@ -28,7 +28,7 @@ from .book import (
     organised_by,
     rule,
 )
-from .messages import Cause, Command, Correction, Event, Id
+from .messages import Cause, Command, CorrectionKind, Event, Id
 from .topic import Topic
 
 TOPIC = Topic(
@@ -130,7 +130,7 @@ class HandOver(Command, frozen=True):
 @TOPIC.event(
     Cause.ADMIN,
     ANY_STATE,
-    correction=Correction("handed_over", "an admin handed it over to another organiser"),
+    correction=CorrectionKind("handed_over", "an admin handed it over to another organiser"),
     since=3,
 )
 class ElectionHandedOver(Event, frozen=True, kw_only=True):

@@ -18,7 +18,7 @@ from ..life_cycle import CORRECTABLE, DRAFT, OPEN, SCHEDULED, Status, When
 from ..state import Put, View, clear, put
 from .book import Changes, Decided, Violation, change, decision, election_of, happens, organised_by, rule
 from .drafts import ElectionAmended
-from .messages import Cause, Command, Correction, Event, Hash, Id, OrderBytes, OrderedEvent
+from .messages import Cause, Command, CorrectionKind, Event, Hash, Id, OrderBytes, OrderedEvent
 from .topic import Topic
 
 TOPIC = Topic(
@@ -35,10 +35,10 @@ Statement = Annotated[str, Meta(max_length=MOST_LETTERS, pattern=r"\A[^\x00-\x09
 Moment = Annotated[int, Meta(ge=0, le=MAX_INTEGER)]
 
 
-KEY_LOST = Correction("key_lost", "trustee {text} said that the key is lost", by="user", text="name")
+KEY_LOST = CorrectionKind("key_lost", "trustee {text} said that the key is lost", by="user", text="name")
 
 
-class Correcting(Event, frozen=True, kw_only=True):
+class AnyCorrection(Event, frozen=True, kw_only=True):
     """Stands for every event that is declared to be a correction."""
 
     election: bytes
@@ -49,7 +49,7 @@ class Correcting(Event, frozen=True, kw_only=True):
 
 
 @change
-def correction_listed(event: Correcting, entry: Entry) -> Changes:
+def correction_listed(event: AnyCorrection, entry: Entry) -> Changes:
     listed = event.correction
     if listed and (not listed.only_if or getattr(event, listed.only_if)):
         details = {name: getattr(event, name) for name in listed.details}
@@ -70,7 +70,7 @@ class StartEarly(Command, frozen=True):
 @TOPIC.event(
     Cause.ORGANISER,
     When({SCHEDULED}, "CorrectedTooLate", "NotScheduled", leads_to={OPEN}),
-    correction=Correction("started_early", "voting began before the planned time"),
+    correction=CorrectionKind("started_early", "voting began before the planned time"),
     since=3,
 )
 class ElectionStartedEarly(OrderedEvent, frozen=True, kw_only=True):
@@ -112,7 +112,7 @@ class TakeOpeningBack(Command, frozen=True):
 @TOPIC.event(
     Cause.ORGANISER,
     When({SCHEDULED}, "CorrectedTooLate", "NotScheduled", leads_to={DRAFT}),
-    correction=Correction("back_to_draft", "it went back to a draft before voting began"),
+    correction=CorrectionKind("back_to_draft", "it went back to a draft before voting began"),
     since=3,
 )
 class OpeningTakenBack(OrderedEvent, frozen=True, kw_only=True):
@@ -159,7 +159,7 @@ class MoveDeadline(Command, frozen=True):
 @TOPIC.event(
     Cause.ORGANISER,
     CORRECTABLE,
-    correction=Correction(
+    correction=CorrectionKind(
         "deadline_moved", "the deadline was moved from {before} to {closes}", details=("before_us", "closes_us")
     ),
     since=3,
@@ -227,7 +227,7 @@ class ShowNotice(Command, frozen=True):
 @TOPIC.event(
     Cause.ORGANISER,
     CORRECTABLE,
-    correction=Correction("notice", "a notice was shown on the ballot: {text}", text="text"),
+    correction=CorrectionKind("notice", "a notice was shown on the ballot: {text}", text="text"),
     since=3,
 )
 class NoticeShown(OrderedEvent, frozen=True, kw_only=True):

@@ -17,7 +17,7 @@ from ..definitions.moment import to_time
 from ..life_cycle import UNCOUNTED, When, before_close_or
 from ..state import View, put
 from .book import Changes, Decided, Violation, change, decision, election_of, happens, organised_by, rule
-from .messages import Cause, Command, Correction, Hash, Id, OrderBytes, OrderedEvent
+from .messages import Cause, Command, CorrectionKind, Hash, Id, OrderBytes, OrderedEvent
 from .topic import Topic
 
 TOPIC = Topic(
@@ -63,7 +63,7 @@ class AllowCount(Command, frozen=True):
 @TOPIC.event(
     Cause.ORGANISER,
     When(UNCOUNTED, "CountAllowedWrongly", before_close_or("NotClosed", "NotWaiting")),
-    correction=Correction("counted_early", "the count was started before its planned time", only_if="early"),
+    correction=CorrectionKind("counted_early", "the count was started before its planned time", only_if="early"),
     since=4,
 )
 class CountAllowed(OrderedEvent, frozen=True, kw_only=True):

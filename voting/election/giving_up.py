@@ -27,7 +27,7 @@ from .book import (
 )
 from .corrections import Statement
 from .count_gate import count_waits_for
-from .messages import Cause, Command, Correction, Hash, Id, Node, OrderBytes, OrderedEvent, Rsa3072
+from .messages import Cause, Command, CorrectionKind, Hash, Id, Node, OrderBytes, OrderedEvent, Rsa3072
 from .topic import Topic
 
 TOPIC = Topic(
@@ -51,7 +51,7 @@ class GiveUp(Command, frozen=True):
 @TOPIC.event(
     Cause.ORGANISER,
     When(UNCOUNTED, "GivenUpWrongly", before_close_or("NotClosed", "TooLate"), leads_to={CANCELLED}),
-    correction=Correction("given_up", "it was given up without a count: {text}", text="reason"),
+    correction=CorrectionKind("given_up", "it was given up without a count: {text}", text="reason"),
     since=3,
 )
 class ElectionGivenUp(OrderedEvent, frozen=True, kw_only=True):

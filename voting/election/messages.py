@@ -94,7 +94,7 @@ class Cause(StrEnum):
     NODE = "node"
 
 
-class Correction(NamedTuple):
+class CorrectionKind(NamedTuple):
     """How an event is listed among its election's corrections. All but the first two are names of its fields."""
 
     kind: str
@@ -115,7 +115,7 @@ class Event(msgspec.Struct, frozen=True, kw_only=True):
     # `Topic.event` sets these.
     cause: ClassVar[Cause]
     when: ClassVar[When | None]
-    correction: ClassVar[Correction | None]
+    correction: ClassVar[CorrectionKind | None]
     since: ClassVar[int]
 
     command: Annotated[bytes, Meta(max_length=64)] | UnsetType = UNSET

@@ -33,7 +33,7 @@ Topic(
 )
 
 
-class Ordered(OrderedEvent, frozen=True, kw_only=True):
+class AnyOrderedEvent(OrderedEvent, frozen=True, kw_only=True):
     """Stands for every event that can have an order."""
 
     election: bytes
@@ -50,7 +50,7 @@ ABANDONED_US = 366 * 86_400_000_000
 
 
 @rule()
-def an_act_has_its_order(view: View, event: Ordered, now_us: int) -> None:
+def an_act_has_its_order(view: View, event: AnyOrderedEvent, now_us: int) -> None:
     document = event.definition if isinstance(event, ElectionOpened) else election_of(view, event.election).definition
     definition = definition_of(document) if document else None
     if event.order is UNSET:
@@ -71,7 +71,7 @@ def codes_in_a_meeting_have_the_order_that_they_name(view: View, event: CodesGiv
     _require_order(view, event, event.meeting_order, event.meeting_key, now_us)
 
 
-def _require_order(view: View, event: Ordered | CodesGiven, signed: bytes, key: bytes, now_us: int) -> None:
+def _require_order(view: View, event: AnyOrderedEvent | CodesGiven, signed: bytes, key: bytes, now_us: int) -> None:
     order = orders.read_order(signed)
     if not order.is_signed(key, event.election, event.act(view)):
         detail = "the organiser's key did not sign this act in this election" if key else "no key can sign an order yet"
@@ -85,7 +85,7 @@ def _require_order(view: View, event: Ordered | CodesGiven, signed: bytes, key: 
         raise Violation("OrderExpired", detail, refusal="OrderExpired")
 
 
-def _needs_order(view: View, event: Ordered, definition: Definition, now_us: int) -> bool:
+def _needs_order(view: View, event: AnyOrderedEvent, definition: Definition, now_us: int) -> bool:
     if definition.way is UNSET:
         return _codes_in(event) > 0
     election = election_of(view, event.election)
@@ -110,14 +110,14 @@ def _why_needed(definition: Definition) -> str:
     return "this needs an order, which is signed with the election's code file"
 
 
-def _codes_in(event: Ordered) -> int:
+def _codes_in(event: AnyOrderedEvent) -> int:
     if isinstance(event, VotersAdded):
         return sum(map(bool, event.keys or ()))
     return len(event.keys) if isinstance(event, CodesGiven) else 0
 
 
 @change
-def ordered(event: Ordered, entry: Entry) -> Changes:
+def ordered(event: AnyOrderedEvent, entry: Entry) -> Changes:
     if order := event.order or (isinstance(event, CodesGiven) and event.meeting_order):
         number, digest = orders.as_newest(order)
         replaced = event.replaced if isinstance(event, CodesGiven) else 0

@@ -9,7 +9,7 @@ from typing import TypeVar
 
 from ..life_cycle import When
 from .book import add_to_book
-from .messages import KINDS, Cause, Correction, Event, OrderedEvent
+from .messages import KINDS, Cause, CorrectionKind, Event, OrderedEvent
 
 E = TypeVar("E", bound=type[Event])
 
@@ -31,7 +31,7 @@ class Topic:
         cause: Cause,
         when: When | None,
         *,
-        correction: Correction | None,
+        correction: CorrectionKind | None,
         since: int,
         kinds: Set[str] = frozenset(),
     ) -> Callable[[E], E]:

@@ -26,7 +26,7 @@ from .book import (
     rule,
 )
 from .corrections import OpeningTakenBack, Statement
-from .messages import Cause, Command, Correction, Count, Hash, Id, OrderBytes, OrderedEvent
+from .messages import Cause, Command, CorrectionKind, Count, Hash, Id, OrderBytes, OrderedEvent
 from .topic import Topic
 
 TOPIC = Topic(
@@ -58,7 +58,7 @@ class WithdrawCandidate(Command, frozen=True):
 @TOPIC.event(
     Cause.ORGANISER,
     CORRECTABLE,
-    correction=Correction(
+    correction=CorrectionKind(
         "withdrawn", "a candidate withdrew: {text} (online votes until then: {count})", text="name", details=_DETAILS
     ),
     since=4,
@@ -81,7 +81,7 @@ class CandidateWithdrawn(OrderedEvent, frozen=True, kw_only=True):
 @TOPIC.event(
     Cause.ORGANISER,
     CORRECTABLE,
-    correction=Correction(
+    correction=CorrectionKind(
         "reinstated",
         "a withdrawal was taken back: {text} (online votes in the meantime: {count})",
         text="name",
