@@ -37,6 +37,7 @@ from .plumbing.problems import Refused
 from .plumbing.proofs import Proofs
 from .signin.access import Access
 from .signin.allowance import Allowance
+from .signin.api_keys import attributed
 from .signin.codes import Codes
 from .signin.passwords import Passwords
 from .signin.tokens import AccessTokens, Devices, RefreshTokens
@@ -138,7 +139,7 @@ class Services:
 
         A receipt is made from the log alone, so it does not wait for the tables.
         """
-        answer = await self.deps.ledger.submit(encode_command(command), receipt=receipt, tables=not receipt)
+        answer = await self.deps.ledger.submit(encode_command(attributed(command)), receipt=receipt, tables=not receipt)
         await take_turn()  # The answers to a whole batch come at once.
         if not receipt:
             self.position.note(answer.index)

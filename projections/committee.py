@@ -44,12 +44,16 @@ order by drafted_at desc"""
 
 @dataclass(slots=True)
 class Act:
-    """`count` entries of one kind by one user, with no other act between them. The first is entry `index`."""
+    """`count` entries of one kind by one user, with no other act between them. The first is entry `index`.
+
+    `api_key`: the id of the key with which a script did it, if any.
+    """
 
     index: int
     time_us: int
     kind: str
     user: bytes
+    api_key: bytes = b""
     count: int = 1
 
 
@@ -61,13 +65,15 @@ class _Doers(msgspec.Struct):
     actor: bytes | None = None
     by: bytes | None = None
     organiser: bytes | None = None
+    key: bytes = b""  # Of `ApiKeyUsed`, like the next.
+    entries: int = 0
 
 
 async def acts(connection: Connection, election: bytes, drafted_at: int) -> list[Act]:
     """What people did to an election, oldest first."""
     found: list[Act] = []
-    organiser = b""
-    for header, public in await select(connection, _ACTS, (drafted_at, ACTS, election)):
+    organiser, key, key_until = b"", b"", 0
+    for header, public in await select(connection, _ACTS, (drafted_at - 1, [*ACTS, "ApiKeyUsed"], election)):
         try:
             said = msgspec.msgpack.decode(public, type=_Doers)
         except msgspec.MsgspecError:
@@ -75,13 +81,17 @@ async def acts(connection: Connection, election: bytes, drafted_at: int) -> list
         if said.election != election or said.by == b"":  # The clock did it.
             continue
         entry, organiser = parse(header, public), said.organiser or organiser
+        if entry.kind == "ApiKeyUsed":
+            key, key_until = said.key, entry.index + said.entries
+            continue
+        api_key = key if entry.index <= key_until else b""
         user = said.actor or said.by or organiser
         if entry.kind == "CommitteeChanged" and said.command is None:  # It is part of the hand-over that follows.
             continue
-        if found and (found[-1].kind, found[-1].user) == (entry.kind, user):
+        if found and (found[-1].kind, found[-1].user, found[-1].api_key) == (entry.kind, user, api_key):
             found[-1].count += 1
         else:
-            found.append(Act(entry.index, entry.time_us, entry.kind, user))
+            found.append(Act(entry.index, entry.time_us, entry.kind, user, api_key))
     return found
 
 

@@ -101,6 +101,19 @@ class Role(TableRow, frozen=True):
     withdrawn_at: int | None = None
 
 
+@table("api_keys")
+class ApiKey(TableRow, frozen=True):
+    key: bytes
+    user_id: bytes = b""
+    name: str = ""
+    access: str = ""  # Its scope: "read" or "manage".
+    expires_us: int = 0
+    digest: bytes = b""  # The SHA-256 of its secret.
+    created_at: int = 0
+    created_us: int = 0
+    revoked_at: int = 0
+
+
 @table("waiting_erasures", Scope.NODES)
 class WaitingErasure(TableRow, frozen=True):
     """Somebody who is erased as soon as no election keeps its records any more."""

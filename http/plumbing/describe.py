@@ -64,7 +64,7 @@ class Operation:
     the answer never changes. `links`: operations that can follow with the new election's id. `partly_open`: the
     method itself decides what it shows to strangers when the log is kept for members.
     `long_body`: the body may be as long as a roll. `by_code`: a login by a voting code or a personal link is
-    enough for a `user`.
+    enough for a `user`. `by_api_key`: whether an API key may do this, if that differs from what `who` implies.
     """
 
     id: str
@@ -90,8 +90,13 @@ class Operation:
     gzip: bool = False
     partly_open: bool = False
     by_code: bool = False
+    by_api_key: bool | None = None
     links: str = ""
     example: Any = None
+
+    @property
+    def takes_api_key(self) -> bool:
+        return self.who in ("reader", "guest", "organiser") if self.by_api_key is None else self.by_api_key
 
     @cached_property
     def all_refusals(self) -> list[str]:
@@ -119,7 +124,7 @@ class Operation:
         if self.body is not None:
             yield from ("MalformedBody", "BodyTooLarge", "WrongContentType", "RequestTimeout")
         if self.who not in ("anyone", "nobody"):
-            yield from ("NotAuthenticated", "InvalidToken")
+            yield from ("NotAuthenticated", "InvalidToken", "ApiKeyEnded", "OutOfScope")
         if self.who in ("reader", "guest"):
             yield "MembersOnly"
         if self.who == "nobody":

@@ -48,6 +48,8 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "NotPrepared": (409, "This opening is not prepared"),
     "CodesMissing": (409, "Not every voter has a voting code"),
     "NoNames": (422, "This election keeps no names and addresses on a server"),
+    "OutOfScope": (403, "This API key may not do this"),
+    "BadApiKey": (422, "An API key cannot have this name or expiry"),
     "BadBranding": (422, "The name, colour or logo cannot be used"),
     "BadVoter": (422, "The voter cannot be on the roll like this"),
     "AddressNotVerified": (403, "The provider has not verified the address"),

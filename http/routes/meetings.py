@@ -71,7 +71,7 @@ class Meetings(Routes):
         election = await call_meeting(self._services, req, user, body)
         return await meeting_view(self._services, req, election, user)
 
-    @route("GET /api/meetings", "user", etag=True, by_code=True)
+    @route("GET /api/meetings", "user", etag=True, by_api_key=True, by_code=True)
     async def meetings(self, req: Request, user: bytes, role: Literal["organiser"] | UnsetType = UNSET) -> MeetingList:
         """The meetings in which the user has a part, newest first.
 

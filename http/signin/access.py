@@ -7,10 +7,12 @@ from typing import TYPE_CHECKING
 from falcon.asgi import Request
 
 from ...ledger.format.frame import read_u64
-from ...projections import code_keys, people, personal_links, queries
+from ...projections import api_keys, code_keys, people, personal_links, queries
+from ...projections.api_keys import ApiKeyRow
 from ...projections.committee import COMMITTEE
 from ..plumbing.describe import MEETING, Operation
 from ..plumbing.problems import Refused
+from .api_keys import PREFIX, current_key, read_key, require_allowed
 from .tokens import Bearer
 
 if TYPE_CHECKING:
@@ -27,9 +29,10 @@ class Access:
         self._services, self._ask, self._peek = services, services.ask, services.peek
         self._members_only = services.settings.members_only
 
-    def identify(self, req: Request, operation: Operation) -> bytes:
-        """The user whose access token the request has. Empty if none is sent or needed. Raises Refused."""
-        who, req.context.bearer, req.context.roles = operation.who, None, []
+    async def identify(self, req: Request, operation: Operation) -> bytes:
+        """The user whose access token or API key the request has. Empty if none is sent or needed. Raises Refused."""
+        who, req.context.bearer, req.context.roles, req.context.api_key = operation.who, None, [], ""
+        current_key.set(None)
         for name in LINKABLE if who == "nobody" else ():
             if req.get_header(name) is not None:
                 raise Refused("LinkableRequest", f"send this without the header {name}")
@@ -37,19 +40,32 @@ class Access:
             return b""
         if who in ("reader", "guest") and req.get_header("Authorization") is None:
             return b""
-        return self._read_token(req).user
+        return (await self._read_token(req)).user
 
-    def _read_token(self, req: Request) -> Bearer:
+    async def _read_token(self, req: Request) -> Bearer:
         scheme, _, token = (req.get_header("Authorization") or "").partition(" ")
         if scheme.lower() != "bearer" or not token:
             raise Refused("NotAuthenticated", "send an access token: Authorization: Bearer ...")
-        bearer = self._services.tokens.read(token.strip())
+        if (token := token.strip()).startswith(PREFIX):
+            req.context.api_key = token
+            bearer = Bearer((await self._valid_key(req)).user_id)
+        else:
+            bearer = self._services.tokens.read(token)
         req.context.bearer, req.context.user = bearer, bearer.user
         return bearer
+
+    async def _valid_key(self, req: Request) -> ApiKeyRow:
+        key, digest = read_key(req.context.api_key)
+        if (row := await self._peek(api_keys.by_id, key)) is None:
+            await self._services.position.ask_majority()  # It may have been created a moment ago, at another node.
+            row = await self._peek(api_keys.by_id, key)
+        return require_allowed(row, digest, req.context.operation)
 
     async def admit(self, req: Request, election: bytes | None = None) -> None:
         """Refuses whoever may not, or no longer, do this. A stream asks again and again."""
         operation: Operation = req.context.operation
+        if req.context.api_key:
+            current_key.set(await self._valid_key(req))
         if req.context.bearer is not None and not req.context.bearer.has_account:
             await self._check_voter(req, operation, req.context.bearer, election)
         elif req.context.bearer is not None:
@@ -95,7 +111,9 @@ class Access:
         if person.erased:
             raise erased()
         roles = req.context.roles = [] if bearer.voting else person.roles
-        if roles and await self._services.refresh_tokens.was_ended(bearer.login):
+        if req.context.api_key:
+            roles = req.context.roles = [role for role in roles if role in ("organiser", COMMITTEE)]
+        if roles and bearer.login and await self._services.refresh_tokens.was_ended(bearer.login):
             raise Refused("InvalidToken", "this login was ended")
         if operation.who == "organiser" and election and await self._is_seated(req, operation, election):
             return

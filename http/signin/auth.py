@@ -222,7 +222,7 @@ class Auth(AccountRoutes):
         old, new = body.old_password, body.new_password
         return await self._begin_login(await self._accounts.change_password(req, user, old, new, language_of(req)))
 
-    @route("GET /api/auth/me", "user")
+    @route("GET /api/auth/me", "user", by_api_key=True)
     async def me(self, req: Request, user: bytes) -> User:
         """Who the access token stands for."""
         return await self._accounts.user(user, voting=req.context.bearer.voting)

@@ -4,7 +4,7 @@ from datetime import datetime
 
 import msgspec
 
-from ...projections import committee, queries
+from ...projections import api_keys, committee, queries
 from ...voting.definitions.draft import decode_draft
 from ...voting.definitions.moment import to_time
 from ...voting.events import PrivateAddress
@@ -32,13 +32,14 @@ class CommitteeView(msgspec.Struct, frozen=True):
 
 
 class ActView(msgspec.Struct, frozen=True):
-    """`count` entries of one `kind` in a row, from entry `index` on."""
+    """`count` entries of one `kind` in a row, from entry `index` on. `api_key` names the key that a script used."""
 
     index: int
     at: datetime | None
     kind: str
     count: int
     by: PersonView
+    api_key: str | None
 
 
 class ActList(msgspec.Struct, frozen=True):
@@ -67,7 +68,14 @@ async def act_list(services: Services, user: bytes, election: bytes) -> ActList:
     row = await services.ask(own_election, election, user)
     found = await services.ask(committee.acts, election, row.drafted_at)
     people = {one: await _person(services, one) for one in {act.user for act in found}}
-    return ActList([ActView(one.index, to_time(one.time_us), one.kind, one.count, people[one.user]) for one in found])
+    keys = [await services.ask(api_keys.by_id, key) for key in {act.api_key for act in found} if key]
+    names = {row.key: row.name for row in keys if row}
+    return ActList(
+        [
+            ActView(act.index, to_time(act.time_us), act.kind, act.count, people[act.user], names.get(act.api_key))
+            for act in found
+        ]
+    )
 
 
 async def unfinished_list(services: Services) -> UnfinishedList:

@@ -29,7 +29,7 @@ class NamedVotes(Routes):
         resp.status = 201 if is_new else 200
         return cast
 
-    @route(f"GET {ELECTION}/named-votes", "user", "NotOnRoll WrongElection NotPublished", by_code=True)
+    @route(f"GET {ELECTION}/named-votes", "user", "NotOnRoll WrongElection NotPublished", by_code=True, by_api_key=True)
     async def named_votes(self, user: bytes, election: bytes) -> NamedVoteList:
         """Who voted how in a named vote that is counted.
 

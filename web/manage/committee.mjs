@@ -2,7 +2,7 @@
 
 import { api } from "../ui/api.mjs";
 import { asWritten, button, choice, field, notice, table } from "../ui/components.mjs";
-import { moment, t } from "../ui/i18n.mjs";
+import { moment, parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { fromField, toField } from "./clock.mjs";
 
@@ -128,7 +128,9 @@ export class Screen {
 
   #history() {
     const columns = ["when", "who", "what"].map((name) => ({ label: t(`acts.${name}`) }));
-    const rows = this.#acts.map(({ at, by, kind }) => [moment(at), named(by), t(`act.${kind}`)]);
+    const who = ({ by, api_key: key }) =>
+      key ? parts("acts.by.key", { person: named(by), name: asWritten(key) }) : named(by);
+    const rows = this.#acts.map((act) => [moment(act.at), who(act), t(`act.${act.kind}`)]);
     return table({ caption: t("acts"), columns, rows: rows.reverse() });
   }
 }

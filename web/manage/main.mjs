@@ -18,6 +18,7 @@ import { WelcomeLink } from "./welcome.mjs";
 
 const SCREENS = {
   home: () => import("./home.mjs"),
+  keys: () => import("./api-keys.mjs"),
   start: () => import("./simple/form.mjs"),
   review: () => import("./simple/review.mjs"),
   sent: () => import("./simple/sent.mjs"),
@@ -181,7 +182,7 @@ async function load({ id, screen }, isOvertaken) {
 /** An address that names no screen, or one that is over, leads to what the election needs next. */
 function found(id, screen) {
   if (desk.election.meeting) return foundInMeeting(id, screen);
-  const isKnown = screen !== "home" && Object.keys(SCREENS).includes(screen);
+  const isKnown = !["home", "keys"].includes(screen) && Object.keys(SCREENS).includes(screen);
   if (isKnown && (SIMPLE[screen]?.(desk.election) ?? true) && !isOver(desk.election, screen)) return screen;
   const next = id === NEW ? "about" : screen === "result" ? "results" : nextStep(desk.election, moment).screen;
   replaceHash(address(id, next));

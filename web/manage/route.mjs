@@ -1,7 +1,8 @@
-// What stands behind the `#`: #first=TOKEN, #welcome=SECRET, #new, #meeting, #meeting/start, #ID/SCREEN.
+// What stands behind the `#`: #first=TOKEN, #welcome=SECRET, #keys, #new, #meeting, #meeting/start, #ID/SCREEN.
 
 export const NEW = "new";
 export const NEW_MEETING = "meeting";
+export const API_KEYS = "#keys";
 /** A new meeting that takes over what was typed for a simple vote. */
 export const MEETING_FROM_START = `#${NEW_MEETING}/start`;
 
@@ -9,7 +10,7 @@ export const MEETING_FROM_START = `#${NEW_MEETING}/start`;
 export function readRoute(hash) {
   const [, first] = /^#first=([\w-]+)$/.exec(hash) ?? [];
   const [, id = "", screen] = /^#(new|[\w-]{22})(?:\/(\w+))?$/.exec(hash) ?? [];
-  const general = [`#${NEW_MEETING}`, MEETING_FROM_START].includes(hash) ? NEW_MEETING : "home";
+  const general = [`#${NEW_MEETING}`, MEETING_FROM_START].includes(hash) ? NEW_MEETING : hash === API_KEYS ? "keys" : "home";
   return { first: first ?? "", id, screen: id ? (screen ?? "about") : general };
 }
 

@@ -63,6 +63,8 @@ export class AuditState {
   members = null;
   genesis = NO_BYTES;
   recoveredUs = 0n;
+  /** @type {Map<string, import("./election/api-keys.mjs").ApiKey>} */
+  apiKeys = new Map();
   /** Whether no node has offered a key of its own yet, as in the logs of earlier versions. */
   isBeforeOffers = true;
   /** @type {{index: number, hash: string, proven: number}[]} */

@@ -7,6 +7,7 @@ import { loadAudit } from "../scheme/audit.mjs";
 import { schemeOf } from "../scheme/name.mjs";
 import { ensure, holds } from "./book.mjs";
 import { ACCOUNTS } from "./election/accounts.mjs";
+import { API_KEYS } from "./election/api-keys.mjs";
 import { ATTESTATION } from "./election/attestation.mjs";
 import { CLOSING } from "./election/closing.mjs";
 import { COMMITTEE, theActorIsAnOrganiser } from "./election/committee.mjs";
@@ -48,6 +49,7 @@ export const BEFORE_SCHEME = [
   // The cluster and its people
   NODES,
   ACCOUNTS,
+  API_KEYS,
   COMMITTEE,
   RETENTION,
   // The course of an election
