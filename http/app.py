@@ -24,6 +24,7 @@ from .plumbing.middleware import Caching
 from .plumbing.parse import GONE, B64Converter, encode, read_json, read_query
 from .routes import (
     agenda,
+    api_keys,
     attachments,
     attendance,
     branding,
@@ -66,7 +67,7 @@ Receive = Callable[[], Awaitable[dict[str, Any]]]
 Send = Callable[[dict[str, Any]], Awaitable[None]]
 
 ROUTES: tuple[type[Routes], ...] = (
-    *(auth.Auth, organisation.Organisation, users.Sessions, roles.Roles, users.Erasure),
+    *(auth.Auth, organisation.Organisation, users.Sessions, roles.Roles, users.Erasure, api_keys.ApiKeys),
     *(committee.Committees, voting_code.VotingCodeAuth, personal_link.PersonalLinkAuth, codes.VotingCodes),
     *(elections.Elections, attachments.Attachments, opening.OpeningAndClosing),
     *(roll.Roll, voters.Voters, mail.Mailing, letters.Letters, trustees.Trustees),
@@ -133,7 +134,7 @@ def _responder(
             services.position.require_member()
         operation.check(req)
         query = read_query(req, operation.query)
-        user = services.access.identify(req, operation)
+        user = await services.access.identify(req, operation)
         given = {"req": req, "resp": resp, **msgspec.structs.asdict(query), **fields}
         if "body" in operation.takes:
             shape = cast(type[msgspec.Struct], operation.body)

@@ -53,7 +53,7 @@ class ApiKeys(Routes):
     @route(
         "POST /api/api-keys",
         "organiser",
-        "BadApiKey BadDefinition RoleMissing MalformedCommand UpgradeNeeded",
+        "BadApiKey BadDefinition RoleMissing MalformedCommand",
         status=201,
         by_api_key=False,
         example={"name": "Nightly list", "scope": "manage", "expires_at": "2099-01-01T00:00:00Z"},
@@ -71,7 +71,7 @@ class ApiKeys(Routes):
         await self._record(CreateApiKey(key, user, name, body.scope, from_time(body.expires_at), digest))
         return NewApiKey(B64(key), text)
 
-    @route("DELETE /api/api-keys/{key:b64(16)}", "organiser", "UnknownApiKey UpgradeNeeded", by_api_key=False)
+    @route("DELETE /api/api-keys/{key:b64(16)}", "organiser", "UnknownApiKey", by_api_key=False)
     async def revoke_api_key(self, user: bytes, key: bytes) -> None:
         """Revoke one of your API keys."""
         await self._record(RevokeApiKey(key, user))

@@ -1,6 +1,6 @@
 """API keys, with which an organiser's scripts act in her name. The log has only the hash of each secret."""
 
-from typing import Literal
+from typing import Any, Literal
 
 from msgspec.structs import asdict
 
@@ -23,7 +23,7 @@ TOPIC = Topic(
 ApiKeyScope = Literal["read", "manage"]
 
 
-def _key_rows(message: "CreateApiKey | ApiKeyCreated | RevokeApiKey | ApiKeyRevoked | WithApiKey | ApiKeyUsed") -> list[Place]:
+def _key_rows(message: Any) -> list[Place]:
     return [t.ApiKey.place(message.key), t.Role.place(message.user, "organiser")]
 
 

@@ -10,7 +10,11 @@ export const MEETING_FROM_START = `#${NEW_MEETING}/start`;
 export function readRoute(hash) {
   const [, first] = /^#first=([\w-]+)$/.exec(hash) ?? [];
   const [, id = "", screen] = /^#(new|[\w-]{22})(?:\/(\w+))?$/.exec(hash) ?? [];
-  const general = [`#${NEW_MEETING}`, MEETING_FROM_START].includes(hash) ? NEW_MEETING : hash === API_KEYS ? "keys" : "home";
+  const general = [`#${NEW_MEETING}`, MEETING_FROM_START].includes(hash)
+    ? NEW_MEETING
+    : hash === API_KEYS
+      ? "keys"
+      : "home";
   return { first: first ?? "", id, screen: id ? (screen ?? "about") : general };
 }
 
