@@ -5,9 +5,11 @@ not read their answer.
 """
 
 import asyncio
+import re
 import resource
 from http import HTTPStatus
 from typing import Any
+from urllib.parse import unquote_to_bytes
 
 import msgspec
 from gunicorn.asgi.parser import InvalidHeader
@@ -28,6 +30,7 @@ LINGER_S = 10.0
 OPEN_FILES = 16_384
 """Docker and systemd begin with 1,024, which is less than a worker's connections need."""
 
+_PAGE = re.compile(rb"/(?!/|api)", re.IGNORECASE)
 _REFUSALS = {
     400: "MalformedRequest",
     408: "RequestTimeout",
@@ -36,6 +39,13 @@ _REFUSALS = {
     501: "UnknownTransferCoding",
     503: "TooManyConnections",
 }
+
+
+def _may_be_escaped_api_path(path: bytes) -> bool:
+    """No address of the API needs an escape, and a gateway could read one differently. A page's address may have
+    escapes, because mail filters rewrite links.
+    """
+    return b"%" in path and not _PAGE.match(unquote_to_bytes(path))
 
 
 class Protocol(ASGIProtocol):  # type: ignore[misc]
@@ -73,8 +83,7 @@ class Protocol(ASGIProtocol):  # type: ignore[misc]
         parser = self._callback_parser
         if parser.http_version >= (1, 1) and not any(name.lower() == b"host" for name, _ in parser.headers):
             raise InvalidHeader("no Host (RFC 9112, section 3.2)")
-        if b"%" in parser.path.partition(b"?")[0]:
-            # None of our addresses needs it, and a gateway could understand it differently.
+        if _may_be_escaped_api_path(parser.path.partition(b"?")[0]):
             raise InvalidHeader("an escaped address")
         skip_body: bool = super()._on_headers_complete()
         return skip_body

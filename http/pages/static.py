@@ -14,7 +14,7 @@ from pathlib import Path
 from stat import S_ISREG
 from time import monotonic
 from typing import Any
-from urllib.parse import urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 import brotli
 from falcon import HTTPMethodNotAllowed
@@ -135,7 +135,8 @@ class Pages:
     async def _serve(self, req: Request, resp: Response) -> None:
         """Raises Refused(NotFound)."""
         if not _PATH.fullmatch(req.path):
-            raise Refused("NotFound", "there is no such page")
+            resp.status, resp.location = 303, _link_as_sent(req.path)
+            return
         if req.path == f"/{NAME}":
             _answer(req, resp, await self._own_manifest())
             return
@@ -165,6 +166,16 @@ class Pages:
         if page is None or page.state != state:
             page = self._read[file] = await asyncio.to_thread(_load, file, state, media)
         return page
+
+
+def _link_as_sent(path: str) -> str:
+    """Restores a link whose `#` a mail filter has escaped, or to which it has added a space. The fragment may have a
+    secret, so no log or error message may quote the path. Raises Refused(NotFound).
+    """
+    page, mark, fragment = unquote(path).partition("#")  # Some filters escape twice.
+    if not _PATH.fullmatch(page.rstrip()):
+        raise Refused("NotFound", "there is no such page")
+    return page.rstrip() + mark + quote(fragment.strip(), safe="/=")
 
 
 def _state(file: Path) -> tuple[int, int] | None:

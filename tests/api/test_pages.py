@@ -94,10 +94,30 @@ def test_the_app_has_pages_beside_the_api_and_says_where_all_nodes_are() -> None
     assert "connect-src 'self' https://cast.example https://one.example https://two.example;" in policy
 
 
-@pytest.mark.parametrize("path", ["/nothing", "/vote/nothing/", "/vote/%20"])
+@pytest.mark.parametrize("path", ["/nothing", "/vote/nothing/", "/vote/a%20b"])
 def test_a_browser_that_asks_for_an_unknown_page_gets_a_page_and_a_program_gets_json(path: str) -> None:
     browser = {"Accept": "text/html,application/xhtml+xml,*/*;q=0.8"}
     (page,), (problem,) = get(FOLDER, path, headers=browser), get(FOLDER, path)
     assert (page.status_code, page.content) == (404, (FOLDER / "not-found" / "index.html").read_bytes())
     assert page.headers["content-type"].startswith("text/html") and "content-security-policy" in page.headers
     assert problem.json["refusal"] == get(FOLDER, "/api/nothing", headers=browser)[0].json["refusal"] == "NotFound"
+
+
+@pytest.mark.parametrize(
+    ("rewritten", "restored"),
+    [
+        ("/vote/%23ID/link=SECRET", "/vote/#ID/link=SECRET"),
+        ("/vote/%23ID%2Flink%3DSECRET%20", "/vote/#ID/link=SECRET"),
+        ("/vote/%2523ID%252Flink%253DSECRET", "/vote/#ID/link=SECRET"),
+        ("/vote/%20", "/vote/"),
+        ("/vote/%23a%0D%0ASet-Cookie:%20b", "/vote/#a%0D%0ASet-Cookie%3A%20b"),
+    ],
+)
+def test_a_link_that_a_mail_filter_has_rewritten_leads_to_its_page(folder: Path, rewritten: str, restored: str) -> None:
+    (answer,) = get(folder, rewritten)
+    assert (answer.status_code, answer.headers["location"]) == (303, restored)
+
+
+def test_no_rewritten_link_leads_to_another_site(folder: Path) -> None:
+    answers = get(folder, "/%2Fother.example/%23a", "/%5Cother.example/%23a", "/%252Fother.example%23a")
+    assert [answer.status_code for answer in answers] == [404] * 3

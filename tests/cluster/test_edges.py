@@ -102,6 +102,8 @@ def node(town: Town) -> Node:
         b"GET /api/_diag/health\r\n\r\n",
         b"GET /api/_diag/%6Detrics HTTP/1.1\r\n" + CLOSE + b"\r\n",
         b"GET /api/%61uth/jwks HTTP/1.1\r\n" + CLOSE + b"\r\n",
+        b"GET /%61pi/_diag/metrics HTTP/1.1\r\n" + CLOSE + b"\r\n",
+        b"GET /%2Fapi/_diag/metrics HTTP/1.1\r\n" + CLOSE + b"\r\n",
         b"GET /api/_diag%2Fmetrics HTTP/1.1\r\n" + CLOSE + b"\r\n",
         b"GET  /api/_diag/health HTTP/1.1\r\n" + CLOSE + b"\r\n",
         b"GET /api/\xff HTTP/1.1\r\n" + CLOSE + b"\r\n",
@@ -127,6 +129,12 @@ def test_a_page_loads_with_the_cookies_of_a_parent_domain(node: Node) -> None:
     assert node.ask(b"GET /vote/ HTTP/1.1\r\n" + CLOSE + b"Cookie: " + cookies + b"\r\n\r\n").startswith(
         b"HTTP/1.1 200 "
     )
+
+
+@pytest.mark.parametrize("path", [b"/caf%C3%A9", b"/vote/%ff%00", b"/vote/%zz", b"/vote/%2e%2e/api/_diag/metrics"])
+def test_a_browser_gets_a_page_for_an_escaped_address_that_does_not_exist(node: Node, path: bytes) -> None:
+    answer = node.ask(b"GET " + path + b" HTTP/1.1\r\nAccept: text/html\r\n" + CLOSE + b"\r\n")
+    assert answer.startswith(b"HTTP/1.1 404 ") and b"This page does not exist" in answer
 
 
 def test_a_chunked_body_is_a_body(node: Node) -> None:

@@ -10,9 +10,11 @@ from collections.abc import Iterator
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
+from ballot.host.caddy import caddy_config
 from ballot.local.ports import free_port
 from tests.support.waiting import PATIENCE_S
 
@@ -46,13 +48,19 @@ def on_one_machine(port: int, node: int) -> str:
 
 
 @pytest.fixture(scope="module")
-def gateway(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
+def gateway_log(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("gateway") / "haproxy.log"
+
+
+@pytest.fixture(scope="module")
+def gateway(gateway_log: Path) -> Iterator[int]:
     """Its port."""
     node, port = ThreadingHTTPServer(("127.0.0.1", 0), Node), free_port()
     threading.Thread(target=node.serve_forever, daemon=True).start()
-    file = tmp_path_factory.mktemp("gateway") / "haproxy.cfg"
+    file = gateway_log.with_suffix(".cfg")
     file.write_text(on_one_machine(port, node.server_port))
-    running = subprocess.Popen([HAPROXY, "-db", "-f", str(file)], stdout=subprocess.DEVNULL)
+    with gateway_log.open("w") as log:
+        running = subprocess.Popen([HAPROXY, "-db", "-f", str(file)], stdout=log, stderr=log)
     try:
         wait_for(port)
         yield port
@@ -88,6 +96,7 @@ def ask(port: int, path: str, headers: dict[str, str] | None = None) -> tuple[in
         *("/api/_diag/metrics?a=b", "/api/_diag/metrics/", "/api/_diag/metrics;a", "/api/_diag//metrics"),
         *("http://other/api/_diag/metrics", "/api%2f_diag/metrics", "/api/_diag/", "/api/_diag"),
         *("/api/_diag/something-new", "/api/%61uth/login"),
+        *("/%61pi/_diag/metrics", "/%2Fapi/_diag/metrics", "/%61pi/_diag/metrics%zz"),
     ],
 )
 def test_what_is_for_the_inside_is_reached_by_no_spelling(gateway: int, path: str) -> None:
@@ -114,3 +123,31 @@ def test_a_clients_address_goes_along_where_clients_are_counted_and_nowhere_else
 
 def test_the_cookies_of_a_parent_domain_keep_nobody_from_a_page(gateway: int) -> None:
     assert ask(gateway, "/vote/", {"Cookie": "tracker=" + "a" * 60_000})[0] == 200
+
+
+def test_a_link_that_a_mail_filter_has_rewritten_reaches_a_node_and_no_log(gateway: int, gateway_log: Path) -> None:
+    assert [ask(gateway, path)[0] for path in ("/vote/%23ID/link=SECRET", "/vote/%20")] == [200, 200]
+    assert "SECRET" not in gateway_log.read_text()
+
+
+@pytest.mark.skipif(not shutil.which("caddy"), reason="Caddy is not installed (Debian: caddy)")
+def test_caddy_passes_a_rewritten_link_on_and_does_not_log_it_even_if_the_node_is_down(tmp_path: Path) -> None:
+    node, port = ThreadingHTTPServer(("127.0.0.1", 0), Node), free_port()
+    threading.Thread(target=node.serve_forever, daemon=True).start()
+    host = SimpleNamespace(name="127.0.0.1", address="127.0.0.1", https_port=port, http_port=port, acme="")
+    config = caddy_config(host, f"127.0.0.1:{node.server_port}", tmp_path)
+    del config["apps"]["tls"], config["apps"]["http"]["https_port"]
+    config["apps"]["http"]["servers"]["site"]["automatic_https"] = {"disable": True}
+    (tmp_path / "caddy.json").write_text(json.dumps(config))
+    command = [shutil.which("caddy"), "run", "--config", str(tmp_path / "caddy.json")]
+    with subprocess.Popen(command, env={"HOME": str(tmp_path)}, stderr=subprocess.PIPE, text=True) as caddy:
+        try:
+            wait_for(port)
+            assert ask(port, "/vote/%23ID/link=SECRET")[0] == 200
+            node.shutdown()
+            node.server_close()
+            assert ask(port, "/vote/%23ID/link=SECRET")[0] == 502
+        finally:
+            caddy.terminate()
+        log = caddy.stderr.read()
+    assert "serving initial configuration" in log and "SECRET" not in log

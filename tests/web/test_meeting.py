@@ -130,9 +130,9 @@ class Hall:
         await self.phone.context.set_offline(False)
 
     async def bo_and_cy_vote_in_turn(self) -> None:
-        await self.shared.wait_for_selector(".whose:has-text('Vote of Bo')")
+        await self.shared.wait_for_selector(".whose:has-text('Voting as Bo')")
         await vote(self.shared, NAMES[23])
-        await self.shared.wait_for_selector(".whose:has-text('Vote of Cy')")
+        await self.shared.wait_for_selector(".whose:has-text('Voting as Cy')")
         await look(self.shared, "shared")
         await vote(self.shared, NAMES[23])
         await expect(self.shared.locator(RECORDED)).to_have_count(2)

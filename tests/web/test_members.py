@@ -82,7 +82,7 @@ async def test_two_members_vote_on_one_phone_and_both_are_on_the_list(club: Club
         assert await flaws(page) == []
         for name in ("Ida Smith", "Jonas Smith"):
             await page.tap(f"button:has-text('{name}')")
-            await expect(page.locator(".member")).to_contain_text(f"Vote of {name}")
+            await expect(page.locator(".member")).to_contain_text(f"Voting as {name}")
             await expect(page.locator("input:checked")).to_have_count(0)
             await choose(page)
             await cast(page)

@@ -51,8 +51,8 @@ async def ann_and_bo_vote_in_two_tabs(polls: Polls, phone, election: bytes, link
     requests = []
     phone.on("request", lambda request: requests.append(f"{request.url.partition('#')[0]} {request.headers}"))
     ann, bo = await follow(polls, phone, links["Ann"]), await follow(polls, phone, links["Bo"])
-    await expect(ann.locator(".member")).to_have_text("Vote of Ann")
-    await expect(bo.locator(".member")).to_have_text("Vote of Bo")
+    await expect(ann.locator(".member")).to_have_text("Voting as Ann")
+    await expect(bo.locator(".member")).to_have_text("Voting as Bo")
     await ann_votes_and_her_link_leaves_no_trace(ann, f"{polls.url}/vote/#{b64(election)}")
     assert not any(links["Ann"][-43:] in request for request in requests)
     await choose(bo)

@@ -21,11 +21,10 @@ pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 OPENING = {"TrusteeKeyReleased", "TallySeeds", "CountAttested", "TallyPublished"}
 PATIENT = """
-const [later, again] = [setTimeout, setInterval];
-globalThis.setTimeout = (work, ms, ...more) => later(work, ms === 2000 ? 120_000 : ms, ...more);
+const again = setInterval;
 globalThis.setInterval = (work, ms, ...more) => (ms === 60_000 ? 0 : again(work, ms, ...more));
 """
-"""A ballot looks for withdrawals once a minute, and for two seconds at the cast. This leaves the cast, at any speed."""
+"""A ballot looks for withdrawals once a minute, and at the cast. This leaves only the cast, at any speed."""
 
 
 async def look(page, name):

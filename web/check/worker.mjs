@@ -4,7 +4,7 @@ import { isUnsigned } from "/lib/audit/election/lost-code-file.mjs";
 import { findBallot, NoReceipt, readReceiptFile } from "/lib/audit/lookup.mjs";
 import { unheard } from "/lib/audit/recount.mjs";
 import { auditAll } from "/lib/audit/run.mjs";
-import { send } from "/lib/client/nodes.mjs";
+import { send, timeLimit } from "/lib/client/nodes.mjs";
 import { outcomesOf } from "/lib/counting/outcome.mjs";
 import { concat, fromUtf8 } from "/lib/format/bytes.mjs";
 import { ExportError, readExport } from "/lib/format/export.mjs";
@@ -47,7 +47,7 @@ const TASKS = {
 
 async function download(nodes, token) {
   const headers = token ? { Authorization: `Bearer ${token}` } : {};
-  const response = await send(nodes, "/api/ledger/export", { headers, signal: AbortSignal.timeout?.(PATIENCE_MS) });
+  const response = await send(nodes, "/api/ledger/export", { headers, signal: timeLimit(PATIENCE_MS) });
   const chunks = [];
   let size = 0;
   const reader = response.body.getReader();

@@ -1,5 +1,6 @@
 // A new draft from an election: a copy of it, or its second round.
 
+import { timeLimit } from "../lib/client/nodes.mjs";
 import { api } from "../ui/api.mjs";
 import { button, choice, field } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
@@ -16,7 +17,7 @@ function draftFrom(desk, what, fields, screen) {
   const { closes_at: closes } = desk.election;
   const dates = closes && Date.parse(closes) <= Date.now() ? { closes_at: inAWeek() } : {};
   return desk.try(async () => {
-    const patiently = { signal: AbortSignal.timeout?.(COPYING_MS) };
+    const patiently = { signal: timeLimit(COPYING_MS) };
     const reply = await api.ask("POST", `${desk.path}/${what}`, { ...fields, ...dates }, {}, patiently);
     location.hash = address((await reply.json()).id, screen);
   });

@@ -75,12 +75,12 @@ export class Round {
   /** Casts what is marked on the screen on all of these, one after the other. */
   async castAlike() {
     const slips = this.alike;
-    const { marks } = slips[0];
+    const { marks, corrected } = slips[0];
     for (const slip of slips) {
       if (!slip.isBlank) continue;
-      slip.marks = [...marks];
+      Object.assign(slip, { marks: [...marks], corrected });
       await slip.send();
-      if (["sending", "stopped"].includes(slip.screen)) return;
+      if (slip.isBlank || ["sending", "stopped"].includes(slip.screen)) return;
     }
   }
 
@@ -95,8 +95,9 @@ export class Round {
 
   hear(vote) {
     const wasOpen = this.isOpen;
-    if (vote.corrected_at !== this.vote.corrected_at) for (const slip of this.slips) slip.followCorrections();
+    const isCorrected = vote.corrected_at !== this.vote.corrected_at;
     this.vote = vote;
+    if (isCorrected) for (const slip of this.slips) slip.prepare();
     if (wasOpen && !this.isOpen) this.seat.page.turn();
   }
 

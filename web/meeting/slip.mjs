@@ -1,11 +1,12 @@
 // One member's ballot in one vote of a meeting.
 
+import { NoAnswer } from "../lib/client/nodes.mjs";
 import { demand } from "../lib/client/reader.mjs";
 import { partOf } from "../lib/client/store.mjs";
 import { equal } from "../lib/format/bytes.mjs";
 import { api, casting, isSignedOut } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
-import { Paper } from "../vote/paper.mjs";
+import { newestCorrection, Paper } from "../vote/paper.mjs";
 import * as kit from "../vote/protocol.mjs";
 import { hasBegun } from "../vote/screens.mjs";
 
@@ -14,6 +15,11 @@ export class Slip extends Paper {
   #voter;
   #believed = null;
   #isReviewed = false;
+  /** The newest correction that was read. */
+  #correctedAt = 0;
+  #noticeSeen = "";
+  /** Whether a cast has begun, but can still be stopped by a correction. */
+  #isUnsealed = false;
 
   /** Among several `members` no receipt outlives the page: see `storeOf`. @param {import("./round.mjs").Round} round */
   constructor(round, { id, group }, members) {
@@ -37,7 +43,7 @@ export class Slip extends Paper {
 
   /** Whether it waits for the member. */
   get isBlank() {
-    return ["choose", "review"].includes(this.screen) && this.asked.length > 0;
+    return this.isMarking && this.asked.length > 0;
   }
 
   get own() {
@@ -57,9 +63,9 @@ export class Slip extends Paper {
     else if (this.screen === "loading") this.screen = this.#isReviewed ? "review" : "choose";
   }
 
-  /** Begins what the cast needs, and the ballot after it. Nothing is used up. */
+  /** Begins what the cast needs, and shows a new notice or withdrawal. Nothing is used up. */
   prepare() {
-    if (this.isBlank) this.#believe().catch(() => {}); // The cast tries again, and tells.
+    if (this.isBlank) this.#readCorrections().catch(() => {}); // The cast tries again, and tells.
   }
 
   #believe() {
@@ -72,7 +78,7 @@ export class Slip extends Paper {
       demand(equal(election.eid, eid), "the log has another vote than the one that was shown");
       await this.#voter.begin(election);
       this.scheme.prepare();
-      this.#take(election);
+      this.#take(election, shown);
       return election;
     })().catch((error) => {
       this.#believed = null;
@@ -81,33 +87,42 @@ export class Slip extends Paper {
     return this.#believed;
   }
 
-  /** Shows a notice or a withdrawal that came while the ballot was open. Without an answer the ballot stays as it is. */
-  async followCorrections() {
-    if (!this.isBlank) return;
-    const ask = () => api.get(`/api/elections/${this.id}/status`);
-    const corrected = await this.#believe()
-      .then(async (election) => election && this.#voter.withCorrections(election, await ask()))
-      .catch(() => null);
-    if (corrected) this.#take(corrected);
+  /** The election with every correction that the stream has told of; null if the member has no ballot in it. */
+  async #readCorrections() {
+    if (!(await this.#believe())) return null;
+    while (this.#correctedAt < this.round.vote.corrected_at) {
+      const status = await api.get(`/api/elections/${this.id}/status`);
+      if (newestCorrection(status) < this.round.vote.corrected_at) throw new NoAnswer("the node is behind the stream");
+      this.#take(await this.#voter.withCorrections(this.election, status), status);
+    }
+    return this.election;
   }
 
-  #take(election) {
-    this.election = election;
-    if (!election.corrected || !this.isBlank) return;
-    if (this.unmarkWithdrawn()) this.show("choose");
-    else this.page.update();
+  #take(election, shown) {
+    if (newestCorrection(shown) < this.#correctedAt) return;
+    [this.election, this.#correctedAt] = [election, newestCorrection(shown)];
+    if (election.corrected && (this.isBlank || this.#isUnsealed)) this.correct(election.corrected);
   }
 
   cast() {
     if (this.screen === "review") this.send();
   }
 
+  send() {
+    this.#noticeSeen = this.notice;
+    return super.send();
+  }
+
   /** Reserving the vote is tried again and again too: nobody has to tap twice. */
   async deliver() {
     const kept = await this.store.load(this.id);
     if (!kept?.body && !kept?.isCast) {
-      const election = await this.#believe();
+      this.#isUnsealed = true;
+      const election = await this.#readCorrections();
+      this.#isUnsealed = false;
       if (!election) return this.show("stopped");
+      // A withdrawal of a marked candidate has led back to the ballot.
+      if (this.screen !== "sending" || this.stopsForNotice(this.#noticeSeen)) return;
       if (!(await this.#voter.reserve(election))) return this.show("elsewhere");
       await this.seal(this.#voter);
     }

@@ -1,5 +1,6 @@
 // Drills: something is broken on purpose, and the cluster must bear it. The last results are kept in this browser.
 
+import { timeLimit } from "../lib/client/nodes.mjs";
 import { api, explain } from "../ui/api.mjs";
 import { ask, button, dialog, notice, table } from "../ui/components.mjs";
 import { locale, t } from "../ui/i18n.mjs";
@@ -37,7 +38,7 @@ export class Drills {
   async #run(name) {
     this.#change({ running: name, problem: "" });
     try {
-      const patience = { signal: AbortSignal.timeout?.(PATIENCE_MS) };
+      const patience = { signal: timeLimit(PATIENCE_MS) };
       const answer = await api.ask("POST", `/api/_diag/drills/${name}`, {}, {}, patience);
       const { passed, seconds, steps } = await answer.json();
       const failed = steps.find(({ ok }) => !ok);

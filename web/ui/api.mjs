@@ -16,6 +16,12 @@ const named = list?.getAttribute("content").split(" ") ?? [OWN];
 /** Whether this page is of use only with a role. All others sign in for voting, which needs no password. */
 export const needsRole = document.querySelector("meta[name=signin][content=role]") !== null;
 
+// Mail filters escape parts of a link's fragment, some of them twice, or append a space.
+if (/^#[\w-]{22}.*%/.test(location.hash)) {
+  const hash = location.hash.replace(/%(25)*2F/gi, "/").replace(/%(25)*3D/gi, "=");
+  history.replaceState(history.state, "", location.href.split("#")[0] + hash.replace(/(%20)+$/, ""));
+}
+
 export const logins = new LoginStore(needsRole, !isSingleFile);
 
 /** `api.get(path)`, `api.post(path, body)`, …: JSON in and out. They throw Refused and NoAnswer: see `explain`. */

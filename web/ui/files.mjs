@@ -8,6 +8,7 @@ export function saveFile(name, content, type = "application/json") {
   document.body.append(link);
   link.click();
   link.remove();
+  dispatchEvent(new Event("filesaved"));
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 

@@ -17,6 +17,9 @@ Object.defineProperty(HTMLFontElement.prototype, "data", {
   },
 });
 
+/** Safari before 15.4 runs our syntax, but lacks functions that every page needs. */
+const IS_TOO_OLD = !(Object.hasOwn && [].at && [].findLast && (!isSecureContext || crypto.randomUUID));
+
 /**
  * @typedef {object} Options
  * @property {() => unknown} view What `main` shows, as a template. It must begin with an `h1`.
@@ -35,6 +38,8 @@ Object.defineProperty(HTMLFontElement.prototype, "data", {
 export async function openPage(options) {
   const page = new Page(options);
   await page.speak(wantedLanguage(options.languages));
+  if (IS_TOO_OLD) await new Promise(() => {}); // The page says so, and must not go on.
+  addEventListener("filesaved", () => page.tellOfDownload());
   network.addEventListener("detour", () => page.tellDetour(), { once: true });
   if (isSingleFile) addEventListener("click", stayInFile);
   addEventListener("input", ({ target }) => target instanceof HTMLElement && target.dataset.limit && page.update());
@@ -74,6 +79,7 @@ class Page {
   title = "";
   #isShown = false;
   #tookDetour = false;
+  #hasSavedFile = false;
 
   /** @param {Options} options */
   constructor(options) {
@@ -97,6 +103,12 @@ class Page {
     this.update();
   }
 
+  /** The browsers inside mail and chat apps may drop a download without any sign, and a page cannot tell. */
+  tellOfDownload() {
+    this.#hasSavedFile = true;
+    this.update();
+  }
+
   update() {
     if (!this.#isShown) document.body.replaceChildren();
     this.#isShown = true;
@@ -107,6 +119,7 @@ class Page {
 
   /** Shows another screen: from its top, and read out from its heading. */
   turn() {
+    this.#hasSavedFile = false;
     this.update();
     const heading = document.querySelector("h1");
     heading?.setAttribute("tabindex", "-1");
@@ -116,7 +129,7 @@ class Page {
 
   #shell() {
     const { wide, links, readsOnly } = this.options;
-    const view = isSecureContext || readsOnly ? this.options.view : needsHttps;
+    const view = IS_TOO_OLD ? needsNewerBrowser : isSecureContext || readsOnly ? this.options.view : needsHttps;
     return html`
       <a class="skip" href="#main" @click=${skip}>${t("skip")}</a>
       <header class="top">
@@ -125,7 +138,8 @@ class Page {
           <nav aria-label=${t("menu")}>${links?.() ?? nothing}${this.#signOut()}${this.#languages()}</nav>
         </div>
       </header>
-      <main id="main" tabindex="-1" class=${wide ? "wide" : ""}>${view()}</main>
+      <main id="main" tabindex="-1" class=${wide ? "wide" : ""}>${view()}
+        ${this.#hasSavedFile ? html`<p class="hint download-hint">${t("download.missing")}</p>` : nothing}</main>
       <footer class="bottom"><div class="bottom-row">
         ${this.#tookDetour ? html`<p role="status">${t("detour")}</p>` : nothing}
         ${this.#help()}${checkLink()}
@@ -161,6 +175,8 @@ class Page {
     return html`<p>${t("help")} <strong>${asWritten(name)}</strong> ${asWritten(reach(contact))}</p>`;
   }
 }
+
+const needsNewerBrowser = () => html`<h1>${t("browser.old")}</h1><p>${t("browser.old.text")}</p>`;
 
 /** Browsers keep their cryptography from pages that came without it. */
 function needsHttps() {

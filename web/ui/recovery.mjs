@@ -16,8 +16,20 @@ else addEventListener("load", watchStart);
 /** Importing the page's own module again runs nothing twice, and tells whether it has started. */
 function watchStart() {
   const { src } = /** @type {HTMLScriptElement} */ (document.querySelector("script[type=module]:not([async])"));
-  // A syntax error means a browser that is too old, and the page says so.
-  import(src).catch((error) => (error instanceof SyntaxError ? undefined : recover()));
+  import(src).catch((error) => (error instanceof SyntaxError ? askForNewerBrowser() : recover()));
+}
+
+/** The page has an English sentence for a browser that cannot read its modules. This adds the reader's language. */
+async function askForNewerBrowser() {
+  for (const tag of navigator.languages) {
+    const [language] = tag.split("-");
+    const answer = await fetch(`/ui/messages/${language}/common.json`).catch(() => null);
+    if (!answer?.ok) continue;
+    const textContent = (await answer.json())["browser.old.text"];
+    return document.body.append(
+      Object.assign(document.createElement("p"), { lang: language, dir: "auto", textContent }),
+    );
+  }
 }
 
 /** Waits until the page's server answers. Gives up if several reloads in a row did not help. */

@@ -1,18 +1,19 @@
 // What the booth knows and does. Each screen shows it; "recorded" is true only of a verified receipt.
 
-import { Refused } from "../lib/client/nodes.mjs";
+import { Refused, send } from "../lib/client/nodes.mjs";
 import { partOf } from "../lib/client/store.mjs";
 import { api, casting, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
-import { loadProtocol, Paper } from "./paper.mjs";
+import { loadProtocol, newestCorrection, Paper } from "./paper.mjs";
 import { hasBegun } from "./screens.mjs";
-
-/** So long a cast waits to hear whether a candidate has withdrawn. */
-const CORRECTIONS_MS = 2000;
 
 export class Booth extends Paper {
   /** Whether the marks are on their way into a ballot, and must not change. */
   #isCasting = false;
+  /** The newest correction that the page has read, as opposed to those that `shown` only names. */
+  #correctedAt = 0;
+  /** The `eid` and `definition` of a vote that was already reserved when the page was opened. */
+  #reserved = null;
   isForgotten = false;
   /** Whether the vote was there when the page was opened: then somebody else may be reading. */
   wasThere = false;
@@ -36,7 +37,7 @@ export class Booth extends Paper {
   #device;
   /** The part of it for the voting code that signed in. */
   #part = null;
-  /** The part of it for the member who signed in, in an election with personal links: see `#findStoreOf`. */
+  /** The part of it for the member who signed in, if the login has only one: see `#findStoreOf`. */
   #memberStore = null;
 
   /**
@@ -104,7 +105,7 @@ export class Booth extends Paper {
   }
 
   /**
-   * A personal link must never show its owner the vote of somebody else who used this device. So the first member here
+   * A member must never be shown the vote of somebody else who used this device as their own. So the first member here
    * gets the usual place, which the page finds without a sign-in, and everybody else a part of their own.
    * @param {string} voter
    */
@@ -112,9 +113,19 @@ export class Booth extends Paper {
     const [device, name, wasOwn] = [this.#device, `first voter in ${this.id}`, this.store === this.#own];
     const part = partOf(device, `by the link of ${voter}`);
     const isApart = api.link?.sharesMailbox || (await part.load(this.id));
-    if (!isApart && !(await device.load(name)) && !(await device.load(this.id))) await device.save(name, { voter });
+    // Earlier versions did not note who began a vote after signing in with a mailed code.
+    const kept = await device.load(this.id);
+    const isFree = !kept || !(api.link || kept.recorded);
+    if (!isApart && isFree && !(await device.load(name))) await device.save(name, { voter });
     this.#memberStore = !isApart && (await device.load(name))?.voter === voter ? device : part;
     if (wasOwn) this.store = this.#own;
+  }
+
+  /** The first screen, once the page has looked at the election. */
+  begin() {
+    [this.screen, this.problem] = ["loading", ""];
+    this.startOver();
+    return this.door?.given ? this.door.enter() : this.start();
   }
 
   /** Goes on where the voter was, also after a closed tab. */
@@ -207,7 +218,7 @@ export class Booth extends Paper {
     if (coded) this.shown.voters = this.shown.voters.filter(({ key }) => key === coded.key);
     const { voters } = this.shown;
     const own = voters.filter((one) => !one.as_proxy);
-    if (this.shown.personal_links && own.length === 1 && !this.letter) await this.#findStoreOf(own[0].id);
+    if (own.length === 1 && !this.letter) await this.#findStoreOf(own[0].id);
     if (api.link?.sharesMailbox && voters.length === 1 && !this.member) return this.turnTo(voters[0].id);
     const member = voters.find(({ id }) => id === this.member);
     if (this.member && !member) return this.turnTo(""); // The proxy was taken back meanwhile.
@@ -242,24 +253,90 @@ export class Booth extends Paper {
     // If the link is wrong, nothing is lost by beginning anew.
     if (!isBegun && this.code && this.canHandOver) await voter.resumeLink(this.election, this.code);
     this.read(this.election.definition, this.election.group);
+    [this.corrected, this.#correctedAt] = [this.election.corrected, newestCorrection(this.shown)];
     this.unmarkWithdrawn();
     this.show("choose");
   }
 
-  /** Shows a notice or a withdrawal that came while the ballot was open. Without an answer the ballot stays as it is. */
-  async followCorrections() {
-    const { election, shown } = this;
-    try {
-      const { corrections } = await api.get(`/api/elections/${this.id}/status`);
-      if (corrections.at(-1)?.index === shown.corrections.at(-1)?.index) return;
-      const corrected = await (await this.voter()).withCorrections(election, { corrections });
-      if (this.election !== election || this.#isCasting || !["choose", "review"].includes(this.screen)) return;
-      [this.election, shown.corrections] = [corrected, corrections];
-    } catch {
-      return;
-    }
-    if (this.unmarkWithdrawn()) this.change(Number(Object.keys(this.errors)[0]));
+  /**
+   * Brings the page to where a reload would: the vote may have opened, closed or been corrected, and the member may
+   * have been ticked off or have lost a proxy. Without an answer the page stays as it is.
+   */
+  async refresh() {
+    const { screen, member } = this;
+    if (this.isBusy || ["loading", "sending", "counted", "inclusion"].includes(screen)) return;
+    const isSignedIn = this.#mayNameVoter && this.email === api.user.email && Boolean(this.shown?.voters);
+    const path = `/api/elections/${this.id}`;
+    const fresh = await (isSignedIn ? api.get(path) : this.#status()).catch(() => null);
+    if (!fresh || this.isBusy || screen !== this.screen || member !== this.member) return;
+    this.#noteCorrections(fresh);
+    if (!isSignedIn) await this.#takeStatus(fresh);
+    else if (this.#standing(fresh) !== this.#standing(this.shown)) return this.try(() => this.#signInAgain());
+    await this.#readCorrections().catch(() => {}); // The cast tries again, and tells.
+    if (isSignedIn && this.shown.on_roll) await this.proxies?.load().catch(() => {});
     this.page.update();
+  }
+
+  /** After a failure the next refresh must find the same difference. */
+  async #signInAgain() {
+    const { shown } = this;
+    await this.signedIn().catch((error) => {
+      this.shown = shown;
+      throw error;
+    });
+  }
+
+  /** What decides the screen of whoever is signed in. */
+  #standing({ status, eid, voters: listed }) {
+    const voters = listed ?? [];
+    const key = voters.find(({ id }) => id === this.letter?.voter)?.key;
+    const own = voters.filter((voter) => (this.member ? voter.id === this.member : !key || voter.key === key));
+    const facts = own.map((voter) => [voter.id, voter.weight, voter.group, voter.represented, voter.on_paper]);
+    return JSON.stringify([status, eid, facts, own.map(hasBegun)]);
+  }
+
+  /** For a page that goes on without a login. */
+  async #takeStatus(fresh) {
+    const hasChanged = fresh.status !== this.shown?.status;
+    this.shown = { ...this.shown, ...fresh };
+    if (!hasChanged) return;
+    if (this.screen === "recorded") {
+      if (["cancelled", "draft"].includes(fresh.status)) this.show("stopped");
+    } else if (!this.#isDue) this.show("stopped");
+    else if (this.screen === "stopped") await this.begin();
+  }
+
+  /** A request with the login would link a reserved or cast ballot to its voter. */
+  get #mayNameVoter() {
+    const isAnonymous = ["welcome", "recorded"].includes(this.screen) || (this.isMarking && !this.election);
+    return Boolean(api.user) && !isAnonymous && !this.hasSent;
+  }
+
+  async #status() {
+    const path = `/api/elections/${this.id}/status`;
+    return this.#mayNameVoter ? api.get(path) : (await send(api.nodes, path)).json();
+  }
+
+  /** Without an answer, the ballot can still be sealed now and sent later. */
+  async #hearOfCorrections() {
+    this.#noteCorrections(await this.#status().catch(() => ({})));
+  }
+
+  #noteCorrections(fresh) {
+    const { corrections } = fresh;
+    if (newestCorrection(fresh) > newestCorrection(this.shown)) this.shown = { ...this.shown, corrections };
+  }
+
+  /** Reads the corrections that the page has heard of from the log, and shows them. Throws NoAnswer, Untrusted. */
+  async #readCorrections() {
+    const isUnread = (shown) => this.isMarking && !this.#isCasting && newestCorrection(shown) > this.#correctedAt;
+    while (isUnread(this.shown)) {
+      const [voter, { election, shown }] = [await this.voter(), this];
+      const read = await voter.withCorrections(election ?? this.#reserved, shown, { asMember: Boolean(election) });
+      if (!isUnread(shown) || this.election !== election) continue;
+      [this.election, this.#correctedAt] = [election && read, newestCorrection(shown)];
+      this.correct(read.corrected);
+    }
   }
 
   /** To the vote of this member of a shared mailbox or by a proxy, or with "" back to the question whose it is. */
@@ -273,7 +350,7 @@ export class Booth extends Paper {
   /** Nothing stays of whoever was here before. */
   #beginAnew(member = "") {
     Object.assign(this, { email: api.user.email, member, marks: [], errors: {}, link: null, recorded: null });
-    Object.assign(this, { wasSealed: false, isOffline: false, isForgotten: false });
+    Object.assign(this, { wasSealed: false, isOffline: false, isForgotten: false, hasSent: false });
     // A holder's own vote stays where it was before the first proxy came.
     const isHoldersOwn = member && this.kit.isHolder(this.shown) && this.shown.voters[0].id === member;
     const isOwn = !member || (isHoldersOwn && !api.link?.sharesMailbox);
@@ -296,7 +373,9 @@ export class Booth extends Paper {
     if (!scheme.isReserved(kept)) return false;
     this.kit = await loadProtocol();
     this.#readKept(kept);
+    this.#reserved = { eid: kept.eid, definition: this.definition };
     this.show("choose");
+    this.#readCorrections().catch(() => {}); // The cast tries again, and tells.
     return true;
   }
 
@@ -310,13 +389,14 @@ export class Booth extends Paper {
    * anywhere. Done at the review, it would hide no more from a server that notes the times.
    */
   async cast() {
-    if (this.screen !== "review") return;
+    if (this.screen !== "review" || this.isBusy) return;
+    const noticeSeen = this.notice;
     await this.try(async () => {
       const voter = await this.voter();
-      if (this.election && this.definition.questions.some(({ method }) => method !== "motion")) {
-        await Promise.race([this.followCorrections(), new Promise((go) => setTimeout(go, CORRECTIONS_MS))]);
-        if (this.screen !== "review") return; // A candidate whom the voter marked has withdrawn.
-      }
+      await this.#hearOfCorrections();
+      await this.#readCorrections();
+      // A withdrawal of a marked candidate has led back to the ballot.
+      if (this.screen !== "review" || this.stopsForNotice(noticeSeen)) return;
       this.#isCasting = true;
       // Without `election` the vote was reserved when the page was opened.
       if (this.election && !(await voter.reserve(this.election))) return this.signedIn();
@@ -392,7 +472,7 @@ export class Booth extends Paper {
 
   /** The browser's Back leads to the choices as long as nothing is sent, and never out of a vote that is. */
   back(state) {
-    const isOpen = ["choose", "review"].includes(this.screen) && !this.isBusy;
+    const isOpen = this.isMarking && !this.isBusy;
     if (!isOpen || !["choose", "review"].includes(state?.screen)) return;
     this.screen = state.screen;
     this.page.turn();

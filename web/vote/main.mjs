@@ -25,6 +25,7 @@ addEventListener("popstate", ({ state }) => booth?.back(state));
 addEventListener("beforeunload", (event) => booth?.screen === "sending" && event.preventDefault());
 api.onEnded = askAgain;
 document.addEventListener("visibilitychange", watchBallot);
+addEventListener("online", watchBallot);
 setInterval(watchBallot, 60_000);
 if (link.id) await open(link.id, election, link.letter);
 else {
@@ -40,8 +41,7 @@ async function open(id, asked, given) {
   if (mayBeMeeting && (await (await import("./onward.mjs")).toMeeting(id, given))) return;
   if (given || booth.shown?.organiser_key)
     booth.door = new (await loadLetter()).LetterDoor(booth, byMail, given, turnTo);
-  startOver();
-  await (booth.door?.given ? booth.door.enter() : booth.start());
+  await booth.begin();
 }
 
 /** To an election that this code is for. */
@@ -64,14 +64,14 @@ function startOver() {
 
 /** Whether the voter has a ballot before them that will need the login. */
 function needsLogin() {
-  return Boolean(booth?.election) && ["choose", "review"].includes(booth.screen) && !booth.isBusy;
+  return Boolean(booth?.election) && booth.isMarking && !booth.isBusy;
 }
 
-/** An old access token is renewed, which shows whether the login has ended. The ballot may have been corrected. */
+/** An old access token is renewed, which shows whether the login has ended. The election may have changed. */
 function watchBallot() {
-  if (!needsLogin() || document.hidden) return;
-  api.accessToken().catch(() => {});
-  booth.followCorrections();
+  if (document.hidden) return;
+  if (needsLogin()) api.accessToken().catch(() => {});
+  booth?.refresh();
 }
 
 /** What was chosen stays. */
@@ -94,7 +94,7 @@ function view() {
 /** A link asks nobody who they are, so its ballot says whose it is: the link may have been forwarded. */
 function namesVoter() {
   if (booth.member) return booth.screen !== "welcome";
-  return Boolean(api.link) && ["choose", "review"].includes(booth.screen);
+  return Boolean(api.link) && booth.isMarking;
 }
 
 /** Other members may wait for an answer, also of somebody who has voted. */

@@ -77,9 +77,11 @@ function franchise({ id: vote, shown, member, definition }) {
 
 /** The one that the log proves. @param {Paper} booth */
 function organisersNotice(booth) {
-  const text = booth.election?.corrected?.notice;
+  const text = booth.notice;
   const said = html`<span class="lines" dir="auto">${text}</span>`;
-  return text ? notice({ kind: "warn", title: t("vote.notice"), text: said }) : nothing;
+  return text
+    ? notice({ kind: "warn", title: t(booth.isNoticeNew ? "vote.notice.new" : "vote.notice"), text: said })
+    : nothing;
 }
 
 /** `stays`: the vote cannot go on at another device. @param {Booth} booth */
@@ -95,6 +97,7 @@ function review(booth, { stays = !booth.canHandOver }) {
   return html`
     ${way(1)}
     <h1>${t("vote.check")}</h1>
+    ${organisersNotice(booth)}
     <div class="card">${each(booth, asked)}</div>
     ${booth.store.lasts ? nothing : volatile(booth, stays)} ${wrong(booth.problem)}
     ${namedNotice(booth.definition)}

@@ -12,6 +12,9 @@ const WAITS_S = [1, 2, 4, 8, 15];
 /** What is needed only once somebody signs in: it comes while they type. */
 export const loadProtocol = () => import("./protocol.mjs");
 
+/** The log index of an election's newest correction, or 0. */
+export const newestCorrection = (shown) => shown?.corrections?.at(-1)?.index ?? 0;
+
 /** @typedef {"loading" | "welcome" | "whose" | "represented" | "choose" | "review" | "sending" | "recorded" | "counted" | "inclusion" | "elsewhere" | "voted" | "stopped"} Screen */
 
 export class Paper {
@@ -21,6 +24,10 @@ export class Paper {
   shown = null;
   /** @type {import("../lib/client/voter.mjs").Election | null} Once it is proven. */
   election = null;
+  /** @type {import("../lib/client/voter.mjs").Election["corrected"]} The notice and withdrawals, as the log proves them. */
+  corrected = undefined;
+  /** Whether the notice came or changed while the voter had the ballot. */
+  isNoticeNew = false;
   /** The definition, as the voter's ballot goes by it. */
   definition = null;
   /** The numbers of the questions that are for this voter. */
@@ -35,6 +42,8 @@ export class Paper {
   recorded = null;
   /** Whether another tab had sent a vote before this one could. */
   wasSealed = false;
+  /** Whether this page has tried to send the ballot. */
+  hasSent = false;
   isOffline = false;
   isBusy = false;
   /** Whether the nodes keep a copy of the secrets, to which a link can lead. */
@@ -102,7 +111,31 @@ export class Paper {
 
   /** The names of those who have withdrawn from this question, as the log proves it. @returns {string[]} */
   withdrawnFrom(number) {
-    return this.election?.corrected?.withdrawn?.[number] ?? [];
+    return this.corrected?.withdrawn?.[number] ?? [];
+  }
+
+  get notice() {
+    return this.corrected?.notice ?? "";
+  }
+
+  /** Whether the voter is filling in the ballot or reviewing it. */
+  get isMarking() {
+    return ["choose", "review"].includes(this.screen);
+  }
+
+  /** Shows corrections that came while the voter had the ballot. @param {Paper["corrected"]} corrected */
+  correct(corrected) {
+    this.isNoticeNew ||= this.notice !== (corrected?.notice ?? "");
+    this.corrected = corrected;
+    if (this.unmarkWithdrawn()) this.change(Number(Object.keys(this.errors)[0]));
+    else this.page.update();
+  }
+
+  /** Whether a notice has come since the voter saw this one. Then the review shows it, and nothing is cast yet. */
+  stopsForNotice(seen) {
+    if (!this.notice || this.notice === seen) return false;
+    this.show("review");
+    return true;
   }
 
   /** Takes the marks off candidates who have withdrawn, and says so at their questions. Returns whether there were any. */
@@ -134,7 +167,7 @@ export class Paper {
   /** Back to a question that was answered. */
   change(number) {
     this.show("choose");
-    document.getElementById(`question-${number}`).scrollIntoView();
+    document.getElementById(`question-${number}`)?.scrollIntoView();
   }
 
   /** On to the review, or to the first question that is not answered. No node hears of it. */
@@ -174,6 +207,7 @@ export class Paper {
 
   /** Sends the same bytes to one node after the other, until one says for good what became of them. */
   async send() {
+    this.hasSent = true;
     this.show("sending");
     for (let attempt = 0; this.screen === "sending"; attempt++) {
       try {

@@ -1,5 +1,6 @@
 // Members who share a mailbox, and proxies: whose vote this is, and how the next one follows on the same device.
 
+import { api } from "../ui/api.mjs";
 import { asWritten, button } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
@@ -37,7 +38,7 @@ export function nameOf({ shown }, { id, name, number, email, as_proxy: isHeld })
 
 /** Whose ballot this is, in words. @param {{shown: any}} booth */
 export function voteOf(booth, member) {
-  const name = asWritten(nameOf(booth, member));
+  const name = asWritten(nameOf(booth, member) || api.user?.email || member.id);
   if (member.as_proxy) return parts("proxy.for", { name });
   return isHolder(booth.shown) ? t("proxy.own") : parts("vote.whose.is", { name });
 }

@@ -52,6 +52,16 @@ export class Account {
     return this.keep.load()?.user ?? null;
   }
 
+  /** Every answer from now on reflects at least this entry of the log. */
+  get seenIndex() {
+    return this.#index;
+  }
+
+  /** @param {number} index An entry that a node has told of. */
+  noteIndex(index) {
+    this.#index = Math.max(this.#index, index || 0);
+  }
+
   /** The personal link that this login comes from, or null. */
   get link() {
     return this.keep.load()?.link ?? null;
@@ -207,7 +217,7 @@ export class Account {
     if (this.#index) headers["Ledger-Index"] = String(this.#index);
     const content = typeof body === "string" ? body : JSON.stringify(body);
     const response = await send(this.nodes, path, { method, headers, body: content, ...options });
-    this.#index = Math.max(this.#index, Number(response.headers.get("Ledger-Index")));
+    this.noteIndex(Number(response.headers.get("Ledger-Index")));
     return response;
   }
 

@@ -29,6 +29,15 @@ export const ALONE = { credentials: "omit", referrerPolicy: "no-referrer" };
 
 const PATIENCE_MS = 15_000;
 
+/** A signal that aborts after this time. Safari has `AbortSignal.timeout` only from version 16. @param {number} ms */
+export function timeLimit(ms) {
+  const controller = new AbortController();
+  /** @type {any} */
+  const timer = setTimeout(() => controller.abort(), ms);
+  timer.unref?.(); // Node.js would wait for it before exiting.
+  return controller.signal;
+}
+
 /** Has the event "detour" whenever one node did not answer and another did. */
 export const network = new EventTarget();
 
@@ -56,15 +65,24 @@ export async function send(nodes, path, options = {}) {
 async function sendTo(node, path, options) {
   let response;
   try {
-    response = await fetch(node + path, { ...ALONE, signal: AbortSignal.timeout?.(PATIENCE_MS), ...options });
+    response = await fetch(node + path, { ...ALONE, signal: timeLimit(PATIENCE_MS), ...options });
   } catch (error) {
     throw new NoAnswer(error.message); // A browser does not tell a page why.
   }
-  if (response.ok || response.status === 304) return response;
+  if (response.ok || response.status === 304) return withCheckedBody(response);
   const problem = await response.json().catch(() => ({})); // From something in between, it may be anything.
   if (response.status >= 500 || [408, 429].includes(response.status)) {
     throw new NoAnswer(problem.detail ?? `status ${response.status}`, Number(response.headers.get("Retry-After")));
   }
   const election = response.headers.get("Ballot-Election") ?? undefined;
   throw new Refused({ status: response.status, refusal: "", election, ...problem });
+}
+
+/** An answer that breaks off or times out after its headers is no answer either. @param {Response} response */
+function withCheckedBody(response) {
+  for (const method of ["json", "text", "arrayBuffer", "blob"]) {
+    const read = response[method];
+    response[method] = () => read.call(response).catch((error) => Promise.reject(new NoAnswer(error.message)));
+  }
+  return response;
 }

@@ -97,8 +97,8 @@ export class BaseVoter {
    * The election with the corrections that a node shows now. Throws Untrusted, NoAnswer.
    * @param {Election} election @param {{corrections?: Schemas["CorrectionView"][]}} shown @returns {Promise<Election>}
    */
-  async withCorrections(election, shown) {
-    return { ...election, corrected: await this.#corrected(shown, election.eid, election.definition, true) };
+  async withCorrections(election, shown, { asMember = true } = {}) {
+    return { ...election, corrected: await this.#corrected(shown, election.eid, election.definition, asMember) };
   }
 
   /** Makes what the ballot will need. Nothing is sent, and nothing is used up. @param {Election} _election @returns {Promise<unknown>} */

@@ -1,5 +1,6 @@
 // What an organiser does to an election. Every such request is made here, with a signed order where one is needed.
 
+import { timeLimit } from "../../lib/client/nodes.mjs";
 import { api } from "../../ui/api.mjs";
 import { loadCodeTools } from "./loading.mjs";
 
@@ -50,5 +51,5 @@ export async function act(desk, name, body = {}, election = desk.election) {
 
 /** As `api.post`, for the opening. */
 export async function patiently(path, body) {
-  return (await api.ask("POST", path, body, {}, { signal: AbortSignal.timeout?.(OPENING_MS) })).json();
+  return (await api.ask("POST", path, body, {}, { signal: timeLimit(OPENING_MS) })).json();
 }

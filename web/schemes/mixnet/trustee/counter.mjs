@@ -3,6 +3,7 @@
 
 import { correctionsOf } from "../../../lib/audit/history.mjs";
 import { votersOn } from "../../../lib/audit/roll.mjs";
+import { timeLimit } from "../../../lib/client/nodes.mjs";
 import { demand } from "../../../lib/client/reader.mjs";
 import { alone } from "../../../lib/client/store.mjs";
 import { base64url, equal, hex, unbase64url } from "../../../lib/format/bytes.mjs";
@@ -155,7 +156,7 @@ export class Counter {
           ...{ kind, author, previous: base64url(previous), part: outgoing.sent },
           ...{ data: base64url(data), signature: base64url(signature) },
         };
-        const options = { signal: AbortSignal.timeout?.(UPLOAD_MS) };
+        const options = { signal: timeLimit(UPLOAD_MS) };
         const answer = await this.#parties.account.ask("POST", `${mixnetPath(this.#id)}/parts`, body, {}, options);
         this.#sentAt = (await answer.json()).index;
       }
