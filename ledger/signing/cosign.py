@@ -34,7 +34,7 @@ ROUND_TIMEOUT_S = 0.3
 
 
 @dataclass
-class Round:
+class SigningRound:
     """One round for one size. `lines` has the signatures by node id. `early` has those that came before our own tree
     was so large.
 
@@ -63,7 +63,7 @@ class Cosigner:
         self.node, self._ring, self.membership = node, keys, membership
         self._tell, self._on_note = tell, on_note
         self.now_us: Callable[[], int] = system_time_us
-        self._round: Round | None = None
+        self._round: SigningRound | None = None
         self._asked: dict[int, int] = {}
         self._signed: dict[int, int] = {}
         self._wanted = 0
@@ -113,7 +113,7 @@ class Cosigner:
         if self._round is None:
             if self._wanted <= self.noted_size or commit < self._wanted:
                 return
-            self._round = Round(commit, now)
+            self._round = SigningRound(commit, now)
         elif now - self._round.started < ROUND_TIMEOUT_S:
             return
         self._round.started = now
@@ -167,7 +167,7 @@ class Cosigner:
             self._take_line(current, peer, root, line)
             self._finish(current)
 
-    def _take_line(self, current: Round, peer: int, root: bytes, line: str) -> None:
+    def _take_line(self, current: SigningRound, peer: int, root: bytes, line: str) -> None:
         """Keeps the signature of a voter. A learner's does not count for a majority."""
         assert current.checkpoint is not None
         if self._is_good(peer, current.checkpoint, root, line) and peer in self.membership.conf.voters:
@@ -197,7 +197,7 @@ class Cosigner:
             self._signed[peer] = max(ours.size, self._signed.get(peer, 0))
         return good
 
-    def _finish(self, current: Round) -> None:
+    def _finish(self, current: SigningRound) -> None:
         voters = self.membership.conf.voters
         if current.checkpoint is None or len(current.lines) < len(voters) // 2 + 1:
             return
