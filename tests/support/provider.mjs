@@ -42,7 +42,8 @@ function start() {
   provider.use(async (context, next) => {
     await next();
     if (faults.timeless && context.body?.claims_supported) context.body.claims_supported = ["sub"];
-    if (context.body?.id_token && (faults.token || faults.forged)) context.body.id_token = changed(context.body.id_token);
+    if (context.body?.id_token && (faults.token || faults.forged))
+      context.body.id_token = changed(context.body.id_token);
   });
 }
 
