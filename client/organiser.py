@@ -343,6 +343,11 @@ class Organiser:
         """{status, title, questions, tally, disputed, attestations, accounting}; `tally` is None before the count."""
         return await self._ask("GET", election, "/results")
 
+    async def minutes(self, election: bytes, language: str = "en", *, attendance: bool | None = None) -> dict[str, Any]:
+        """The minutes of an election or a meeting, as a document. `ballot.reports.text` renders it."""
+        listed = "" if attendance is None else f"&attendance={str(attendance).lower()}"
+        return await self._ask("GET", election, f"/minutes?language={language}{listed}")
+
     async def named_votes(self, election: bytes) -> list[dict[str, Any]]:
         """Who voted how in a named vote that is counted. Its members may ask too."""
         return list((await self._ask("GET", election, "/named-votes"))["votes"])

@@ -16,7 +16,19 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parents[1]
-FOLDERS = ["client", "drills", "http", "ledger", "lists", "mail", "projections", "replay", "schemes", "voting"]
+FOLDERS = [
+    "client",
+    "drills",
+    "http",
+    "ledger",
+    "lists",
+    "mail",
+    "projections",
+    "replay",
+    "reports",
+    "schemes",
+    "voting",
+]
 PACKED = sorted([*FOLDERS, "web"])
 """What an installed package has too: `web` holds no Python, but the pages that every node serves."""
 

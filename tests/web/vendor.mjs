@@ -31,6 +31,13 @@ const FILES = {
   "web/ui/vendor/fflate.js": read(`${folder("fflate")}/esm/browser.js`),
   "web/ui/vendor/saxen.js": partOf("saxen", 'export { decode, Parser } from "saxen";'),
   "web/ui/vendor/lean-qr.js": licence("lean-qr") + read(`${folder("lean-qr")}/index.mjs`),
+  "web/ui/vendor/docx.js":
+    licence("fflate") +
+    licence("nanoid") +
+    partOf(
+      "docx",
+      'export { Document, Footer, Header, Packer, PageNumber, Paragraph, Table, TableCell, TableRow, TextRun } from "docx";',
+    ),
   "web/lib/vendor/noble-hashes.mjs": partOf(
     "@noble/hashes",
     'export { sha256 } from "@noble/hashes/sha2.js"; export { expand, extract } from "@noble/hashes/hkdf.js";',

@@ -1,0 +1,103 @@
+"""The minutes as a list of blocks, fully worded. A renderer only lays them out, and treats every text as plain text.
+
+`.text` renders them for terminals, and `web/manage/minutes/` for paper and for word processors.
+"""
+
+import re
+import unicodedata
+from typing import Literal
+
+import msgspec
+
+
+class MemberCell(msgspec.Struct, frozen=True):
+    """A member in a table. Where only the code file has their name, the renderer looks it up by `id`."""
+
+    id: str
+    text: str
+
+
+Cell = str | MemberCell
+
+
+class HeadingBlock(msgspec.Struct, frozen=True, tag="heading"):
+    """`level` 1 is an item of the agenda or a section, and 2 a part of it."""
+
+    text: str
+    level: Literal[1, 2] = 1
+
+
+class TextBlock(msgspec.Struct, frozen=True, tag="text"):
+    """A paragraph, which may have line breaks. A `quote` is wording that was voted on."""
+
+    text: str
+    style: Literal["plain", "decision", "quote", "notice", "detail"] = "plain"
+
+
+class FactsBlock(msgspec.Struct, frozen=True, tag="facts"):
+    """Pairs of a label and its value."""
+
+    facts: list[tuple[str, str]]
+
+
+class TableColumn(msgspec.Struct, frozen=True):
+    label: str
+    numeric: bool = False
+
+
+class TableBlock(msgspec.Struct, frozen=True, tag="table"):
+    """If there is a `total`, it is the last row. Rows that begin with a member are sorted by name."""
+
+    columns: list[TableColumn]
+    rows: list[list[Cell]]
+    total: list[str] = []
+    caption: str = ""
+
+
+class SignatureLine(msgspec.Struct, frozen=True):
+    role: str
+    name: str = ""
+
+
+class SignatureBlock(msgspec.Struct, frozen=True, tag="signatures"):
+    """A line for the place and date, with the label `place`, and one for each signatory."""
+
+    place: str
+    lines: list[SignatureLine]
+
+
+Block = HeadingBlock | TextBlock | FactsBlock | TableBlock | SignatureBlock
+
+
+class MinutesDocument(msgspec.Struct, frozen=True):
+    """The `body` ends with the signatures. Each of the `annexes` begins a new page. `page` labels page numbers."""
+
+    language: str
+    organisation: str
+    title: str
+    page: str
+    body: list[Block]
+    annexes: list[list[Block]]
+
+
+def member_label(name: str | None, number: str | None, email: str | None) -> str:
+    return " · ".join(filter(None, (name, number))) or email or ""
+
+
+def sorted_by_name(rows: list[list[Cell]]) -> list[list[Cell]]:
+    """Rows that begin with a member, with Émile before Zoe, and flat 9 before flat 10."""
+
+    def key(row: list[Cell]) -> list[str | int]:
+        letters = unicodedata.normalize("NFKD", text_of(row[0]).casefold()).translate(_STROKED)
+        parts = re.split("([0-9]{1,18})", "".join(char for char in letters if not unicodedata.combining(char)))
+        return [int(part) if at % 2 else part for at, part in enumerate(parts)]
+
+    return sorted(rows, key=key)
+
+
+def text_of(cell: Cell) -> str:
+    return cell if isinstance(cell, str) else cell.text
+
+
+_STROKED = str.maketrans({"ø": "o", "ł": "l", "đ": "d", "ı": "i", "æ": "ae", "œ": "oe"})  # noqa: RUF001
+"""Letters that Unicode does not take apart."""
