@@ -17,6 +17,7 @@ from ..ledger.store.vault import Vault
 from ..mail.limits import MailLimits
 from ..mail.transport import Mailer
 from .plumbing.limits import Limit
+from .plumbing.proxies import Network
 from .signin.provider import OpenIdProvider
 from .signin.tokens import TokenKey
 
@@ -50,6 +51,7 @@ class HttpSettings:
     are accepted and shown. `site`: where links in mails lead. `public_urls`: where pages reach each node. `casts_url`:
     where they send ballots, without anything that says who they are. `local`: a folder that only `ballot up` makes.
     `status_file`: where `ballot host` writes how its machine is.
+    `trusted_proxies`: if there are any, only they and this machine may forward an address or read the metrics.
     `members_only`: the log and its elections are shown only to people with a role, on a roll, or invited as trustees.
     `provider`: the organisation's own sign-in.
     """
@@ -73,6 +75,7 @@ class HttpSettings:
     votes_per_second: int = 0
     at_once: int = 200
     trust_forwarded: bool = False
+    trusted_proxies: tuple[Network, ...] = ()
     members_only: bool = False
     provider: OpenIdProvider | None = None
     turnout_s: int = 20

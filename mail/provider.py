@@ -178,6 +178,17 @@ class Provider:
         """Raises RedisError."""
         return Usage(await self._counted("bulk"), await self._counted("single"))
 
+    async def restore(self, saved: Usage) -> None:
+        """Gives Redis the counts that it lacks, because it was restarted. Raises RedisError."""
+        now, known = self.clock.now(), await self.usage()
+        async with self._redis.pipeline(transaction=False) as steps:
+            for share, counts, present in zip(Usage._fields, saved, known, strict=True):
+                for minute in counts.keys() - present.keys():
+                    if now - COUNTED_S < minute * 60 <= now:
+                        steps.hsetnx(_sent(share, minute * 60), str(minute), str(counts[minute]))
+                        steps.expire(_sent(share, minute * 60), 3 * DAY_S)
+            await steps.execute()
+
     async def _counted(self, share: str) -> dict[int, int]:
         now = self.clock.now()
         found: dict[int, int] = {}

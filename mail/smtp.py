@@ -22,6 +22,7 @@ SCHEMES: dict[str, tuple[Tls, int]] = {
     "smtps": ("implicit", 465),
     "smtp+plain": ("none", 587),
 }
+OFTEN_OPEN_PORTS = (587, 2525)
 TIMEOUT_S = 15.0
 MESSAGE_TIMEOUT_S = 600.0
 """For the answer to a whole message (RFC 5321, section 4.5.3.2.6). To give up earlier leaves its fate unknown."""
@@ -149,8 +150,15 @@ class SmtpMailer:
             return f"the certificate of {server} is not valid: {error.verify_message}", "unreachable"
         if isinstance(error, ssl.SSLError | smtplib.SMTPNotSupportedError):
             return f"{server} offers no TLS in this way: port 465 needs smtps://, port 587 smtp://", "unreachable"
-        hint = " (port 465 needs smtps://)" if self.port == 465 and self.tls != "implicit" else ""
-        return f"{server} cannot be reached: {error.strerror or error}{hint}", "unreachable"
+        return f"{server} cannot be reached: {error.strerror or error}{self._hint(error)}", "unreachable"
+
+    def _hint(self, error: OSError) -> str:
+        if self.port == 465 and self.tls != "implicit":
+            return " (port 465 needs smtps://)"
+        if isinstance(error, TimeoutError):
+            others = " or ".join(str(port) for port in OFTEN_OPEN_PORTS if port != self.port)
+            return f" (many hosting companies block this port: try smtp:// with port {others}, or ask them to open it)"
+        return ""
 
     def _remedy(self, words: str) -> str:
         if self.tokens is not None:
@@ -179,7 +187,7 @@ def smtp_mailer(url: str, password: str = "", own_name: str = "") -> SmtpMailer:
     place, has_query, query = place.partition("?")
     found = _PLACE.fullmatch(place)
     if found is None or not 0 < (port := int(found[3] or usual_port)) < 65536:
-        raise BadSmtpUrl("the mail server's address must be like smtps://user@mail.example.org:465")
+        raise BadSmtpUrl("the mail server's address must be like smtp://user@mail.example.org:587")
     user, _, own = login.partition(":")
     password = unquote(own) or password
     tokens = _tokens(dict(parse_qsl(query)), user, password) if has_query else None

@@ -86,6 +86,10 @@ class Alarms:
             self._state.admins = admins
             self._save()
 
+    @property
+    def recipients(self) -> list[str]:
+        return self._state.admins or [self._config.admin]
+
     def is_raised(self, what: str) -> bool:
         return what in self._state.raised
 
@@ -109,7 +113,7 @@ class Alarms:
         else:
             letter = Letter(f"{config.name} is well again: {what}", CLEARED.format(site=config.site, title=title))
         try:
-            send(self._folder, config, state.admins or [config.admin], letter)
+            send(self._folder, config, self.recipients, letter)
         except (HostError, MailDown, OSError) as error:
             state.failed_at, self.failure = time.time(), f"the admins could not be told that {title}: {error}"
         else:

@@ -11,7 +11,7 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
-from hashlib import sha256
+from hashlib import file_digest, sha256
 from pathlib import Path
 from typing import IO, Any
 
@@ -30,11 +30,14 @@ from .servers import node_settings
 
 KEY_PREFIX, KEY_LENGTH = "AGE-SECRET-KEY-1", 74
 
+# The backup before a migration runs these on the schema of every earlier release. Where `elections` does not have a
+# column yet, its name resolves to the one in `missing`.
 _PROGRESS = """
-select coalesce(sum(num_nonnulls(opened_at, closed_at, erased_at, tally_at)), 0),
-       coalesce(array_agg(encode(election, 'hex')) filter (
-           where (cast_count > 0 or scheme = any(%s)) and erased_at is null), '{}')
-from elections"""
+select progress.* from (select null::text as scheme) as missing, lateral (
+    select coalesce(sum(num_nonnulls(opened_at, closed_at, erased_at, tally_at)), 0),
+           coalesce(array_agg(encode(election, 'hex')) filter (
+               where (cast_count > 0 or scheme = any(%s)) and erased_at is null), '{}')
+    from elections) as progress"""
 _POSITION = """
 select max(index), (select header from ledger_entry where kind = 'ClusterRecovered' order by index desc limit 1)
 from ledger_entry"""
@@ -121,6 +124,8 @@ def make_backup(folder: HostFolder, config: HostConfig, dsn: str, programs: Path
                 serial=1 + max((record.serial for record in earlier), default=0),
                 server=server,
                 history=sha256(recovery).hexdigest()[:16] if recovery else "",
+                sha256=hash_of(draft),
+                key=config.backup_key,
             )
             replace_file(backups / record.record_name, msgspec.json.encode(record))
             draft.rename(file)
@@ -131,6 +136,19 @@ def make_backup(folder: HostFolder, config: HostConfig, dsn: str, programs: Path
             (backups / old.name).unlink(missing_ok=True)
             (backups / old.record_name).unlink()
     return file
+
+
+def hash_of(file: Path) -> str:
+    with file.open("rb") as content:
+        return file_digest(content, "sha256").hexdigest()
+
+
+def checked_hash(folder: HostFolder, config: HostConfig, record: BackupRecord) -> str:
+    """The hash of one of this server's backups. Raises HostError if it has changed since it was made, and OSError."""
+    found = hash_of(file := usable_folder(folder, config) / record.name)
+    if record.sha256 not in ("", found):
+        raise HostError(f"{file} is damaged: check that disk, and run `ballot host backup`")
+    return found
 
 
 def move_backups(source: Path, target: Path, server: str) -> None:

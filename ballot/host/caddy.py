@@ -16,7 +16,7 @@ import msgspec
 
 from ..local.embedded import ChildServer, end_earlier, tail
 from ..local.programs import claim, own_account
-from .config import HostConfig, replace_file
+from .config import HostConfig, replace_file, with_port
 
 LIMITED = "/api/auth/*"
 # Their lines have the address of a client and what it asked for.
@@ -30,7 +30,7 @@ def caddy_config(config: HostConfig, node: str, storage: Path) -> dict[str, Any]
     """Caddy's JSON. `node` is the host:port of the node's HTTP server."""
     routes = [{"match": [{"path": [LIMITED]}], "handle": [_proxy(node)]}, {"handle": [_proxy(node, "X-Forwarded-For")]}]
     site = {
-        "listen": [f"{f'[{config.address}]' if ':' in config.address else config.address}:{config.https_port}"],
+        "listen": [with_port(config.address, config.https_port)],
         "protocols": ["h1", "h2"],
         "read_header_timeout": "10s",
         "idle_timeout": "30s",

@@ -100,7 +100,7 @@ def _prepare(folder: HostFolder, config: HostConfig, own: HostServers) -> None:
         _copy(folder.keys, trial.keys)
         for copy in (trial.node(config) / "state", work / "state"):
             _copy(folder.node(config) / "state", copy)
-        apart = msgspec.structs.replace(config, hosts=(), behind_proxy=free_port())
+        apart = msgspec.structs.replace(config, hosts=(), behind_proxy=free_port(), proxy_address="")
         with host_servers(trial, apart, max(version, OLDEST_POSTGRES)) as servers:
             backup.load_dump(dump, servers.postgres.dsn, servers.postgres.programs)
             servers.postgres.stop()

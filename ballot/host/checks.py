@@ -17,7 +17,6 @@ from typing import Any, NamedTuple
 import dns.exception
 import dns.resolver
 
-from ..local.ports import HOST
 from ..local.programs import EmbeddedError, postgres_version, redis_program
 from ..mail.smtp import BadSmtpUrl, SmtpMailer, own_name, smtp_mailer
 from ..mail.transport import MailDown
@@ -28,7 +27,17 @@ from .retention import EVERY, BackupRecord, is_from_the_future
 PATIENCE_S = 10.0
 DNS_PORT = 53
 BREVO = ("brevo.com", "sendinblue.com")
-BREVO_NOTE = "; Brevo keeps the bounces, and sends no more codes to whoever unsubscribes: see its blocked contacts"
+BREVO_WARNING = (
+    "Brevo replaces links with its own to track clicks, so it holds every personal link: have it turn click tracking "
+    "off, and check with `ballot host doctor --test-mail`. It also keeps the bounces, and sends no more codes to "
+    "whoever unsubscribes: see its blocked contacts"
+)
+KEEP_SENT_MAIL = ("gmail.com", "googlemail.com", "office365.com", "outlook.com")
+SENT_FOLDER_WARNING = (
+    'this provider keeps a copy of each email in the "Sent" folder of {user}, with every personal link and sign-in '
+    "code. Whoever can read that mailbox can vote for members and sign in as you: use one that no candidate or "
+    "officer can read, or a relay that keeps nothing"
+)
 DKIM_SELECTORS = {
     "gmail.com": ("google",),
     "office365.com": ("selector1", "selector2"),
@@ -85,12 +94,12 @@ def name(config: HostConfig) -> str:
         if not config.behind_proxy:
             raise HostError(f"{config.name} cannot get a certificate: give a public name, or use --behind-proxy")
         return f"{config.name} needs no name server"
-    if addresses := _addresses(config):
+    if addresses := addresses_of(config):
         return f"{config.name} leads to {', '.join(addresses)}"
     raise HostError(f"{config.name} has no address: add an A record with this machine's where you rent the domain")
 
 
-def _addresses(config: HostConfig) -> list[str]:
+def addresses_of(config: HostConfig) -> list[str]:
     return _look_up(config, config.name, "A") + _look_up(config, config.name, "AAAA")
 
 
@@ -98,7 +107,7 @@ def name_leads_here(config: HostConfig) -> str:
     """Only while the host runs. Behind a router the address is not the machine's, but the certificate there is."""
     found = name(config)
     if config.has_public_name and not config.behind_proxy:
-        for address in _addresses(config):
+        for address in addresses_of(config):
             if not _is_own(config, address) and not _has_our_certificate(config, address):
                 raise HostError(
                     f"{config.name} leads to {address}, which is not this machine's address, and this server does not "
@@ -134,7 +143,7 @@ def ports(config: HostConfig) -> str:
 
 def _listening(config: HostConfig) -> Iterator[tuple[str, int]]:
     if config.behind_proxy:
-        yield HOST, config.behind_proxy
+        yield config.address_for_proxy, config.behind_proxy
     else:
         yield from ((config.address, port) for port in (config.http_port, config.https_port))
     if config.hosts:
@@ -146,7 +155,7 @@ def _port_problem(address: str, port: int, error: OSError) -> str:
         return f"this user may not listen at port {port}: use `ballot host install` as root, or --behind-proxy"
     if error.errno == errno.EADDRINUSE:
         return f"another program listens at port {port}: stop it (`ss -ltnp` names it), or use --behind-proxy PORT"
-    return f"this machine cannot listen at {address} ({error.strerror}): give one of its own addresses to --address"
+    return f"this machine cannot listen at {address} ({error.strerror}): correct --address or --proxy-address"
 
 
 def mailer_of(config: HostConfig, password: str) -> SmtpMailer:
@@ -157,13 +166,19 @@ def mailer_of(config: HostConfig, password: str) -> SmtpMailer:
         raise HostError(f"--smtp: {error}") from error
 
 
-def mail_login(config: HostConfig, password: str) -> str:
-    mailer = mailer_of(config, password)
+def mail_login(config: HostConfig, password: str) -> None:
     try:
-        mailer.check()
+        mailer_of(config, password).check()
     except MailDown as error:
         raise HostError(f"{error} (--smtp and --new-password change the account)") from error
-    return "the mail server accepts the account" + (BREVO_NOTE if _provider(mailer) in BREVO else "")
+
+
+def provider_warning(config: HostConfig) -> str:
+    """What this mail provider is known to do with the personal links. Empty if nothing is known."""
+    mailer = mailer_of(config, "")
+    if _provider(mailer) in KEEP_SENT_MAIL:
+        return SENT_FOLDER_WARNING.format(user=mailer.user or parseaddr(config.sender)[1])
+    return BREVO_WARNING if _provider(mailer) in BREVO else ""
 
 
 def _provider(mailer: SmtpMailer) -> str:
@@ -281,6 +296,13 @@ def disk(folder: Path, least_free: float = LEAST_FREE) -> str:
     if free < least_free * size:
         raise HostError(f"only {said}, and on a full disk nobody can vote: enlarge it, or delete other files")
     return said
+
+
+def replaced_programs(programs: Mapping[str, Path], started_at: float) -> str:
+    """A process goes on with the program that it was started from, and so without its security updates."""
+    if replaced := [name for name, file in programs.items() if file.stat().st_ctime > started_at]:
+        raise Advice(f"updated since the server started: {', '.join(replaced)}. Run `systemctl restart ballot`")
+    return f"none of {', '.join(programs)} was updated since the server started"
 
 
 def backup_folder(folder: HostFolder, config: HostConfig) -> None:

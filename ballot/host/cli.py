@@ -42,7 +42,7 @@ SETTINGS = (
     click.option(
         "--smtp",
         metavar="URL",
-        help="The mail account: smtps://user@host, or smtp://user@host for port 587. "
+        help="The mail account: smtp://user@host for port 587, or smtps://user@host for port 465. "
         "For OAuth, add ?oauth=TOKEN_URL&client=ID.",
     ),
     click.option("--from", "sender", metavar="ADDRESS", help="The address that mails come from."),
@@ -68,7 +68,13 @@ SETTINGS = (
         "--behind-proxy",
         metavar="PORT",
         type=click.IntRange(0, 65535),
-        help="Serve plain HTTP at this port of 127.0.0.1, for a proxy of your own. 0 ends that.",
+        help="Serve plain HTTP at this port, for a proxy of your own. 0 ends that.",
+    ),
+    click.option("--proxy-address", metavar="IP", help="Listen for that proxy at this address, if not 127.0.0.1."),
+    click.option(
+        "--trusted-proxy",
+        metavar="IP|NETWORK,...",
+        help="Where that proxy's requests come from. Only it may name a client's address.",
     ),
     click.option("--address", metavar="IP", help="Listen only at this address of the machine."),
     click.option("--http-port", type=PORT, help="Where requests to port 80 arrive, if a router moves them."),
@@ -100,7 +106,7 @@ def host() -> None:
 
     \b
     As root, on a machine that the name leads to:
-      ballot host install vote.example.org --smtp smtps://user@mail.example.org \\
+      ballot host install vote.example.org --smtp smtp://user@mail.example.org \\
           --from vote@example.org --admin you@example.org
     """
     require_linux()
@@ -140,7 +146,7 @@ def install(folder: HostFolder, new_password: bool, user: str, unit: Path, **opt
 
     It takes the same settings as `ballot host run`. Run it again to change some.
     """
-    from .service import install_service, require_systemd, require_usable
+    from .service import hand_over_copies, install_service, require_systemd, require_usable
     from .setting_up import set_up
 
     with in_one_line(OSError):
@@ -148,6 +154,8 @@ def install(folder: HostFolder, new_password: bool, user: str, unit: Path, **opt
         if options["backups"]:
             require_usable(Path(options["backups"]).resolve(), folder, user)
         config = set_up(folder, options, new_password=new_password)
+        if options["copy_to"]:
+            hand_over_copies(folder, config, user)
         status = install_service(folder, config, user, unit)
     for problem in status.problems:
         say(f"{problem.what}: {problem.detail}", err=True)
@@ -185,10 +193,25 @@ def upgrade(folder: Path | None, python: str, unit: Path) -> None:
         sys.exit(1)
 
 
+def _warn_of_elections(folder: HostFolder, *, asks: bool) -> None:
+    """Raises click.Abort. A script that gives no answer goes on."""
+    from .elections import elections_under_way
+
+    if not (elections := elections_under_way(folder)):
+        return
+    say("These elections stop with the server:", *(f"  {election}" for election in elections))
+    try:
+        is_wanted = not asks or click.confirm("Stop the server all the same?")
+    except click.Abort:
+        is_wanted = not sys.stdin.isatty()
+    if not is_wanted:
+        raise HostError("nothing was changed")
+
+
 @host.command()
 @unit_option
 @click.option("--delete-data", is_flag=True, help="Also delete the folder with the keys, the log and its backups.")
-@click.option("--yes", is_flag=True, help="Do not ask before deleting.")
+@click.option("--yes", is_flag=True, help="Do not ask before stopping an election, or before deleting.")
 @data_option
 def uninstall(unit: Path, delete_data: bool, yes: bool, folder: HostFolder) -> None:
     """Stop the server, and remove its service.
@@ -209,6 +232,8 @@ def uninstall(unit: Path, delete_data: bool, yes: bool, folder: HostFolder) -> N
         if folder.path.exists() and is_upgrading(folder.path):
             raise HostError("`ballot host upgrade` is running: wait for it")
         config = folder.config() if delete_data else None
+        if has_service:
+            _warn_of_elections(folder, asks=not (yes or delete_data))
         if config and not yes:
             say(f"This deletes the keys and all elections of {config.name}, and all else in {folder.path}.")
             if click.prompt("To go on, type the server's name").strip() != config.name:
@@ -228,7 +253,8 @@ def uninstall(unit: Path, delete_data: bool, yes: bool, folder: HostFolder) -> N
 
 @host.command()
 @data_option
-def doctor(folder: HostFolder) -> None:
+@click.option("--test-mail", is_flag=True, help="Also send the admins an email, to see that the provider takes it.")
+def doctor(folder: HostFolder, test_mail: bool) -> None:
     """Check the site, its name and certificate, clock, disk, mail, and the backups.
 
     Each line begins with ok, with WARN for what you have to see to yourself, or with WRONG. The exit status is 1 if
@@ -239,7 +265,7 @@ def doctor(folder: HostFolder) -> None:
     is_well = True
     with in_one_line(OSError):
         folder.become_owner()
-        for what, verdict, found in examine(folder):
+        for what, verdict, found in examine(folder, test_mail=test_mail):
             say(f"{verdict:<6}{what:<12}{found}")
             is_well &= verdict != "WRONG"
     sys.exit(not is_well)

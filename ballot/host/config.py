@@ -42,6 +42,8 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
     backups: str = ""
     copy_to: str = ""
     behind_proxy: int = 0
+    proxy_address: str = ""
+    trusted_proxy: str = ""
     members_only: bool = False
     oidc_issuer: str = ""
     oidc_client: str = ""
@@ -91,8 +93,17 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
         return self.address or HOST
 
     @property
+    def address_for_proxy(self) -> str:
+        """Where the node listens for the operator's own proxy."""
+        return self.proxy_address or HOST
+
+    @property
     def redis_port(self) -> int:
         return self.peer_port + 1
+
+
+def with_port(address: str, port: int) -> str:
+    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
 
 
 def is_ip_address(text: str) -> bool:

@@ -1,18 +1,31 @@
 """All checks of a host that is set up."""
 
+import asyncio
+import shutil
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from datetime import datetime
+from pathlib import Path
 from typing import Literal
 
+import psycopg
+
 from ..http.views.host import read_status
-from . import caddy, checks, health, offsite
-from .backup import own_records, server_time
+from ..local.embedded import EmbeddedPostgres
+from ..local.programs import EmbeddedError, redis_program
+from . import caddy, checks, health, mail_account, offsite, public_site
+from .admins import holders_of
+from .backup import checked_hash, own_records, server_time
 from .config import HostConfig, HostError, HostFolder
 from .servers import is_running, node_settings
 from .upgrade import is_upgrading
 
 Verdict = Literal["ok", "WARN", "WRONG"]
+SITE_REMEDY = (
+    "see that the proxy, if you have one, runs and passes requests on. If the site works from outside, but a router "
+    "keeps this machine from reaching it, add the name to /etc/hosts"
+)
 
 
 def _repeat_problems(folder: HostFolder, *topics: str) -> None:
@@ -34,7 +47,34 @@ def _server(folder: HostFolder, config: HostConfig) -> str:
     settings = node_settings(folder, config)
     health.site(folder, settings, dict(health.answers(settings, config)))
     _repeat_problems(folder, "servers", "node", "mail", "alarm", "upgrade")
+    if not asyncio.run(holders_of(settings, "admin")):
+        raise HostError(
+            f"it has no admin: run `. {folder.node(config)}/environment`, and `ballot operator grant ADDRESS admin`"
+        )
     return "it runs, and answers"
+
+
+def _site(config: HostConfig) -> str:
+    try:
+        are_hidden = public_site.hides_metrics(config)
+    except HostError as error:
+        raise HostError(f"{error}: {SITE_REMEDY}") from error
+    if not are_hidden and config.name != "localhost":
+        raise HostError("your proxy does not set the header Via, so the server keeps its metrics closed: add it")
+    return f"{config.site} answers"
+
+
+def _programs(folder: HostFolder, config: HostConfig) -> str:
+    if not (is_running(folder) and folder.version.exists()):
+        raise checks.Advice("they can be checked only while the server runs")
+    programs = {
+        "Python": Path(sys.executable),
+        "PostgreSQL": EmbeddedPostgres(folder.node(config) / "postgres").programs / "postgres",
+        "Redis": redis_program(),
+    }
+    if not config.behind_proxy:
+        programs["Caddy"] = Path(shutil.which("caddy") or "caddy")
+    return checks.replaced_programs(programs, folder.version.stat().st_mtime)  # Each start writes this file.
 
 
 def _certificate(folder: HostFolder, config: HostConfig, now: datetime) -> str:
@@ -53,7 +93,10 @@ def _clock(folder: HostFolder, config: HostConfig) -> str:
 
 def _backup(folder: HostFolder, config: HostConfig, now: datetime) -> str:
     checks.backup_folder(folder, config)
-    found = checks.backup(own_records(folder, config), now)
+    found = checks.backup(records := own_records(folder, config), now)
+    checked_hash(folder, config, records[-1])
+    if records[-1].needs_another_key(config.backup_key):
+        raise HostError("no backup opens with the new key yet: run `ballot host backup`")
     _repeat_problems(folder, "backup")
     return found
 
@@ -66,20 +109,27 @@ def _copy(folder: HostFolder, config: HostConfig, now: datetime) -> str:
     if not copied or now - copied[-1].at > checks.BACKUP_LATE:
         raise HostError(f"{config.copy_to} has no recent backup: run `ballot host backup`, which says what hinders it")
     _repeat_problems(folder, "copy")
-    return f"{config.copy_to} has the backup of {copied[-1].at:%Y-%m-%d %H:%M} UTC"
+    if copied[-1].needs_another_key(config.backup_key):
+        raise HostError(f"no backup in {config.copy_to} opens with the new key yet: run `ballot host backup`")
+    if not offsite.is_intact(folder, config, copied[-1]):
+        offsite.copy_newest(folder, config)
+        raise checks.Advice(f"{copied[-1].name} was damaged in {config.copy_to}, which has a good copy now: check it")
+    return f"{config.copy_to} has the backup of {copied[-1].at:%Y-%m-%d %H:%M} UTC, and its hash is right"
 
 
-def examine(folder: HostFolder) -> Iterator[tuple[str, Verdict, str]]:
+def examine(folder: HostFolder, *, test_mail: bool = False) -> Iterator[tuple[str, Verdict, str]]:
     """What was checked, the verdict, and what was found. Raises HostError if there is no host."""
     config = folder.config()
     now = server_time(folder, config)
     every: dict[str, Callable[[], str]] = {
         "server": lambda: _server(folder, config),
         "name": lambda: checks.name_leads_here(config),
+        "site": lambda: _site(config),
         "certificate": lambda: _certificate(folder, config, now),
         "clock": lambda: _clock(folder, config),
         "disk": lambda: checks.disk(folder.path),
-        "mail": lambda: checks.mail_login(config, folder.smtp_password.read_text()),
+        "programs": lambda: _programs(folder, config),
+        "mail": lambda: (mail_account.send_test if test_mail else mail_account.check)(folder, config),
         "SPF": lambda: checks.spf(config),
         "DKIM": lambda: checks.dkim(config),
         "DMARC": lambda: checks.dmarc(config),
@@ -91,5 +141,11 @@ def examine(folder: HostFolder) -> Iterator[tuple[str, Verdict, str]]:
             yield what, "ok", check()
         except checks.Advice as advice:
             yield what, "WARN", str(advice)
-        except (HostError, OSError) as error:
+        except (HostError, EmbeddedError, OSError, psycopg.Error) as error:
             yield what, "WRONG", str(error)
+    for what, warning in (
+        ("provider", checks.provider_warning(config)),
+        ("trash", offsite.trash_warning(folder, config)),
+    ):
+        if warning:
+            yield what, "WARN", warning

@@ -53,7 +53,8 @@ def _ask_redis(url: str) -> None:
 
 
 def _http_status(settings: Settings, path: str) -> int:
-    with closing(http.client.HTTPConnection(*settings.http, timeout=TIMEOUT_S)) as connection:
+    address, port = settings.http
+    with closing(http.client.HTTPConnection(address.strip("[]"), port, timeout=TIMEOUT_S)) as connection:
         connection.request("GET", path)
         return connection.getresponse().status
 

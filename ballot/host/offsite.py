@@ -17,8 +17,9 @@ from pathlib import Path
 import msgspec
 
 from ..local.guard import CHILDREN
-from .backup import exclusively, own_records, usable_folder
+from .backup import checked_hash, exclusively, own_records, usable_folder
 from .config import HostConfig, HostError, HostFolder
+from .remotes import Storage, read_remotes, storage_of
 from .retention import BackupRecord, outdated, read_records
 
 TIMEOUT_S = 6 * 3600.0
@@ -39,6 +40,8 @@ class _File(msgspec.Struct, rename="pascal"):
 def _rclone(settings: Path | None, *words: str, given: str = "", may_be_missing: bool = False) -> str:
     """What it prints. Without `settings` it has those of whoever runs this. Raises HostError."""
     own = {"RCLONE_CONFIG": str(settings), "HOME": str(settings.parent)} if settings else {}
+    if settings and all(remote.get("drive_type") != "personal" for remote in read_remotes(settings).values()):
+        own["RCLONE_ONEDRIVE_HARD_DELETE"] = "true"  # A personal OneDrive would refuse to delete at all.
     command, pipe = ["rclone", *OPTIONS, *words], subprocess.PIPE
     try:
         process = subprocess.Popen(
@@ -56,11 +59,36 @@ def _rclone(settings: Path | None, *words: str, given: str = "", may_be_missing:
         return ""
     if process.returncode:
         reason = re.sub(r"^[\d/]+ [\d:]+ ", "", errors.strip().rpartition("\n")[2])
-        raise HostError(
-            f"rclone failed ({reason}): see that the place is there and has room, or correct it with `rclone config` "
-            "and give it to `ballot host install --copy-to` again"
-        )
+        raise HostError(f"rclone failed ({reason}): {_remedy(reason)}")
     return printed
+
+
+def _remedy(reason: str) -> str:
+    if "read-only file system" in reason:
+        return "mount its disk for writing, and run `ballot host install`, which lets the service write there"
+    if "permission denied" in reason:
+        return "let the server's user write there"
+    return (
+        "see that the place is there and has room, or correct it with `rclone config` and give it to "
+        "`ballot host install --copy-to` again"
+    )
+
+
+def _storage(folder: HostFolder, config: HostConfig) -> list[Storage]:
+    return storage_of(read_remotes(folder.rclone_config), config.copy_to) if config.copy_to else []
+
+
+def local_folders(folder: HostFolder, config: HostConfig) -> list[Path]:
+    """The folders of this machine that the copies go to, such as that of a mounted network disk."""
+    return [Path("/", storage.path) for storage in _storage(folder, config) if storage.kind == "local"]
+
+
+def trash_warning(folder: HostFolder, config: HostConfig) -> str:
+    """Empty if the remote is of a kind that deletes for good."""
+    for storage in _storage(folder, config):
+        if remedy := storage.trash_remedy:
+            return f"{config.copy_to} may keep deleted backups, which can link votes to voters: {remedy}"
+    return ""
 
 
 def read_place(text: str) -> str:
@@ -105,18 +133,29 @@ def copies(folder: HostFolder, config: HostConfig) -> dict[str, int]:
     return {file.name: file.size for file in msgspec.json.decode(listed, type=list[_File])}
 
 
+def is_intact(folder: HostFolder, config: HostConfig, record: BackupRecord) -> bool:
+    """Reads the copy back, since few remotes know a file's hash. Raises HostError, OSError."""
+    expected = checked_hash(folder, config, record)
+    words = ("hashsum", "sha256", "--download", _inside(config.copy_to, record.name))
+    return _rclone(folder.rclone_config, *words, may_be_missing=True).split()[:1] == [expected]
+
+
 def copy_newest(folder: HostFolder, config: HostConfig) -> BackupRecord:
-    """Returns its record. Raises HostError, OSError."""
+    """Also replaces a damaged copy of it. Returns its record. Raises HostError, OSError."""
     backups, settings, place = usable_folder(folder, config), folder.rclone_config, config.copy_to
     with exclusively(folder, "copy"), tempfile.TemporaryDirectory() as fetched:
         if not (records := own_records(folder, config)):
             raise HostError(f"{backups} has no backup to copy: run `ballot host backup`")
         newest = records[-1]
+        checked_hash(folder, config, newest)  # A damaged backup must not replace a good copy.
         # The record goes first and is deleted last: without it, a backup would stay there for ever.
         for name in (newest.record_name, newest.name):
             _rclone(settings, "copyto", "--size-only", str(backups / name), _inside(place, name))
-        if (there := copies(folder, config)).get(newest.name) != newest.size:
-            raise HostError(f"{newest.name} did not arrive whole in {place}: see that there is room")
+        if not is_intact(folder, config, newest):
+            _rclone(settings, "copyto", "--ignore-times", str(backups / newest.name), _inside(place, newest.name))
+            if not is_intact(folder, config, newest):
+                raise HostError(f"{newest.name} did not arrive whole in {place}: see that there is room")
+        there = copies(folder, config)
         _rclone(settings, "copy", "--max-depth=1", "--include=/ballot-*.json", place, fetched)
         old = outdated(read_records(Path(fetched)), newest)
         for names in ([record.name for record in old if record.name in there], [record.record_name for record in old]):

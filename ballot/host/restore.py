@@ -84,7 +84,9 @@ def restore(
         _begin(folder)
         head.belongings.write_keys(folder)
         # Whatever belonged to the old machine is chosen anew.
-        config = msgspec.structs.replace(head.belongings.config, hosts=(), address="", backups="")
+        config = msgspec.structs.replace(
+            head.belongings.config, hosts=(), address="", backups="", proxy_address="", trusted_proxy=""
+        )
         with host_servers(folder, config, head.postgres) as servers:
             load_dump(dump, servers.postgres.dsn, servers.postgres.programs)
             # With the old addresses it finds out whether other nodes still run.

@@ -30,6 +30,7 @@ class BackupRecord(msgspec.Struct, frozen=True):
 
     `index` is the last entry of its log, and `serial` counts the backups of a folder. `server` tells apart those who
     share a folder, and `history` changes with each restore. Records of version 0.2.0 have none of these four.
+    `sha256` is the file's hash, and `key` the public key that it is encrypted to. Records of 0.3.0 lack both.
     """
 
     name: str
@@ -41,6 +42,8 @@ class BackupRecord(msgspec.Struct, frozen=True):
     serial: int = 0
     server: str = ""
     history: str = ""
+    sha256: str = ""
+    key: str = ""
 
     @property
     def record_name(self) -> str:
@@ -48,6 +51,9 @@ class BackupRecord(msgspec.Struct, frozen=True):
 
     def is_of(self, server: str) -> bool:
         return self.server in ("", server)
+
+    def needs_another_key(self, key: str) -> bool:
+        return self.key not in ("", key)
 
     def is_continued_by(self, newest: "BackupRecord") -> bool:
         return not self.server or (self.server, self.history) == (newest.server, newest.history)
@@ -94,9 +100,9 @@ def is_from_the_future(record: BackupRecord, now: datetime) -> bool:
     return record.at > now + CLOCK_TOLERANCE
 
 
-def is_due(records: list[BackupRecord], progress: ElectionSteps, now: datetime) -> bool:
-    """Every day, whenever an election has taken a step, and when the clock was set back."""
-    if not records:
+def is_due(records: list[BackupRecord], progress: ElectionSteps, now: datetime, key: str = "") -> bool:
+    """Every day, whenever an election has taken a step, when the clock was set back, and when the `key` is new."""
+    if not records or (key and records[-1].key != key):
         return True
     newest = records[-1]
     return now - newest.at >= EVERY or newest.steps != progress.steps or is_from_the_future(newest, now)

@@ -13,7 +13,7 @@ from ..local.ports import HOST, Ports
 from ..local.programs import OLDEST_POSTGRES, EmbeddedError, postgres_version
 from ..node.config import Settings, read_settings
 from .caddy import Caddy
-from .config import HostConfig, HostError, HostFolder
+from .config import HostConfig, HostError, HostFolder, with_port
 from .logins import LOGIN_REDIS, LoginRedis
 
 
@@ -30,7 +30,8 @@ class HostServers:
         self.redis = EmbeddedRedis(folder.path / "redis", self._redis_for_others())
         # The other hosts of a cluster can reach only the first Redis, so there the logins stay in that one.
         self.logins = None if config.hosts else LoginRedis(folder.path / "logins")
-        http = f"{HOST}:{config.behind_proxy or ports.take('API')}"
+        address = config.address_for_proxy if config.behind_proxy else HOST
+        http = with_port(address, config.behind_proxy or ports.take("API"))
         self.node = ClusterNode(config.node, home, self._environment(http), self.postgres)
         self.caddy = None if config.behind_proxy else Caddy(folder.caddy, config, http)
 
@@ -65,6 +66,8 @@ class HostServers:
             "BALLOT_OIDC_ONLY": str(int(config.oidc_only)),
             "BALLOT_OIDC_MAX_AGE": str(config.oidc_max_age),
             "BALLOT_TRUST_FORWARDED": "1",
+            # The host's own checks may come from the address at which it listens.
+            "BALLOT_TRUSTED_PROXIES": f"{config.address_for_proxy},{config.trusted_proxy}",
             "BALLOT_WORKERS": "1",
             # The one worker takes a whole hall's votes. It passes them on one by one, so the leader collects them.
             "BALLOT_BATCH_MS": "25",

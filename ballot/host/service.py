@@ -8,11 +8,13 @@ import stat
 import subprocess
 import sys
 import time
+from contextlib import suppress
 from pathlib import Path
 
 from ..http.views.host import HostView, read_status
 from ..local.embedded import EmbeddedPostgres
 from ..local.programs import SystemUser, closed_step, system_postgres
+from . import offsite
 from .config import HostConfig, HostError, HostFolder
 from .servers import is_running
 from .upgrade import DEFAULT_UNIT, read_unit
@@ -63,7 +65,7 @@ CapabilityBoundingSet={capabilities}
 NoNewPrivileges=yes
 ProtectSystem=strict
 ProtectHome=read-only
-ReadWritePaths={folder}{backups}
+ReadWritePaths={folder}{elsewhere}
 PrivateTmp=yes
 PrivateDevices=yes
 ProtectClock=yes
@@ -109,12 +111,13 @@ def _write_launcher(launcher: Path) -> None:
 
 def unit_text(name: str, folder: HostFolder, config: HostConfig, user: str) -> str:
     launcher = _launcher()
+    elsewhere = filter(None, (config.backups, *offsite.local_folders(folder, config)))
     return UNIT.format(
         ballot=_quoted(launcher) if launcher else f"{_quoted(sys.executable)} -I -m ballot",
         data=_quoted(folder.path).replace("$", "$$"),
         folder=_quoted(folder.path),
         # With the dash it starts also while that disk is away.
-        backups=f" {_quoted(f'-{config.backups}')}" if config.backups else "",
+        elsewhere="".join(f" {_quoted(f'-{path}')}" for path in elsewhere),
         user=user,
         runtime=name,
         capabilities="CAP_NET_BIND_SERVICE" + (ROOTS_CAPABILITIES if user == "root" else ""),
@@ -190,6 +193,18 @@ def _hand_over(folder: HostFolder, backups: Path, account: SystemUser) -> None:
             run_program(*chown, str(backups))
 
 
+def hand_over_copies(folder: HostFolder, config: HostConfig, user: str) -> None:
+    """Gives the service's user the folders of a `local` remote, unless others use them too.
+
+    A network disk may not let root do that. The service's first copy then says so.
+    """
+    account = _account(user, folder)
+    for place in () if account.is_us else offsite.local_folders(folder, config):
+        with suppress(OSError):
+            for path in () if _is_shared(place) else (place, *place.glob("ballot-*")):
+                os.chown(path, account.uid, account.gid, follow_symlinks=False)
+
+
 def _keep_postgres(folder: HostFolder, config: HostConfig) -> None:
     """After the next Debian has come, `apt autoremove` must not take the only program that can read the database."""
     version = EmbeddedPostgres(folder.node(config) / "postgres", lambda: max(system_postgres(), default=0)).version
@@ -236,7 +251,9 @@ def _has(status: HostView, what: str) -> bool:
 def _after_first_copy(folder: HostFolder, status: HostView) -> HostView:
     """The service has other rights than root, so only its own attempt shows that copying works."""
     deadline = time.monotonic() + COPY_S
-    while status.copy_to and not (status.copy_at or _has(status, "copy")) and time.monotonic() < deadline:
+    while status.copy_to and status.copy_at != status.backup_at and time.monotonic() < deadline:
+        if _has(status, "copy"):
+            break
         time.sleep(POLL_S)
         status = read_status(folder.status) or status
     return status

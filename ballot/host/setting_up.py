@@ -4,6 +4,7 @@ import shutil
 import sys
 from collections.abc import Callable
 from email.utils import parseaddr
+from ipaddress import ip_address
 from pathlib import Path
 from typing import Any
 
@@ -11,6 +12,7 @@ import click
 import idna
 import msgspec
 
+from ..http.plumbing.proxies import read_networks
 from ..http.signin.provider import RETURN_PATH, read_domains, read_issuer
 from ..keys.make import init_keys
 from ..mail.address import BadAddress, normal_address
@@ -23,18 +25,19 @@ from .servers import is_running
 
 QUESTIONS = {
     "name": ("NAME", "The name under which voters reach this server, such as vote.example.org"),
-    "smtp": ("--smtp", "Your mail account, such as smtps://user@mail.example.org"),
+    "smtp": ("--smtp", "Your mail account, such as smtp://user@mail.example.org"),
     "sender": ("--from", "The address that mails come from"),
     "admin": ("--admin", "Your own e-mail address"),
 }
 PASSWORD_QUESTION = "The password of the mail account"  # noqa: S105
 OAUTH_QUESTION = "The client secret of the mail account (for Google: then a space, and the refresh token)"
 KEY_NOTICE = """
-This is the only key to your backups. It is not kept on this server, and not shown again.
+This is the only key to your backups from now on. It is not kept on this server, and not shown again.
 Put it into a password manager, or print it:
 
     {key}
 """
+OLD_KEY_NOTICE = "Keep the old backup key: the backups made so far open only with it. The server now makes a new one."
 
 
 def host_name(text: str) -> str:
@@ -80,6 +83,19 @@ def _own_address(text: str) -> str:
     return text
 
 
+def _proxy_address(text: str) -> str:
+    if text and not is_ip_address(text):
+        raise HostError(f"--proxy-address takes an IP address of this machine, or 0.0.0.0 for all, not {text!r}")
+    return text
+
+
+def _trusted_proxy(text: str) -> str:
+    try:
+        return ",".join(map(str, read_networks(text)))
+    except ValueError as error:
+        raise HostError(f"--trusted-proxy {error}") from error
+
+
 def _name_server(text: str) -> str:
     address, mark, port = text.partition("#")
     if text and not (is_ip_address(address) and (not mark or (port.isdecimal() and 0 < int(port) < 65536))):
@@ -116,6 +132,8 @@ READERS: dict[str, Callable[[str], str]] = {
     "copy_to": offsite.read_place,
     "mail_rate": _rate,
     "address": _own_address,
+    "proxy_address": _proxy_address,
+    "trusted_proxy": _trusted_proxy,
     "name_server": _name_server,
     "oidc_issuer": _issuer,
     "oidc_client": str.strip,
@@ -151,6 +169,8 @@ def _merged(before: HostConfig | None, options: dict[str, Any]) -> HostConfig:
     fields = msgspec.structs.asdict(before) if before else {}
     if options.get("oidc_issuer") == "":
         fields = {field: value for field, value in fields.items() if not field.startswith("oidc_")}
+    if options.get("behind_proxy") == 0:
+        fields |= {"proxy_address": "", "trusted_proxy": ""}
     for field, value in options.items():
         if value is not None:
             fields[field] = READERS[field](value) if field in READERS else value
@@ -167,6 +187,14 @@ def _check_provider(config: HostConfig, before: HostConfig | None, *, names_clie
         raise HostError("the other --oidc options need --oidc-issuer")
 
 
+def _check_proxy(config: HostConfig) -> None:
+    """Raises HostError. Whoever may forward a client's address can get around the limits on guessing."""
+    if not config.behind_proxy and (config.proxy_address or config.trusted_proxy):
+        raise HostError("--proxy-address and --trusted-proxy need --behind-proxy PORT")
+    if not ip_address(config.address_for_proxy).is_loopback and not config.trusted_proxy:
+        raise HostError("--proxy-address needs --trusted-proxy: the IP address or the network of your proxy")
+
+
 def set_up(folder: HostFolder, options: dict[str, Any], *, new_password: bool = False) -> HostConfig:
     """Asks for what is missing, checks, and remembers. `options` are None where they were not given. Raises HostError.
 
@@ -179,6 +207,7 @@ def set_up(folder: HostFolder, options: dict[str, Any], *, new_password: bool = 
     config = _merged(before, options)
     names_client = bool(options.get("oidc_client"))
     _check_provider(config, before, names_client=names_client)
+    _check_proxy(config)
     checks.programs(config)
     if before is None or not is_running(folder):
         checks.ports(config)
@@ -201,7 +230,11 @@ def set_up(folder: HostFolder, options: dict[str, Any], *, new_password: bool = 
         _change_backup_folder(folder, config, before)
     if before is not None:
         _warn_of_changes(config, before)
-    return _remember(folder, config, password, secret, rclone)
+    config = _remember(folder, config, password, secret, rclone)
+    for warning in (checks.provider_warning(config), offsite.trash_warning(folder, config)):
+        if warning:
+            say(f"Warning: {warning}.")
+    return config
 
 
 def _change_backup_folder(folder: HostFolder, config: HostConfig, before: HostConfig | None) -> None:
@@ -219,6 +252,8 @@ def _change_backup_folder(folder: HostFolder, config: HostConfig, before: HostCo
 def _warn_of_changes(config: HostConfig, before: HostConfig) -> None:
     if before.admin != config.admin:
         say(f"{before.admin} keeps all roles: take them away at {config.site}/ops/")
+    if before.backup_key != config.backup_key:
+        say(OLD_KEY_NOTICE)
     if before.name != config.name:
         say(
             f"Warning: links to {before.site} in mails and printed letters no longer work, and browsers keep voters' "

@@ -88,7 +88,7 @@ class Supervisor:
             if upkeep.has_served:
                 upkeep.backups.make()
 
-        looking, *_ = [self._repeat(chore) for chore in (look, back_up, upkeep.backups.copy)]
+        looking, *_ = [self._repeat(chore) for chore in (look, back_up, upkeep.backups.copy, upkeep.check_proxy)]
         try:
             while not self._have_settings_changed():
                 watchdog.beat("supervisor")

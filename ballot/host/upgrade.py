@@ -22,6 +22,9 @@ from typing import NamedTuple
 
 DEFAULT_UNIT = Path("/etc/systemd/system/ballot.service")
 NOT_PINNED = ("ballot-ledger", "ballot_ledger", "pip", "setuptools")
+HASHES = Path("deploy", "host-requirements.txt")
+INSTALLED_HASHES = Path("ballot", "host", "requirements.txt")
+"""The same file, as it is installed with the package."""
 SHOWN_LINES = 25
 
 
@@ -92,16 +95,28 @@ def _site(prefix: Path) -> Path:
     return sites[-1]
 
 
+def _own_choices(site: Path, hashes: Path) -> list[str]:
+    """The installed packages that are not pinned, or are pinned in another version."""
+    pinned = set(re.findall(r"^\S+==\S+", hashes.read_text(), re.MULTILINE))
+    packages = (package for package in metadata.distributions(path=[str(site)]) if package.name not in NOT_PINNED)
+    return sorted(
+        {f"{re.sub(r'[-_.]+', '-', package.name).lower()}=={package.version}" for package in packages} - pinned
+    )
+
+
 def _build(prefix: Path, new: Path, source: Path | None, python: str) -> None:
-    """From `source` with its pinned packages, or else with the very versions that `prefix` has."""
+    """From `source`, or else with the very versions that `prefix` has. Packages must match their pinned hashes."""
     _run(python, "-m", "venv", new)
     install = (new / "bin" / "python", "-I", "-m", "pip", "install", "--quiet", "--disable-pip-version-check")
     if source is not None:
-        _run(*install, "--constraint", source / "constraints.txt", f"{source}[host]")
+        _run(*install, "--require-hashes", "--requirement", source / HASHES)
+        _run(*install, "--no-deps", "--no-index", "--no-build-isolation", source)
         return
-    installed = list(metadata.distributions(path=[str(_site(prefix))]))
-    if pins := [f"{package.name}=={package.version}" for package in installed if package.name not in NOT_PINNED]:
-        _run(*install, *pins)
+    hashes = _site(prefix) / INSTALLED_HASHES
+    _run(*install, "--require-hashes", "--requirement", hashes)
+    if own := _own_choices(_site(prefix), hashes):
+        _say(f"You installed these yourself, so there are no hashes to check: {', '.join(own)}")
+        _run(*install, "--no-deps", *own)
     for ours in _site(prefix).glob("ballot*"):
         shutil.copytree(ours, _site(new) / ours.name, ignore=shutil.ignore_patterns("__pycache__", "*.so"))
 
@@ -150,8 +165,8 @@ def upgrade(unit: Path, source: Path | None, python: str) -> None:
         raise UpgradeError(f"{unit} cannot be written: run this as root")
     if not (prefix / "pyvenv.cfg").exists():
         raise UpgradeError(f"{prefix} is not a virtual environment: install the new version as you did this one")
-    if source is not None and not all((source / name).exists() for name in ("setup.cfg", "constraints.txt")):
-        raise UpgradeError(f"{source} is not a folder of Ballot Ledger: it must have setup.cfg and constraints.txt")
+    if source is not None and not all((source / name).exists() for name in ("setup.cfg", HASHES)):
+        raise UpgradeError(f"{source} is not a folder of this or a later version: it must have setup.cfg and {HASHES}")
     if any(path.is_relative_to(prefix) for path in (data, source or data)):
         raise UpgradeError(f"{prefix} is replaced as a whole: keep the data and the new version elsewhere")
     if is_upgrading(data):

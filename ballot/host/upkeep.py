@@ -24,7 +24,7 @@ from ..local.programs import EmbeddedError
 from ..mail.letter import Letter
 from ..mail.transport import MailDown
 from ..node.operator import OperatorError, change_role, make_account, publish_pages
-from . import backup, caddy, checks, health, offsite
+from . import backup, caddy, checks, health, mail_account, offsite, public_site
 from .admins import holders_of
 from .alarms import Alarms, send
 from .config import HostConfig, HostError, HostFolder, replace_file
@@ -43,6 +43,7 @@ TIME_SERVER_S = 1800.0
 """A time server may take this long to set the clock."""
 ROOMY = checks.LEAST_FREE + 0.02
 """A disk that was too full must have this much free, or every backup would raise the alarm again."""
+PROXY_CHECK_S, CLOSED_PROXY_CHECK_S = 300.0, 10.0
 MOST_LOG_BYTES = 20_000_000
 FAILURES = (HostError, EmbeddedError, OperatorError, Unavailable, MailDown, OSError, psycopg.Error)
 
@@ -112,7 +113,7 @@ class Backups:
             self.records = backup.own_records(folder, config)
             with psycopg.connect(postgres.dsn, connect_timeout=health.TIMEOUT_S) as connection:
                 progress = backup.progress_of(connection)
-            is_needed = is_due(self.records, progress, backup.server_time(folder, config))
+            is_needed = is_due(self.records, progress, backup.server_time(folder, config), config.backup_key)
         except psycopg.OperationalError:
             return  # PostgreSQL is being started again.
         except Exception as error:
@@ -160,6 +161,9 @@ class Upkeep:
         # A restart does not end the alarm about a clock that nothing sets.
         self._clock_set_at = self._started_at - (TIME_SERVER_S if self._alarms.is_raised("clock") else 0.0)
         self._python = Path(sys.executable).resolve()
+        # With the name localhost there is no proxy, and nobody from outside.
+        self._is_proxied = self._are_metrics_closed = bool(config.behind_proxy) and config.name != "localhost"
+        self._next_proxy_check = 0.0
         self.has_served = self.is_ready = self._is_clock_ahead = False
 
     @property
@@ -190,6 +194,16 @@ class Upkeep:
         if is_ready and not self.is_ready:
             self._say(f"ready: {self._config.site}")
         self.is_ready = is_ready
+
+    def check_proxy(self) -> None:
+        """Opens the metrics while the operator's proxy hides them. It has a thread, because the proxy may be slow."""
+        if not (self._is_proxied and self.has_served) or time.monotonic() < self._next_proxy_check:
+            return
+        with suppress(HostError):  # The doctor and the uptime monitor report a site that cannot be reached.
+            self._are_metrics_closed = not public_site.hides_metrics(self._config)
+        self._next_proxy_check = time.monotonic() + (
+            CLOSED_PROXY_CHECK_S if self._are_metrics_closed else PROXY_CHECK_S
+        )
 
     def _begin(self) -> None:
         """Publishes which pages are served, and notes that this version has the database now."""
@@ -276,6 +290,7 @@ class Upkeep:
         letter = Letter(f"{config.name}: your voting server is ready", WELCOME.format(site=config.site))
         send(self._folder, config, [config.admin], letter)
         replace_file(noted, config.admin.encode())
+        mail_account.note_sent(settings)
         self._say(f"{config.admin} is the admin, and was mailed a link")
 
     def _view(self, is_ready: bool) -> HostView:
@@ -292,6 +307,7 @@ class Upkeep:
             problems=[HostProblem(what, detail) for what, detail in sorted(self.findings.all().items()) if detail],
             copy_to=self._config.copy_to,
             copy_at=copied.at if copied else None,
+            metrics_closed=self._are_metrics_closed,
         )
 
 

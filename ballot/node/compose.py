@@ -87,6 +87,7 @@ def _app_settings(settings: Settings) -> HttpSettings:
         votes_per_second=settings.votes_per_second,
         at_once=settings.at_once,
         trust_forwarded=settings.trust_forwarded,
+        trusted_proxies=settings.trusted_proxies,
         members_only=settings.members_only,
         turnout_s=settings.turnout_s,
         witnesses=settings.witnesses,

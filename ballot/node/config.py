@@ -15,6 +15,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 from psycopg.conninfo import conninfo_to_dict, make_conninfo
 
+from ..http.plumbing.proxies import Network, read_networks
 from ..http.signin.provider import OpenIdProvider, read_domains, read_issuer
 from ..keys.make import load_genesis
 from ..keys.pem import private_pems
@@ -78,6 +79,7 @@ class Settings:
     witnesses: tuple[Witness, ...] = ()
     provider: OpenIdProvider | None = None
     logins_redis_url: str = field(default="", repr=False)
+    trusted_proxies: tuple[Network, ...] = ()
 
     @property
     def socket(self) -> Path:
@@ -182,6 +184,13 @@ def _address(name: str, text: str) -> Address:
     if not host or not _is_number(port) or int(port) > 65535:
         raise ConfigError(f"{name} must be host:port, not {text!r}")
     return host, int(port)
+
+
+def _trusted_proxies(text: str) -> tuple[Network, ...]:
+    try:
+        return read_networks(text)
+    except ValueError as error:
+        raise ConfigError(f"BALLOT_TRUSTED_PROXIES {error}") from None
 
 
 def _is_number(text: str) -> bool:
@@ -313,6 +322,7 @@ def read_settings(environment: Mapping[str, str] | None = None) -> Settings:
         at_once=number("AT_ONCE", 200, least=1),
         auth_per_client=number("AUTH_PER_CLIENT", 100),
         trust_forwarded=number("TRUST_FORWARDED", 0) == 1,
+        trusted_proxies=_trusted_proxies(env.get("BALLOT_TRUSTED_PROXIES", "")),
         members_only=number("MEMBERS_ONLY", 0, least=0) > 0,
         drills=number("DRILLS", 0) == 1,
         api=_by_node("BALLOT_API", env.get("BALLOT_API", ""), _web_address),

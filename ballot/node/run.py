@@ -15,6 +15,7 @@ from ..ledger.rpc import RpcServer
 from ..ledger.store.migrate import migrate, require_migrated
 from ..ledger.store.table import install_genesis
 from ..loop_watch import LoopWatch
+from ..mail.saved_usage import SavedUsage
 from ..projections.jobs.confirming import Confirming
 from ..projections.jobs.duties import Schedule
 from ..projections.jobs.mailing import Mailing
@@ -62,6 +63,8 @@ async def _run(settings: Settings) -> None:
         node.watchers.append(duty.notice)
         node.spawn(duty.run())
     node.spawn(mailing.run())
+    saved_usage = SavedUsage(post.provider, settings.state / "mail-usage.json")
+    node.spawn(saved_usage.run())
     node.watchers.append(notifying.notice)
     node.spawn(notifying.run())
     await rpc.start()
@@ -77,6 +80,7 @@ async def _run(settings: Settings) -> None:
         node.failed.result()
     await asyncio.gather(mailing.stop(), notifying.stop())
     await _hand_over(node)
+    await saved_usage.synchronise()
     await rpc.stop()
     await node.stop()
     log.info("node has ended")

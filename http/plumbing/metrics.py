@@ -20,8 +20,10 @@ from redis.exceptions import RedisError
 from ...ledger.errors import Unavailable
 from ...projections.queries import DISPUTED
 from ..services import Routes
+from ..views.host import METRICS_CLOSED, read_status
 from .describe import Media, route
 from .problems import Refused
+from .proxies import is_from_inside
 from .room import room_of
 
 T = TypeVar("T")
@@ -60,10 +62,15 @@ class Metrics(Routes):
     async def metrics(self, req: Request) -> bytes:
         """Figures for Prometheus.
 
-        Only for requests from inside. A request through a gateway has the header `Via`, and gets 404.
+        Only for requests from inside. A request through a gateway has the header `Via`, and gets 404. A host behind
+        its operator's own proxy answers 404 to everybody until it has seen that this proxy sets the header.
         """
-        if req.get_header("Via") is not None:
+        if req.get_header("Via") is not None or not is_from_inside(req, self._settings.trusted_proxies):
             raise Refused("NotFound", "there is nothing here")
+        if (file := self._settings.status_file) is not None:
+            host = await asyncio.to_thread(read_status, file)
+            if host is None or host.metrics_closed:
+                raise Refused("NotFound", METRICS_CLOSED)
         deps = self._services.deps
         text, room, database = await asyncio.gather(
             _or_none(deps.ledger.metrics()), _or_none(room_of(deps.redis)), _or_none(self._database())

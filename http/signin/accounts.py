@@ -26,6 +26,7 @@ from ..actions.trial_cluster import LocalState
 from ..plumbing.limits import HELD, RETRY_AFTER_S, too_many
 from ..plumbing.parse import B64, one_of
 from ..plumbing.problems import Refused
+from ..plumbing.proxies import is_from_inside, peer_of
 from ..services import Services, derive_id
 from .access import erased
 from .codes import ENTER, RESET, Asked, Asker, Pending, Use, wrong_code
@@ -91,10 +92,10 @@ class Accounts:
 
     def client(self, req: Request) -> str:
         """Whom limits count for this request."""
+        settings = self._services.settings
         forwarded = (req.get_header("X-Forwarded-For") or "").rpartition(",")[2].strip()
-        if not (self._services.settings.trust_forwarded and forwarded):
-            forwarded = str((req.scope.get("client") or ("",))[0])
-        return network_of(forwarded)
+        is_believed = settings.trust_forwarded and is_from_inside(req, settings.trusted_proxies)
+        return network_of(forwarded if forwarded and is_believed else peer_of(req))
 
     async def _account(self, address: str) -> queries.AccountRow | None:
         return await self._ask(queries.account_by_tag, self._tag(address))

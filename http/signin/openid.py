@@ -116,7 +116,7 @@ class OpenId:
         if not isinstance(logged_in := claims.get("auth_time"), int | float):
             if "auth_time" not in (metadata.claims_supported or ()):
                 return
-            reason = "its ID token lacks auth_time, which it offers and max_age asks for"
+            reason = "its ID token lacks auth_time, which it offers: in Entra, add that optional claim to the ID token"
         elif (age_s := claims["iat"] - logged_in) > allowed_s:
             reason = f"the login is {age_s:.0f} s old: if it never asks again, raise BALLOT_OIDC_MAX_AGE"
         else:

@@ -5,6 +5,8 @@ from pathlib import Path
 
 import msgspec
 
+METRICS_CLOSED = "the metrics are closed until this host has seen that its proxy hides them"
+
 
 class HostProblem(msgspec.Struct, frozen=True):
     """`what`: alarm, backup, certificate, clock, copy, disk, mail, node, servers, settings, site or upgrade. `detail`
@@ -19,6 +21,7 @@ class HostView(msgspec.Struct, frozen=True):
     """How it was `at` that time. Sizes are bytes. There is no `certificate_until` behind the operator's own proxy.
 
     Backups are copied to `copy_to`, if there is such a place. The newest one there is of `copy_at`.
+    `metrics_closed`: the host has not yet seen that the operator's proxy hides the metrics, so nobody gets them.
     """
 
     at: datetime
@@ -32,6 +35,7 @@ class HostView(msgspec.Struct, frozen=True):
     problems: list[HostProblem]
     copy_to: str = ""
     copy_at: datetime | None = None
+    metrics_closed: bool = False
 
 
 def read_status(file: Path) -> HostView | None:

@@ -18,7 +18,7 @@ from ...ledger.errors import Unavailable
 from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
 from ...mail.bulk import BulkSender
-from ...mail.limits import COUNTED_S
+from ...mail.limits import COUNTED_S, DAY_S
 from ...mail.message import MailMessage
 from ...mail.transport import Delivery, MailDown
 from ...voting import commands as c
@@ -51,7 +51,8 @@ class Mailing:
         self._noted_at = float("-inf")
         self._reached: dict[tuple[bytes, str, int], Place] = {}
         self._noted: dict[bytes, int] = {}
-        self._more = self._has_logged_in = False
+        self._more = False
+        self._logged_in_at: float | None = None
         self._bulkhead = Bulkhead(node, "mail")
         self._calls = [calls for scheme in node_schemes() for calls in scheme.calls_to_trustees()]
 
@@ -86,7 +87,7 @@ class Mailing:
             if not self._more:
                 await self._sender.close()
         except MailDown:
-            self._has_logged_in = False  # The provider has logged why, and knows how long to wait.
+            self._logged_in_at = None  # The provider has logged why, and knows how long to wait.
         except Unavailable as error:
             log.warning("mail has to wait", extra={"reason": str(error)})
         except Exception:
@@ -116,19 +117,23 @@ class Mailing:
             await self._bulkhead.serve(due.election, partial(self._note, connection, due))
 
     async def _try_login(self) -> None:
-        """Once at the start, and until it works: the alarm should come before the first voter, and end by itself."""
-        if self._has_logged_in:
+        """At the start, every day, and until it works: the alarm should come before the first voter, and end by itself.
+
+        Passwords are changed and client secrets expire between elections, when no mail would show it.
+        """
+        now = self._provider.clock.now()
+        if self._logged_in_at is not None and abs(now - self._logged_in_at) < DAY_S:
             return
         trouble = await self._provider.trouble()
-        if trouble is None or trouble.until <= self._provider.clock.now():
+        if trouble is None or trouble.until <= now:
             await self._sender.open()
-            self._has_logged_in = True
+            self._logged_in_at = now
 
     async def _notice_failed_logins(self) -> None:
         """An HTTP worker may have raised the alarm. It would not end before the next mail, which can be days away."""
         trouble = await self._provider.trouble()
         if trouble is not None and trouble.cause in ("login", "unreachable"):
-            self._has_logged_in = False
+            self._logged_in_at = None
 
     async def _room(self, connection: Connection) -> int:
         """How many voters the next batch may have."""

@@ -1,8 +1,8 @@
 """Keeps the folder of a real `ballot host`, for later versions to upgrade: `python -m tests.promises.stored_host FILE`.
 
 The host has counted one election. In a second, which is still open, Ada has voted. PostgreSQL's own files would fit
-only one of its versions and one kind of processor, so a dump takes their place. Of the backups, only the newest is kept.
-Nothing in the file is a secret of anybody.
+only one of its versions and one kind of processor, so a dump takes their place. Of the backups, only the newest is
+kept. Nothing in the file is a secret of anybody.
 """
 
 import asyncio

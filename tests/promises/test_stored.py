@@ -15,13 +15,17 @@ from ballot.client.code_file import read_code_file
 from ballot.client.code_keeper import CodeKeeper
 from ballot.client.organiser import Organiser
 from ballot.client.trustee import Trustee
-from ballot.ledger.format.base64url import unb64
+from ballot.ledger.format.base64url import b64, unb64
 from ballot.local.cluster import Cluster
 from ballot.local.embedded import EmbeddedPostgres
 from ballot.schemes.blind.commands.trustee_key import read_key
-from tests.promises.stored import VOTERS, vote_for_all, vote_with_code, voter_with
+from ballot.schemes.mixnet.client.key_file import read_trustee_file
+from ballot.schemes.mixnet.client.trustee import MixTrustee
+from tests.promises.stored import PDF, VOTERS, vote_for_all, vote_with_code, voter_with
 from tests.support.club import sitting
 from tests.support.hosting import needs_partners, outside_world
+from tests.support.links import link_login
+from tests.support.mix_town import count_mixnet
 from tests.support.postgres import postgres_tool
 from tests.support.shortcuts import shortcuts
 from tests.support.town import PASSWORD, Town, refusal
@@ -119,6 +123,9 @@ async def test_database_wallets_and_key_files_serve_to_end_the_elections(old_tow
     if "meeting" in made:
         await end_the_meeting(town, made, holder.account)
         await end_the_election_with_codes(town, kept, made["codes"])
+    if "half counted" in made:
+        await end_the_mixnets(town, kept, made, holder.account)
+        await end_the_named_vote(town, kept, made["named"])
     report = await town.audit()
     assert report.passed, report.findings
     for audited in report.elections:  # The corrections of earlier entries are found for the API too.
@@ -153,6 +160,37 @@ async def end_the_election_with_codes(town, kept, election):
     await keeper.organiser.wait_for(election, ["tallied"], PATIENCE_S)
     tally = (await keeper.organiser.results(election))["tally"]
     assert tally["questions"][0]["rounds"][0]["votes"] == {"0": 0, "1": 1, "2": 2}
+
+
+def votes_in(results):
+    return results["tally"]["questions"][0]["rounds"][0]["votes"]
+
+
+async def end_the_mixnets(town, kept, made, voter):
+    async def trustee(title, name):
+        file = read_trustee_file(kept / f"{title} {name}.key", PASSWORD)
+        return MixTrustee(await town.account(f"{name}@example.org"), town.log(), made[title], file.seed)
+
+    zoe = await trustee("half counted", "zoe")
+    assert (await zoe.status())["stage"] == "shares"
+    assert await zoe.count((await zoe.inspect()).input)
+    await town.organiser.wait_for(made["half counted"], ["tallied"], PATIENCE_S)
+    assert votes_in(await town.organiser.results(made["half counted"])) == {"0": 1, "1": 0, "2": 2}
+
+    await vote_for_all(town, voter, made["open mixnet"], [2])
+    trustees = [await trustee("open mixnet", name) for name in ("ada", "chidi")]
+    assert votes_in(await count_mixnet(town, made["open mixnet"], trustees)) == {"0": 0, "1": 1, "2": 1}
+
+
+async def end_the_named_vote(town, kept, election):
+    late = await link_login(town, (kept / "link").read_text())
+    [attachment] = (await town.organiser.election(election))["attachments"]
+    path = f"/api/elections/{b64(election)}/attachments?sha256={attachment['sha256']}"
+    assert (await late.api.ask("GET", path)).body == PDF
+    await vote_for_all(town, late, election, [0])
+    await town.counted(election)
+    assert votes_in(await town.organiser.results(election)) == {"0": 1, "1": 1, "2": 0}
+    assert len(await town.organiser.named_votes(election)) == 2
 
 
 @pytest.mark.cluster

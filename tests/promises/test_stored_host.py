@@ -1,0 +1,76 @@
+"""A host of every release can be upgraded: this version takes over the folders that `stored_host.py` kept."""
+
+import asyncio
+import json
+import subprocess
+import tarfile
+from pathlib import Path
+
+import pytest
+
+from ballot import __version__
+from ballot.host import changeover
+from ballot.host.backup import open_backup
+from ballot.host.retention import records_in
+from ballot.host.servers import host_servers
+from ballot.ledger.format.base64url import unb64
+from tests.support.club import VOTERS, sitting
+from tests.support.hosting import needs_partners, outside_world, wait_until
+from tests.support.town import refusal
+
+KEPT = sorted((Path(__file__).parents[1] / "data" / "hosts").glob("*.tar.xz"))
+ADA, BOB, _ = VOTERS
+
+pytestmark = [pytest.mark.cluster, needs_partners]
+
+
+@pytest.fixture
+def outside():
+    with outside_world() as world:
+        world.take_shortcuts()
+        yield world
+
+
+def unpack(file, outside):
+    """The host as it was, but with this machine's PostgreSQL, and with the ports of this test."""
+    kept = outside.folder
+    with tarfile.open(file) as archive:
+        archive.extraction_filter = getattr(tarfile, "tar_filter", None)  # Debian 12's Python has none.
+        archive.extractall(kept, [member for member in archive if member.name != "."])
+    machine = outside.machine("host")
+    subprocess.run(["chmod", "-R", "go-rwx", *machine.folder.path.iterdir()], check=True)
+    settings = machine.folder.path / "host.json"
+    here = {"smtp": outside.smtp, "name_server": outside.name_server, "behind_proxy": outside.port()}
+    settings.write_text(json.dumps(json.loads(settings.read_text()) | here))
+    with host_servers(machine.folder, machine.folder.config()) as servers:
+        restore = [servers.postgres.programs / "pg_restore", "--single-transaction", "--no-owner"]
+        subprocess.run([*restore, f"--dbname={servers.postgres.dsn}", kept / "database"], check=True)
+    return machine
+
+
+@pytest.mark.parametrize("file", KEPT, ids=lambda file: file.name.removesuffix(".tar.xz"))
+async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
+    machine = unpack(file, outside)
+    folder, key = machine.folder, (outside.folder / "backup.key").read_text()
+    elections = {title: unb64(id) for title, id in json.loads((outside.folder / "elections.json").read_text()).items()}
+    [old_backup] = records_in(folder.own_backups)
+
+    # These steps of `ballot host upgrade` migrate only a copy. So the start that follows finds the old schema, as it
+    # does for an operator who only installs the new version and restarts.
+    await asyncio.to_thread(changeover.check, folder)
+    await asyncio.to_thread(changeover.prepare, folder)
+    machine.run()
+    assert folder.version.read_text() == __version__
+
+    first, before_upgrade, *_ = records_in(folder.own_backups)
+    assert first == old_backup and before_upgrade.linkable == old_backup.linkable == [elections["open"].hex()]
+    with (folder.own_backups / before_upgrade.name).open("rb") as backup, (tmp_path / "plain").open("w+b") as plain:
+        assert open_backup(backup, key, plain).belongings.config == folder.config()
+
+    async with sitting(outside, machine) as club:
+        assert (await club.organiser.election(elections["counted"]))["status"] == "tallied"
+        assert await refusal(club.vote(ADA, elections["open"])) == "AlreadyIssued"
+        await club.vote(BOB, elections["open"])
+        assert await club.count(elections["open"]) == 2
+        assert not (await club.audit()).recoveries
+    wait_until(lambda: not (folder.own_backups / old_backup.name).exists())  # It could link Ada's vote to her.
