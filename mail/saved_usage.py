@@ -1,4 +1,4 @@
-"""Keeps the count of the last day's messages in a file, because Redis forgets it in a restart and the provider does not."""
+"""Keeps the count of the last day's messages in a file, because Redis forgets it when it is restarted."""
 
 import asyncio
 from contextlib import suppress

@@ -175,7 +175,10 @@ def mail_login(config: HostConfig, password: str) -> None:
 
 def provider_warning(config: HostConfig) -> str:
     """What this mail provider is known to do with the personal links. Empty if nothing is known."""
-    mailer = mailer_of(config, "")
+    try:
+        mailer = mailer_of(config, "")
+    except HostError:
+        return ""  # The check of the login says what is wrong.
     if _provider(mailer) in KEEP_SENT_MAIL:
         return SENT_FOLDER_WARNING.format(user=mailer.user or parseaddr(config.sender)[1])
     return BREVO_WARNING if _provider(mailer) in BREVO else ""

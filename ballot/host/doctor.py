@@ -143,9 +143,7 @@ def examine(folder: HostFolder, *, test_mail: bool = False) -> Iterator[tuple[st
             yield what, "WARN", str(advice)
         except (HostError, EmbeddedError, OSError, psycopg.Error) as error:
             yield what, "WRONG", str(error)
-    for what, warning in (
-        ("provider", checks.provider_warning(config)),
-        ("trash", offsite.trash_warning(folder, config)),
-    ):
-        if warning:
-            yield what, "WARN", warning
+    if warning := checks.provider_warning(config):
+        yield "provider", "WARN", warning
+    if warning := offsite.trash_warning(folder, config):
+        yield "trash", "WARN", warning

@@ -99,9 +99,8 @@ def _own_choices(site: Path, hashes: Path) -> list[str]:
     """The installed packages that are not pinned, or are pinned in another version."""
     pinned = set(re.findall(r"^\S+==\S+", hashes.read_text(), re.MULTILINE))
     packages = (package for package in metadata.distributions(path=[str(site)]) if package.name not in NOT_PINNED)
-    return sorted(
-        {f"{re.sub(r'[-_.]+', '-', package.name).lower()}=={package.version}" for package in packages} - pinned
-    )
+    installed = {f"{re.sub(r'[-_.]+', '-', package.name).lower()}=={package.version}" for package in packages}
+    return sorted(installed - pinned)
 
 
 def _build(prefix: Path, new: Path, source: Path | None, python: str) -> None:

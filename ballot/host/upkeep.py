@@ -201,9 +201,8 @@ class Upkeep:
             return
         with suppress(HostError):  # The doctor and the uptime monitor report a site that cannot be reached.
             self._are_metrics_closed = not public_site.hides_metrics(self._config)
-        self._next_proxy_check = time.monotonic() + (
-            CLOSED_PROXY_CHECK_S if self._are_metrics_closed else PROXY_CHECK_S
-        )
+        pause_s = CLOSED_PROXY_CHECK_S if self._are_metrics_closed else PROXY_CHECK_S
+        self._next_proxy_check = time.monotonic() + pause_s
 
     def _begin(self) -> None:
         """Publishes which pages are served, and notes that this version has the database now."""

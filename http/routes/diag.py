@@ -20,6 +20,7 @@ from ..plumbing.problems import Refused
 from ..plumbing.room import room_of
 from ..plumbing.sse import EVENT_STREAM, Changes, moments, send_events
 from ..services import Routes
+from ..views.host import read_status
 from ..views.mailbox import Mailbox, mail_in
 
 STATUS_TIMEOUT_S = 2.0
@@ -134,6 +135,22 @@ class Diagnosis(Routes):
             raise Refused("Unavailable", "no leader is known")
         await self._ask(queries.applied)
         return msgspec.convert({**status, "status": "ready"}, Health)
+
+    @route("GET /api/_diag/monitor", "anyone")
+    async def monitor(self) -> Health:
+        """For an uptime monitor: whether this node can serve, and mail leaves.
+
+        It also fails if a host could not mail an alarm to its admins. A gateway must ask for readiness instead, because
+        people can still vote while mail is down.
+        """
+        health = await self.ready()
+        if await self._services.provider.grave_trouble():
+            raise Refused("Unavailable", "the mail provider takes no mail")
+        file = self._settings.status_file
+        host = None if file is None else await asyncio.to_thread(read_status, file)
+        if host is not None and any(problem.what in ("alarm", "mail") for problem in host.problems):
+            raise Refused("Unavailable", "the admins cannot be reached by email")
+        return health
 
     @route("GET /api/_diag/node", "admin", current=False)
     async def node(self) -> NodeView:

@@ -1,5 +1,6 @@
 """Before a mailing: its letter, a test mail, and how long it will take. And how the mail provider is doing."""
 
+import msgspec
 from falcon.asgi import Response
 
 from ..actions.mail_preview import (
@@ -22,6 +23,10 @@ class TrialBody(Input, frozen=True):
     kind: Shown = "invitation"
 
 
+class MailDelay(msgspec.Struct, frozen=True):
+    delayed: bool
+
+
 class Letters(Routes):
     @route(f"GET {ELECTION}/mail/preview", "organiser")
     async def preview_mail(self, user: bytes, election: bytes, kind: Shown = "invitation") -> MailPreview:
@@ -40,6 +45,11 @@ class Letters(Routes):
         Mail that waits in other elections is allowed for.
         """
         return await forecast_mail(self._services, user, election)
+
+    @route("GET /api/mail/delay", "anyone", current=False)
+    async def mail_delay(self) -> MailDelay:
+        """Whether the mail provider takes no mail now, so that a sign-in code will be late."""
+        return MailDelay(await self._services.provider.grave_trouble() is not None)
 
     @route("GET /api/_diag/mail", "admin", current=False)
     async def mail_health(self) -> MailHealth:

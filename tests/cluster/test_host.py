@@ -64,13 +64,13 @@ def wheel_in(folder: Path) -> Path:
 
 
 def follow_the_readme(outside: Outside, machine: Machine) -> tuple[str, list[str]]:
-    """Types its five lines. Returns what they print, and the command of the service.
+    """Types its lines. Returns what they print, and the command of the service.
 
     The test is the machine's apt and systemd. Other packages than ours come from this environment, not from a registry.
     """
     [block] = re.findall(r"## Run it for real\n.*?```sh\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
     lines = block.replace("\\\n", "").splitlines()
-    assert len(lines) == 5
+    assert len(lines) == 6
     tools, prefix, unit = outside.folder / "tools", outside.folder / "opt", outside.folder / "ballot.service"
     tools.mkdir()
     packages = next(path for path in sys.path if path.endswith("site-packages"))
@@ -84,14 +84,9 @@ def follow_the_readme(outside: Outside, machine: Machine) -> tuple[str, list[str
         (tools / name).chmod(0o755)
     own = ["--data", str(machine.folder.path), "--unit", str(unit), "--user", subprocess.getoutput("id -un")]
     lines[-1] += " " + shlex.join([*outside.options, *outside.authority(), *own])
-    typed = "\n".join(lines).replace("/opt/ballot", str(prefix)).replace(".[host]", f"{wheel_in(tools)}[host]")
-    typed = typed.replace("constraints.txt", str(ROOT / "constraints.txt"))
-    offline = {
-        "PATH": f"{tools}:{os.environ['PATH']}",
-        "PIP_NO_INDEX": "1",
-        "PIP_NO_DEPS": "1",
-        "PIP_IGNORE_INSTALLED": "1",
-    }
+    typed = "\n".join(lines).replace("/opt/ballot", str(prefix)).replace("deploy/", f"{ROOT}/deploy/")
+    typed = typed.replace(" .\n", f" --ignore-installed {wheel_in(tools)}\n")
+    offline = {"PATH": f"{tools}:{os.environ['PATH']}", "PIP_NO_INDEX": "1"}
     options = {"env": outside.environment | offline, "cwd": "/", "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
     with ThreadPoolExecutor(1) as terminal:
         typing = terminal.submit(subprocess.run, ["sh", "-ec", typed], input=f"{PASSWORD}\n", text=True, **options)
@@ -157,10 +152,10 @@ def the_doctor_finds_what_is_missing(outside: Outside, machine: Machine) -> None
     # How the clock and the disk of this machine are is not ours to say.
     assert found.pop("clock") and found.pop("disk") and found.pop("DMARC") == "WRONG"
     assert found.pop("DKIM") == found.pop("copy") == "WARN"
-    assert found == dict.fromkeys(("server", "name", "certificate", "mail", "SPF", "backup"), "ok")
+    assert found == dict.fromkeys(("server", "name", "site", "certificate", "programs", "mail", "SPF", "backup"), "ok")
 
 
-def test_five_lines_make_a_server_that_is_killed_updated_lost_and_restored(outside: Outside) -> None:
+def test_the_readme_makes_a_server_that_is_killed_updated_lost_and_restored(outside: Outside) -> None:
     asyncio.run(a_servers_life(outside, outside.machine("old"), outside.machine("new")))
 
 

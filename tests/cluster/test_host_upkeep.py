@@ -125,7 +125,7 @@ class Debian:
         for name, script in (("systemctl", SYSTEMCTL), ("python3", PYTHON)):
             (tools / name).write_text(script.format(folder=self.folder, python=sys.executable, packages=packages))
             (tools / name).chmod(0o755)
-        offline = {"PIP_NO_INDEX": "1", "PIP_NO_DEPS": "1", "PIP_IGNORE_INSTALLED": "1", "PIP_NO_BUILD_ISOLATION": "0"}
+        offline = {"PIP_NO_INDEX": "1", "PIP_NO_DEPS": "1", "PIP_NO_BUILD_ISOLATION": "0"}
         self._environment = outside.environment | offline | {"PATH": f"{tools}:{self.prefix}/bin:{os.environ['PATH']}"}
 
     def get_a_new_python(self) -> None:
@@ -197,6 +197,8 @@ async def upgrading(outside: Outside, debian: Debian) -> None:
         shutil.rmtree(source / "build", ignore_errors=True)
         assert "PostgreSQL 18" in debian.type(f"cd source; python3 -S -m ballot.host.upgrade {debian.unit}")
         assert databases(machine) == ["pg18"] and not list(outside.folder.glob("opt.*"))
+        declined = debian.type(f"ballot host uninstall {debian.unit}", "n\n", status=1)
+        assert '"Board" is open' in declined and "nothing was changed" in declined
         await club.vote(CY, election)
         assert await club.count(election) == len(VOTERS)
         assert not (await club.audit()).recoveries

@@ -145,12 +145,12 @@ def test_the_doctor_warns_of_what_the_server_does_not_look_after_and_still_succe
     folder.smtp_password.write_text("secret")
     for name in ("name_leads_here", "disk", "mail_login", "spf", "dkim", "dmarc"):
         monkeypatch.setattr(doctor.checks, name, lambda *_: "fine")
-    for name in ("_server", "_clock", "_backup"):
+    for name in ("_server", "_site", "_programs", "_clock", "_backup"):
         monkeypatch.setattr(doctor, name, lambda *_: "fine")
     done = CliRunner().invoke(host, ["doctor", "--data", str(folder.path)])
     assert done.exit_code == 0, done.output
     others = [line.split()[:2] for line in done.output.splitlines() if not line.startswith("ok")]
-    assert others == [["WARN", "certificate"], ["WARN", "copy"]]
+    assert others == [["WARN", "certificate"], ["WARN", "mail"], ["WARN", "copy"]]
 
 
 def test_during_an_upgrade_the_doctor_says_to_wait(folder):
