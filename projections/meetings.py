@@ -142,6 +142,12 @@ async def attendance(connection: Connection, election: bytes, only: list[bytes] 
     return await fetch(connection, AttendanceRow, query, (election, only, only))
 
 
+async def marked_at(connection: Connection, election: bytes, voter: bytes, present: bool) -> int | None:
+    """The index of the entry that made the member `present`, or absent, if that still holds."""
+    query = "select at from attendance where election = %b and voter = %b and coalesce(present, false) = %s"
+    return next(iter(await column(connection, query, (election, voter, present))), None)
+
+
 async def headcount(connection: Connection, election: bytes) -> tuple[Headcount, Headcount]:
     """Those who are present or represented, and all members. Of a vote: nobody, and its roll."""
     query = f"""select present or roll.voter = any(%b::bytea[]), count(*), sum(weight)::bigint, decimals

@@ -42,7 +42,14 @@ def test_the_image_and_the_demo_have_the_same_files_without_the_test_tools(file:
     assert asked_for(*extras) - {"ballot-ledger"} <= set(pins(image)) and "pytest" not in pins(image)
 
 
-@pytest.mark.parametrize("file", ["Dockerfile", "Makefile"])
+def test_a_host_is_made_of_the_same_files_and_keeps_their_hashes() -> None:
+    host = (ROOT / "deploy/host-requirements.txt").read_text()
+    assert set(re.split(r"\n(?=\S)", host.strip())) < set(re.split(r"\n(?=\S)", LOCK.read_text().strip()))
+    assert asked_for("node", "host", "build") - set(pins(host)) == {"ballot-ledger"}
+    assert (ROOT / "ballot/host/requirements.txt").read_text() == host
+
+
+@pytest.mark.parametrize("file", ["Dockerfile", "Makefile", "README.md"])
 def test_packages_are_installed_by_hash(file: str) -> None:
     assert "--require-hashes" in (ROOT / file).read_text()
 

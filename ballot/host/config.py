@@ -88,6 +88,11 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
         return self.name != "localhost" and not is_ip_address(self.name)
 
     @property
+    def is_local(self) -> bool:
+        """Whether the name leads only to this machine, so that nobody comes through a proxy."""
+        return self.name == "localhost" or (is_ip_address(self.name) and ip_address(self.name).is_loopback)
+
+    @property
     def own_address(self) -> str:
         """Where this machine reaches what it offers to the world."""
         return self.address or HOST

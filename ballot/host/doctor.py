@@ -59,7 +59,7 @@ def _site(config: HostConfig) -> str:
         are_hidden = public_site.hides_metrics(config)
     except HostError as error:
         raise HostError(f"{error}: {SITE_REMEDY}") from error
-    if not are_hidden and config.name != "localhost":
+    if not are_hidden and not config.is_local:
         raise HostError("your proxy does not set the header Via, so the server keeps its metrics closed: add it")
     return f"{config.site} answers"
 

@@ -161,8 +161,7 @@ class Upkeep:
         # A restart does not end the alarm about a clock that nothing sets.
         self._clock_set_at = self._started_at - (TIME_SERVER_S if self._alarms.is_raised("clock") else 0.0)
         self._python = Path(sys.executable).resolve()
-        # With the name localhost there is no proxy, and nobody from outside.
-        self._is_proxied = self._are_metrics_closed = bool(config.behind_proxy) and config.name != "localhost"
+        self._is_proxied = self._are_metrics_closed = bool(config.behind_proxy) and not config.is_local
         self._next_proxy_check = 0.0
         self.has_served = self.is_ready = self._is_clock_ahead = False
 

@@ -228,6 +228,8 @@ def open_(election: bytes, no_mail: bool, new_dates: bool, roll_differs: bool, y
         else:
             opened = await at.open(election, version=fields.get("version"))
             require_same_key(election, opened, compared)
+        if opened.get("epochs_held_back"):
+            tell("the roll has several weights or groups, so all ballots are published after the close, not in epochs")
         if fields["organiser_key"]:
             tell("Voting codes reach their members only through you: `ballot organiser codes letters`, or `send`")
         is_mailed = fields["way"] != "code" and not fields["meeting"]

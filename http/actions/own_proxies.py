@@ -114,11 +114,13 @@ async def give_own_proxy(
     if place.row.status not in PROXIES_OPEN.during:
         raise Refused("TooLate", f"the election is {place.row.status}")
     named = body.holder.strip()
-    if await signer_for(services, place, member.voter) and not await _is_id(services, place, named):
+    signs = bool(await signer_for(services, place, member.voter))
+    sees_ids = not req.context.bearer.voting and place.row.seat_of(user) is not None
+    if signs and not sees_ids and not await _is_id(services, place, named):
         raise Refused("BadProxy", "your code signs for the holder's id: ask for the one on their voting page")
     holder = await member_named(services, place.row.election, named)
     own = await services.ask(own_electors, place.row.election, user)
-    if named == b64(holder) or any(one.voter == holder for one in own):
+    if signs or named == b64(holder) or any(one.voter == holder for one in own):
         return await give_proxy(services, place, member.voter, holder, check, signature)
     turn = await _require_free(services, place, member)
     if check is UNSET:

@@ -31,6 +31,7 @@ from ...voting.definitions.draft import (
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.question import Question
 from ...voting.definitions.way import Way
+from ...voting.election.book import definition_of
 from ...voting.election.committee import Seat
 from ...voting.election.count_gate import WaitReason
 from ...voting.life_cycle import UNCOUNTED
@@ -128,6 +129,10 @@ class ElectionView(msgspec.Struct, frozen=True):
     meeting: Annotated[B64 | None, doc("A vote's meeting. For a meeting's list of members it is `id`.")]
     version: Annotated[int, doc("It counts the draft's changes. An amendment or an opening can name it.")]
     scheme: Annotated[SchemeName, doc("The ballot scheme.")]
+    epochs_held_back: Annotated[
+        bool,
+        doc("It has `epochs` and several weights or groups, so ballots are published only after the close."),
+    ] = False
     orders: Annotated[OrdersView | None, doc("Null without an `organiser_key`, like the next two.")] = None
     codes_added: Annotated[int | None, doc("Counted from the opening on.")] = None
     codes_replaced: Annotated[int | None, doc("Counted from the opening on.")] = None
@@ -219,6 +224,7 @@ def view(
         meeting=B64(row.meeting) if row.meeting else None,
         kept_until=to_time(row.kept_until_us),
         version=row.draft_changes,
+        epochs_held_back=bool(draft.epochs and row.definition and definition_of(row.definition).holds_epochs_back()),
     )
 
 

@@ -13,6 +13,7 @@ from ballot.http.plumbing import limits
 from ballot.http.plumbing.describe import Media, route
 from ballot.http.plumbing.limits import Bucket, Gate, Listeners, Turns, hold
 from ballot.http.plumbing.problems import Refused
+from ballot.http.plumbing.proxies import read_networks
 from ballot.http.services import Routes, Services
 from ballot.http.signin.accounts import Accounts, network_of
 from tests.support.services import StubLedger, make_deps, refuses
@@ -179,3 +180,14 @@ async def test_a_forwarded_address_counts_only_where_the_operator_trusts_a_proxy
     request = create_asgi_req(headers={"X-Forwarded-For": "198.51.100.1, 203.0.113.9"})
     request.scope["client"] = ("192.0.2.7", 50_000)
     assert accounts.client(request) == client
+
+
+@pytest.mark.parametrize(
+    ("peer", "client"),
+    [("10.1.2.3", "203.0.113.9"), ("::ffff:10.1.2.3", "203.0.113.9"), ("::1", "203.0.113.9"), ("10.2.0.1", "10.2.0.1")],
+)
+async def test_where_proxies_are_named_nobody_else_forwards_an_address(peer: str, client: str) -> None:
+    deps = make_deps(StubLedger(), trust_forwarded=True, trusted_proxies=read_networks("192.0.2.7, 10.1.0.0/16"))
+    request = create_asgi_req(headers={"X-Forwarded-For": "203.0.113.9"})
+    request.scope["client"] = (peer, 50_000)
+    assert Accounts(Services(deps)).client(request) == client

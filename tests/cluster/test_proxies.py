@@ -163,6 +163,14 @@ async def test_a_member_who_leaves_keeps_the_vote_that_an_absent_holder_cannot_c
     await town.counted(vote)
 
 
+async def test_a_member_of_the_committee_who_has_a_code_may_name_the_holder_by_address(town: Town) -> None:
+    """The committee sees every id anyway."""
+    made = await Coded.drafted(town, "both", [town.organiser_account.email, "holder@example.org"], proxies=1)
+    await made.open()
+    own = Proxies(town.organiser_account.api, made.id, made.voter_key(made.voters[0]))
+    assert (await own.give("holder@example.org"))["holder"] == b64(made.voters[1])
+
+
 async def test_with_codes_each_step_is_signed(town: Town) -> None:
     made = await Coded.drafted(town, proxies=2)
     ann, bob, cy = made.voters

@@ -6,7 +6,6 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from ballot.client.account import Account
-from ballot.client.api import Refused
 from ballot.client.committee import Committee
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
@@ -46,11 +45,10 @@ async def finished_roll(town: Town, *members: RollMember) -> list[str]:
 
 
 @pytest.mark.parametrize("differs", [{"group": "North"}, {"weight": 2}])
-async def test_epochs_do_not_open_with_ballots_that_can_be_told_apart(town: Town, differs: dict) -> None:
+async def test_epochs_are_held_back_if_ballots_can_be_told_apart(town: Town, differs: dict) -> None:
     election = await town.organiser.draft("Epochs", [FRUIT], epochs={"minutes": 10, "ballots": 20})
     await town.organiser.upload_roll(election, [RollMember(number="1"), RollMember(number="2", **differs)])
-    with pytest.raises(Refused, match="epochs cannot be combined"):
-        await town.organiser.open(election)
+    assert (await town.organiser.open(election))["epochs_held_back"]
     await town.organiser.cancel(election)
 
 

@@ -1,6 +1,6 @@
 """`make host-test`: the life of a real server, in containers with a real systemd and only a loopback of their own.
 
-It types the README's five lines into an empty Debian 12 and holds an election, through a reboot, a jump of the clock, a
+It types the README's lines into an empty Debian 12 and holds an election, through a reboot, a jump of the clock, a
 hung process, a full disk and the upgrade to Debian 13. Then it restores a new machine from the copy that left the old.
 """
 

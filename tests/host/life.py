@@ -34,7 +34,7 @@ def say(text):
 def readme_lines(folder=ROOT):
     section = (folder / "README.md").read_text().partition("## Run it for real")[2]
     lines = section.partition("```sh\n")[2].partition("```")[0].splitlines()
-    assert len(lines) == 5, "the README no longer has five lines"
+    assert lines[0].startswith("apt install") and "ballot host install" in lines[-1], lines
     return lines
 
 
@@ -106,7 +106,7 @@ class Life:
     # -- the steps
 
     def install(self, since):
-        """the README's five lines on Debian 12"""
+        """the README's lines on Debian 12"""
         self.rent("first")
         if since:
             self.server.copy_source(since)
@@ -141,8 +141,18 @@ class Life:
         self.connect_storage()
         self.server.type("ballot host install --copy-to away:ballot")
         wait_for("a copy", lambda: list(self.storage.glob("ballot/*.age")))
-        self.doctor("ok", "server", "name", "certificate", "disk", "mail", "backup", "copy")
+        self.server.type("ballot host doctor --test-mail", status=None)
+        self.await_mail("a test")
+        self.doctor("ok", "server", "name", "site", "certificate", "disk", "programs", "mail", "backup", "copy")
         self.check_memory()
+
+    def copy_to_a_disk(self):
+        """the service copies to a mounted disk, and a new backup key has a backup at once"""
+        self.server.type("mkdir /mnt/nas && rclone config create nas local")
+        self.server.type("ballot host install --copy-to nas:/mnt/nas")
+        self.key = backup_key(self.server.type("ballot host install --backup-key new"))
+        newest = records_in(self.server.file("/mnt/nas"))[-1].name
+        assert "can be restored" in self.server.type(f"ballot host backup --check /mnt/nas/{newest}", f"{self.key}\n")
 
     def reboot(self):
         """a reboot"""
@@ -198,11 +208,12 @@ class Life:
         assert "trixie" in self.server.type("cat /etc/os-release")
         assert "ballot host upgrade" in self.server.type("ballot host doctor", status=78)
         wait_for("the remedy", lambda: "ballot host upgrade" in self.server.type("journalctl -b -u ballot"))
-        assert "upgraded" in self.server.type("ballot host upgrade")
+        printed = self.server.type("ballot host upgrade")
+        assert "upgraded" in printed and "no hashes to check" not in printed, printed
         assert [file.read_text() for file in self.server.folder.path.glob("node1/postgres/**/base/1/PG_VERSION")] == [
             "17\n"
         ]
-        self.doctor("ok", "server", "certificate", "mail", "backup")
+        self.doctor("ok", "server", "site", "certificate", "programs", "mail", "backup")
 
     def count(self):
         """the last member votes, and the count has all three"""
@@ -257,7 +268,8 @@ def live(folder, downloads, since):
     with ExitStack() as ending:
         resolve_here(ending.enter_context(pytest.MonkeyPatch.context()))
         life = Life(folder, downloads, ending)
-        steps = [life.open_election, *([life.take_over] if since else []), life.copy_backups_away, life.reboot]
+        steps = [life.open_election, *([life.take_over] if since else []), life.copy_to_a_disk]
+        steps += [life.copy_backups_away, life.reboot]
         steps += [life.jump, life.hang, life.fill_disk, life.upgrade_debian, life.count, life.restore, life.uninstall]
         try:
             say(life.install.__doc__)

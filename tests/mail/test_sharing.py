@@ -15,6 +15,7 @@ from ballot.mail.message import compose
 from ballot.mail.outbox import Outbox
 from ballot.mail.provider import LEASE_S, Provider
 from ballot.mail.refusal import read_refusal
+from ballot.mail.saved_usage import SavedUsage
 from ballot.mail.transport import Delivery, MailDown, MailSession
 from tests.support.mail import Limited, TurnedClock, alone
 
@@ -158,3 +159,22 @@ async def test_unclear_refusals_are_about_us_if_they_come_in_a_row_unless_others
     clock.time += 3600
     assert await states([MESSAGES[6], *MESSAGES[3:6]]) == ["sent", "bounced", "bounced", "bounced"]
     assert await provider.trouble() is None
+
+
+async def test_the_count_of_a_day_survives_a_restart_of_redis_and_of_the_node(redis, tmp_path) -> None:
+    clock = TurnedClock()
+    provider = Provider(Server(), redis, MailLimits(), clock)
+    await provider.count("single", 7, clock.now())
+    clock.time += 3600
+    await provider.count("bulk", 20, clock.now())
+    await SavedUsage(provider, tmp_path / "usage").synchronise()
+
+    await redis.flushdb()
+    await provider.count("single", 1, clock.now())
+    for _ in range(2):
+        await SavedUsage(provider, tmp_path / "usage").synchronise()
+        assert (await provider.usage()).total == 28
+    await redis.flushdb()
+    clock.time += COUNTED_S - 1800
+    await SavedUsage(provider, tmp_path / "usage").synchronise()
+    assert (await provider.usage()).total == 21

@@ -113,6 +113,15 @@ def test_a_server_that_ends_a_line_after_some_messages_gets_the_next_over_a_new_
     assert len(server.received) == 2
 
 
+def test_a_timeout_names_the_usual_block_and_other_ports(monkeypatch: pytest.MonkeyPatch) -> None:
+    def drop_packets(*_: object) -> None:
+        raise TimeoutError("timed out")
+
+    monkeypatch.setattr("socket.create_connection", drop_packets)
+    with pytest.raises(MailDown, match="block this port: try smtp:// with port 587 or 2525"):
+        smtp_mailer("smtps://127.0.0.1").check()
+
+
 def test_a_server_that_is_not_there_or_has_no_starttls_is_trusted_with_nothing() -> None:
     with pytest.raises(MailDown, match="cannot be reached"):
         send(free_port())

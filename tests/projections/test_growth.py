@@ -138,7 +138,7 @@ async def erase_a_person(connection: Connection) -> None:
 
 async def look_for_duties(connection: Connection) -> None:
     await connection.execute(duties._SCHEDULED, (1, 1, 1))
-    await connection.execute(publishing._TO_PUBLISH, (1,))
+    await connection.execute(publishing._TO_PUBLISH, (1, []))
     await connection.execute(publishing._TO_ERASE, (1,))
     await connection.execute(tallying._DUE.format(ready=BlindTallying.ready), ("blind", 1))
     await connection.execute(_CHUNKS, (TAGS[1],))

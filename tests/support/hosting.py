@@ -65,6 +65,7 @@ class Outside:
     def __init__(self, ending: ExitStack) -> None:
         self._ending = ending
         self._shortcuts: dict[str, str] = {}
+        self.refusal = ""  # What the mail server answers to every message, if it takes none.
         self.folder = Path(ending.enter_context(tempfile.TemporaryDirectory(prefix="ballot-")))
         self.folder.chmod(0o711)
         self.mailbox, self.trusted = self.folder / "mailbox", self.folder / "trusted.pem"
@@ -103,6 +104,8 @@ class Outside:
     async def handle_DATA(self, server: Any, session: Any, envelope: Any) -> str:  # noqa: N802
         if not session.authenticated:
             return "530 5.7.0 Authentication required"
+        if self.refusal:
+            return self.refusal
         self._maildir.add(envelope.content.replace(b"\r\n", b"\n"))
         return "250 OK"
 

@@ -119,6 +119,10 @@ class Definition(CommonDefinition, frozen=True, kw_only=True):
         """The same classes, with their weights as the roll has them."""
         return [Franchise(joined(weight, self.decimals or 0), group) for weight, group in self.weight_classes()]
 
+    def holds_epochs_back(self) -> bool:
+        """Whether it asks for epochs, but its ballots are published only after the close."""
+        return False
+
 
 def encode_definition(definition: Definition) -> bytes:
     """The definition as a document. Raises DefinitionError if it is not acceptable."""

@@ -33,12 +33,6 @@ async def prepare_blind_keys(
     services: Services, election: bytes, draft: ElectionDraft, classes: list[Franchise]
 ) -> AddKeys:
     """If nobody was invited as a trustee, the nodes are the trustees. Raises Refused(BadDefinition, KeysNotReady)."""
-    if draft.epochs and len(classes) > 1:
-        raise Refused(
-            "BadDefinition",
-            "epochs cannot be combined with different groups or weights: a ballot shows both, so the only one of its "
-            "kind in an epoch would give its voter away. Take the epochs out of the draft",
-        )
     invited = (await services.ask(trustees_of, [election]))[election]
     if names := ", ".join(trustee.name for trustee in invited if trustee.key_scheme != "blind"):
         advice = "choose that scheme again, or withdraw these trustees and invite them again"

@@ -15,6 +15,7 @@ from ....ledger.store.table import LogTable
 from ....projections.jobs.duty import DueElection, Duty
 from ....projections.rows import Connection, column
 from ....voting import commands as c
+from ....voting.election.book import definition_of
 from ....voting.life_cycle import OPEN, PUBLISHED
 from ..voting.board import EndEpoch, PublishBallots
 from ..voting.erasing import EraseCasts
@@ -131,7 +132,7 @@ select elections.*, epochs.number as epoch, epochs.ended_at, epochs.begun, epoch
     (select max(index) from ledger_applied) as applied
 from elections left join epochs using (election)
 where (status = 'open' and ended_at is null and since_us + interval_us <= %b
-       and cast_count - coalesce(published, 0) >= ballots)
+       and cast_count - coalesce(published, 0) >= ballots and election <> all(%b::bytea[]))
    or (status = 'open' and ended_at is not null and (begun or cast_count - casts >= ballots))
    or (status = 'closed' and scheme is null)"""
 
@@ -151,11 +152,18 @@ class Publishing(Duty[ToPublish]):
     row = ToPublish
     after = ("ElectionClosed",)
 
+    def __init__(self, node: Node, dsn: str) -> None:
+        super().__init__(node, dsn)
+        self._held_back: list[bytes] = []
+
     def due(self) -> tuple[LiteralString, Sequence[Any]]:
-        return _TO_PUBLISH, (self._node.clock.now_us(),)
+        return _TO_PUBLISH, (self._node.clock.now_us(), self._held_back)
 
     async def work(self, connection: Connection, election: ToPublish) -> None:
-        if self.leads(election):
+        ends_epoch = election.status == OPEN and election.ended_at is None
+        if ends_epoch and definition_of(election.definition).holds_epochs_back():
+            self._held_back.append(election.election)
+        elif self.leads(election):
             async with aclosing(publication(connection, self._node.table, election)) as steps:
                 async for command in steps:
                     await self.record(command)

@@ -64,6 +64,10 @@ class BlindDefinition(Definition, frozen=True, kw_only=True):
     node_trustees: bool | msgspec.UnsetType = msgspec.UNSET
     numbered: bool | msgspec.UnsetType = msgspec.UNSET
 
+    def holds_epochs_back(self) -> bool:
+        """A ballot shows its weight and group, so the only one of its class in an epoch would give its voter away."""
+        return self.epochs is not msgspec.UNSET and len(self.registrars) > 1
+
     def weight_classes(self) -> list[tuple[int, str]]:
         return [(registrar.weight, registrar.group) for registrar in self.registrars]
 

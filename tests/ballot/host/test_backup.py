@@ -34,6 +34,11 @@ def test_one_is_due_every_day_and_after_each_step_of_an_election() -> None:
     assert is_due([made(0)], ElectionSteps(5, []), NOW)
 
 
+def test_one_is_due_at_once_when_the_key_is_new() -> None:
+    assert not is_due([made(0, key=PUBLIC)], ElectionSteps(4, []), NOW, PUBLIC)
+    assert is_due([made(0, key=PUBLIC)], ElectionSteps(4, []), NOW, new_key()[1])
+
+
 def test_one_from_the_voting_days_goes_as_soon_as_a_later_one_cannot_link_those_votes() -> None:
     before, during, both = made(0), made(1, "board"), made(2, "board", "statutes")
     assert outdated([before, during, both], both) == []

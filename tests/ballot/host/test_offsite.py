@@ -1,14 +1,25 @@
 """Copies of backups, through a real rclone."""
 
+import re
+import socket
+import subprocess
 from datetime import UTC, datetime
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
+from cryptography.hazmat.primitives import serialization
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from msgspec.structs import replace
 
-from ballot.host import backup, offsite
+from ballot.host import backup, doctor, offsite
+from ballot.host.checks import Advice
 from ballot.host.config import HostConfig, HostError, HostFolder
+from ballot.host.remotes import storage_of
 from ballot.host.retention import BackupRecord, records_in
-from tests.support.hosting import needs_partners, store_backup
+from ballot.host.service import unit_text
+from ballot.local.ports import free_port
+from tests.support.hosting import needs_partners, store_backup, wait_until
 
 pytestmark = needs_partners
 
@@ -66,3 +77,81 @@ def test_a_restored_server_erases_no_copy_of_the_lost_one(folder: HostFolder, tm
     store_backup(folder.own_backups, made(5, history="restored"))
     offsite.copy_newest(folder, CONFIG)
     assert len(records_in(away)) == 2
+
+
+def test_the_doctor_replaces_a_damaged_copy_but_never_with_a_damaged_backup(folder, tmp_path):
+    record = replace(made(1), sha256=sha256(bytes(10)).hexdigest())
+    own, copy = store_backup(folder.own_backups, record), store_backup(tmp_path / "away" / "our backups", record)
+    copy.write_bytes(b"0123456789")
+    with pytest.raises(Advice, match="was damaged"):
+        doctor._copy(folder, CONFIG, record.at)
+    assert "its hash is right" in doctor._copy(folder, CONFIG, record.at)
+    own.write_bytes(b"0123456789")
+    with pytest.raises(HostError, match="is damaged: check that disk"):
+        offsite.copy_newest(folder, CONFIG)
+    assert copy.read_bytes() == bytes(10)
+
+
+def test_the_service_may_write_to_the_folder_of_a_local_remote(folder, tmp_path):
+    assert f' "-{tmp_path}/away/our backups"\n' in unit_text("ballot", folder, CONFIG, "ballot")
+    assert offsite.trash_warning(folder, CONFIG) == ""
+
+
+REMOTES = {
+    "nas": {"type": "local"},
+    "secret": {"type": "crypt", "remote": "/mnt/nas/secret"},
+    "home": {"type": "onedrive", "drive_type": "personal"},
+    "work": {"type": "onedrive", "drive_type": "business"},
+    "cloud": {"type": "webdav", "vendor": "nextcloud"},
+    "bucket": {"type": "s3"},
+    "both": {"type": "union", "upstreams": 'bucket:votes "nas:/mnt/our nas" home:old:ro'},
+    "loop": {"type": "alias", "remote": "loop:"},
+}
+
+
+@pytest.mark.parametrize(
+    ("place", "found"),
+    [
+        ("nas:/mnt/nas", [("local", "/mnt/nas")]),
+        ("secret:ballot", [("local", "/mnt/nas/secret")]),
+        ("both:ballot", [("s3", "votes"), ("local", "/mnt/our nas")]),
+        ("loop:", []),
+    ],
+)
+def test_a_remote_is_followed_to_where_it_stores(place, found):
+    assert [(storage.kind, storage.path) for storage in storage_of(REMOTES, place)] == found
+
+
+@pytest.mark.parametrize(
+    ("name", "remedy"), [("home", "its trash"), ("cloud", "its trash"), ("work", "1.67"), ("bucket", "versioning")]
+)
+def test_a_remote_that_keeps_deleted_backups_has_a_remedy(name, remedy):
+    [storage] = storage_of(REMOTES, f"{name}:ballot")
+    assert remedy in storage.trash_remedy
+
+
+def test_the_manuals_sftp_remote_takes_the_backups(folder, tmp_path):
+    key, port, away = Ed25519PrivateKey.generate(), free_port(), tmp_path / "sftp"
+    private = key.private_bytes(
+        serialization.Encoding.PEM, serialization.PrivateFormat.OpenSSH, serialization.NoEncryption()
+    )
+    (tmp_path / "key").write_bytes(private)
+    public = key.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH)
+    (tmp_path / "key.pub").write_bytes(public)
+    manual = (Path(__file__).parents[3] / "docs" / "hosting.md").read_text()
+    [line] = re.findall("^rclone config create away sftp .*", manual, re.MULTILINE)
+    line = line.replace("backup.example.org", f"127.0.0.1 port={port}").replace("/root/.ssh/backup", f"{tmp_path}/key")
+    subprocess.run(line, shell=True, check=True, capture_output=True)
+
+    away.mkdir()
+    keys = [f"--key={tmp_path}/key", f"--authorized-keys={tmp_path}/key.pub"]
+    with subprocess.Popen(["rclone", "serve", "sftp", "--quiet", f"--addr=127.0.0.1:{port}", *keys, away]) as server:
+        try:
+            wait_until(lambda: socket.create_connection(("127.0.0.1", port)).close() is None)
+            folder.rclone_config.write_bytes(offsite.settings_for(folder, "away:ballot"))
+            (tmp_path / "key").unlink()
+            store_backup(folder.own_backups, made(1))
+            offsite.copy_newest(folder, replace(CONFIG, copy_to="away:ballot"))
+        finally:
+            server.terminate()
+    assert records_in(away / "ballot") == [made(1)]

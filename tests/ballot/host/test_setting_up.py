@@ -81,7 +81,8 @@ def test_it_asks_one_by_one_until_it_understands_and_remembers_the_answers(
     assert run("--members-only", typed="").output == "started\n"
     assert folder.config() == replace(config, members_only=True)
     assert run("--new-password", typed="wrong\n").exit_code == 1 and folder.smtp_password.read_text() == PASSWORD
-    assert backup_key(run("--backup-key", "new").output) != backup_key(first.output)
+    renewed = run("--backup-key", "new").output
+    assert backup_key(renewed) != backup_key(first.output) and "Keep the old backup key" in renewed
 
 
 @pytest.mark.parametrize(
@@ -102,6 +103,10 @@ def test_it_asks_one_by_one_until_it_understands_and_remembers_the_answers(
         ([NAME, "--backups", ""], "--backups is empty"),
         ([NAME, "--copy-to", "/mnt/backup"], "takes NAME:FOLDER"),
         ([NAME, "--copy-to", ":sftp,pass=secret:backups"], "takes NAME:FOLDER"),
+        ([NAME, "--proxy-address", "127.0.0.2"], "need --behind-proxy"),
+        ([NAME, "--behind-proxy", "8000", "--proxy-address", "0.0.0.0"], "needs --trusted-proxy"),
+        ([NAME, "--behind-proxy", "8000", "--proxy-address", "proxy"], "takes an IP address"),
+        ([NAME, "--behind-proxy", "8000", "--trusted-proxy", "10.0.0.0/33"], "takes IP addresses or networks"),
         ([NAME, "--admin", "you"], "not an e-mail address"),
     ],
 )
@@ -259,6 +264,27 @@ def test_a_dkim_key_is_missed_where_the_provider_is_known(outside):
     assert "the provider signs" in checks.dkim(replace(config, sender="a@gmail.com"))
     outside.publish("set-txt", host="google._domainkey.dkim.test.", value="v=DKIM1; k=rsa; p=MIIB")
     assert checks.dkim(config) == "dkim.test has a key with the selector google"
+
+
+@pytest.mark.parametrize(
+    ("smtp", "warning"),
+    [
+        ("smtp://club@gmail.com@smtp.gmail.com", '"Sent" folder of club@gmail.com'),
+        ("smtp://vote@example.org@SMTP.office365.com", '"Sent" folder of vote@example.org'),
+        ("smtp://login@smtp-relay.brevo.com", "turn click tracking off"),
+    ],
+)
+def test_the_setup_warns_of_a_provider_that_keeps_the_personal_links(run, monkeypatch, smtp, warning):
+    monkeypatch.setattr(checks, "mail_login", lambda config, password: None)
+    assert warning in run(NAME, "--smtp", smtp, "--from", SENDER, "--admin", ADMIN).output
+
+
+def test_a_program_that_was_updated_after_the_start_asks_for_a_restart(tmp_path):
+    (program := tmp_path / "caddy").touch()
+    updated_at = program.stat().st_ctime
+    assert "none of Caddy" in checks.replaced_programs({"Caddy": program}, updated_at + 1)
+    with pytest.raises(checks.Advice, match=r"Caddy\. Run `systemctl restart ballot`"):
+        checks.replaced_programs({"Caddy": program}, updated_at - 1)
 
 
 def test_a_mail_account_with_oauth_is_tried_and_remembered(run, folder, oauth):

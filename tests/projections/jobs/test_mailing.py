@@ -208,6 +208,21 @@ async def test_an_alarm_that_a_sign_in_code_raised_ends_without_another_mail(dut
     assert await worker.trouble() is None and duty.box.sent == []
 
 
+async def test_the_login_is_tried_every_day_without_any_mail(duty: Duty, monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse() -> None:
+        raise MailDown("535 the secret has expired", "login")
+
+    worker = Provider(duty.box, duty.redis, duty.limits, duty.clock)
+    await duty.work()
+    monkeypatch.setattr(duty.box, "session", refuse)
+    duty.clock.time += DAY_S - 1
+    await duty.work()
+    assert await worker.trouble() is None
+    duty.clock.time += 1
+    await duty.work()
+    assert "expired" in (await worker.grave_trouble()).words
+
+
 @pytest.mark.parametrize(("lost", "sent"), [(1, 0), (2, 3)], ids=["claim", "report"])
 async def test_a_step_whose_answer_was_lost_is_made_again_and_each_mail_is_sent_once(
     duty: Duty, lost: int, sent: int

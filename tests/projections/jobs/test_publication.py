@@ -8,6 +8,7 @@ from typing import Any, cast
 
 import pytest
 from msgspec import UNSET
+from msgspec.structs import replace
 from psycopg import AsyncConnection
 from psycopg.rows import dict_row
 
@@ -17,13 +18,16 @@ from ballot.schemes.blind.projections import publishing
 from ballot.schemes.blind.projections.attesting import Attesting
 from ballot.schemes.blind.projections.publishing import Publishing
 from ballot.schemes.blind.projections.tallying import BlindTallying
+from ballot.schemes.blind.voting.definition import Registrar
 from ballot.voting import commands as c
-from ballot.voting.election.book import happens
-from ballot.voting.events import BallotCast, BallotsPublished
+from ballot.voting.definitions.definition import encode_definition
+from ballot.voting.election.book import definition_of, happens
+from ballot.voting.events import BallotCast, BallotsPublished, ElectionOpened
 from ballot.voting.life_cycle import PUBLISHED
+from ballot.voting.versions import version_needed
 from tests.projections.jobs.leader import Leader
 from tests.support.views import store
-from tests.world.life import CLOSES_US, EPOCHS, VOTING_US, Life
+from tests.world.life import CLOSES_US, EPOCHS, VOTING_US, Life, toy_key
 
 pytestmark = pytest.mark.cluster
 
@@ -96,6 +100,24 @@ async def test_nothing_is_published_before_time_and_number_are_there(leader: Pub
     assert leader.board == [(0, LIFE.sorted_bodies(*FIRST))]
     leader.now_us = leader.ledger.entries[-1].time_us
     assert await leader.look() == []
+
+
+class Weighted(Life):
+    def definition(self):
+        plain = definition_of(super().definition())
+        heavy = Registrar(2, toy_key(len(self.registrar), "heavy").hex())
+        return encode_definition(replace(plain, registrars=[*plain.registrars, heavy]))
+
+
+async def test_with_several_weights_everything_is_published_together_after_the_close(leader: Publisher) -> None:
+    life = Weighted("weighted", trustees=0, epochs=EPOCHS)
+    await leader.open(life)
+    assert version_needed(leader.ledger.entries[-1].said(ElectionOpened)) == 5
+    await leader.record(*map(life.cast, [*FIRST, *SECOND]))
+    assert await leader.look(2) == []
+    leader.now_us = CLOSES_US
+    assert await leader.look(2) == ["ElectionClosed", "BallotsPublished"]
+    assert leader.board == [(0, life.sorted_bodies(*FIRST, *SECOND))]
 
 
 async def test_what_is_left_comes_with_the_close_in_the_order_of_names(leader: Publisher) -> None:
