@@ -103,8 +103,9 @@ async def test_nothing_is_published_before_time_and_number_are_there(leader: Pub
 
 
 class Weighted(Life):
+    @property
     def definition(self):
-        plain = definition_of(super().definition())
+        plain = definition_of(super().definition)
         heavy = Registrar(2, toy_key(len(self.registrar), "heavy").hex())
         return encode_definition(replace(plain, registrars=[*plain.registrars, heavy]))
 
