@@ -47,13 +47,15 @@ executable=usr/lib/chromium/$program
 [ -x "$root/$executable" ] || executable=usr/bin/$program
 test -x "$root/$executable"
 # shellcheck disable=SC2016 # The launcher expands $root.
-libraries=$(cd "$root" && find . -name 'lib*.so.*' -exec dirname {} + | sort -u | sed 's|^\.|$root|' | paste -sd :)
+libraries=$(cd "$root" && find . -name 'lib*.so*' -exec dirname {} + | sort -u | sed 's|^\.|$root|' | paste -sd :)
 echo '<fontconfig><dir>/usr/share/fonts</dir><dir prefix="relative">usr/share/fonts</dir>
 <cachedir prefix="relative">font-cache</cachedir><include ignore_missing="yes">/etc/fonts/conf.d</include>
 <include ignore_missing="yes" prefix="relative">usr/share/fontconfig/conf.avail/60-latin.conf</include></fontconfig>' >"$root/fonts.conf"
-cat >"$venv/debian/bin/$program" <<END
+launcher=$venv/debian/bin/$program
+cat >"$launcher" <<END
 #!/bin/sh
 root=\$(dirname "\$0")/../$program
 LD_LIBRARY_PATH="$libraries" FONTCONFIG_FILE="\$root/fonts.conf" exec "\$root/$executable" "\$@"
 END
-chmod 755 "$venv/debian/bin/$program"
+chmod 755 "$launcher"
+"$launcher" --version >/dev/null || { rm "$launcher"; exit 1; }

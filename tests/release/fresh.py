@@ -51,15 +51,18 @@ def make(root, target):
     return process.returncode, "".join(lines)
 
 
+def install(root, version):
+    quietly(["cp", "--archive", empty_debian(RELEASES[version]), root])
+    for name in ("/etc/resolv.conf", "/etc/hosts", AUTHORITIES):
+        (root / name[1:]).unlink(missing_ok=True)
+        shutil.copyfile(name, root / name[1:])
+    copy_source(root / SOURCE)
+
+
 def check(target, version):
     require({"mmdebstrap": "mmdebstrap", "git": "git"})
-    with tempfile.TemporaryDirectory(prefix="ballot-fresh-", dir="/var/tmp") as folder:
-        root = Path(folder, "root")
-        quietly(["cp", "--archive", empty_debian(RELEASES[version]), root])
-        for name in ("/etc/resolv.conf", "/etc/hosts", AUTHORITIES):
-            (root / name[1:]).unlink(missing_ok=True)
-            shutil.copyfile(name, root / name[1:])
-        copy_source(root / SOURCE)
+    with tempfile.TemporaryDirectory(prefix="ballot-fresh-") as folder:
+        install(root := Path(folder, "root"), version)
         status, output = make(root, target)
         if status:
             return False
