@@ -5,6 +5,10 @@
 """
 
 import re
+from contextlib import suppress
+from email.errors import MessageError
+from email.header import decode_header, make_header
+from email.utils import getaddresses
 
 from ..voting.definitions.looks import without_unseen
 
@@ -15,7 +19,10 @@ _WRAPPED = re.compile(
     r"""[^<>@]*<([^<>]+)>|["']?([^<>"' ]+)["']? ?<\2>|[^()@]*\(([^()]+@[^()]+)\)|mailto:(.+)|'(.+)'""", re.IGNORECASE
 )
 _ADDRESS = re.compile(r"[^\s@,;|<>]+@[^\s@,;|<>]+")
-_ONE_OF_MANY = re.compile(r"""[\s,;]*([^\s@,;<>"]+@[^\s@,;<>"]+(?=[\s,;]|$)|[^<>@;]{0,200}<[^<>]+>)[\s,;]*""")
+_QUOTING = re.compile(r'["@]|=\?')
+_ADDRESS_IN_NAME = re.compile(r"""[(<'\[]?[^\s()<>]*@[^\s()<>]*[)>]?""")
+_FURTHER = " ::: "
+"""Google's contacts have this between a person's addresses."""
 _WITH_NAME = re.compile(r"""([^@<>()\d]*?)(^|[\s,;:|<(]+)([^\s@,;:|<>()"]+@[^\s@,;|<>()"]+)((?:[\s,;|>)][^@<>\d]*)?)""")
 _AROUND_NAME = " \t,;:|<>()\"'-\u2013\u2014"
 _ERROR = re.compile(r"#(N/[ADB]|NV|[A-Z\u0410-\u042f\u00a1\u00bf\u00d1/0_.]{3,15}[!?]|#{2,})|Err:5\d\d")
@@ -27,10 +34,27 @@ _NO_ADDRESS = re.compile(r"[-\u2013\u2014?/]*|n/?a|none|no e?-?mail|keine?|ohne|
 
 def bare(cell: str) -> str:
     """The address without the marks that programs put around it."""
-    text = cell if cell.isascii() else without_unseen(cell)
+    text = (cell if cell.isascii() else without_unseen(cell)).partition(_FURTHER)[0]
     may_be_wrapped = (text.endswith((">", ")", "'")) or ":" in text) and len(text) <= _LONGEST
     wrapped = _WRAPPED.fullmatch(text) if may_be_wrapped else None
-    return next(filter(None, wrapped.groups())) if wrapped else text
+    if wrapped:
+        return next(filter(None, wrapped.groups()))
+    return mailbox[1] if may_be_wrapped and (mailbox := _mailbox(text)) else text
+
+
+def _mailbox(text: str) -> tuple[str, str] | None:
+    """Name and address, if the text is one mailbox of RFC 5322 with quotes, comments or encoded words in its name."""
+    start, _, address = text.removesuffix(">").rpartition("<")
+    if not text.endswith(">") or not _QUOTING.search(start) or "@" in re.sub(r'"[^"]*"|\([^()]*\)', "", start):
+        return None
+    found = getaddresses([text])
+    if len(found) != 1 or found[0][1] != address.strip():
+        return None
+    name = found[0][0]
+    if "=?" in name:
+        with suppress(MessageError, LookupError, ValueError):
+            name = str(make_header(decode_header(name)))
+    return name, found[0][1]
 
 
 def name_and_address(text: str, *, has_name: bool = False) -> tuple[str, str] | None:
@@ -64,34 +88,13 @@ def name_beside(cell: str) -> str:
     """The name in `Ann Lee <a@x.org>`."""
     if not cell.endswith((">", ")")) or bare(cell) == cell:
         return ""
-    name = cell[: max(cell.rfind("<"), cell.rfind("("))].strip(" \"'")
-    return "" if "@" in name else name
+    name = mailbox[0] if (mailbox := _mailbox(cell)) else cell[: max(cell.rfind("<"), cell.rfind("("))]
+    return _ADDRESS_IN_NAME.sub("", name).strip(" \"'")
 
 
 def is_address(cell: str) -> bool:
     """Whether the cell is meant as one address. It need not be a valid one."""
     return "@" in cell and bool(_ADDRESS.fullmatch(bare(cell)))
-
-
-def addresses(text: str) -> list[str]:
-    """The addresses of a line that has nothing else, like the recipients of a mail. Otherwise none."""
-    found, at = [], 0
-    while one := _ONE_OF_MANY.match(text, at):
-        found.append(one[1])
-        at = one.end()
-    return found if at == len(text) else []
-
-
-def recipients(text: str) -> list[str]:
-    """The addresses of a line that has no columns, each with its name. Otherwise the line as it is.
-
-    >>> recipients("Ann Lee a@x.org"), recipients("a@x.org, b@x.org")
-    (['Ann Lee <a@x.org>'], ['a@x.org', 'b@x.org'])
-    """
-    if several := addresses(text):
-        return several
-    found = name_and_address(text)
-    return [f"{found[0]} <{found[1]}>" if found else text]
 
 
 def is_number(cell: str) -> bool:

@@ -7,12 +7,15 @@ from typing import Literal
 
 import msgspec
 
-from .cells import addresses, is_address, is_number, name_and_address
+from .cells import is_address, is_number, name_and_address
 from .headings import LONGEST_HEADING, means
+from .recipients import is_one_recipient
 from .sheet import MOST_TITLES, Row
 
-Role = Literal["email", "weight", "number", "name", "first_name", "other_name", "group", "unit", "postal"]
-"""`other_name` names those without a `name`, such as firms. `unit` is the flat or the plot that a share belongs to."""
+Role = Literal["email", "weight", "number", "name", "first_name", "infix", "other_name", "group", "unit", "postal"]
+"""`infix` is the "van der" of a Dutch name. `other_name` names those without a `name`, such as firms. `unit` is the
+flat or the plot that a share belongs to.
+"""
 NONE, ALL = "none", "all"
 MOST_COLUMNS = 200
 
@@ -25,6 +28,7 @@ class Chosen(msgspec.Struct, frozen=True, kw_only=True):
 
     `keep` answers which lines are members, although they look like totals or notes. `apart` answers which are members
     of their own, although they look like an earlier one. Each is `ALL` that were asked about, `NONE`, or like "5,9".
+    `distinct` answers in the same way which are other persons, although they look like a voter on the roll.
     """
 
     email: str = ""
@@ -37,6 +41,7 @@ class Chosen(msgspec.Struct, frozen=True, kw_only=True):
     sheet: str = ""
     keep: str = ""
     apart: str = ""
+    distinct: str = ""
     groups: frozenset[str] = frozenset()
 
 
@@ -127,6 +132,10 @@ def divide(rows: list[Row], hidden_columns: frozenset[int] = frozenset()) -> Lis
     return Listing([], [], rows if hidden_columns or _is_table(rows) else _as_recipients(rows), hidden_columns)
 
 
+def has_headings(rows: list[Row]) -> bool:
+    return _header(rows) is not None
+
+
 def _with_cell(row: Row, cell: str) -> Row:
     return Row(row.line, row.text, [cell])
 
@@ -156,8 +165,7 @@ def _as_recipients(rows: list[Row]) -> list[Row]:
 
 def _is_named(row: Row) -> bool:
     """The comma in `Berg, Ada <ada@example.org>` divides nothing."""
-    is_named = row.text.rstrip().endswith(">") and "\t" not in row.text and len(addresses(row.text)) == 1
-    return is_named and not any(map(is_number, row.cells))
+    return is_one_recipient(row.text) and not any(map(is_number, row.cells))
 
 
 def _header(rows: list[Row]) -> int | None:

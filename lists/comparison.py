@@ -5,14 +5,16 @@ know the names. What follows from it is only a proposal: a person accepts it, an
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence, Set
 from dataclasses import dataclass, field
+from itertools import chain
 
 import msgspec
 
 from ..voting.identity import Identity, IdentityIndex, are_different, folded
 from ..voting.weight import Weight
-from .members import RollMember, identity_of
+from .likeness import Lookalikes, first_name, name_key, unpadded
+from .members import Named, RollMember, identity_of
 
 DETAILS = ("number", "name", "email")
 
@@ -45,36 +47,50 @@ class ChangedMember:
 
 @dataclass
 class Comparison:
-    """`outdated`: the lines that have what was corrected on the roll. The correction stays."""
+    """`outdated`: the lines that have what was corrected on the roll. The correction stays.
+
+    `doubts`: those of the `new` who share a number, an address or a name with somebody who is gone or has voted, or who
+    resemble somebody who stays. Each is given as the change that it would be if the two were one person.
+    """
 
     new: list[RollMember] = field(default_factory=list)
     changed: list[ChangedMember] = field(default_factory=list)
     gone: list[RollEntry] = field(default_factory=list)
     outdated: list[tuple[RollEntry, RollMember]] = field(default_factory=list)
     unchanged: int = 0
+    doubts: list[ChangedMember] = field(default_factory=list)
 
 
-Likeness = Callable[[Identity], Hashable]
-_LIKENESSES: tuple[Likeness, ...] = (
-    lambda who: who.name and who.email and (who.name, who.email),  # Another number.
-    lambda who: who.name,  # Another address.
-    lambda who: who.name and who.email and (who.name.split()[0], who.email),  # Another last name.
+Likeness = Callable[[Named], Hashable]
+_LIKENESSES: tuple[tuple[Likeness, bool], ...] = (
+    (lambda who: who.name and who.email and (folded(who.name), who.email.lower()), False),  # Another number.
+    (lambda who: who.name and who.email and (name_key(who.name), who.email.lower()), True),  # Another spelling.
+    (lambda who: who.number and (unpadded(who.number), name_key(who.name)), True),  # Zeros were dropped.
+    (lambda who: folded(who.name), True),  # Another address.
+    (lambda who: name_key(who.name), True),
+    (
+        lambda who: who.email and (first := first_name(who.name)) and (first, who.email.lower()),
+        True,
+    ),  # Another last name.
 )
+"""What two records of one person may still have in common, and whether their numbers must agree."""
 
 
 class _Pairing:
     """Gives each line at most one entry, and each entry at most one line. Both are named by their places."""
 
     def __init__(self, roll: Sequence[RollEntry], members: Sequence[RollMember]) -> None:
+        self._roll, self._members = roll, members
         self.entries, self.lines = list(map(identity_of, roll)), list(map(identity_of, members))
         self.pairs: dict[int, int] = {}
         self.taken: set[int] = set()
         self.repeated: dict[int, int] = {}
-        self._by_likeness(lambda who: who, same_numbers=True)
+        self._by_likeness(identity_of, same_numbers=True)
         self._by_rule(roll)
         certain = set(self.pairs)
-        for place, likeness in enumerate(_LIKENESSES):
-            self._by_likeness(likeness, same_numbers=place > 0)
+        for likeness, same_numbers in _LIKENESSES:
+            self._by_likeness(likeness, same_numbers=same_numbers)
+        self._by_parts_of_names()
         self.guessed = self.pairs.keys() - certain
 
     def _pair(self, line: int, entry: int) -> None:
@@ -107,15 +123,30 @@ class _Pairing:
         """Only where one line and one entry are left that are alike."""
         lines, entries = defaultdict(list), defaultdict(list)
         for line in self._open_lines():
-            lines[likeness(self.lines[line])].append(line)
-        for place, who in enumerate(self.entries):
+            lines[likeness(self._members[line])].append(line)
+        for place, who in enumerate(self._roll):
             if place not in self.taken:
                 entries[likeness(who)].append(place)
         for key, (line, *more) in lines.items():
             if not key or more or len(entries[key]) != 1:
                 continue
-            if not (same_numbers and are_different(self.lines[line].number, self.entries[entries[key][0]].number)):
+            numbers = unpadded(self._members[line].number), unpadded(self._roll[entries[key][0]].number)
+            if not (same_numbers and are_different(*numbers)):
                 self._pair(line, entries[key][0])
+
+    def _by_parts_of_names(self) -> None:
+        """Such as an initial, or a further title. Again only where there is no choice."""
+        entries, lines = Lookalikes[int](), defaultdict(list)
+        for place, entry in enumerate(self._roll):
+            if place not in self.taken:
+                entries.add(entry, place)
+        for line in self._open_lines():
+            alike = set(entries.alike(self._members[line]))
+            for place in alike:
+                lines[place].append(line if len(alike) == 1 else None)
+        for place, (only, *more) in lines.items():
+            if only is not None and not more:
+                self._pair(only, place)
 
 
 def compare(roll: Sequence[RollEntry], members: Sequence[RollMember], *, has_weights: bool = False) -> Comparison:
@@ -124,7 +155,8 @@ def compare(roll: Sequence[RollEntry], members: Sequence[RollMember], *, has_wei
     """
     pairing, found = _Pairing(roll, members), Comparison()
     columns = {name for name in ("email", "group") if any(getattr(member, name) for member in members)}
-    has_weights = has_weights or any(member.weight != 1 for member in members)
+    if has_weights or any(member.weight != 1 for member in members):
+        columns.add("weight")
     for line, member in enumerate(members):
         if line in pairing.repeated:
             found.outdated.append((roll[pairing.repeated[line]], member))
@@ -133,13 +165,7 @@ def compare(roll: Sequence[RollEntry], members: Sequence[RollMember], *, has_wei
             found.new.append(member)
             continue
         entry = roll[pairing.pairs[line]]
-        fields: dict[str, str | Weight] = {}
-        for name in (*DETAILS, "group"):
-            value = getattr(member, name)
-            if (value or name in columns) and folded(value) != folded(getattr(entry, name)):
-                fields[name] = value
-        if has_weights and member.weight != entry.weight:
-            fields["weight"] = member.weight
+        fields = _differing(entry, member, columns)
         corrected = [name for name in DETAILS if name in fields and _was(entry, name, getattr(member, name))]
         if corrected:
             found.outdated.append((entry, member))
@@ -148,7 +174,34 @@ def compare(roll: Sequence[RollEntry], members: Sequence[RollMember], *, has_wei
         elif not corrected:
             found.unchanged += 1
     found.gone = [entry for place, entry in enumerate(roll) if place not in pairing.taken]
+    for member, entry in _doubts(roll, found) if found.new else ():
+        found.doubts.append(ChangedMember(entry, member, _differing(entry, member, columns), is_guess=True))
     return found
+
+
+def _differing(entry: RollEntry, member: RollMember, columns: Set[str]) -> dict[str, str | Weight]:
+    fields: dict[str, str | Weight] = {}
+    for name in (*DETAILS, "group"):
+        value = getattr(member, name)
+        if (value or name in columns) and folded(value) != folded(getattr(entry, name)):
+            fields[name] = value
+    if "weight" in columns and member.weight != entry.weight:
+        fields["weight"] = member.weight
+    return fields
+
+
+def _doubts(roll: Sequence[RollEntry], found: Comparison) -> Iterator[tuple[RollMember, RollEntry]]:
+    """Somebody who has voted comes first, because then the answer decides about a second vote."""
+    everybody, voted, gone = Lookalikes[RollEntry](), Lookalikes[RollEntry](), Lookalikes[RollEntry]()
+    for entry in roll:
+        everybody.add(entry, entry)
+        if entry.began:
+            voted.add(entry, entry)
+    for entry in found.gone:
+        gone.add(entry, entry)
+    for member in found.new:
+        if other := next(chain(voted.sharing(member), everybody.alike(member), gone.sharing(member)), None):
+            yield member, other
 
 
 def _was(entry: RollEntry, name: str, value: str) -> bool:

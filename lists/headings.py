@@ -1,69 +1,16 @@
-"""What the heading of a column means, in several languages. `web/lists/headings.mjs` has the same words.
+"""What the heading of a column means, in several languages.
 
 >>> means("E-Mail-Adresse", "email"), means("No. of flats", "amount"), means("Member no.", "no amount")
 (True, True, True)
 """
 
-# ruff: noqa: RUF001
-
 import re
 import unicodedata
 from functools import lru_cache
 
-LONGEST_HEADING = 60
+from .words import PART, WHOLE
 
-WHOLE = {
-    "email": "(adresse?|indirizzo|endereçode)?(e?mails?|courriel|e?posta?|correo|sähköposti)"
-    "(address|adresse?|adres|electrónico)?|adresseélectronique",
-    "address": "address|adresse?|adres|indirizzo|dirección|endereço|osoite",
-    "weight": "(vote|votes|voter|voting)?weights?|(numberof|noof)?votes|votingpower|(stimm|stimmen)?gewicht(ung)?"
-    "|(anzahl)?stimmen(zahl|anzahl)?|poids|(nombrede)?voix|peso|votos|voti|stemmen|vikt|vægt|waga|paino",
-    "number": "(members?|membership|voter|owner|employee|staff|student|mitglieds?|mitglieder|mitgl|personal|matrikel"
-    "|lid|lidmaatschaps|medlems|jäsen|üye)(no|nr|num|number|nummer|numero|id)|number|nummer|num[eé]ro|número|(n"
-    "|no|nr|num[eé]ro|número)(de|d|di)?(membre|adhérent|s[oó]cio|tessera|afiliado|członkowski|członka)"
-    "|matricul[ea]|matricola|номер(члена|квитка)?|членськийномер|رقم(العضوية"
-    "|العضو)|会员(编号|号)|会員番号",
-    "some number": "n|no|nr|id|编号|番号",
-    "counter": "n|no|nr|编号|番号",
-    "vague number": "n|no|nr|id|number|nummer|num[eé]ro|número|номер|编号|番号",
-    "company": "(company|organi[sz]ation|business|household|firm)(name)?|firma|firmenname|unternehmen|société"
-    "|raisonsociale|entreprise|empresa|razónsocial|ragionesociale|azienda|bedrijf(snaam)?|organisatie",
-    "name": "(full|members?|voter|owners?|display|contact)?name|member|voter|owner|mitglied|eigentümer(in)?|naam"
-    "|navn|namn|nimi|nom(complet|etprénom|prénom)?|(co)?propriétaire|nombre(completo|yapellidos)|nome(completo"
-    "|ecognome)|propietario|imięinazwisko|adsoyad|adısoyadı|піб|الاسم(الكامل)?|姓名|氏名|名前"
-    "|vorundnachname|namevorname",
-    "first name": "(first|given|fore|christian)names?|first|vorname|prénom|nombre|nome|voornaam|imię|adı?"
-    "|förnamn|fornavn|etunimi|імя|імʼя|الاسمالأول|名",
-    "last name": "(last|family|sur)name|last|(nach|familien|zu)name|nomdefamille|apellidos?|cognome|sobrenome"
-    "|apelido|achternaam|nazwisko|soyadı?|efternamn|efternavn|sukunimi|прізвище|اسمالعائلة|姓",
-    "group": "groups?|section|branch|department|division|chapter|region|district|constituency|category|class|gruppe"
-    "|abteilung|sparte|sektion|bezirk|ortsverband|groupe|collège|grupo|sección|seção|gruppo|sezione|groep"
-    "|afdeling|grupa|oddział|grup|şube|група|відділ|المجموعة|الفرع|分会|部门|支部",
-    "unit": "(flat|apartment|apt|unit|lot|plot|property|wohnungs?|whg|we|einheit|parzelle|appartement|piso|vivienda"
-    "|fração|appartamento|interno|woning|lokal|mieszkanie|daire|квартира|الشقة|房号|部屋)(no|nr"
-    "|number|nummer)?",
-    "street": "(postal|mailing|home|street)?address(line)?[1-3]?|street|(post)?anschrift|stra(ß"
-    "|ss)e(und)?(hausnummer|nr)?|adresse(postale)?|rue|dirección|calle|indirizzo|via|endereço|morada|rua|adres"
-    "|straat|ulica|адреса|العنوان|地址|住所",
-    "house": "house(no|number)|haus(nr|nummer)|huisnummer",
-    "postcode": "(post|postal|zip)code|zip|plz|postleitzahl|codepostal|cp|cap|cep|códigopostal|kodpocztowy"
-    "|postakodu|індекс|الرمزالبريدي|邮编|郵便番号",
-    "town": "town|city|(wohn)?ort|plzort|stadt|ville|ciudad|localidad|città|comune|cidade|(woon)?plaats|miasto"
-    "|miejscowość|şehir|місто|المدينة|城市",
-    "country": "country|state|province|county|land|pays|país|paese|kraj|ülke|країна|البلد|国家",
-}
-"""All of a heading, without its spaces and signs."""
-PART = {
-    "some email": "mail|courriel|correo",
-    "further": " [2-9] |second|2nd|other|altern|backup|display|zweit|weitere|autre",
-    "amount": "vot|weight|share|stimm|gewicht|anteil|anzahl|voix|number of| no of|nombre de|aktien|tantième|millième"
-    "| parts | actions|accion|participacion|cuota|coeficiente|azioni|quot[ae]|millesim|ações|permilagem|aandel|stemmen"
-    "|andel|aktier|udział|akcj|głos|hisse| oy |голос|частк|акці|أسهم|أصوات|股|票|議決権"
-    "| (n[uú]mero|nr?|no) d[ei] (?!tel|tél|cel|m[oó]vil|portable|fax|compte|cuenta|cont[oa])",
-    "no amount": " (no|nr|n|id|leid|euid|tel|fax|zip|plz|age|alter|dob|ip|cc) |num|núm|phone|tele|télé|mobil|handy|cell"
-    "|post|code|date|datum|year|jahr|année|joined|since|seit|eintritt|birth|born|geb|time|rating|itude|gmtoff|dstoff",
-}
-"""A part of a heading, whose words stand between single spaces."""
+LONGEST_HEADING = 60
 
 _WHOLE = {meaning: re.compile(words) for meaning, words in WHOLE.items()}
 _PART = {meaning: re.compile(words) for meaning, words in PART.items()}

@@ -18,7 +18,8 @@ class RollMember(msgspec.Struct, kw_only=True, gc=False):
     """What is not known is empty. `email` is in its one spelling, and `written` as the list has it.
 
     `postal`: the lines of the postal address, for letters; no server is told them. `also`: the further lines of this
-    member, whose weights are part of `weight`. Only a program gives a member an `id` and a `key`.
+    member, whose weights are part of `weight`. Only a program gives a member an `id` and a `key`. `distinct`: somebody
+    has said that this is another person than those whom it resembles.
     """
 
     line: int = 0
@@ -32,6 +33,7 @@ class RollMember(msgspec.Struct, kw_only=True, gc=False):
     also: tuple[int, ...] = ()
     id: bytes = b""
     key: bytes = b""
+    distinct: bool = False
 
     @property
     def kind(self) -> str:

@@ -10,26 +10,13 @@ from itertools import pairwise
 from typing import Literal, NamedTuple
 
 from ..voting.weight import Weight
+from .words import REMARKS
 
-WORDS = {
-    "total": "(grand|sub)?(totals?|totale|totales|totaux|totaal|totalt|sum|summe|somme|suma|soma|somma|summa)"
-    "|(ins)?gesamt(summe|zahl|stimmen|anteile|ergebnis)?|(zwischen|end|teil)summe|zusammen|eindtotaal|i alt|yhteensä"
-    "|razem|ogółem|łącznie|celkem|spolu|összesen|ukupno|toplam|σύνολο|разом|всього|усього|итого|всего|المجموع|الإجمالي"
-    "|合计|总计|小计|合計|総計|小計|합계|count|anzahl|average|mean|durchschnitt|mittelwert|moyenne|promedio",
-    "members": "members?|voters?|owners?|mitglieder|eigentümer|membres|adhérents|copropriétaires|soci|socios|sócios"
-    "|leden|członkowie|üyeler|члени|persons|people|personen|personnes|personas|persone"
-    "|branch|section|department|team|group|abteilung|sparte|gruppe|groupe|sección|sezione|afdeling",
-    "filler": "votes?|shares?|weights?|points|ballots|all|of|the|number|stimmen|anteile|punkte|der|aller?|voix|parts"
-    "|tantièmes|des?|général|sous|votos|acciones|general|geral|voti|quote|generale|stemmen|głosów|genel|ara|grand|sub",
-    "note": "as (of|at)|updated?|last|exported|printed|created|generated|prepared|source|notes?|page|stand|hinweis"
-    "|anmerkung|erstellt|gedruckt|quelle|seite|mise? à jour|remarque|nota|actualizado|aggiornato|opmerking|uwaga",
-    "contact": "questions?|contact|(rück)?fragen|kontakt|contacto|contatto|vragen",
-}
-_TOTAL = re.compile(f" (?:{WORDS['total']}) ")
-_ONLY_TOTAL = re.compile(f"(?: (?:{WORDS['total']}|{WORDS['members']}|{WORDS['filler']}|[0-9]+)(?= ))+ ")
-_MEMBERS = re.compile(f" (?:{WORDS['members']}) ")
-_NOTE = re.compile(f" (?:{WORDS['note']}) ")
-_CONTACT = re.compile(f" (?:{WORDS['contact']}) ")
+_TOTAL = re.compile(f" (?:{REMARKS['total']}) ")
+_ONLY_TOTAL = re.compile(f"(?: (?:{REMARKS['total']}|{REMARKS['members']}|{REMARKS['filler']}|[0-9]+)(?= ))+ ")
+_MEMBERS = re.compile(f" (?:{REMARKS['members']}) ")
+_NOTE = re.compile(f" (?:{REMARKS['note']}) ")
+_CONTACT = re.compile(f" (?:{REMARKS['contact']}) ")
 _MARKED = re.compile(r"^[*#(\[=_\u2013\u2014-]|:(?:\s|$)")
 _DIGIT = re.compile("[0-9]")
 _MAX_WORDS_OF_A_NAME = 5

@@ -38,7 +38,8 @@ def assign(listing: Listing, chosen: Chosen) -> list[Column]:
         "email": lambda: _email(listing, free(), is_named=bool(chosen.name or chosen.number)),
         "number": lambda: _number(listing, free()),
         "name": lambda: _name(listing, free()) if listing.headings else _words(listing, free(), chosen.groups),
-        "first_name": lambda: _first(free(), "first_name", "first name"),
+        "first_name": lambda: _first(free(), "first_name", "first name", "calling name"),
+        "infix": lambda: next(iter(_meaning(free(), "infix")), None),
         "other_name": lambda: next(iter(_meaning(free(), "name") + _meaning(free(), "company")), None),
         "group": lambda: _group(listing, free(), chosen.groups),
         "unit": lambda: next(iter(_meaning(free(), "unit")), None),
@@ -49,7 +50,7 @@ def assign(listing: Listing, chosen: Chosen) -> list[Column]:
         if columns and choice not in ("", NONE):
             roles[_named(unused(), choice, role)] = role
     for role, guess in guesses.items():
-        if said[role] or (role in ("first_name", "other_name") and "name" not in roles.values()):
+        if said[role] or (role in ("first_name", "infix", "other_name") and "name" not in roles.values()):
             continue
         if free() and (found := guess()):
             roles[found] = role
@@ -156,7 +157,7 @@ def _counts_rows(listing: Listing, column: Column, columns: list[Column]) -> boo
 
 def _name(listing: Listing, columns: list[Column]) -> Column | None:
     """Beside first names, the last names. Otherwise whole names, or what there is of them, or firms that all differ."""
-    if any(means(one.heading, "first name") for one in columns):
+    if _meaning(columns, "first name") or _meaning(columns, "calling name"):
         return _first(columns, "name", "last name", "name", "first name")
     firms = (one for one in _meaning(columns, "company") if _are_distinct(listing.cells(one.number - 1)))
     return _first(columns, "name", "name", "last name") or next(firms, None)

@@ -3,11 +3,14 @@
 `web/lists/roll.mjs` does the same in a browser, and one table of cases holds both to the same result.
 """
 
+from msgspec.structs import replace
+
 from ..voting.franchise import MAX_WEIGHT_CLASSES
 from . import sheet, workbook
-from .cells import addresses, bare, is_address
-from .columns import ALL, Chosen, Listing, divide, fit, has_at, names_members
+from .cells import bare, is_address
+from .columns import ALL, Chosen, Listing, divide, fit, has_at, has_headings, names_members
 from .columns import UnclearColumns as UnclearColumns
+from .recipients import are_recipients, has_field, unwrapped
 from .roles import assign
 from .rows import Row, Worksheet
 from .sheet import MOST_TITLES
@@ -52,12 +55,20 @@ def _may_be_the_list(rows: list[Row], longest: int) -> bool:
 
 
 def _read_text(text: str, chosen: Chosen) -> Upload:
-    return _read(Worksheet(sheet.text_rows(text, fit, MAX_LINES)), chosen)
+    rows = sheet.text_rows(text, fit, MAX_LINES)
+    if not has_headings(rows):
+        if rows and has_field(rows[0].text):
+            chosen = replace(chosen, email=chosen.email or ALL)
+        if (plain := unwrapped(text)) != text:
+            rows = sheet.text_rows(plain, fit, MAX_LINES)
+    return _read(Worksheet(rows), chosen)
 
 
 def _read(found: Worksheet, chosen: Chosen) -> Upload:
     upload, rows = Upload(), [row for row in found.rows if not row.is_hidden]
-    if chosen.email == ALL or (not chosen.email and len(rows) == 1 and len(addresses(rows[0].text)) > 1):
+    if chosen.email == ALL or (
+        not chosen.email and not has_headings(rows) and are_recipients([row.text for row in rows])
+    ):
         TableReader(upload, Listing([], [], rows), chosen).read_recipients()
     else:
         listing = divide(rows, found.hidden_columns)

@@ -6,11 +6,13 @@ from collections import Counter
 from collections.abc import Iterable
 
 from ..voting.weight import Weight
-from .cells import bare, error_words, is_blank, is_error, name_beside, one_line, recipients, unescaped
+from .cells import bare, error_words, is_blank, is_error, name_beside, one_line, unescaped
 from .columns import NONE, Chosen, Column, Listing, Role, UnclearColumns, has_at, names_addresses
 from .doubts import LineQuestion
 from .headings import means
-from .members import RollMember, folded
+from .likeness import HOUSEHOLD, are_alike, name_key
+from .members import RollMember, differ, folded
+from .recipients import recipients
 from .remarks import FOOT, Line, find_remarks, says_total
 from .rows import Row
 from .upload import Upload
@@ -36,8 +38,12 @@ class TableReader:
         # Some programs write every whole number as 1041.0.
         is_float = (cell.endswith(".0") for row in listing.rows if (cell := self._cell(row, "number"))[:1].isdigit())
         self._number_suffix = ".0" if "number" in self._places and all(is_float) else ""
-        self._residents: dict[str, RollMember] = {}
-        self._recipients: dict[str, list[str]] = {}
+        # A column that was said to count the rows tells nobody apart.
+        counters = [one for one in upload.columns if chosen.number == NONE and means(one.heading, "vague number")]
+        self._unread_places = [one.number - 1 for one in upload.columns if not one.role and one not in counters]
+        self._unread: dict[int, str] = {}
+        self._repeated: dict[str, RollMember] = {}
+        self._households: dict[str, list[RollMember]] = {}
 
     def read(self) -> None:
         """Takes the member of each row. Raises UnclearColumns."""
@@ -134,6 +140,8 @@ class TableReader:
 
     def _name(self, row: Row) -> str:
         first, name = self._cell(row, "first_name"), self._cell(row, "name")
+        if (infix := self._cell(row, "infix")) and f" {folded(infix)} " not in f" {folded(name)} ":
+            name = f"{infix} {name}".strip()
         if first and not folded(name).startswith(f"{folded(first)} "):
             return f"{first} {name}".strip()
         return name or self._cell(row, "other_name")
@@ -180,34 +188,46 @@ class TableReader:
 
     def _take_address(self, row: Row, written: str) -> None:
         """Takes one recipient, such as `Ann Lee <a@x.org>`."""
-        if self._is_usable(row, written):
+        if self._is_usable(Row(row.line, written, [written]), written):
             self._enter(row, RollMember(line=row.line, name=self._name_beside(written), written=written), "")
 
     def _enter(self, row: Row, member: RollMember, unit: str) -> None:
-        if member.name and member.written and not (self._listing.headings or member.number):
-            member.name = self._known_name(row, member)
-        if member.postal and not member.number:  # A further line of a namesake goes to the one who lives there.
-            home = folded("|".join((member.name, member.written, *member.postal)))
-            member.name = self._residents.setdefault(home, member).name
+        if member.name:
+            self._compare_names(row, member)
+        unread = self._unread[row.line] = folded("|".join(map(row.cell, self._unread_places)))
+        if member.postal or self._unread_places:  # A further line of a namesake goes to the one whom it repeats.
+            details = folded("|".join((member.number, member.name, member.written, *member.postal, unread)))
+            repeated = self._repeated.setdefault(details, member)
+            member.number, member.name = repeated.number, repeated.name
         self._upload.take(member, unit, self._is_another)
 
-    def _known_name(self, row: Row, member: RollMember) -> str:
-        """An address book may have one person as "Ann Lee" and as "Lee, A.". Then this gives the earlier name."""
-        names = self._recipients.setdefault(bare(member.written).lower(), [])
-        earlier = next((name for name in names[:20] if _may_be_one(name, member.name)), None)
-        if earlier is None:
-            names.append(member.name)
-        elif folded(earlier) != folded(member.name) and not self._apart.decide(row.line, row.text, is_doubtful=True):
-            return earlier
-        return member.name
+    def _compare_names(self, row: Row, member: RollMember) -> None:
+        """A list may have one person as "Ann Lee" and as "Lee, A.". Then the member gets the earlier name."""
+        household = self._households.setdefault(bare(member.written).lower() or name_key(member.name), [])
+        if not household:
+            return household.append(member)
+        is_alike = are_alike if self._listing.headings else _may_be_one
+        others = [other for other in household[:HOUSEHOLD] if not (member.number and other.number)]
+        if any(folded(other.name) == folded(member.name) for other in others):
+            return None
+        if earlier := next((other for other in others if is_alike(other.name, member.name)), None):
+            member.distinct = self._apart.decide(row.line, row.text, is_doubtful=True)
+            member.name = member.name if member.distinct else earlier.name
+        return household.append(member)
 
     def _is_another(self, first: RollMember, member: RollMember) -> bool:
-        """A name alone does not show that two lines are one person, unless they have the same postal address."""
-        if first.postal and member.postal:
-            is_doubtful = folded(" ".join(first.postal)) != folded(" ".join(member.postal))
+        """A name alone does not show that two lines are one person, unless they have the same postal address. Nothing
+        does if they differ in a column that is not read.
+        """
+        is_unexplained = self._unread[first.line] != self._unread[member.line]
+        if first.number and member.number:
+            if not is_unexplained or differ(first, member):
+                return False
+        elif first.postal and member.postal:
+            is_unexplained |= folded(" ".join(first.postal)) != folded(" ".join(member.postal))
         else:
-            is_doubtful = not member.email
-        return self._apart.decide(member.line, str(member), is_doubtful=is_doubtful)
+            is_unexplained |= not member.email
+        return self._apart.decide(member.line, str(member), is_doubtful=is_unexplained)
 
     def _is_usable(self, row: Row, written: str) -> bool:
         """Refuses the row if what is written is not meant as one address."""
@@ -224,9 +244,9 @@ class TableReader:
 
 
 def _may_be_one(name: str, other: str) -> bool:
-    """Whether each word of one name begins a word of the other."""
+    """Whether the names are alike, or each word of one begins a word of the other, as an address book may have it."""
     these, those = (re.findall(r"[^\W_]+", folded(one)) for one in (name, other))
-    return any(
+    return are_alike(name, other) or any(
         all(any(long.startswith(short) for long in longer) for short in shorter)
         for shorter, longer in ((these, those), (those, these))
     )

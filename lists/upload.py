@@ -26,6 +26,7 @@ Cause = Literal[
     "cells",
     "title",
     "already",
+    "alike",
     "hidden",
     "formula",
 ]
@@ -55,7 +56,8 @@ class Weights(msgspec.Struct, frozen=True):
 class Upload:
     """`assumed`: the encoding in which a file was read that is not UTF-8. No address depends on that.
 
-    `namesakes`: those who were kept apart from the member of an earlier line, with that line. Their names end in "(2)".
+    `namesakes`: those who were kept apart from the member of an earlier line, with that line. Their names end in "(2)",
+    or else their numbers.
     """
 
     def __init__(self) -> None:
@@ -104,10 +106,15 @@ class Upload:
         if fault := tidy(member):
             return self.refuse(member.line, member.written or str(member), *fault)
         first = self._ids.get(member.id) or self._register.find(member)
-        if first and is_another and not (first.number and member.number) and is_another(first, member):
+        if first and is_another and is_another(first, member):
             self._counts[first.line] += 1
             self.namesakes.append((first.line, member))
-            member.name, first = f"{member.name or first.name} ({self._counts[first.line] + 1})".strip(), None
+            mark = f"({self._counts[first.line] + 1})"
+            if first.number and member.number:
+                member.number = f"{member.number} {mark}"
+            else:
+                member.name = f"{member.name or first.name} {mark}".strip()
+            first = None
         share = folded(unit) or member.weight
         if first is None:
             self.members.append(member)

@@ -36,6 +36,7 @@ _ROLES = {
     "number": "the members' numbers",
     "name": "the names",
     "first_name": "the first names",
+    "infix": "what stands between first and last name",
     "other_name": "the names of those who have no other",
     "group": "the groups, which are public",
     "unit": "what a weight belongs to; it is not sent",

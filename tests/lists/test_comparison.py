@@ -22,12 +22,82 @@ CASES = {
     "two namesakes are not guessed at": (
         ["|Ada|a@x", "|Ada|b@x"],
         ["|Ada|c@x"],
-        ["new |Ada|c@x", "gone |Ada|a@x", "gone |Ada|b@x"],
+        ["new |Ada|c@x", "gone |Ada|a@x", "gone |Ada|b@x", "doubt |Ada|a@x"],
     ),
-    "a namesake with another number": (["1|Ada|a@x"], ["2|Ada|b@x"], ["new 2|Ada|b@x", "gone 1|Ada|a@x"]),
+    "a namesake with another number": (
+        ["1|Ada|a@x"],
+        ["2|Ada|b@x"],
+        ["new 2|Ada|b@x", "gone 1|Ada|a@x", "doubt 1|Ada|a@x"],
+    ),
     "another number alone": (["1|Ada|a@x"], ["2|Ada|a@x"], ["guess 1|Ada|a@x number"]),
-    "another last name": (["|Ada Berg|a@x"], ["|Ada Lind|a@x"], ["guess |Ada Berg|a@x name"]),
-    "a spouse": (["|Ada Berg|a@x"], ["|Joon Berg|a@x"], ["new |Joon Berg|a@x", "gone |Ada Berg|a@x"]),
+    **{
+        f"{before} becomes {after}": ([f"|{before}|a@x"], [f"|{after}|a@x"], [f"guess |{before}|a@x name"])
+        for before, after in (
+            ("Ada Berg", "Ada Lind"),
+            ("Berg, Ada", "Lind, Ada"),
+            ("Ada Berg", "Lind, Ada"),
+            ("Eva Lund", "Lund, Eva"),
+            ("Eva Lund", "LUND Eva"),
+            ("Eva Lund", "Lund, E."),
+            ("Max Roth", "Dr. Max Roth"),
+            ("Hofrat Max Roth", "Roth, Max"),
+            ("Jose Nunez", "José Núñez"),
+            ("Jörg Müller", "Mueller Joerg"),
+            ("Łukasz O'Neil", "ONeil, Lukasz"),
+        )
+    },
+    **{
+        f"{after} takes the place of {before}": (
+            [f"|{before}|a@x"],
+            [f"|{after}|a@x"],
+            [f"new |{after}|a@x", f"gone |{before}|a@x", f"doubt |{before}|a@x"],
+        )
+        for before, after in (
+            ("Ada Berg", "Joon Berg"),
+            ("Lund, Eva", "Lund, Per"),
+            ("LUND Eva", "LUND Per"),
+            ("Dr. Eva Lund", "Dr. Per Lund"),
+            ("Mr Berg", "Mrs Berg"),
+        )
+    },
+    "another order and another address": (["|Eva Lund|a@x"], ["|Lund, Eva|b@x"], ["guess |Eva Lund|a@x name,email"]),
+    "another order, without addresses": (["|Eva Lund|"], ["|Lund, Eva|"], ["guess |Eva Lund| name"]),
+    "a middle name and another address": (
+        ["|Eva Lund|a@x"],
+        ["|Eva Maria Lund|b@x"],
+        ["new |Eva Maria Lund|b@x", "gone |Eva Lund|a@x", "doubt |Eva Lund|a@x"],
+    ),
+    "a title and a partner": (
+        ["|Paul Roth|a@x"],
+        ["|Dr. Paul Roth|a@x", "|Paula Roth|a@x"],
+        ["new |Paula Roth|a@x", "guess |Paul Roth|a@x name"],
+    ),
+    "the partner of somebody who has voted": (
+        ["|Max Roth|a@x voted"],
+        ["|Max Roth|a@x", "|Ina Roth|a@x"],
+        ["new |Ina Roth|a@x", "doubt |Max Roth|a@x"],
+    ),
+    "the namesake of somebody who has voted": (
+        ["1|Max Roth|a@x voted"],
+        ["1|Max Roth|a@x", "2|Roth, Max|b@x"],
+        ["new 2|Roth, Max|b@x", "doubt 1|Max Roth|a@x"],
+    ),
+    "zeros that a spreadsheet dropped": (
+        ["007|Eva Lund|e@x", "008|Max Roth|", "009|Ines Diaz|i@x", "M-010||"],
+        ["7|Eva Lund|e@x", "8|Max Roth|", "9|Ines Diaz|d@x", "M-10||", "10|Uwe Ott|u@x"],
+        [
+            "new 10|Uwe Ott|u@x",
+            "guess 007|Eva Lund|e@x number",
+            "guess 008|Max Roth| number",
+            "guess 009|Ines Diaz|i@x number,email",
+            "guess M-010|| number",
+        ],
+    ),
+    "a number without its zeros, and another name": (
+        ["007|Eva Lund|"],
+        ["7|Eva Holm|"],
+        ["new 7|Eva Holm|", "gone 007|Eva Lund|", "doubt 007|Eva Lund|"],
+    ),
     "a couple behind a bare address": (["||a@x"], ["|Ada|a@x", "|Joon|a@x"], ["new |Joon|a@x", "changed ||a@x name"]),
     "a corrected address": (["||new@x was ||old@x"], ["||old@x"], ["outdated ||new@x"]),
     "a corrected address, by number": (["1|Ada|new@x was 1|Ada|old@x"], ["1|Ada|old@x"], ["outdated 1|Ada|new@x"]),
@@ -40,13 +110,14 @@ SCRIPT = """
 import { compare } from "./web/lists/comparison.mjs";
 const label = ({ number, name, email }) => [number, name, email].join("|");
 for (const [roll, members] of CASES) {
-  const found = compare(roll, members);
+  const found = compare(roll.map((entry) => ({ ...entry, status: entry.began && "began" })), members);
   console.log(JSON.stringify([
     ...found.new.map((one) => `new ${label(one)}`),
     ...found.changed.map((one) =>
       `${one.isGuess ? "guess" : "changed"} ${label(one.entry)} ${Object.keys(one.fields)}`),
     ...found.gone.map((one) => `gone ${label(one)}`),
     ...found.outdated.map((one) => `outdated ${label(one.entry)}`),
+    ...found.doubts.map(({ entry }) => `doubt ${label(entry)}`),
   ]));
 }"""
 
@@ -57,8 +128,8 @@ def person(text: str) -> dict[str, Any]:
 
 
 def entry(text: str) -> dict[str, Any]:
-    now, *former = map(person, text.split(" was "))
-    return now | {"former": former}
+    now, *former = map(person, text.removesuffix(" voted").split(" was "))
+    return now | {"former": former, "began": text.endswith(" voted")}
 
 
 @pytest.mark.parametrize("case", CASES)
@@ -80,6 +151,7 @@ def test_the_command_finds_what_a_list_changes(case: str) -> None:
         ),
         *(f"gone {label(one)}" for one in found.gone),
         *(f"outdated {label(one)}" for one, _ in found.outdated),
+        *(f"doubt {label(doubt.entry)}" for doubt in found.doubts),
     ]
 
 

@@ -10,14 +10,15 @@ from click.testing import CliRunner
 from ballot.cli import main
 from ballot.http.actions.roll_parsing import read_upload
 from ballot.http.plumbing.problems import Refused
-from ballot.lists import headings, remarks, workbook
+from ballot.lists import workbook
 from ballot.lists.columns import Chosen
 from ballot.lists.roll import read_roll
 from ballot.lists.sheet import SheetError
-from tests.support import lists, node, untidy_lists
+from tests.lists import words
+from tests.support import lists, node, pasted_lists, untidy_lists
 from tests.support.lists import ROLLS, A, B
 
-CASES = lists.CASES | untidy_lists.CASES
+CASES = lists.CASES | untidy_lists.CASES | pasted_lists.CASES
 OPTIONS = {role: f"--{role}-column" for role in ("email", "weight", "number", "name", "group")}
 OPTIONS |= {what: f"--{what}" for what in ("sheet", "encoding", "decimal")}
 OPTIONS |= {"keep": "--keep-lines", "apart": "--keep-apart"}
@@ -73,14 +74,8 @@ def test_the_page_reads_it(name: str, on_the_page: dict[str, Any]) -> None:
     assert case.members in (None, found["members"])
 
 
-def test_page_and_command_know_the_same_headings() -> None:
-    code = 'import { WHOLE, PART } from "./web/lists/headings.mjs"; console.log(JSON.stringify([WHOLE, PART]))'
-    assert node.evaluate(code) == [[headings.WHOLE, headings.PART]]
-
-
-def test_page_and_command_know_the_same_words_for_totals_and_notes() -> None:
-    code = 'import { WORDS } from "./web/lists/remarks.mjs"; console.log(JSON.stringify(WORDS))'
-    assert node.evaluate(code) == [remarks.WORDS]
+def test_the_page_has_the_current_words() -> None:
+    assert words.MODULE.read_text("utf-8") == words.generated(), "run python -m tests.lists.words"
 
 
 def test_the_command_says_which_column_became_what() -> None:

@@ -16,7 +16,8 @@ function folder(name) {
 
 function licence(name) {
   const path = folder(name);
-  return `// @ts-nocheck\n/*! ${name} ${lock[path].version}\n\n${read(`${path}/LICENSE`).trim()}\n*/\n`;
+  const file = [`${path}/LICENSE`, `${path}/LICENSE.txt`].find(existsSync);
+  return `// @ts-nocheck\n/*! ${name} ${lock[path].version}\n\n${read(file).trim()}\n*/\n`;
 }
 
 /** What these exports need of a package, and no more: whole, the packages would take a quarter of a voter's 150 kB. */
@@ -30,6 +31,7 @@ const FILES = {
   "web/ui/vendor/lit-html.js": read(`${folder("lit-html")}/lit-html.js`),
   "web/ui/vendor/fflate.js": read(`${folder("fflate")}/esm/browser.js`),
   "web/ui/vendor/saxen.js": partOf("saxen", 'export { decode, Parser } from "saxen";'),
+  "web/ui/vendor/postal-mime.js": partOf("postal-mime", 'export { addressParser } from "postal-mime";'),
   "web/ui/vendor/lean-qr.js": licence("lean-qr") + read(`${folder("lean-qr")}/index.mjs`),
   "web/ui/vendor/docx.js":
     licence("fflate") +

@@ -1,5 +1,7 @@
 // What one cell of a list of voters says. An address is taken as it is written, or not at all.
 
+import { addressParser } from "../ui/vendor/postal-mime.js";
+
 /** Stands for a formula whose value the file does not have. */
 export const UNCALCULATED = "#UNCALCULATED!";
 const LONGEST = 500;
@@ -10,7 +12,9 @@ const UNSEEN = new RegExp(`[${UNSEEN_ONES}]`, "g");
 const AROUND = new RegExp(String.raw`[\s\x1c-\x1f\x85${UNSEEN_ONES}]`);
 const WRAPPED = /^(?:[^<>@]*<([^<>]+)>|["']?([^<>"' ]+)["']? ?<\2>|[^()@]*\(([^()]+@[^()]+)\)|mailto:(.+)|'(.+)')$/i;
 const ADDRESS = /^[^\s@,;|<>]+@[^\s@,;|<>]+$/;
-const ONE_OF_MANY = /[\s,;]*([^\s@,;<>"]+@[^\s@,;<>"]+(?=[\s,;]|$)|[^<>@;]{0,200}<[^<>]+>)[\s,;]*/gy;
+const ADDRESS_IN_NAME = /[(<'[]?[^\s()<>]*@[^\s()<>]*[)>]?/g;
+/** Google's contacts have this between a person's addresses. */
+const FURTHER = " ::: ";
 const WITH_NAME = /^([^@<>()\p{Nd}]*?)(^|[\s,;:|<(]+)([^\s@,;:|<>()"]+@[^\s@,;|<>()"]+)((?:[\s,;|>)][^@<>\p{Nd}]*)?)$/u;
 const AROUND_NAME = /^[ \t,;:|<>()"'\u2013\u2014-]+|[ \t,;:|<>()"'\u2013\u2014-]+$/g;
 const ERROR = /^(?:#(N\/[ADB]|NV|[A-Z\u0410-\u042f\u00a1\u00bf\u00d1/0_.]{3,15}[!?]|#{2,})|Err:5\d\d)$/;
@@ -34,8 +38,21 @@ export function trimmed(text) {
 
 /** The address without the marks that programs put around it. */
 export function bare(cell) {
-  const text = cell.replace(UNSEEN, "");
-  return (text.length <= LONGEST && WRAPPED.exec(text)?.slice(1).find(Boolean)) || text;
+  const [text] = cell.replace(UNSEEN, "").split(FURTHER);
+  return (text.length <= LONGEST && (WRAPPED.exec(text)?.slice(1).find(Boolean) || mailbox(text)?.address)) || text;
+}
+
+/**
+ * Name and address, if the text is one mailbox of RFC 5322 with quotes, comments or encoded words in its name.
+ * @param {string} text
+ */
+function mailbox(text) {
+  const at = text.lastIndexOf("<");
+  const [start, address] = [text.slice(0, at), text.slice(at + 1, -1).trim()];
+  if (!text.endsWith(">") || !/["@]|=\?/.test(start) || start.replace(/"[^"]*"|\([^()]*\)/g, "").includes("@"))
+    return null;
+  const found = addressParser(text);
+  return found.length === 1 && found[0].address === address ? { name: found[0].name, address } : null;
 }
 
 /**
@@ -66,26 +83,12 @@ function endsAName(text, address) {
 /** The name in `Ann Lee <a@x.org>`. @param {string} cell */
 export function nameBeside(cell) {
   if (!/[>)]$/.test(cell) || bare(cell) === cell) return "";
-  const name = cell.slice(0, Math.max(cell.lastIndexOf("<"), cell.lastIndexOf("("))).replace(/^[ "']+|[ "']+$/g, "");
-  return name.includes("@") ? "" : name;
+  const name = mailbox(cell)?.name ?? cell.slice(0, Math.max(cell.lastIndexOf("<"), cell.lastIndexOf("(")));
+  return name.replace(ADDRESS_IN_NAME, "").replace(/^[ "']+|[ "']+$/g, "");
 }
 
 /** Whether the cell is meant as one address. It need not be a valid one. */
 export const isAddress = (cell) => cell.includes("@") && ADDRESS.test(bare(cell));
-
-/** The addresses of a line that has nothing else, like the recipients of a mail. Otherwise none. */
-export function addresses(text) {
-  const found = [...text.matchAll(ONE_OF_MANY)];
-  return found.map(([whole]) => whole).join("") === text ? found.map(([, one]) => one) : [];
-}
-
-/** The addresses of a line that has no columns, each with its name. Otherwise the line as it is. @param {string} text */
-export function recipients(text) {
-  const several = addresses(text);
-  if (several.length) return several;
-  const found = nameAndAddress(text);
-  return [found ? `${found.name} <${found.address}>` : text];
-}
 
 /** The one spelling of a mailbox, as the nodes have it; "" if no mail can be sent there. */
 export function normalAddress(text) {

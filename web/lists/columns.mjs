@@ -1,7 +1,9 @@
 // Finds the headings and the columns of a list of voters.
 
-import { addresses, isAddress, isNumber, nameAndAddress } from "./cells.mjs";
+import { isAddress, isNumber, nameAndAddress } from "./cells.mjs";
 import { LONGEST_HEADING, means } from "./headings.mjs";
+import { count } from "./members.mjs";
+import { isOneRecipient } from "./recipients.mjs";
 
 /**
  * @typedef {import("./sheet.mjs").Row} Row
@@ -9,7 +11,7 @@ import { LONGEST_HEADING, means } from "./headings.mjs";
  * @typedef {{number: number, heading: string, example: string, hidden: boolean}} Column `number` counts from 1. A `hidden`
  *   one gets a role only by choice.
  * @typedef {{email?: string, weight?: string, number?: string, name?: string, first_name?: string, group?: string,
- *   other_name?: string, unit?: string, decimal?: string, sheet?: string, encoding?: string, groups?: string[],
+ *   infix?: string, other_name?: string, unit?: string, decimal?: string, sheet?: string, encoding?: string, groups?: string[],
  *   keep?: string, apart?: string}} Chosen What a person has decided. A column is
  *   named by its number, or is NONE. `email` may be ALL: each address is a voter. `decimal` is "point" or "comma".
  *   `groups` are those that questions name: the column that has one of them has the groups. `keep` answers which lines
@@ -27,9 +29,6 @@ export const hasAt = ({ cells }) => cells.some((cell) => cell.includes("@"));
 
 export const namesAddresses = (heading) =>
   !heading.includes("@") && (means(heading, "email") || means(heading, "address"));
-
-/** @template T @param {T[]} items @param {(item: T) => unknown} fits */
-export const count = (items, fits) => items.filter(fits).length;
 
 /** How many cells are headings of names or of members' numbers. */
 export const namesMembers = (cells) =>
@@ -61,6 +60,9 @@ export function divide(rows, hiddenColumns) {
   };
 }
 
+/** @param {Row[]} rows */
+export const hasHeadings = (rows) => header(rows) !== undefined;
+
 /** @param {Row} row @param {string} cell @returns {Row} */
 const withCell = ({ line, text }, cell) => ({ line, text, cells: [cell] });
 
@@ -81,8 +83,7 @@ function asRecipients(rows) {
 }
 
 /** The comma in `Berg, Ada <ada@example.org>` divides nothing. */
-const isNamed = ({ text, cells }) =>
-  text.trimEnd().endsWith(">") && !text.includes("\t") && addresses(text).length === 1 && !cells.some(isNumber);
+const isNamed = ({ text, cells }) => isOneRecipient(text) && !cells.some(isNumber);
 
 /**
  * The row that names the addresses below it. Otherwise the last one above them, if it has only words. In a list without

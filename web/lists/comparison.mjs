@@ -2,6 +2,7 @@
 // Compares a list with the roll that it is to replace: who is new, who has changed, and who is gone.
 // `lists/comparison.py` does the same for the command.
 
+import { firstName, Lookalikes, nameKey, unpadded } from "./likeness.mjs";
 import { folded, Register } from "./members.mjs";
 
 /**
@@ -12,18 +13,35 @@ import { folded, Register } from "./members.mjs";
  *   A voter as the roll lists one.
  * @typedef {{entry: Entry, member: Member, fields: Record<string, string | number>, isGuess: boolean}} ChangedMember
  *   `fields` have their values from the list. `isGuess`: only a likeness says that the two are one person.
- * @typedef {{new: Member[], changed: ChangedMember[], gone: Entry[], outdated: {entry: Entry, member: Member}[], unchanged: number}} Comparison
- *   `outdated`: the lines that have what was corrected on the roll. The correction stays.
+ * @typedef {{new: Member[], changed: ChangedMember[], gone: Entry[], outdated: {entry: Entry, member: Member}[], unchanged: number,
+ *   doubts: ChangedMember[]}} Comparison
+ *   `outdated`: the lines that have what was corrected on the roll. The correction stays. `doubts`: those of the `new` who
+ *   share a number, an address or a name with somebody who is gone or has voted, or who resemble somebody who stays. Each
+ *   is given as the change that it would be if the two were one person.
  */
 
 const DETAILS = /** @type {const} */ (["number", "name", "email"]);
 
-/** @type {((who: Named) => string)[]} Another number; another address; another last name. */
+/**
+ * What two records of one person may still have in common, and whether their numbers must agree.
+ * @type {[(who: Named) => string, boolean][]}
+ */
 const LIKENESSES = [
-  ({ name, email }) => name && email && `${name}\n${email}`,
-  ({ name }) => name,
-  ({ name, email }) => name && email && `${name.split(" ")[0]}\n${email}`,
+  [({ name, email }) => name && email && `${folded(name)}\n${email}`, false], // Another number.
+  [({ name, email }) => name && email && `${nameKey(name)}\n${email}`, true], // Another spelling.
+  [({ number, name }) => number && `${unpadded(number)}\n${nameKey(name)}`, true], // Zeros were dropped.
+  [({ name }) => folded(name), true], // Another address.
+  [({ name }) => nameKey(name), true],
+  [({ name, email }) => email && firstName(name) && `${firstName(name)}\n${email}`, true], // Another last name.
 ];
+
+/** @param {Details} who @param {number} place */
+const placed = ({ number, name, email }, place) => ({
+  number: number ?? "",
+  name: name ?? "",
+  email: (email ?? "").toLowerCase(),
+  place,
+});
 
 /** @param {Details} who @returns {Named} */
 const identityOf = ({ number, name, email }) => ({
@@ -46,12 +64,13 @@ class Pairing {
 
   /** @param {Entry[]} roll @param {Member[]} members */
   constructor(roll, members) {
-    this.entries = roll.map(identityOf);
-    this.lines = members.map(identityOf);
-    this.#byLikeness(({ number, name, email }) => `${number}\n${name}\n${email}`, true);
+    this.entries = roll.map(placed);
+    this.lines = members.map(placed);
+    this.#byLikeness(({ number, name, email }) => folded(`${number}\n${name}\n${email}`), true);
     this.#byRule(roll);
     this.certain = new Set(this.pairs.keys());
-    for (const [place, likeness] of LIKENESSES.entries()) this.#byLikeness(likeness, place > 0);
+    for (const [likeness, needsSameNumbers] of LIKENESSES) this.#byLikeness(likeness, needsSameNumbers);
+    this.#byPartsOfNames();
   }
 
   /** @param {number} line @param {number} entry */
@@ -69,7 +88,7 @@ class Pairing {
     /** @type {Register<Named & {place: number}>[]} */
     const [current, former] = [new Register(), new Register()];
     for (const [place, entry] of roll.entries()) {
-      if (!this.taken.has(place)) current.add({ ...this.entries[place], place });
+      if (!this.taken.has(place)) current.add(this.entries[place]);
       for (const earlier of entry.former) former.add({ ...identityOf(earlier), place });
     }
     const lacksNumber = (/** @type {number} */ line) => Number(!this.lines[line].number);
@@ -78,7 +97,7 @@ class Pairing {
       if (found) this.#pair(line, found.place);
     }
     for (const line of this.#openLines()) {
-      const found = former.find(this.lines[line], ({ name }) => !areDifferent(name, this.lines[line].name));
+      const found = former.find(this.lines[line], ({ name }) => !areDifferent(name, folded(this.lines[line].name)));
       if (found && this.taken.has(found.place)) this.repeated.set(line, found.place);
       else if (found) this.#pair(line, found.place);
     }
@@ -94,8 +113,20 @@ class Pairing {
     for (const [key, line] of unique(this.#openLines(), (place) => likeness(this.lines[place]))) {
       const entry = entries.get(key);
       if (!key || entry === undefined) continue;
-      if (!(needsSameNumbers && areDifferent(this.lines[line].number, this.entries[entry].number)))
-        this.#pair(line, entry);
+      const differ = areDifferent(unpadded(this.lines[line].number), unpadded(this.entries[entry].number));
+      if (!(needsSameNumbers && differ)) this.#pair(line, entry);
+    }
+  }
+
+  /** Such as an initial, or a further title. Again only where there is no choice. */
+  #byPartsOfNames() {
+    const entries = new Lookalikes(this.entries.filter(({ place }) => !this.taken.has(place)));
+    const candidates = this.#openLines().flatMap((line) => {
+      const alike = entries.alike(this.lines[line]);
+      return alike.map(({ place }) => ({ line, place, isOnly: alike.length === 1 }));
+    });
+    for (const at of unique([...candidates.keys()], (key) => String(candidates[key].place)).values()) {
+      if (candidates[at].isOnly) this.#pair(candidates[at].line, candidates[at].place);
     }
   }
 }
@@ -124,10 +155,13 @@ function unique(places, keyOf) {
  */
 export function compare(roll, members, hasWeights = false) {
   const pairing = new Pairing(roll, members);
-  const columns = { email: members.some(({ email }) => email), group: members.some(({ group }) => group) };
-  const isWeighted = hasWeights || members.some(({ weight }) => weight !== 1);
+  const columns = {
+    email: members.some(({ email }) => email),
+    group: members.some(({ group }) => group),
+    weight: hasWeights || members.some(({ weight }) => weight !== 1),
+  };
   /** @type {Comparison} */
-  const found = { new: [], changed: [], gone: [], outdated: [], unchanged: 0 };
+  const found = { new: [], changed: [], gone: [], outdated: [], unchanged: 0, doubts: [] };
   for (const [line, member] of members.entries()) {
     const place = pairing.pairs.get(line);
     if (place === undefined) {
@@ -138,7 +172,6 @@ export function compare(roll, members, hasWeights = false) {
     }
     const entry = roll[place];
     const fields = differing(entry, member, columns);
-    if (isWeighted && member.weight !== entry.weight) fields.weight = member.weight;
     const corrected = DETAILS.filter(
       (name) => name in fields && entry.former.some((earlier) => identityOf(earlier)[name] === folded(member[name])),
     );
@@ -148,7 +181,24 @@ export function compare(roll, members, hasWeights = false) {
     else if (!corrected.length) found.unchanged += 1;
   }
   found.gone = roll.filter((_, place) => !pairing.taken.has(place));
+  if (found.new.length) found.doubts = doubtsAbout(found.new, roll, pairing, columns);
   return found;
+}
+
+/**
+ * Somebody who has voted comes first, because then the answer decides about a second vote.
+ * @param {Member[]} members @param {Entry[]} roll @param {Pairing} pairing @param {Record<string, boolean>} columns
+ * @returns {ChangedMember[]}
+ */
+function doubtsAbout(members, roll, { entries, taken }, columns) {
+  const everybody = new Lookalikes(entries);
+  const voted = new Lookalikes(entries.filter(({ place }) => roll[place].status === "began"));
+  const gone = new Lookalikes(entries.filter(({ place }) => !taken.has(place)));
+  return members.flatMap((member) => {
+    const other = voted.sharing(member)[0] ?? everybody.alike(member)[0] ?? gone.sharing(member)[0];
+    const entry = other && roll[other.place];
+    return entry ? { entry, member, fields: differing(entry, member, columns), isGuess: true } : [];
+  });
 }
 
 /**
@@ -159,5 +209,6 @@ function differing(entry, member, columns) {
   const names = /** @type {const} */ ([...DETAILS, "group"]).filter(
     (name) => (member[name] || columns[name]) && folded(member[name]) !== folded(entry[name] ?? ""),
   );
-  return Object.fromEntries(names.map((name) => [name, member[name]]));
+  const fields = Object.fromEntries(names.map((name) => [name, member[name]]));
+  return columns.weight && member.weight !== entry.weight ? { ...fields, weight: member.weight } : fields;
 }

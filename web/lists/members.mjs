@@ -3,9 +3,9 @@
 /**
  * What is not known is empty. `email` is in its one spelling, and `written` as the list has it. `postal`: the lines of
  * the postal address, for letters; no server is told them. `also`: the further lines of this member, whose weights are
- * part of `weight`.
+ * part of `weight`. `distinct`: somebody has said that this is another person than those whom it resembles.
  * @typedef {{line: number, number: string, name: string, email: string, written: string, weight: number, group: string,
- *   postal: string[], also: number[]}} Member
+ *   postal: string[], also: number[], distinct?: boolean}} Member
  */
 
 export const LONGEST_NUMBER = 64;
@@ -13,6 +13,9 @@ export const LONGEST_NAME = 200;
 
 /** The same for all spellings of a name or a number that differ only in case, such as Strauß and STRAUSS. */
 export const folded = (text) => text.normalize("NFKC").toUpperCase().toLowerCase().replaceAll("i\u0307", "i");
+
+/** @template T @param {T[]} items @param {(item: T) => unknown} fits */
+export const count = (items, fits) => items.filter(fits).length;
 
 /** Number, name and address, as far as they are known. */
 export const labelOf = ({ number, name, email }) => [number, name, email].filter(Boolean).join(" ");

@@ -11,7 +11,7 @@ import { normalWeight, sumOf } from "./weights.mjs";
  * @typedef {{line: number, value: string, cause: string, of?: number, detail?: string}} Refused `of`: the line that it
  *   repeats. `detail`: a more exact word for the cause.
  * @typedef {{cell: string | null, number?: string, name?: string, weight?: number, group?: string, postal?: string[],
- *   unit?: string}} Entry What a row says of a member. `cell` has the address.
+ *   unit?: string, distinct?: boolean}} Entry What a row says of a member. `cell` has the address.
  * @typedef {(first: Member, member: Member) => boolean} IsAnother Whether a line is a namesake of the member who was found.
  */
 
@@ -47,11 +47,15 @@ export class Reading {
    * Accepts the member of a row, or refuses the row. Returns the member as the row has it.
    * @param {Row} row @param {Entry} entry @param {IsAnother} [isAnother] It may overrule the register.
    */
-  take(row, { cell, number = "", name = "", weight = 1, group = "", postal = [], unit = "" }, isAnother) {
+  take(
+    row,
+    { cell, number = "", name = "", weight = 1, group = "", postal = [], unit = "", distinct = false },
+    isAnother,
+  ) {
     const written = bare(cell ?? "");
     const email = normalAddress(written);
     [number, name, group] = [oneLine(number), oneLine(name), oneLine(group).normalize()];
-    const member = { line: row.line, number, name, email, written, weight, group, postal, also: [] };
+    const member = { line: row.line, number, name, email, written, weight, group, postal, also: [], distinct };
     const isOver = (text, most) => text.length > most && [...text].length > most;
     const isLong = isOver(number, LONGEST_NUMBER) || isOver(name, LONGEST_NAME) || isOver(group, LONGEST_GROUP);
     if (cell !== null && !written.includes("@")) this.refuse(row, "missing");
@@ -70,10 +74,12 @@ export class Reading {
    */
   #enter(row, member, unit, isAnother) {
     let first = this.#register.find(member);
-    if (first && !(first.number && member.number) && isAnother?.(first, member)) {
+    if (first && isAnother?.(first, member)) {
       const count = (this.#namesakes.get(first.line) ?? 1) + 1;
       this.#namesakes.set(first.line, count);
-      [member.name, first] = [`${member.name || first.name} (${count})`.trim(), undefined];
+      if (first.number && member.number) member.number = `${member.number} (${count})`;
+      else member.name = `${member.name || first.name} (${count})`.trim();
+      first = undefined;
     }
     const share = JSON.stringify([(first ?? member).line, folded(unit) || member.weight]);
     if (!first) {

@@ -3,6 +3,7 @@
 // They have no address, except for a contact below the list. Where the signs are weak, a person decides.
 
 import { sumOf } from "./weights.mjs";
+import { REMARKS } from "./words.mjs";
 
 /**
  * @typedef {{line: number, hasAddress: boolean, name: string, number: string, weight: number, filled: number,
@@ -12,23 +13,13 @@ import { sumOf } from "./weights.mjs";
  *   have in this list: a number, a name, any further cell, a capital, two words.
  */
 
-export const WORDS = {
-  total:
-    "(grand|sub)?(totals?|totale|totales|totaux|totaal|totalt|sum|summe|somme|suma|soma|somma|summa)|(ins)?gesamt(summe|zahl|stimmen|anteile|ergebnis)?|(zwischen|end|teil)summe|zusammen|eindtotaal|i alt|yhteensä|razem|ogółem|łącznie|celkem|spolu|összesen|ukupno|toplam|σύνολο|разом|всього|усього|итого|всего|المجموع|الإجمالي|合计|总计|小计|合計|総計|小計|합계|count|anzahl|average|mean|durchschnitt|mittelwert|moyenne|promedio",
-  members:
-    "members?|voters?|owners?|mitglieder|eigentümer|membres|adhérents|copropriétaires|soci|socios|sócios|leden|członkowie|üyeler|члени|persons|people|personen|personnes|personas|persone|branch|section|department|team|group|abteilung|sparte|gruppe|groupe|sección|sezione|afdeling",
-  filler:
-    "votes?|shares?|weights?|points|ballots|all|of|the|number|stimmen|anteile|punkte|der|aller?|voix|parts|tantièmes|des?|général|sous|votos|acciones|general|geral|voti|quote|generale|stemmen|głosów|genel|ara|grand|sub",
-  note: "as (of|at)|updated?|last|exported|printed|created|generated|prepared|source|notes?|page|stand|hinweis|anmerkung|erstellt|gedruckt|quelle|seite|mise? à jour|remarque|nota|actualizado|aggiornato|opmerking|uwaga",
-  contact: "questions?|contact|(rück)?fragen|kontakt|contacto|contatto|vragen",
-};
-const either = `${WORDS.total}|${WORDS.members}|${WORDS.filler}|[0-9]+`;
-const TOTAL = new RegExp(` (?:${WORDS.total}) `);
+const either = `${REMARKS.total}|${REMARKS.members}|${REMARKS.filler}|[0-9]+`;
+const TOTAL = new RegExp(` (?:${REMARKS.total}) `);
 const ONLY_TOTAL = new RegExp(`^(?: (?:${either})(?= ))+ $`);
-const MEMBERS = new RegExp(` (?:${WORDS.members}) `);
-const NOTE = new RegExp(`^ (?:${WORDS.note}) `);
-const ONLY_NOTE = new RegExp(`^ (?:${WORDS.note}) $`);
-const CONTACT = new RegExp(`^ (?:${WORDS.contact}) `);
+const MEMBERS = new RegExp(` (?:${REMARKS.members}) `);
+const NOTE = new RegExp(`^ (?:${REMARKS.note}) `);
+const ONLY_NOTE = new RegExp(`^ (?:${REMARKS.note}) $`);
+const CONTACT = new RegExp(`^ (?:${REMARKS.contact}) `);
 const MARKED = /^[*#([=_\u2013\u2014-]|:(?:\s|$)/;
 const DIGIT = /\d/;
 const MAX_WORDS_OF_A_NAME = 5;

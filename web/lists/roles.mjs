@@ -2,9 +2,9 @@
 // Finds the role of each column of a list of voters. Where two readings are possible, it asks.
 
 import { isError, isNumber, oneLine } from "./cells.mjs";
-import { addressPlaces, count, hasAt, NONE, namesAddresses, namesMembers } from "./columns.mjs";
+import { addressPlaces, hasAt, NONE, namesAddresses, namesMembers } from "./columns.mjs";
 import { means } from "./headings.mjs";
-import { folded } from "./members.mjs";
+import { count, folded } from "./members.mjs";
 import { Unclear, valueIn } from "./sheet.mjs";
 import { isShare } from "./weights.mjs";
 
@@ -12,7 +12,8 @@ import { isShare } from "./weights.mjs";
  * @typedef {import("./columns.mjs").Column} Column
  * @typedef {import("./columns.mjs").Listing} Listing
  * @typedef {{email?: Column, weight?: Column, number?: Column, name?: Column, first_name?: Column, group?: Column,
- *   other_name?: Column, unit?: Column}} Roles `other_name` names those who have no `name`, such as firms. `unit` is the flat or the plot that a share belongs to.
+ *   infix?: Column, other_name?: Column, unit?: Column}} Roles `infix` is the "van der" of a Dutch name.
+ *   `other_name` names those who have no `name`, such as firms. `unit` is the flat or the plot that a share belongs to.
  */
 
 /** Under this heading alone a column has the groups unasked. Groups are public, and tell ballots apart. */
@@ -37,7 +38,8 @@ export function assign(roles, listing, columns, chosen) {
       if (last) roles.first_name = names;
       return last || names;
     },
-    first_name: () => roles.first_name ?? (roles.name && first(free(), "first_name", "first name")),
+    first_name: () => roles.first_name ?? (roles.name && first(free(), "first_name", "first name", "calling name")),
+    infix: () => roles.name && meaning(free(), "infix")[0],
     other_name: () => roles.name && [...meaning(free(), "name"), ...meaning(free(), "company")][0],
     group: () => groupColumn(listing, free(), chosen.groups ?? []),
     unit: () => meaning(free(), "unit")[0],
@@ -170,7 +172,8 @@ function countsRows(listing, column, columns) {
  * @param {Listing} listing @param {Column[]} columns
  */
 function nameColumn(listing, columns) {
-  if (meaning(columns, "first name").length) return first(columns, "name", "last name", "name", "first name");
+  if (meaning(columns, "first name").length || meaning(columns, "calling name").length)
+    return first(columns, "name", "last name", "name", "first name");
   /** @param {string[]} cells */
   const areDistinct = (cells) => cells.length > 0 && new Set(cells).size === cells.length;
   return (

@@ -1,9 +1,11 @@
 // Reads a list of voters, in the browser alone: which members it names, and which lines are refused, and why.
 // `lists/roll.py` does the same for command and API, and one table of cases holds both to the same result.
 
-import { addresses, bare, isAddress, isAscii } from "./cells.mjs";
-import { ALL, columnsOf, count, divide, fit, hasAt, hasMembers } from "./columns.mjs";
+import { bare, isAddress, isAscii } from "./cells.mjs";
+import { ALL, columnsOf, divide, fit, hasAt, hasHeadings, hasMembers } from "./columns.mjs";
+import { count } from "./members.mjs";
 import { Reading } from "./reading.mjs";
+import { areRecipients, hasField, unwrapped } from "./recipients.mjs";
 import { assign, postalColumns } from "./roles.mjs";
 import { decode, isWorkbook, textRows, Unclear, worksheets } from "./sheet.mjs";
 import { TableReader } from "./table.mjs";
@@ -12,6 +14,7 @@ import { TableReader } from "./table.mjs";
  * @typedef {import("./columns.mjs").Chosen} Chosen
  * @typedef {import("./sheet.mjs").Row} Row
  * @typedef {import("./sheet.mjs").Worksheet} Worksheet
+ * @typedef {Worksheet & {isFromMail?: boolean}} Sheet `isFromMail`: it began with a word such as "To:".
  * @typedef {string | Uint8Array | Map<string, Worksheet>} Source Pasted text, the bytes of a text file, or a workbook.
  */
 
@@ -37,20 +40,28 @@ export function readRoll(source, chosen = {}) {
   return reading;
 }
 
-/** @param {Reading} reading @param {Source} source @param {Chosen} chosen @returns {Worksheet} */
+/** @param {Reading} reading @param {Source} source @param {Chosen} chosen @returns {Sheet} */
 function sheetOf(reading, source, chosen) {
-  if (typeof source === "string") return { rows: textRows(source, fit) };
+  if (typeof source === "string") return textSheet(source);
   if (source instanceof Map) {
     reading.sheet = chosen.sheet || chooseSheet(source);
     return source.get(reading.sheet) ?? { rows: [] };
   }
   try {
-    return { rows: textRows(decode(source, chosen.encoding), fit) };
+    return textSheet(decode(source, chosen.encoding));
   } catch (error) {
     if (error.what !== "encoding" || chosen.encoding) throw error;
     reading.assumed = OLD_ENCODING;
-    return { rows: textRows(new TextDecoder(OLD_ENCODING).decode(source), fit) };
+    return textSheet(new TextDecoder(OLD_ENCODING).decode(source));
   }
+}
+
+/** @param {string} text @returns {Sheet} */
+function textSheet(text) {
+  const rows = textRows(text, fit);
+  if (hasHeadings(rows)) return { rows };
+  const plain = unwrapped(text);
+  return { rows: plain === text ? rows : textRows(plain, fit), isFromMail: hasField(rows[0]?.text ?? "") };
 }
 
 /**
@@ -76,10 +87,11 @@ function chooseSheet(sheets) {
   return shown[0] ?? all.find(({ isHidden }) => !isHidden)?.name ?? "";
 }
 
-/** @param {Reading} reading @param {Worksheet} sheet @param {Chosen} chosen */
+/** @param {Reading} reading @param {Sheet} sheet @param {Chosen} chosen */
 function readSheet(reading, sheet, chosen) {
   const rows = sheet.rows.filter(({ isHidden }) => !isHidden);
-  if (chosen.email === ALL || (!chosen.email && rows.length === 1 && addresses(rows[0].text).length > 1)) {
+  const hasNoColumns = () => sheet.isFromMail || (!hasHeadings(rows) && areRecipients(rows.map(({ text }) => text)));
+  if (chosen.email === ALL || (!chosen.email && hasNoColumns())) {
     new TableReader(reading, { titles: [], headings: [], rows }, chosen).readRecipients();
   } else {
     const listing = divide(rows, sheet.hiddenColumns);

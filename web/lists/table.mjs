@@ -1,11 +1,13 @@
 // @ts-check
 // Reads the rows of a list of voters whose columns have their roles. `lists/table.py` does the same.
 
-import { bare, isBlank, isError, nameBeside, oneLine, recipients, unescaped } from "./cells.mjs";
-import { count, hasAt, NONE, namesAddresses } from "./columns.mjs";
+import { bare, isBlank, isError, nameBeside, oneLine, unescaped } from "./cells.mjs";
+import { hasAt, NONE, namesAddresses } from "./columns.mjs";
 import { LineQuestion } from "./doubts.mjs";
 import { means } from "./headings.mjs";
-import { folded } from "./members.mjs";
+import { areAlike, HOUSEHOLD, nameKey } from "./likeness.mjs";
+import { count, differ, folded } from "./members.mjs";
+import { recipients } from "./recipients.mjs";
 import { FOOT, findRemarks, saysTotal } from "./remarks.mjs";
 import { Unclear, valueIn } from "./sheet.mjs";
 import { isDoubtful, MARKS, markOf, WeightColumn } from "./weights.mjs";
@@ -18,9 +20,11 @@ import { isDoubtful, MARKS, markOf, WeightColumn } from "./weights.mjs";
 
 export class TableReader {
   /** @type {Map<string, Member>} */
-  #residents = new Map();
-  /** @type {Map<string, string[]>} */
-  #recipients = new Map();
+  #repeated = new Map();
+  /** @type {Map<string, {number: string, name: string}[]>} */
+  #households = new Map();
+  /** What each line has in the columns that are not read. @type {Map<number, string>} */
+  #unread = new Map();
 
   /**
    * @param {import("./reading.mjs").Reading} reading @param {import("./columns.mjs").Listing} listing
@@ -33,6 +37,11 @@ export class TableReader {
     this.chosen = chosen;
     this.postal = postalLines(reading.postal);
     this.places = Object.values(reading.roles).flatMap((column) => (column ? [column.number - 1] : []));
+    // A column that was said to count the rows tells nobody apart.
+    this.unreadPlaces = reading.columns
+      .filter((column) => !this.places.includes(column.number - 1) && !reading.postal.includes(column))
+      .filter(({ heading }) => !(chosen.number === NONE && means(heading, "vague number")))
+      .map(({ number }) => number - 1);
     this.weightPlace = (reading.roles.weight?.number ?? 0) - 1;
     const counted = reading.roles.weight ? rows.filter((row) => hasAt(row) || !row.cells.some(saysTotal)) : [];
     this.weights = new WeightColumn(counted.map((row) => valueIn(row, this.weightPlace)).filter(Boolean));
@@ -143,7 +152,8 @@ export class TableReader {
 
   /** @param {Row} row */
   #name(row) {
-    const [first, name] = [this.#cell(row, "first_name"), this.#cell(row, "name")];
+    const [first, infix, last] = [this.#cell(row, "first_name"), this.#cell(row, "infix"), this.#cell(row, "name")];
+    const name = infix && !` ${folded(last)} `.includes(` ${folded(infix)} `) ? `${infix} ${last}`.trim() : last;
     if (first && !folded(name).startsWith(`${folded(first)} `)) return `${first} ${name}`.trim();
     return name || this.#cell(row, "other_name");
   }
@@ -162,54 +172,66 @@ export class TableReader {
 
   /** Takes one recipient, such as `Ann Lee <a@x.org>`. @param {Row} row @param {string} cell */
   #takeAddress(row, cell) {
-    this.#enter(row, { cell, name: this.#nameBeside(cell) });
+    this.#enter({ line: row.line, text: cell, cells: [] }, { cell, name: this.#nameBeside(cell) });
   }
 
   /** @param {Row} row @param {Entry} entry */
   #enter(row, entry) {
-    const { cell, number, postal = [] } = entry;
-    let { name = "" } = entry;
-    if (name && cell && !this.headings.length && !number) name = this.#knownName(row, cell, name);
-    // A further line of a namesake goes to the one who lives there.
-    const home = postal.length && !number ? folded([name, cell, ...postal].join("|")) : "";
-    name = this.#residents.get(home)?.name ?? name;
-    const member = this.reading.take(row, { ...entry, name }, (first, other) => this.#isAnother(row, first, other));
-    if (home && member && !this.#residents.has(home)) this.#residents.set(home, member);
+    const { cell, number = "", postal = [] } = entry;
+    const named = { ...entry, ...(entry.name && this.#comparedName(row, cell ?? "", number, entry.name)) };
+    const unread = folded(this.unreadPlaces.map((at) => row.cells[at]).join("|"));
+    this.#unread.set(row.line, unread);
+    // A further line of a namesake goes to the one whom it repeats.
+    const details = postal.length || unread ? folded([number, named.name, cell, ...postal, unread].join("|")) : "";
+    const repeated = this.#repeated.get(details);
+    if (repeated) Object.assign(named, { number: repeated.number, name: repeated.name });
+    const member = this.reading.take(row, named, (first, other) => this.#isAnother(row, first, other));
+    if (details && !repeated) this.#repeated.set(details, member);
   }
 
   /**
-   * An address book may have one person as "Ann Lee" and as "Lee, A.". Then this gives the earlier name.
-   * @param {Row} row @param {string} cell @param {string} name
+   * A list may have one person as "Ann Lee" and as "Lee, A.". Then this gives the earlier name.
+   * @param {Row} row @param {string} cell @param {string} number @param {string} name
    */
-  #knownName(row, cell, name) {
-    const address = bare(cell).toLowerCase();
-    const names = this.#recipients.get(address) ?? [];
-    this.#recipients.set(address, names);
-    const earlier = names.slice(0, 20).find((one) => mayBeOne(one, name));
-    if (earlier === undefined) names.push(name);
-    else if (folded(earlier) !== folded(name) && !this.apart.decide(row.line, row.text, true)) return earlier;
-    return name;
+  #comparedName(row, cell, number, name) {
+    const key = bare(cell).toLowerCase() || nameKey(name);
+    const household = this.#households.get(key) ?? [];
+    this.#households.set(key, household);
+    const others = household.slice(0, HOUSEHOLD).filter((other) => !(number && other.number));
+    if (others.some((other) => folded(other.name) === folded(name))) return { name };
+    const isAlike = this.headings.length ? areAlike : mayBeOne;
+    const earlier = others.find((other) => isAlike(other.name, name));
+    const distinct = Boolean(earlier) && this.apart.decide(row.line, row.text, true);
+    const found = { name: earlier && !distinct ? earlier.name : name, distinct };
+    household.push({ number, name: found.name });
+    return found;
   }
 
   /**
-   * A name alone does not show that two lines are one person, unless they have the same postal address.
+   * A name alone does not show that two lines are one person, unless they have the same postal address. Nothing does if
+   * they differ in a column that is not read.
    * @param {Row} row @param {Member} first @param {Member} member
    */
   #isAnother(row, first, member) {
-    const isDoubtful =
-      first.postal.length && member.postal.length
-        ? folded(first.postal.join(" ")) !== folded(member.postal.join(" "))
-        : !member.email;
-    return this.apart.decide(member.line, row.text, isDoubtful);
+    let isUnexplained = this.#unread.get(first.line) !== this.#unread.get(member.line);
+    if (first.number && member.number) {
+      if (!isUnexplained || differ(first, member)) return false;
+    } else if (first.postal.length && member.postal.length) {
+      isUnexplained ||= folded(first.postal.join(" ")) !== folded(member.postal.join(" "));
+    } else isUnexplained ||= !member.email;
+    return this.apart.decide(member.line, row.text, isUnexplained);
   }
 }
 
-/** Whether each word of one name begins a word of the other. @param {string} name @param {string} other */
+/**
+ * Whether the names are alike, or each word of one begins a word of the other, as an address book may have it.
+ * @param {string} name @param {string} other
+ */
 function mayBeOne(name, other) {
   const [these, those] = [name, other].map((one) => [...(folded(one).match(/[\p{L}\p{N}]+/gu) ?? [])]);
   /** @param {string[]} shorter @param {string[]} longer */
   const begin = (shorter, longer) => shorter.every((short) => longer.some((long) => long.startsWith(short)));
-  return begin(these, those) || begin(those, these);
+  return areAlike(name, other) || begin(these, those) || begin(those, these);
 }
 
 /**

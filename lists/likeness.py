@@ -1,0 +1,126 @@
+"""When two records may be one person, although `voting/identity.py` tells them apart. Then somebody must be asked.
+
+The readers of lists, the comparison with a roll and the leader all ask here. `web/lists/likeness.mjs` does the same.
+
+>>> name_key("Núñez, Dr. José") == name_key("Jose Nunez"), are_alike("Lund, E.", "Eva Lund"), unpadded("A-007")
+(True, True, 'a-7')
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import Generic, TypeVar
+
+from ..voting.identity import folded
+from .members import Named, searchable
+from .words import NAMES
+
+T = TypeVar("T")
+HOUSEHOLD = 20
+"""Behind one address, this many names are compared word by word. The others are compared by their keys."""
+
+_TITLE, _GENERATION = re.compile(NAMES["title"]), re.compile(NAMES["generation"])
+_PLAIN_LETTERS = str.maketrans({"ø": "o", "ł": "l", "đ": "d", "\u0131": "i", "æ": "a", "œ": "o", "'": "", "\u2019": ""})
+_UMLAUT, _WORD = re.compile("(?<=[aou])e"), re.compile(r"[^\s!-/:-@\[-`{-~\u00b7\u2010-\u2015\u3001\u30fb]+")
+_ZEROS = re.compile("(?<![0-9])0+(?=[0-9])")
+
+
+def unpadded(number: str) -> str:
+    """The number without the zeros that a spreadsheet drops."""
+    return _ZEROS.sub("", folded(number)) if "0" in number else folded(number)
+
+
+def _words(name: str) -> list[str]:
+    """Müller, Mueller and Muller are one word."""
+    return _WORD.findall(_UMLAUT.sub("", searchable(name).translate(_PLAIN_LETTERS)))
+
+
+def _without_titles(words: list[str]) -> list[str]:
+    """In "Mrs Berg" the title is all that tells her from "Mr Berg", so it stays."""
+    kept = [word for word in words if not _TITLE.fullmatch(word)]
+    return kept if len(kept) > 1 else words
+
+
+@lru_cache(4096)
+def name_key(name: str) -> str:
+    """The same in any order, and with any titles and accents. Nodes store tags made of it."""
+    return " ".join(sorted(_without_titles(_words(name)))) or folded(name)
+
+
+def shorter_keys(name: str) -> list[str]:
+    """The keys of the name without one word, which may be a middle name, or a title that we do not know."""
+    words = name_key(name).split()
+    places = (at for at, word in enumerate(words) if not _GENERATION.fullmatch(word)) if 2 < len(words) < 8 else ()
+    return [" ".join(words[:at] + words[at + 1 :]) for at in places]
+
+
+def first_name(name: str) -> str:
+    """It follows a last name that has a comma after it, or is in capitals. "Mr Berg" has none."""
+    after_comma = name.partition(",")[2].split()
+    written = [word for word in after_comma or name.split() if not _TITLE.fullmatch("".join(_words(word)))]
+    if len(written) < 2 and not after_comma:
+        return ""
+    return next(iter(_words(next((word for word in written if not word.isupper()), " ".join(written)))), "")
+
+
+def are_alike(name: str, other: str) -> bool:
+    """Whether one name has all words of the other, or their initials, and both are of one generation."""
+    these, those = name_key(name).split(), name_key(other).split()
+    if set(filter(_GENERATION.fullmatch, these)) != set(filter(_GENERATION.fullmatch, those)):
+        return False
+    return _is_within(these, those) or _is_within(those, these)
+
+
+def _is_within(words: list[str], others: list[str]) -> bool:
+    initials = {other[0] for other in others if other not in words and other[0] < "\u0600"}
+    return all(word in others or word in initials for word in words)
+
+
+class Lookalikes(Generic[T]):
+    """Finds the values of those who resemble a person, without comparing all with all."""
+
+    def __init__(self) -> None:
+        self._by_number: dict[str, list[tuple[Named, T]]] = defaultdict(list)
+        self._by_email: dict[str, list[tuple[Named, T]]] = defaultdict(list)
+        self._in_crowd: dict[tuple[str, str], list[tuple[Named, T]]] = defaultdict(list)
+        self._by_name: dict[str, list[T]] = defaultdict(list)
+        self._by_shorter_name: dict[str, list[T]] = defaultdict(list)
+        self._unsorted: list[tuple[Named, T]] = []  # Names are indexed only when `sharing` needs them.
+
+    def add(self, person: Named, value: T) -> None:
+        record, email = (person, value), person.email.lower()
+        if person.number:
+            self._by_number[unpadded(person.number)].append(record)
+        if email:
+            self._by_email[email].append(record)
+        if not email or len(self._by_email[email]) > HOUSEHOLD:
+            self._in_crowd[email, name_key(person.name)].append(record)
+        self._unsorted.append(record)
+
+    def alike(self, person: Named) -> Iterator[T]:
+        """Those who are probably this person: the names are alike, and so are the numbers, or else the addresses."""
+        number, email = unpadded(person.number), person.email.lower()
+        for other, value in self._by_number.get(number, ()):
+            if are_alike(person.name, other.name):
+                yield value
+        nearby = self._by_email.get(email, [])[:HOUSEHOLD]
+        if person.name and (not email or len(nearby) == HOUSEHOLD):
+            nearby += self._in_crowd.get((email, name_key(person.name)), [])[:HOUSEHOLD]
+        for other, value in nearby:
+            if other.name and not (number and other.number) and are_alike(person.name, other.name):
+                yield value
+
+    def sharing(self, person: Named) -> Iterator[T]:
+        """Those who have this person's number, address or name."""
+        for other, value in self._unsorted:
+            self._by_name[name_key(other.name)].append(value)
+            for key in shorter_keys(other.name):
+                self._by_shorter_name[key].append(value)
+        self._unsorted.clear()
+        yield from (value for _, value in self._by_number.get(unpadded(person.number), ()))
+        yield from (value for _, value in self._by_email.get(person.email.lower(), ()))
+        if person.name:
+            for key in (name_key(person.name), *shorter_keys(person.name)):
+                yield from self._by_name.get(key, ())
+            yield from self._by_shorter_name.get(name_key(person.name), ())

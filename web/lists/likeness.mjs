@@ -1,0 +1,131 @@
+// @ts-check
+// When two records may be one person, although the `Register` tells them apart. Then somebody must be asked.
+// `lists/likeness.py` does the same for the command and the leader.
+
+import { folded } from "./members.mjs";
+import { NAMES } from "./words.mjs";
+
+/** @import { Named } from "./members.mjs" */
+
+/** Behind one address, this many names are compared word by word. The others are compared by their keys. */
+export const HOUSEHOLD = 20;
+
+const TITLE = new RegExp(`^(?:${NAMES.title})$`);
+const GENERATION = new RegExp(`^(?:${NAMES.generation})$`);
+/** @type {Record<string, string>} */
+const PLAIN_LETTERS = { ø: "o", ł: "l", đ: "d", æ: "a", œ: "o" };
+const WORD = /[^\s!-/:-@[-`{-~\u00b7\u2010-\u2015\u3001\u30fb]+/g;
+
+/** The number without the zeros that a spreadsheet drops. @param {string} number @returns {string} */
+export const unpadded = (number) =>
+  folded(number).replace(/\d+/g, (/** @type {string} */ digits) => digits.replace(/^0+(?=\d)/, ""));
+
+/** Müller, Mueller and Muller are one word. @param {string} name @returns {string[]} */
+const wordsOf = (name) =>
+  folded(name)
+    .normalize("NFKD")
+    .replace(/[\u0300-\u036f'\u2019]/g, "")
+    .replace(/[øłđæœ]/g, (/** @type {string} */ letter) => PLAIN_LETTERS[letter])
+    .replace(/([aou])e/g, "$1")
+    .match(WORD) ?? [];
+
+/** The same in any order, and with any titles and accents. @param {string} name @returns {string} */
+export function nameKey(name) {
+  const words = wordsOf(name);
+  const kept = words.filter((word) => !TITLE.test(word));
+  // In "Mrs Berg" the title is all that tells her from "Mr Berg", so it stays.
+  return (kept.length > 1 ? kept : words).sort().join(" ") || folded(name);
+}
+
+/** @param {string} name */
+const keyWords = (name) => nameKey(name).split(" ").filter(Boolean);
+
+/** The keys of the name without one word, which may be a middle name, or an unknown title. @param {string} name */
+function shorterKeys(name) {
+  const words = keyWords(name);
+  if (words.length < 3 || words.length > 7) return [];
+  return words.flatMap((word, at) => (GENERATION.test(word) ? [] : words.filter((_, other) => other !== at).join(" ")));
+}
+
+/** It follows a last name that has a comma after it, or is in capitals. "Mr Berg" has none. @param {string} name */
+export function firstName(name) {
+  const written = (name.slice(name.indexOf(",") + 1).trim() || name)
+    .split(/\s+/)
+    .filter((word) => !TITLE.test(wordsOf(word).join("")));
+  if (written.length < 2 && !name.includes(",")) return "";
+  const inCapitals = (/** @type {string} */ word) => word === word.toUpperCase() && word !== word.toLowerCase();
+  return wordsOf(written.find((word) => !inCapitals(word)) ?? written.join(" "))[0] ?? "";
+}
+
+/**
+ * Whether one name has all words of the other, or their initials, and both are of one generation.
+ * @param {string} name @param {string} other
+ */
+export function areAlike(name, other) {
+  const [these, those] = [keyWords(name), keyWords(other)];
+  const generation = (/** @type {string[]} */ words) => words.filter((word) => GENERATION.test(word)).join();
+  return generation(these) === generation(those) && (isWithin(these, those) || isWithin(those, these));
+}
+
+/** @param {string[]} words @param {string[]} others */
+function isWithin(words, others) {
+  const initials = others.filter((other) => !words.includes(other) && other[0] < "\u0600").map((other) => other[0]);
+  return words.every((word) => others.includes(word) || initials.includes(word));
+}
+
+/**
+ * Finds those who resemble a person, without comparing all with all.
+ * @template {Named} Person
+ */
+export class Lookalikes {
+  /** By the kind of a detail, and the detail. @type {Map<string, Person[]>} */
+  #index = new Map();
+
+  /** @param {Person[]} people */
+  constructor(people) {
+    for (const person of people) {
+      const [email, key] = [person.email.toLowerCase(), nameKey(person.name)];
+      const details = [
+        person.number && `number ${unpadded(person.number)}`,
+        email && `email ${email}`,
+        key && `name ${key}`,
+        key && `both ${email} ${key}`,
+        ...shorterKeys(person.name).map((shorter) => `shorter ${shorter}`),
+      ];
+      for (const detail of details.filter(Boolean)) {
+        if (!this.#index.has(detail)) this.#index.set(detail, []);
+        this.#index.get(detail)?.push(person);
+      }
+    }
+  }
+
+  /** @param {string[]} details */
+  #with(...details) {
+    return details.flatMap((detail) => this.#index.get(detail)?.slice(0, HOUSEHOLD) ?? []);
+  }
+
+  /**
+   * Those who are probably this person: the names are alike, and so are the numbers, or else the addresses.
+   * @param {Named} person
+   */
+  alike(person) {
+    const [number, email] = [unpadded(person.number), person.email.toLowerCase()];
+    const nearby = this.#with(`email ${email}`, `both ${email} ${nameKey(person.name)}`).filter(
+      (other) => other.name && !(number && other.number),
+    );
+    return [...new Set([...this.#with(`number ${number}`), ...nearby])].filter(({ name }) =>
+      areAlike(person.name, name),
+    );
+  }
+
+  /** Some of those who have this person's number, address or name. @param {Named} person */
+  sharing({ number, name, email }) {
+    const names = [nameKey(name), ...shorterKeys(name)].map((key) => `name ${key}`);
+    return this.#with(
+      `number ${unpadded(number)}`,
+      `email ${email.toLowerCase()}`,
+      ...names,
+      `shorter ${nameKey(name)}`,
+    );
+  }
+}

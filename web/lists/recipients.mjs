@@ -1,0 +1,135 @@
+// @ts-check
+// Lists without columns, as people paste them from a mail or a document. `lists/recipients.py` does the same.
+// A line is divided here, and `cells.mjs` has each entry parsed by itself, so that an odd one does not cost the others.
+
+import { isAddress, nameAndAddress } from "./cells.mjs";
+import { count } from "./members.mjs";
+import { PASTED } from "./words.mjs";
+
+const FIELD = new RegExp(String.raw`^\s*(?:${PASTED.field}) ?[:\uff1a]\s*`, "i");
+const MARK = new RegExp(String.raw`^\s*(?:${PASTED.mark})\s+(?=\S)`);
+const QUOTED = String.raw`"(?:[^"\\<>]|\\.){0,300}"|"[^"]{0,300}>"(?=\s*<)|\([^()<>]{0,300}\)`;
+const ENTRY = new RegExp(
+  String.raw`((?:${QUOTED}|<(?![^<>]{0,300}>)|[^,;<])*(?:<[^<>]*>(?: ?\([^()<>@]*\))?)?)\s*([,;]?)`,
+  "g",
+);
+const COMMENT_AFTER = /> ?\([^()<>]*\)$/;
+const PLAIN_ADDRESS = /^[^\s@<>()"'][^\s@]*@[^\s@<>()"]+$/;
+
+/** Whether the line begins with a word such as "To:". @param {string} line */
+export const hasField = (line) => FIELD.test(line);
+
+/** The line without a bullet or a number before it. @param {string} line */
+export const withoutMark = (line) => line.replace(MARK, "");
+
+/**
+ * The text without "To:" and the marks of a list. A recipient that is broken over two lines moves to the second.
+ * @param {string} text
+ */
+export function unwrapped(text) {
+  const lines = text.split(/\r\n|\n|\r/).map((line) => withoutMark(line.replace(FIELD, "")));
+  for (let at = 1; at < lines.length; at += 1) {
+    const [above, below] = [lines[at - 1], lines[at]];
+    if (!below.includes("<") || !continues(above, below)) continue;
+    const start = hasOpenQuote(above) ? above.lastIndexOf('"') : (piecesOf(above).at(-1)?.start ?? 0);
+    [lines[at - 1], lines[at]] = [above.slice(0, start), `${above.slice(start).trim()} ${below.trim()}`];
+  }
+  return lines.map((line) => line.replace(/> ?[,;] *$/, ">")).join("\n");
+}
+
+/** @param {string} text */
+const hasOpenQuote = (text) => text.split('"').length % 2 === 0;
+
+/** @param {string} above @param {string} below */
+function continues(above, below) {
+  const end = above.trim();
+  if (!end || /[>,;]$|\t/.test(end) || PLAIN_ADDRESS.test(end.split(/\s+/).at(-1) ?? "")) return false;
+  const isInName = end.includes("<") && (/^\s/.test(below) || hasOpenQuote(end));
+  return isInName || below.trimStart().startsWith("<");
+}
+
+/**
+ * The entries of a line, each with its name. One that has no address is there too, as it was written.
+ * @param {string} line
+ */
+export function recipients(line) {
+  const entries = entriesOf(line);
+  const only = count(entries, (entry) => entry.includes("@")) === 1 && !line.includes("<") && nameAndAddress(line);
+  if (only) return [only.name ? `${only.name} <${only.address}>` : only.address];
+  return entries.map((entry) => {
+    const found = !isAddress(entry) && nameAndAddress(entry);
+    return found ? `${found.name} <${found.address}>` : entry;
+  });
+}
+
+/** @param {string} line */
+const piecesOf = (line) =>
+  [...line.matchAll(ENTRY)]
+    .map((found) => ({ piece: found[1].trim(), mark: found[2], start: found.index }))
+    .filter(({ piece }) => piece);
+
+/** @param {string} [piece] */
+const hasPlainName = (piece = "") => piece.endsWith(">") && !/^["<]/.test(piece);
+
+/** @param {string} line */
+function entriesOf(line) {
+  const pieces = piecesOf(line);
+  const mayBeSurname = pieces.map(
+    ({ piece, mark }, at) => mark === "," && !piece.includes("@") && hasPlainName(pieces[at + 1]?.piece),
+  );
+  // Outlook writes `Berg, Ada <a@x.org>; …`. Between commas alone, "Berg" may also be somebody without an address.
+  const named = count(pieces, ({ piece }) => hasPlainName(piece));
+  const isUsual = count(mayBeSurname, Boolean) === named || pieces.some(({ mark }) => mark === ";");
+  let surname = "";
+  return pieces.flatMap(({ piece }, at) => {
+    const entry = surname + piece.replace(COMMENT_AFTER, ">");
+    surname = mayBeSurname[at] && isSurname(piece, pieces[at + 1].piece, isUsual) ? `${piece}, ` : "";
+    return surname ? [] : dividedAtSpaces(entry);
+  });
+}
+
+/** @param {string} piece @param {string} following @param {boolean} isUsual */
+function isSurname(piece, following, isUsual) {
+  const at = following.lastIndexOf("<");
+  const [firstNames, [local]] = [following.slice(0, at).trim(), following.slice(at).toLowerCase().split("@")];
+  const words = piece
+    .normalize("NFKD")
+    .replace(/[\u0300-\u036f]/g, "")
+    .toLowerCase()
+    .split(/\s+/);
+  const isInAddress = words.some((word) => word.length > 2 && local.includes(word));
+  const isWholeName = piece.includes(" ") && firstNames.includes(" ");
+  return !/\.[\p{L}\p{N}]{2}/u.test(piece) && (isInAddress || (isUsual && !isWholeName));
+}
+
+/** `a@x.org b@x.org` has two entries, and `a@x.org <a@x.org>` one. @param {string} piece */
+function dividedAtSpaces(piece) {
+  const words = piece.split(/\s+/);
+  let at = 0;
+  while (at < words.length - 1 && PLAIN_ADDRESS.test(words[at]) && words[at + 1] !== `<${words[at]}>`) at += 1;
+  const rest = words.slice(at).join(" ");
+  return rest.includes("@") ? [...words.slice(0, at), rest] : [piece];
+}
+
+/** Whether the line is like `Berg, Ada <a@x.org>`, whose comma divides no columns. @param {string} line */
+export function isOneRecipient(line) {
+  if (!line.trimEnd().endsWith(">") || line.includes("\t")) return false;
+  const entries = entriesOf(line);
+  return entries.length === 1 && entries[0].includes("@");
+}
+
+/**
+ * Whether each address in these lines is a voter. In a table, a second one may be the same person's.
+ * @param {string[]} lines
+ */
+export function areRecipients(lines) {
+  const bracketed = (/** @type {string[]} */ entries) => count(entries, (entry) => entry.endsWith(">"));
+  if (lines.length > 1) {
+    const crowded = lines.filter((line) => line.split("<").length > 2 && !line.trim().includes("\t"));
+    return crowded.some((line) => bracketed(entriesOf(line)) > 1);
+  }
+  const entries = entriesOf(lines[0] ?? "");
+  const addresses = count(entries, (entry) => entry.includes("@"));
+  if (bracketed(entries)) return entries.length > 1 && (addresses > 1 || !entries.some((entry) => /^\d+$/.test(entry)));
+  return addresses > 2 || (addresses === 2 && /[@.]/.test(entries[0]));
+}
