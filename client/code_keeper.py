@@ -1,6 +1,6 @@
 """What an organiser does with the code file: gives members codes, replaces one, and signs the opening."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from decimal import Decimal
 from typing import Any, NamedTuple
 
@@ -98,18 +98,24 @@ class CodeKeeper:
         return ComparedRoll(election, shown, issuer, roll, issuer.follow(roll))
 
     async def enrol(
-        self, compared: ComparedRoll, members: Sequence[CodeHolder], told: Callable[[int], None] = lambda sent: None
+        self,
+        compared: ComparedRoll,
+        members: Sequence[CodeHolder],
+        told: Callable[[int], None] = lambda sent: None,
+        distinct: Collection[str] = (),
     ) -> dict[str, Any]:
         """Puts members of the file on the roll, and gives a code to all who need one, also to those who are there.
 
         The file is saved before any node hears of it, so this can be repeated. Returns what `upload_roll` does, and
-        how many `codes` are new.
+        how many `codes` are new. `distinct`: the ids of those who are other persons than they resemble.
         """
         issuer, known = compared.issuer, {id(member) for member in self.file.members}
         there = ((line, compared.followed.members[line.id]) for line in compared.roll if not line.key)
         waiting = [(line, one) for line, one in there if id(one) in known and line.status != "began"]
         keys = [(unb64(line.id), _key_of(issuer, one)) for line, one in waiting if compared.needs_code(one)]
         new = [_line(one, _key_of(issuer, one) if compared.needs_code(one) else b"", compared) for one in members]
+        for line in new:
+            line.distinct = b64(line.id) in distinct
         self._save()
         for first in range(0, len(keys), MOST_ORDERED):
             await self.organiser.give_codes(compared.id, keys[first : first + MOST_ORDERED])

@@ -38,8 +38,8 @@ OPENING_S = 300.0
 
 def roll_line(member: RollMember) -> dict[str, Any]:
     """What a server is told of a member. That is never the postal address."""
-    said = {"number": member.number, "name": member.name, "group": member.group}
-    said |= {"id": b64(member.id), "key": b64(member.key)}
+    said: dict[str, Any] = {"number": member.number, "name": member.name, "group": member.group}
+    said |= {"id": b64(member.id), "key": b64(member.key), "distinct": member.distinct}
     return {"email": member.email, "weight": as_number(member.weight)} | {name: it for name, it in said.items() if it}
 
 

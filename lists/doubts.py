@@ -1,8 +1,10 @@
 """Questions about single lines of a list, which a person answers with all, none, or some of them."""
 
 import re
+from collections.abc import Iterable
 
 from .columns import ALL, NONE, UnclearColumns
+from .members import RollMember
 
 _NAMED = 10
 
@@ -28,3 +30,10 @@ class LineQuestion:
         if self._open:
             more = f" and {len(self._open) - _NAMED} more" if len(self._open) > _NAMED else ""
             raise UnclearColumns(f"{', '.join(self._open[:_NAMED])}{more} {self._doubt}", self._role)
+
+
+def mark_distinct(members: Iterable[RollMember], answer: str) -> None:
+    """Notes which lines are other persons than those on the roll whom they resemble. Raises UnclearColumns."""
+    question = LineQuestion("distinct", answer, "")
+    for member in members if answer else ():
+        member.distinct |= question.decide(member.line, "", is_doubtful=True)

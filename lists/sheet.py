@@ -47,6 +47,10 @@ class WhichEncoding(SheetError):
     """The file is not UTF-8, and nobody has said what it is."""
 
 
+class TooManyLines(SheetError):
+    """The file must be divided."""
+
+
 class WhichSheet(SheetError):
     """Somebody must choose one of the sheets with these `names`."""
 
@@ -153,7 +157,7 @@ def text_rows(text: str, fit: Callable[[list[Row]], int], max_lines: int = MAX_L
 def _lines(text: str, max_lines: int) -> tuple[list[str], str, int]:
     """The lines, the separators that they may have, and the line on which the table may begin."""
     if max(text.count("\n"), text.count("\r")) > max_lines:
-        raise SheetError(0, f"the file has more than {max_lines} lines: divide it into several files")
+        raise TooManyLines(0, f"the file has more than {max_lines} lines: divide it into several files")
     # Line by line: one call that splits megabytes would keep all other threads waiting.
     lines = [found[1] for found in _LINE.finditer(text + "\r")]
     said = _SAID.fullmatch(lines[0].strip(" "))

@@ -13,7 +13,7 @@ from ..voting.election.ownership import AddressTag, Claim, claims, without_other
 from ..voting.fold import fold
 from ..voting.rules import asks, check
 from ..voting.state import Change, Put
-from .member_index import tagged_identity
+from .member_index import search_tags
 from .row_cache import RowCache, query
 from .rows import BytesArray, Connection
 from .scheme import node_schemes
@@ -64,8 +64,7 @@ class AppliedView(RowCache):
             return changes
         for place, change in enumerate(changes):
             if isinstance(change, Put) and change.table == t.VoterTag.table:
-                number, name, _ = tagged_identity(self._address_tag, change.key[0], members[change.key])
-                tags = {"number_tag": number or None, "name_tag": name or None}
+                tags = search_tags(self._address_tag, change.key[0], members[change.key])
                 changes[place] = Put(change.table, change.key, {**change.values, **tags})
         return changes
 

@@ -15,11 +15,11 @@ from ..ledger.store.lane import Lane, Statement
 from ..ledger.store.vault import Vault
 from ..ledger.turns import in_turns, take_turn
 from ..voting import commands as c
-from ..voting import tables as t
 from ..voting.commands import CommandError, decode_command
 from ..voting.decide import decide, is_leaders_duty, reads
 from ..voting.election.book import Happening
-from ..voting.state import Change, Put
+from ..voting.election.lookalikes import has_voting_begun, match_rows, voting_rows
+from ..voting.state import Change, Place, Put
 from ..voting.versions import version_needed
 from .applied_view import AppliedView
 from .backfill import backfill_history
@@ -45,7 +45,7 @@ class ElectionMachine:
         self._applied, self._erasures = AppliedView(vault.address_tag), Erasures(vault)
         self._reader: Connection | None = None
         self._lane: Lane | None = None
-        self._ahead, self._members = LeaderView(), LeaderIndex(vault.address_tag)
+        self._ahead, self._members = LeaderView(), LeaderIndex(vault)
         self._prepared: dict[bytes, c.Command] = {}
         self._taking_others: set[bytes] = set()
         self._folded: list[tuple[int, list[Change]]] = []
@@ -78,8 +78,7 @@ class ElectionMachine:
                 command = self._prepared[data] = decode_command(data)
                 places += reads(command)
                 if isinstance(command, c.AddVoters | c.EditRoll):
-                    matched = await self._members.load(self._reader, command)
-                    places += [t.Voter.place(command.election, voter) for voter in matched]
+                    places += await self._load_matches(command)
                 if isinstance(command, c.EraseUser) and await self._erasures.takes_others(self._reader, command):
                     self._taking_others.add(data)
             except CommandError:
@@ -89,6 +88,14 @@ class ElectionMachine:
                 log.exception("it is not known which rows a command needs")
         self._ahead.trim()
         await self._ahead.load(self._lane, places)
+
+    async def _load_matches(self, command: c.AddVoters | c.EditRoll) -> list[Place]:
+        """Returns the further rows that the decision will read."""
+        assert self._lane is not None and self._reader is not None
+        await self._ahead.load(self._lane, voting_rows(command.election))
+        has_begun = has_voting_begun(self._ahead, command.election)
+        matched = await self._members.load(self._reader, command, has_begun=has_begun)
+        return match_rows(self._ahead, command.election, matched)
 
     def _decoded(self, command: bytes) -> c.Command:
         return self._prepared.get(command) or decode_command(command)

@@ -1,19 +1,22 @@
-"""Finds who on a roll is the same person as a new voter, by `voting/identity.py`.
+"""Finds who on a roll is the same person as a new voter (`voting/identity.py`), or may be (`lists/likeness.py`).
 
-Numbers, names and addresses are stored only encrypted, so their tags are compared. The leader looks here before it
-decides on a change of a roll. An HTTP worker looks only to say why a line was left out, or would be.
+Numbers, names and addresses are stored only encrypted, so candidates are found by their tags, and then decrypted. The
+leader looks here before it decides on a change of a roll. An HTTP worker looks only to say why a line was left out.
 """
 
 from collections import deque
 from collections.abc import Iterable, Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ..ledger.format.entry import Entry
+from ..ledger.store.vault import Vault
 from ..ledger.turns import take_turn
+from ..lists.likeness import Lookalikes, name_key, shorter_keys, unpadded
 from ..voting.election.addresses import AddressTag, ListedAddress, PrivateAddresses
+from ..voting.election.lookalikes import Matches
 from ..voting.election.messages import read_private
 from ..voting.election.replacements import Replaced, replacement_in
-from ..voting.election.roll import AddVoters, Matches, NewVoter, VoterChanged, VotersAdded
+from ..voting.election.roll import AddVoters, NewVoter, VoterChanged, VotersAdded
 from ..voting.election.roll_edits import EditRoll
 from ..voting.identity import Identity, IdentityIndex, are_different, folded
 from . import replacements
@@ -22,104 +25,172 @@ from .rows import BytesArray, Connection, select
 
 # `offset 0` makes PostgreSQL use the index, although it knows nothing about a new election.
 _BY = """select found.* from unnest(%({asked})b::bytea[]) as asked (value) cross join lateral (
-    select voter, coalesce(number_tag, ''), coalesce(name_tag, ''), coalesce(mailbox, '')
-    from roll_tags where election = %(election)b and {condition} offset 0) as found"""
+    select voter, tag, address_at from roll_tags where election = %(election)b and {condition} offset 0) as found"""
 _CONDITIONS = {
     "numbers": "number_tag = asked.value",
+    "unpadded": "unpadded_tag = asked.value",
     "mailboxes": "mailbox = asked.value",
     "mailboxes_of_numbered": "mailbox = asked.value and number_tag is null",
     "names": "name_tag = asked.value and mailbox is null",
 }
 _CANDIDATES = " union all ".join(_BY.format(asked=asked, condition=sql) for asked, sql in _CONDITIONS.items())
+# This reads the whole roll. An index would slow down every upload, for the few voters who come late.
+_NAMESAKES = "select voter, tag, address_at from roll_tags where election = %b and name_tag = any(%b::bytea[])"
 _SET_TAGS = """
-update roll_tags set number_tag = nullif(new.number, ''), name_tag = nullif(new.name, '')
-from unnest(%b::bytea[], %b::bytea[], %b::bytea[]) as new (tag, number, name)
+update roll_tags set number_tag = new.number, name_tag = new.name, unpadded_tag = new.unpadded
+from unnest(%b::bytea[], %b::bytea[], %b::bytea[], %b::bytea[]) as new (tag, number, name, unpadded)
 where election = %b and roll_tags.tag = new.tag"""
 
 
-def tagged_identity(address_tag: AddressTag, election: bytes, member: ListedAddress | NewVoter) -> Identity:
-    """The member's `Identity` as the table `roll_tags` has it. A name has another tag in each election."""
-    number = member.number_tag if member.number.isascii() else address_tag(f"number {folded(member.number)}")
-    name = address_tag(f"name {election.hex()} {folded(member.name)}") if member.name else b""
-    return Identity(number, name, member.mailbox if member.number or member.name else member.tag)
+def search_tags(address_tag: AddressTag, election: bytes, member: ListedAddress) -> dict[str, bytes | None]:
+    """The columns of `roll_tags` that each node makes itself. A name has another tag in each election."""
+    number, plain = _number_tags(address_tag, member)
+    name = _name_tag(address_tag, election, name_key(member.name)) if member.name else None
+    return {"number_tag": number or None, "name_tag": name, "unpadded_tag": None if plain == number else plain}
+
+
+def _number_tags(address_tag: AddressTag, member: ListedAddress | NewVoter) -> tuple[bytes, bytes]:
+    """With and without leading zeros."""
+    number, plain = folded(member.number), unpadded(member.number)
+    tag = member.number_tag if member.number.isascii() else address_tag(f"number {number}")
+    return tag, tag if plain == number else address_tag(f"number {plain}")
+
+
+def _name_tag(address_tag: AddressTag, election: bytes, key: str) -> bytes:
+    return address_tag(f"name {election.hex()} {key}")
 
 
 async def fill_name_tags(connection: Connection, private: PrivateReader, address_tag: AddressTag) -> None:
     """Completes the rows that an earlier version wrote. A migration cannot, because it has no key."""
     for election, index in await select(connection, "select election, address_at from untagged_entries"):
         async for _, members in private.rolls(connection, [index]):
-            numbers, names, _ = zip(*(tagged_identity(address_tag, election, one) for one in members), strict=True)
-            await connection.execute(_SET_TAGS, ([one.tag for one in members], list(numbers), list(names), election))
+            rows = [(member.tag, *search_tags(address_tag, election, member).values()) for member in members]
+            await connection.execute(_SET_TAGS, (*map(list, zip(*rows, strict=True)), election))
         await connection.execute("delete from untagged_entries where address_at = %b", (index,))
 
 
 class RollRecord(NamedTuple):
-    """A voter who is on the roll, or was."""
+    """A voter who is on the roll, or was. The details are folded."""
 
     voter: bytes
-    identity: Identity
+    number: str
+    name: str
+    email: str
+
+    @classmethod
+    def of(cls, voter: bytes, details: ListedAddress | NewVoter) -> "RollRecord":
+        return cls(voter, folded(details.number), folded(details.name), details.address)
+
+    @property
+    def identity(self) -> Identity:
+        return Identity(self.number, self.name, self.email)
+
+
+class _People:
+    """Some records, by who is the same person and by who may be."""
+
+    def __init__(self) -> None:
+        self.same, self.similar = IdentityIndex[RollRecord](), Lookalikes[bytes]()
+
+    def add(self, record: RollRecord) -> None:
+        self.same.add(record.identity, record)
+        self.similar.add(record, record.voter)
 
 
 class MemberIndex:
-    """The part of one roll that concerns some new voters."""
+    """The part of one roll that concerns some new voters. `has_begun`: voting has, so any shared detail matters."""
 
-    def __init__(self, address_tag: AddressTag, election: bytes) -> None:
-        self._address_tag, self._election = address_tag, election
-        self._identities: dict[bytes, Identity] = {}
-        self._records, self._added = IdentityIndex[RollRecord](), set[RollRecord]()
+    def __init__(self, vault: Vault, election: bytes, *, has_begun: bool = False) -> None:
+        self._address_tag, self._private = vault.address_tag, PrivateReader(vault)
+        self._election, self._has_begun = election, has_begun
+        self._asked: dict[tuple[bytes, bytes], RollRecord] = {}
+        self._known, self._added = _People(), set[bytes]()
         self.links = replacements.Links()
 
     def identity(self, new: NewVoter) -> Identity:
         """Raises KeyError if the voter was not loaded, so that nothing is decided after a query has failed."""
-        return self._identities[new.tag]
+        return self._asked[new.voter, new.tag].identity
 
     def add(self, records: Iterable[RollRecord]) -> None:
         for record in records:
-            if record not in self._added:
-                self._added.add(record)
-                self._records.add(record.identity, record)
+            if record.voter not in self._added:
+                self._added.add(record.voter)
+                self._known.add(record)
 
     async def load(self, connection: Connection, voters: Sequence[NewVoter], ids: Iterable[bytes] = ()) -> set[bytes]:
         """Makes the other methods work for these voters and ids. Returns all whom they can name."""
-        identities = {new.tag: tagged_identity(self._address_tag, self._election, new) for new in voters}
-        asked = [identity for identity in identities.values() if any(identity)]
-        wanted: dict[str, list[Any]] = {
-            "numbers": [one.number for one in asked if one.number],
-            "mailboxes": list({one.email for one in asked if one.email and not one.number}),
-            "mailboxes_of_numbered": list({one.email for one in asked if one.email and one.number}),
-            "names": [one.name for one in asked if one.name and not one.email],
-        }
-        values = {name: BytesArray(tags) for name, tags in wanted.items()}
-        rows = await select(connection, _CANDIDATES, {"election": self._election, **values}) if asked else []
-        self.add(RollRecord(voter, Identity(*tags)) for voter, *tags in rows)
+        named = [new for new in voters if new.tag]
+        if named and not await self._load_candidates(connection, named):
+            await self._load_candidates(connection, named)
         await take_turn()
-        found = {record.voter for identity in asked for record in self._records.matches(identity)}.union(ids)
+        asked = {(new.voter, new.tag): RollRecord.of(new.voter, new) for new in voters}
+        found = {same.voter for record in asked.values() for same in self._known.same.matches(record.identity)}
+        found.update(ids)
         if found:
             self.links.add(await replacements.links(connection, self._election, [*found, *self.links.voters]))
-        self._identities |= identities
-        return found.union(self.links.voters)
+        self._asked |= asked
+        return found.union(self.links.voters, *(self.alike(new) | self.sharing(new) for new in named))
+
+    async def _load_candidates(self, connection: Connection, voters: Sequence[NewVoter]) -> bool:
+        """False if an erasure has moved some of them to another entry meanwhile."""
+        values = {name: BytesArray(list(tags)) for name, tags in self._tags(voters).items()}
+        rows = await select(connection, _CANDIDATES, {"election": self._election, **values})
+        if self._has_begun:
+            keys = {key for new in voters if new.name for key in (name_key(new.name), *shorter_keys(new.name))}
+            names = [_name_tag(self._address_tag, self._election, key) for key in keys]
+            rows += await select(connection, _NAMESAKES, (self._election, BytesArray(names)))
+        # Mostly a list is sent again as it was, and no private part needs to be opened.
+        by_tag = {new.tag: new for new in voters}
+        self.add(RollRecord.of(voter, by_tag[tag]) for voter, tag, _ in rows if tag in by_tag)
+        wanted = {(index, voter) for voter, _, index in rows if voter not in self._added}
+        opened = await self._private.members(connection, wanted)
+        self.add(RollRecord.of(voter, details) for voter, details in opened.items())
+        return len(opened) == len(wanted)
+
+    def _tags(self, voters: Sequence[NewVoter]) -> dict[str, set[bytes]]:
+        """What to ask for, by the names of the `_CONDITIONS`."""
+        wanted = {name: set[bytes]() for name in _CONDITIONS}
+        for new in voters:
+            if new.number:
+                number, plain = _number_tags(self._address_tag, new)
+                wanted["numbers"].update((number, plain))
+                wanted["unpadded"].add(plain)
+            if new.address:
+                condition = "mailboxes_of_numbered" if new.number and not self._has_begun else "mailboxes"
+                wanted[condition].add(new.mailbox or new.tag)
+            elif new.name:
+                wanted["names"].add(_name_tag(self._address_tag, self._election, name_key(new.name)))
+        return wanted
 
     def records(self, new: NewVoter) -> list[RollRecord]:
         """Everybody who is the same person, the closest first."""
-        return list(self._records.matches(self.identity(new)))
+        return list(self._known.same.matches(self.identity(new)))
 
     def corrected(self, new: NewVoter) -> set[bytes]:
         """The other ids of members who were once spelled like this. A number that was somebody else's by mistake does
         not count.
         """
         name = self.identity(new).name
-        alike = (one.voter for one in self.records(new) if not are_different(name, one.identity.name))
+        alike = (record.voter for record in self.records(new) if not are_different(name, record.name))
         return {other for voter in alike for other in self.links.others(voter)}
+
+    def alike(self, new: NewVoter) -> frozenset[bytes]:
+        return frozenset(self._known.similar.alike(self._asked[new.voter, new.tag]))
+
+    def sharing(self, new: NewVoter) -> frozenset[bytes]:
+        return frozenset(self._known.similar.sharing(self._asked[new.voter, new.tag]) if self._has_begun else ())
 
     def matches(self, voters: Sequence[NewVoter]) -> dict[bytes, Matches]:
         """By the id of each new voter who has any: among those known, and those before it in `voters`."""
-        found, earlier = {}, IdentityIndex[bytes]()
+        found, earlier = {}, _People()
         for new in voters:
-            identity, records = self.identity(new), self.records(new)
-            same = {*(record.voter for record in records), *earlier.matches(identity)} - {new.voter}
-            if same or records:
-                found[new.voter] = Matches(frozenset(same), frozenset(self.corrected(new) - {new.voter}))
-            earlier.add(identity, new.voter)
+            record, records, own = self._asked[new.voter, new.tag], self.records(new), {new.voter}
+            same = frozenset(other.voter for other in (*records, *earlier.same.matches(record.identity)))
+            alike, sharing = self.alike(new).union(earlier.similar.alike(record)), self.sharing(new)
+            if same or alike or sharing:
+                corrected = frozenset(self.corrected(new) - own)
+                found[new.voter] = Matches(same - own, corrected, alike=alike - own, sharing=sharing - own)
+            earlier.add(record)
         return found
 
 
@@ -133,19 +204,19 @@ class _Proposed(NamedTuple):
 class LeaderIndex:
     """What the tables have, plus the entries on their way there (rule R9 in docs/architecture.md)."""
 
-    def __init__(self, address_tag: AddressTag) -> None:
-        self._address_tag = address_tag
+    def __init__(self, vault: Vault) -> None:
+        self._vault = vault
         self._in_flight: deque[_Proposed] = deque()
         self._rolls: dict[bytes, MemberIndex] = {}
 
     def begin_batch(self) -> None:
         self._rolls = {}
 
-    async def load(self, connection: Connection, command: AddVoters | EditRoll) -> set[bytes]:
+    async def load(self, connection: Connection, command: AddVoters | EditRoll, *, has_begun: bool) -> set[bytes]:
         """Prepares `matches`. Returns the voters whose rows the decision will read."""
         if command.election not in self._rolls:
             # Before the query: an entry that is applied meanwhile is then found twice, and never missed.
-            self._rolls[command.election] = MemberIndex(self._address_tag, command.election)
+            self._rolls[command.election] = MemberIndex(self._vault, command.election, has_begun=has_begun)
             for proposed in self._in_flight:
                 if proposed.election == command.election:
                     self._note(proposed)
@@ -161,9 +232,7 @@ class LeaderIndex:
     def proposed(self, entry: Entry) -> None:
         if entry.kind == VotersAdded.__name__ and (hidden := read_private(entry, PrivateAddresses)):
             election = entry.said(VotersAdded).election
-            records = [
-                RollRecord(one.voter, tagged_identity(self._address_tag, election, one)) for one in hidden.addresses
-            ]
+            records = [RollRecord.of(listed.voter, listed) for listed in hidden.addresses]
             self._in_flight.append(_Proposed(entry.index, election, records, []))
         elif entry.kind == VoterChanged.__name__ and (link := replacement_in(event := entry.said(VoterChanged))):
             self._in_flight.append(_Proposed(entry.index, event.election, [], [link]))

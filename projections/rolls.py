@@ -52,6 +52,12 @@ where (select true from users where user_id = asked.voter union all
            and (select true from roll where election = %(election)b and voter = asked.voter) is null
            and (select organiser <> %(user)b and position(%(user)b in coalesce(organisers, '')) = 0
                 from elections where election = other.election) limit 1)"""
+_VOTED = """
+select voter from participation join elections using (eid)
+where election = %(election)b and voter = any(%(voters)b) and voted_at is not null
+union select voter from attendance where election = %(election)b and voter = any(%(voters)b) and since_us > 0
+union select voter from proxies join elections using (election)
+where election = %(election)b and voter = any(%(voters)b) and holder > '' and eid is null"""
 
 
 async def known(
@@ -76,6 +82,18 @@ async def foreign(connection: Connection, election: bytes, user: bytes, tags: Ma
     """
     values = {"voters": list(tags), "tags": list(tags.values()), "election": election, "user": user}
     return set(await column(connection, _FOREIGN, values))
+
+
+async def has_voting_begun(connection: Connection, election: bytes) -> bool:
+    """As the leader asks it in `voting/election/lookalikes.py`, like the next."""
+    query = """select true from elections left join meeting_progress using (election)
+               where election = %b and (eid is not null or vote_opened_at > 0)"""
+    return bool(await select(connection, query, (election,)))
+
+
+async def having_voted(connection: Connection, election: bytes, voters: Iterable[bytes]) -> set[bytes]:
+    """Those of the voters who have voted. In a meeting, those who came or are represented."""
+    return set(await column(connection, _VOTED, {"election": election, "voters": list(voters)}))
 
 
 async def version(connection: Connection, election: bytes) -> int:

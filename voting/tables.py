@@ -309,6 +309,7 @@ class VoterTag(TableRow, frozen=True):
     mailbox: bytes | None = None  # The tag of the address, which several voters may share.
     number_tag: bytes | None = None
     name_tag: bytes | None = None  # Each node makes it: see `projections/member_index.py`.
+    unpadded_tag: bytes | None = None  # Likewise, if the number has leading zeros: of the number without them.
 
 
 @table("replacements", Scope.RULES)

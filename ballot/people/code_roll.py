@@ -37,7 +37,8 @@ async def enrol(
     if new and nameless:
         tell(f"voters whom another copy of the code file added, and whose names this one lacks: {nameless}")
         confirm(yes, "If they are in your list too, they get a second vote. Go on?")
-    answer = await keeper.enrol(compared, [member for _, member in new], sent)
+    distinct = {member.voter for line, member in new if line.distinct}
+    answer = await keeper.enrol(compared, [member for _, member in new], sent, distinct)
     refused += [(new[one["line"] - 1][0], one["reason"]) for one in answer["refused"]]
     for member, reason in refused:
         say(f"line {member.line}: {reason}: {member}", err=True)

@@ -25,6 +25,7 @@ from .code_sending import Sending, account_options
 from .log_memory import trusted_log
 from .prompts import ElectionCommand, confirm, election_argument, run, tell, with_options, yes_option
 from .roll_file import ListedMembers, list_options, progress
+from .roll_replacing import RollReplacement
 from .voters_cli import in_order
 
 PAGE_LETTERS = 5000
@@ -93,11 +94,15 @@ def make(election: bytes, file: Path | None, way: Way | None, new_file: bool, ye
             _check_making(shown, way, options["codes"], yes=yes)
         if way or new_file or not shown["organiser_key"]:
             await keeper.adopt(election, way or shown["way"], replacing=new_file)
+        if members and not new_file:
+            adopted = await held.organiser.election(election)
+            members = await RollReplacement(held.organiser, keeper, adopted).without_lookalikes(members, yes=yes)
+        refused = listed.refused + len(listed.upload.members) - len(members)
         with progress(len(members)) as sent:
             done = await enrol(keeper, election, members, sent, yes=yes, anew=new_file)
         tell("The code file is saved and tested. Keep it and its passphrase safe, and give a deputy a copy.")
         fingerprint = (await held.organiser.election(election))["fingerprint"]
-        return done | {"refused": done["refused"] + listed.refused, "way": keeper.file.way, "fingerprint": fingerprint}
+        return done | {"refused": done["refused"] + refused, "way": keeper.file.way, "fingerprint": fingerprint}
 
     run(partial(keeping, new_for=election), work, options)
 

@@ -142,6 +142,9 @@ def roll(election: bytes, file: Path, check: bool, replace: bool, yes: bool, **o
     afterwards. With --codes, the members also go into the code file and get their codes.
 
     With --replace it shows who is new, changed and gone, and asks about each of the three. --yes accepts all.
+
+    A line that may be a voter with other details, such as "Lund, Eva" for Eva Lund, gets no vote of its own until you
+    say that it is another person: when you are asked, or with --distinct.
     """
     with in_one_line(OSError):
         listed = ListedMembers(file, options)
@@ -169,6 +172,7 @@ def roll(election: bytes, file: Path, check: bool, replace: bool, yes: bool, **o
                 adding = (
                     enrol(keeper, election, members, sent, yes=yes) if keeper else _upload(at, election, members, sent)
                 )
+                refused += done.get("refused", 0)
                 done |= await adding
             if done["accepted"] and shown["way"] != "code" and await at.invite_late_voters(election):
                 tell("the new voters get their invitation")

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from ..client.organiser import ROLL_PIECE, Organiser
 from ..ledger.format.base64url import unb64
 from ..lists.columns import Chosen, Column, UnclearColumns
+from ..lists.doubts import mark_distinct
 from ..lists.headings import means
 from ..lists.members import RollMember
 from ..lists.roll import MOST_WEIGHTS, read_roll
@@ -29,6 +30,7 @@ _HOW = {
     "decimal": "--decimal point or --decimal comma",
     "keep": "--keep-lines all, none, or the lines that are members, like 5,9",
     "apart": "--keep-apart all, none, or the lines that are other persons, like 5,9",
+    "distinct": "--distinct all, none, or the lines that are other persons, like 5,9",
 }
 _ROLES = {
     "email": "the addresses",
@@ -71,6 +73,12 @@ list_options = with_options(
         metavar="LINES",
         help="Other persons, although they look like an earlier line: `all`, `none`, or like 5,9.",
     ),
+    click.option(
+        "--distinct",
+        default="",
+        metavar="LINES",
+        help="Other persons, although they look like a voter on the roll: `all`, `none`, or like 5,9.",
+    ),
     encoding_option,
 )
 
@@ -78,7 +86,7 @@ list_options = with_options(
 def chosen_by(options: dict[str, Any]) -> Chosen:
     """Takes the `list_options` out of a command's options."""
     columns = {role: options.pop(f"{role}_column") for role in _COLUMNS}
-    lines = {"keep": options.pop("keep_lines"), "apart": options.pop("keep_apart")}
+    lines = {"keep": options.pop("keep_lines"), "apart": options.pop("keep_apart"), "distinct": options.pop("distinct")}
     return Chosen(**columns, **lines, decimal=options.pop("decimal") or "", sheet=options.pop("sheet"))
 
 
@@ -129,6 +137,7 @@ def read_list(data: bytes, encoding: str, chosen: Chosen) -> Upload:
     """Raises NobodyAdded, which names the option that answers a question."""
     try:
         upload = read_roll(data, encoding, chosen)
+        mark_distinct(upload.members, chosen.distinct)
     except UnclearColumns as error:
         how = _HOW.get(error.role, f"--{error.role.replace('_', '-')}-column COLUMN, or none")
         raise NobodyAdded(f"{error}. Choose with {how}") from error
@@ -165,7 +174,7 @@ def reading(upload: Upload) -> Iterator[str]:
     if upload.sharing:
         yield f"members who share an address, each with a vote: {upload.sharing}"
     if without := sum(not one.email for one in members):
-        yield f"members without an address, who get no mail and need a code to vote: {without}"
+        yield f"members without an address, who get no mail and vote with a code or on paper: {without}"
 
 
 def _role(column: Column) -> str:

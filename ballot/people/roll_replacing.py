@@ -13,6 +13,7 @@ from ..client.code_keeper import CodeKeeper
 from ..client.organiser import ROLL_PIECE, Organiser, roll_line
 from ..ledger.format.base64url import unb64
 from ..lists.comparison import DETAILS, ChangedMember, Comparison, RollEntry, compare
+from ..lists.likeness import are_alike, unpadded
 from ..lists.members import RollMember
 from ..lists.upload import Upload
 from ..replay.terminal import say
@@ -57,8 +58,8 @@ class RollReplacement:
         )
 
     async def without_lookalikes(self, members: list[RollMember], *, yes: bool) -> list[RollMember]:
-        """For a list that only adds. A person is asked about each line that may be a voter with other details, and a
-        program is warned. Where no server knows the names, none could recognise the voter, so it is left out.
+        """For a list that only adds. A line that may be a voter with other details is left out, unless somebody says
+        that it is another person. Without this comparison only the leader judges, as far as it knows the names.
         """
         if not self._shown["roll_size"] or (self._keeper is None and self._shown["roll_size"] > MAX_COMPARED_UNASKED):
             return members
@@ -66,12 +67,11 @@ class RollReplacement:
         if self._keeper:  # Otherwise the server says so. The code file must not get these lines.
             say(*_outdated(found), err=True)
             left_out = {id(member) for _, member in found.outdated}
-        for alike in (one for one in found.changed if one.is_guess):
-            tell(f"warning: line {alike.member.line}: {alike.member} may be {alike.entry}, who is on the roll")
-            may_ask = not yes and sys.stdin.isatty()
-            if not (click.confirm("Is it another person?", err=True) if may_ask else not self._is_nameless):
-                tell("left out: --replace corrects the roll, and members' numbers tell two people apart")
-                left_out.add(id(alike.member))
+        doubts = [doubt for doubt in found.doubts if doubt.entry.began or not _is_partner(doubt)]
+        for doubt in (*(change for change in found.changed if change.is_guess), *doubts):
+            if not _is_another(doubt, yes=yes):
+                tell("left out: --replace corrects the roll, and --distinct names the lines that are other persons")
+                left_out.add(id(doubt.member))
         return [member for member in members if id(member) not in left_out]
 
     async def replace(self, upload: Upload, *, yes: bool) -> tuple[dict[str, int], list[RollMember]]:
@@ -79,11 +79,13 @@ class RollReplacement:
         has_weights = any(column.role == "weight" for column in upload.columns)
         if upload.refused:
             tell("warning: whoever stands on a refused line counts as gone")
-        accepted = self._accepted(await self._compare(upload.members, has_weights=has_weights), yes=yes)
+        found = await self._compare(upload.members, has_weights=has_weights)
+        unanswered = _settle_doubts(found, yes=yes)
+        accepted = self._accepted(found, yes=yes)
         adds = self._keeper is None and len(accepted.new) <= ROLL_PIECE
         size = await self._apply(accepted, adds=adds)
         done = {"accepted": len(accepted.new) if adds else 0, "changed": len(accepted.changed)}
-        return done | {"removed": len(accepted.gone), "refused": 0, "roll": size}, [] if adds else accepted.new
+        return done | {"removed": len(accepted.gone), "refused": unanswered, "roll": size}, [] if adds else accepted.new
 
     def _accepted(self, found: Comparison, *, yes: bool) -> Comparison:
         """Shows the comparison, and asks about each kind of change."""
@@ -139,6 +141,49 @@ class RollReplacement:
     def _for_server(self, found: ChangedMember) -> dict[str, Any]:
         fields = {name: value if isinstance(value, str) else as_number(value) for name, value in found.fields.items()}
         return {name: value for name, value in fields.items() if not (self._is_nameless and name in DETAILS)}
+
+
+def _is_another(doubt: ChangedMember, *, yes: bool) -> bool:
+    """Asks, unless the line is `distinct` already or nobody is there to answer. --yes is no answer to this."""
+    member, entry = doubt.member, doubt.entry
+    if not member.distinct:
+        tell(
+            f"warning: line {member.line}: {member} may be {entry}, who {'has voted' if entry.began else 'is on the roll'}"
+        )
+        member.distinct = not yes and sys.stdin.isatty() and click.confirm("Is it another person?", err=True)
+    return member.distinct
+
+
+def _is_partner(doubt: ChangedMember) -> bool:
+    """Whether the line has another name than the voter, and nothing but the address in common."""
+    member, entry = doubt.member, doubt.entry
+    has_other_number = not member.number or unpadded(member.number) != unpadded(entry.number)
+    return has_other_number and member.email == entry.email != "" and not are_alike(member.name, entry.name)
+
+
+def _settle_doubts(found: Comparison, *, yes: bool) -> int:
+    """Changes `found` by the answers. Returns how many lines are left out for want of one.
+
+    With --yes, somebody who is gone and has not voted does leave the roll, so a line that takes their place is added.
+    """
+    for change in [change for change in found.changed if change.is_guess and change.member.distinct]:
+        found.changed.remove(change)
+        found.new.append(change.member)
+        found.gone.append(change.entry)
+    gone, left_out = set(found.gone), 0
+    for doubt in found.doubts:
+        may_leave = doubt.entry in gone and not doubt.entry.began
+        if _is_another(doubt, yes=yes) or (may_leave and (yes or not sys.stdin.isatty())):
+            continue
+        found.new.remove(doubt.member)
+        if may_leave:
+            gone.remove(doubt.entry)
+            found.changed.append(doubt)
+        else:
+            tell("left out: --distinct names the lines that are other persons")
+            left_out += 1
+    found.gone = [entry for entry in found.gone if entry in gone]
+    return left_out
 
 
 def _for_file(found: ChangedMember) -> dict[str, str | Weight]:

@@ -41,13 +41,6 @@ class RowChange(NamedTuple):
     version: int | None = None
 
 
-class Addition(NamedTuple):
-    """`distinct`: see `VoterEdit`."""
-
-    member: RollMember
-    distinct: bool = False
-
-
 @dataclass
 class _Plan:
     has_personal_links: bool
@@ -88,7 +81,7 @@ class RollEditor:
     async def apply(
         self,
         changes: Sequence[RowChange],
-        additions: Sequence[Addition] = (),
+        additions: Sequence[RollMember] = (),
         version: int | None = None,
         order: bytes | None = None,
     ) -> int:
@@ -97,7 +90,7 @@ class RollEditor:
         A long list takes several commands. Each names the version that the one before has made, so that anybody else's
         change stops the rest.
         """
-        keys = [(member.id, member.key) for member, _ in additions if member.key]
+        keys = [(member.id, member.key) for member in additions if member.key]
         await check_keys(self._services, self._user, self._election, keys)
         plan = _Plan(bool((await self._services.ask(self._services.draft, self._row)).personal_links))
         await self._plan_changes(plan, changes)
@@ -157,18 +150,18 @@ class RollEditor:
         place = [voter for voter, _ in added["voters"]].index(line.voter)
         return joined(added["voters"][place][1], added["decimals"][place] if "decimals" in added else 0)
 
-    async def _plan_additions(self, plan: _Plan, additions: Sequence[Addition]) -> None:
+    async def _plan_additions(self, plan: _Plan, additions: Sequence[RollMember]) -> None:
         if not additions:
             return
         chosen, spell = {}, await group_speller(self._services, self._election)
-        for place, (member, distinct) in enumerate(additions):
+        for place, member in enumerate(additions):
             await take_turn()
             voter, group = (
                 member.id or self._derive_id(f"id {place}"),
                 member.group if member.key else spell(member.group),
             )
             new = new_voter(self._services.deps.vault, replace(member, id=voter, group=group))
-            plan.edits.append(c.VoterEdit(None, new, distinct=distinct))
+            plan.edits.append(c.VoterEdit(None, new, distinct=member.distinct))
             plan.franchises.add(Franchise(new.weight, new.group))
             if member.email:
                 plan.new_addresses.add(new.tag)

@@ -9,9 +9,10 @@ from typing import Annotated
 import msgspec
 
 from ...lists.columns import Chosen, Column, UnclearColumns
+from ...lists.doubts import mark_distinct
 from ...lists.members import RollMember
 from ...lists.roll import read_roll
-from ...lists.sheet import SheetError, WhichSheet
+from ...lists.sheet import SheetError, TooManyLines, WhichSheet
 from ...lists.upload import RefusedLine, Upload, Weights
 from ...voting.election.roll import KEY_BYTES
 from ...voting.franchise import Franchise
@@ -27,6 +28,7 @@ _HOW = {
     "decimal": "?decimal=point or ?decimal=comma",
     "keep": "?keep=all, ?keep=none, or the lines that are members, like ?keep=5,9",
     "apart": "?apart=all, ?apart=none, or the lines that are other persons, like ?apart=5,9",
+    "distinct": "?distinct=all, ?distinct=none, or the lines that are other persons, like ?distinct=5,9",
 }
 
 # For the OpenAPI document: what `RollVoter` checks.
@@ -41,7 +43,8 @@ _NAMED = [
 class RollVoter(Input, frozen=True):
     """A member needs a number, a name, an address or an `id`: 16 random bytes, which otherwise the server draws.
 
-    `key`: the Ed25519 key of the member's voting code. Weight, group and key are public.
+    `key`: the Ed25519 key of the member's voting code. Weight, group and key are public. `distinct`: this is another
+    person than those on the roll whom it resembles.
     """
 
     email: str | None = None
@@ -51,6 +54,7 @@ class RollVoter(Input, frozen=True):
     group: str = ""
     id: VoterBytes | None = None
     key: KeyBytes | None = None
+    distinct: bool = False
 
     def __post_init__(self) -> None:
         if self.email is None and not (self.number or self.name or self.id):
@@ -68,6 +72,7 @@ class RollVoter(Input, frozen=True):
             group=self.group,
             id=bytes(self.id or b""),
             key=bytes(self.key or b""),
+            distinct=self.distinct,
         )
 
 
@@ -81,16 +86,16 @@ def exact(number: float) -> Weight:
 
 
 def read_upload(media: str, data: bytes, charset: str = "", chosen: Chosen | None = None) -> Upload:
-    """Reads an upload. Raises Refused(WrongContentType, MalformedBody, BadEncoding)."""
-    if media == JSON:
-        upload = Upload()
-        for place, voter in enumerate(decode(RollBody, data).voters, 1):
-            upload.take(voter.member(place))
-        return upload
-    if media not in (CSV, XLSX):
+    """Reads an upload. Raises Refused(WrongContentType, MalformedBody, BadEncoding, RollTooLarge)."""
+    if media not in (JSON, CSV, XLSX):
         raise Refused("WrongContentType", f"send {JSON}, {CSV} or {XLSX}")
+    chosen = chosen or Chosen()
     try:
-        return read_roll(data, charset, chosen or Chosen())
+        upload = _read_json(data) if media == JSON else read_roll(data, charset, chosen)
+        mark_distinct(upload.members, chosen.distinct)
+        return upload
+    except TooManyLines as error:
+        raise Refused("RollTooLarge", str(error)) from error
     except WhichSheet as error:
         raise Refused("MalformedBody", f"{error}. Choose with ?sheet=NAME") from error
     except SheetError as error:
@@ -98,6 +103,13 @@ def read_upload(media: str, data: bytes, charset: str = "", chosen: Chosen | Non
     except UnclearColumns as error:
         how = _HOW.get(error.role, f"?{error.role}=COLUMN or ?{error.role}=none")
         raise Refused("MalformedBody", f"{error}. Choose with {how}") from error
+
+
+def _read_json(data: bytes) -> Upload:
+    upload = Upload()
+    for place, voter in enumerate(decode(RollBody, data).voters, 1):
+        upload.take(voter.member(place))
+    return upload
 
 
 class UploadPart(msgspec.Struct, frozen=True):

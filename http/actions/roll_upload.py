@@ -48,7 +48,7 @@ class RollUpload:
         lines, added_at = [line for line in lines if line[0].id not in foreign], None
         if command is not None and lines:
             voters = [new for _, new in lines]
-            addition = c.AddVoters(command, self._election, self._user, voters)
+            addition = c.AddVoters(command, self._election, self._user, voters, distinct=_distinct(lines))
             recorded = await record_voters(self._services, self._row, addition)
             if len(decode_map(recorded.public)["voters"]) == len(lines):
                 return left_out
@@ -60,7 +60,11 @@ class RollUpload:
                 left_out.append(found.refused)
             elif command is not None and found.own is None:
                 left_out.append(_differs(member, "the roll changed at the same moment: send this line again"))
-            elif command is not None and found.own and not await self._put_back(replace(new, voter=found.own.voter)):
+            elif (
+                command is not None
+                and found.own
+                and not await self._put_back(member, replace(new, voter=found.own.voter))
+            ):
                 left_out.append(_already(member))
         return left_out
 
@@ -72,10 +76,11 @@ class RollUpload:
         voters, standings = [new for _, new in lines], await self._standings(lines)
         try:
             if len(lines) == 1 and (own := standings[0].own) and own.voter == voters[0].voter:
-                edits, eid = [c.VoterEdit(None, voters[0])], self._row.eid or b""
+                edits, eid = [c.VoterEdit(None, voters[0], distinct=lines[0][0].distinct)], self._row.eid or b""
                 await self._services.record(c.EditRoll(command, self._election, self._user, edits, eid, order=order))
             else:
-                await self._services.record(c.AddVoters(command, self._election, self._user, voters, order))
+                addition = c.AddVoters(command, self._election, self._user, voters, order, distinct=_distinct(lines))
+                await self._services.record(addition)
         except Refused as error:  # A repeated request is not refused, although its voters are known.
             if error.refusal not in ("BadOrder", "RollChanged"):
                 raise
@@ -89,31 +94,52 @@ class RollUpload:
         chosen = {new.voter: new.tag for member, new in lines if member.id}
         return await self._services.ask(rolls.foreign, self._election, self._user, chosen) if chosen else set()
 
-    async def _put_back(self, new: c.NewVoter) -> bool:
+    async def _put_back(self, member: RollMember, new: c.NewVoter) -> bool:
         """The voter was taken off the roll before. False if somebody else was faster."""
-        edits, eid = [c.VoterEdit(None, new)], self._row.eid or b""
+        edits, eid = [c.VoterEdit(None, new, distinct=member.distinct)], self._row.eid or b""
         try:
             await self._services.record(c.EditRoll(secrets.token_bytes(16), self._election, self._user, edits, eid))
         except Refused as error:
-            if error.refusal not in ("AlreadyOnRoll", "WasCorrected"):
+            if error.refusal not in ("AlreadyOnRoll", "WasCorrected", "MayBeOnRoll"):
                 raise
             return False
         return True
 
     async def _standings(self, lines: Sequence[Line]) -> list[Standing]:
-        index, voters = MemberIndex(self._services.deps.vault.address_tag, self._election), [new for _, new in lines]
+        voters = [new for _, new in lines]
         async with self._services.reading() as connection:
+            has_begun = await rolls.has_voting_begun(connection, self._election)
+            index = MemberIndex(self._services.deps.vault, self._election, has_begun=has_begun)
             ids = await index.load(connection, voters) | {new.voter for new in voters}
             known = {one.voter: one for one in await rolls.known(connection, self._election, [], ids)}
             by_tag = {one.tag: one for one in known.values() if one.tag}
             owns = [by_tag.get(new.tag) or known.get(new.voter) for new in voters]
             exact = {own.voter for own, new in zip(owns, voters, strict=True) if own and own.tag == new.tag}
             listed = {voter for voter, one in known.items() if one.is_on_roll}
+            voted = await rolls.having_voted(connection, self._election, ids) if has_begun else set()
             # Mostly a list is sent again as it was, and no private part needs to be opened.
-            wanted = listed if exact - listed else listed - exact
+            wanted = listed | voted if len(exact & listed) < len(voters) else set()
             hidden = await self._services.private.members(connection, {(known[one].address_at, one) for one in wanted})
         labels = {voter: hidden.get(voter, NOBODY).label for voter in listed}
-        return [Standing(own, _why_not(index, line, own, labels)) for line, own in zip(lines, owns, strict=True)]
+        standings, matches = [], index.matches(voters)
+        for (member, new), own in zip(lines, owns, strict=True):
+            refused = _why_not(index, (member, new), own, labels)
+            if not (refused or member.distinct) and (found := matches.get(new.voter)):
+                if others := (found.sharing & voted) or (found.alike & listed):
+                    refused = _alike(member, hidden.get(min(others), NOBODY).label, has_voted=min(others) in voted)
+                elif earlier := next((other for other, line in lines if line.voter in found.alike), None):
+                    refused = _alike(member, f"line {earlier.line}", has_voted=False)
+            standings.append(Standing(own, refused))
+        return standings
+
+
+def _distinct(lines: Sequence[Line]) -> list[bytes] | None:
+    return [new.voter for member, new in lines if member.distinct] or None
+
+
+def _alike(member: RollMember, other: str, *, has_voted: bool) -> RefusedLine:
+    reason = f"this may be {other}{', who has voted' if has_voted else ''}: if it is another person, say `distinct`"
+    return RefusedLine(member.line, str(member), reason, "alike")
 
 
 def _why_not(index: MemberIndex, line: Line, own: KnownVoter | None, listed: Mapping[bytes, str]) -> RefusedLine | None:

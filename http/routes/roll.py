@@ -23,7 +23,7 @@ class Roll(Routes):
         f"POST {ELECTION}/roll",
         "organiser",
         "NotADraft BadEncoding TooManyWeights NewWeight ElectionClosed AlreadyIssued NotOnRoll WrongElection "
-        "RollTooLarge NoNames BadVoter BadKey KeyReused AlreadyOnRoll WasCorrected RollChanged",
+        "RollTooLarge NoNames BadVoter BadKey KeyReused AlreadyOnRoll WasCorrected MayBeOnRoll RollChanged",
         media=(JSON, CSV, XLSX),
         example={
             "voters": [
@@ -51,6 +51,7 @@ class Roll(Routes):
         sheet: Text = "",
         keep: Text = "",
         apart: Text = "",
+        distinct: Text = "",
         order: OrderParameter = UNSET,
     ) -> RollAnswer:
         """Add voters, as JSON, comma-separated values or a workbook.
@@ -64,8 +65,12 @@ class Roll(Routes):
         `sheet` a workbook's sheet. A column that has a group which a question names is taken for the groups.
         `keep` names the lines that are members although they look like totals or notes, and `apart` those that are
         other persons although they look like an earlier line: `all` that are in doubt, `none`, or like `5,9`.
+
+        A line that may be somebody on the roll, such as "Lund, Eva" at the address of Eva Lund, is left out with the
+        cause `alike`. So is one that shares a number, an address or a name with somebody who has voted. `distinct`
+        names those of these lines that are other persons, in the same way. In JSON a voter may say so itself.
         """
         columns = {"email": email, "weight": weight, "number": number, "name": name, "first_name": first_name}
         answers = {"group": group, "decimal": decimal or "", "sheet": sheet, "keep": keep, "apart": apart}
-        chosen, is_preview = Chosen(**columns, **answers, groups=frozenset()), check is not UNSET
+        chosen, is_preview = Chosen(**columns, **answers, distinct=distinct, groups=frozenset()), check is not UNSET
         return await self._importer.add(req, user, election, chosen, order_in(order), is_preview=is_preview)

@@ -7,9 +7,10 @@ from falcon.asgi import Request
 from msgspec import UNSET, UnsetType
 
 from ...ledger.turns import in_turns
+from ...lists.members import RollMember
 from ...lists.upload import tidy
 from ...projections.roll_views import Wanted
-from ..actions.roll_editing import Addition, RowChange, roll_editor
+from ..actions.roll_editing import RowChange, roll_editor
 from ..actions.roll_parsing import RollVoter, exact
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.order_parameter import OrderParameter, order_in
@@ -23,7 +24,8 @@ MAX_CHANGES = 1000
 """Of each kind, in one request."""
 _EDIT_REFUSALS = (
     "UnknownVoter BadVoter BadAddress NotADraft AlreadyIssued AlreadyOnRoll WasCorrected RollChanged NotOnRoll "
-    "ElectionClosed NewWeight TooManyWeights RollTooLarge WrongElection NoNames OrderMissing KeyReused ProxyGiven"
+    "ElectionClosed NewWeight TooManyWeights RollTooLarge WrongElection NoNames OrderMissing KeyReused ProxyGiven "
+    "MayBeOnRoll"
 )
 
 Version = Annotated[int, msgspec.Meta(ge=0, lt=2**61)]
@@ -56,9 +58,7 @@ class ListedChange(VoterChange, frozen=True, kw_only=True):
 
 
 class AddedVoter(RollVoter, frozen=True):
-    """`distinct`: this is not the member who had this number, name and address before a correction."""
-
-    distinct: bool = False
+    """`distinct` also says that this is not the member who had this number, name and address before a correction."""
 
 
 class RollChanges(Input, frozen=True):
@@ -84,12 +84,12 @@ def _truth(word: YesNo | UnsetType) -> bool | None:
     return None if word is UNSET else word == "yes"
 
 
-def _addition(voter: AddedVoter) -> Addition:
+def _addition(voter: AddedVoter) -> RollMember:
     """Raises Refused."""
     member = voter.member(0)
     if fault := tidy(member):
         raise Refused("BadVoter", f"{member}: {fault[0]}")
-    return Addition(member, voter.distinct)
+    return member
 
 
 def _has_names(voter: VoterChange | RollVoter) -> bool:
@@ -166,7 +166,8 @@ class Voters(Routes):
         """Remove, correct and add voters in one step.
 
         Up to 100 changes are made all or not at all. More are made 100 at a time, removals first, until one is refused.
-        New addresses get the invitation if the others have theirs.
+        New addresses get the invitation if the others have theirs. Somebody who may be on the roll already is added
+        only as `distinct`.
         """
         if any(len(voter) != VOTER_BYTES for voter in (*body.remove, *(one.id for one in body.change))):
             raise Refused("MalformedBody", f"a voter's id has {VOTER_BYTES} bytes")

@@ -22,7 +22,7 @@ async def test_a_node_tags_the_names_of_an_earlier_version_when_it_starts(dsn: s
     async with await connect(dsn) as connection:
 
         async def found() -> set[bytes]:
-            return await MemberIndex(VAULT.address_tag, life.election).load(connection, [again])
+            return await MemberIndex(VAULT, life.election).load(connection, [again])
 
         assert await found() == {petra.voter}
         await connection.execute("update roll_tags set name_tag = null")

@@ -55,6 +55,26 @@ async def test_this_years_list_replaces_last_years_and_a_spouse_is_added(club, c
     assert roll == {one: address(one) for one in kept} | dict.fromkeys(("Ada Berg", "Joon Berg"), "ada@new.example")
 
 
+async def test_a_new_line_at_the_address_of_somebody_who_leaves_needs_an_answer(club, console):
+    name, organiser = await club.draft(), club.town.organiser
+    before = {"Lund, Eva": "lund", "Roth, Max": "roth", "Ines Diaz": "diaz"}
+    await organiser.upload_roll(unb64(name), [RollMember(name=who, email=address(at)) for who, at in before.items()])
+    await club.town.caught_up()
+    after = {"Lund, Per": "lund", "Mäxchen Roth": "roth", "Diaz, Dr. Inés": "diaz"}
+    async with console.at(f"{name}/voters") as sue:
+        page = sue.page
+        await page.fill("#roll", "\n".join(["Name;E-mail", *(f"{who};{address(at)}" for who, at in after.items())]))
+        await expect(page.locator(".doubt .hint")).to_contain_text(["Lund, Eva", "Roth, Max"])
+        assert not await page.locator(".card > .actions button").count()
+        assert await flaws(page) == []
+        await page.locator(".doubt", has_text="Per").get_by_label("another person").check()
+        await page.locator(".doubt", has_text="Mäxchen").get_by_label("the same person").check()
+        await page.click(".card > .actions button.main")
+        await page.click("dialog[open] button.main")
+        await page.wait_for_selector("text=Added: 1. Corrected: 2. Taken off: 1.")
+    assert {voter["name"] async for voter in organiser.voters(unb64(name))} == set(after)
+
+
 async def test_a_member_with_a_proxy_is_named_and_does_not_stop_the_rest_of_the_list(club, console):
     name, organiser = await club.draft(), club.town.organiser
     await organiser.amend(unb64(name), {"proxies": 1})

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Set
 from contextlib import suppress
 from decimal import Decimal
-from typing import Annotated, Any, NamedTuple
+from typing import Annotated, Any
 
 import msgspec
 from msgspec import UNSET, UnsetType
@@ -17,6 +17,7 @@ from ..franchise import Franchise, normal_group, why_not_addable
 from ..life_cycle import DRAFT, IN_DRAFT, RUNNING, Status, When
 from ..roll_leaf import voter_in
 from ..state import Place, Plus, View, put
+from ..versions import Since
 from ..weight import joined, normal_weight, split
 from .addresses import ListedAddress, PrivateAddresses, addresses_stored
 from .book import (
@@ -36,6 +37,8 @@ from .book import (
     require_draft_version,
     rule,
 )
+from .lookalikes import Matches as Matches
+from .lookalikes import needs_answer
 from .messages import (
     Cause,
     Command,
@@ -117,19 +120,6 @@ class NewVoter(msgspec.Struct, frozen=True, forbid_unknown_fields=True, array_li
         _check_key(self.key)
 
 
-class Matches(NamedTuple):
-    """The other ids, on the roll or off it, that are the `same` person as a voter; those to which that person was
-    `corrected`; and the `spellings` that corrections gave the voter itself.
-
-    No row is found by a name, so the leader looks these up (`projections/member_index.py`) and writes them into the
-    command at the moment of its decision, in place of whatever the command had.
-    """
-
-    same: frozenset[bytes] = frozenset()
-    corrected: frozenset[bytes] = frozenset()
-    spellings: frozenset[bytes] = frozenset()
-
-
 def _check_franchise(weight: int | Decimal, group: str) -> None:
     """Raises ValueError for what would keep the election from being opened."""
     if isinstance(weight, Decimal):
@@ -157,6 +147,12 @@ class AddVoters(Command, frozen=True):
     matches: dict[bytes, Matches] = msgspec.field(default_factory=dict)
     draft_version: int | None = None  # It allows names on the servers.
     key_holders: list[Id] | None = None  # See `require_free_keys`.
+    distinct: Annotated[list[Id] | None, Since(5)] = None  # They are other persons than those whom they resemble.
+
+    @property
+    def is_copy(self) -> bool:
+        """The voters come from another roll, where every doubt about them was answered."""
+        return self.draft_version is None and self.order is None
 
 
 @TOPIC.event(Cause.ORGANISER, When({DRAFT, *RUNNING}, "ChangedAfterFreeze", "NotADraft"), correction=None, since=1)
@@ -282,15 +278,21 @@ def _addition_rows(cmd: AddVoters) -> list[Place]:
 
 @decision(_addition_rows)
 def add_voters(view: View, cmd: AddVoters, now_us: int) -> list[Happening]:
-    """Leaves out whoever is on the roll already, in whatever spelling, or listed twice."""
+    """Leaves out whoever is on the roll already, in whatever spelling, or listed twice, or in doubt."""
     election = organised_by(view, cmd.election, cmd.organiser)
     require_draft_version(election, cmd.draft_version)
     added: list[NewVoter] = []
     seen: set[bytes] = set()
+
+    def is_listed(voter: bytes) -> bool:
+        return voter in seen or bool(weight_of(view, cmd.election, voter))
+
     for new in cmd.voters:
         if found := cmd.matches.get(new.voter):
-            others = found.same | found.corrected
-            if any(other in seen or weight_of(view, cmd.election, other) for other in others):
+            is_answered = cmd.is_copy or new.voter in (cmd.distinct or ())
+            if any(map(is_listed, found.same | found.corrected)):
+                continue
+            if not is_answered and needs_answer(view, cmd.election, found, is_listed):
                 continue
         is_known = view.get(t.VoterTag, cmd.election, new.tag) or view.get(t.Voter, cmd.election, new.voter)
         if not is_known and seen.isdisjoint((new.tag, new.voter)):

@@ -29,13 +29,13 @@ from .book import (
     rows_for,
 )
 from .guests import GuestMarked
+from .lookalikes import Matches, needs_answer
 from .meetings import AttendanceChanged, MarkAttendance
 from .messages import Command, Count, Id, OrderBytes
 from .replacements import Replaced
 from .roll import (
     AddVoters,
     ChangeVoter,
-    Matches,
     NewVoter,
     VoterChanged,
     VotersAdded,
@@ -57,7 +57,7 @@ class VoterEdit(msgspec.Struct, frozen=True, forbid_unknown_fields=True, array_l
     """Takes `old` off the roll, and puts `new` on it. With the same id in both, only weight and group change.
 
     `new` has its earlier id if it was on the roll in this spelling before. `version`: of the row of `old`. `distinct`:
-    `new` is not the member who had this spelling before a correction.
+    `new` is neither the member who had this spelling before a correction, nor one whom it resembles.
     """
 
     old: Id | None
@@ -195,6 +195,8 @@ def _require_one_vote_each(view: View, cmd: EditRoll, edits: list[VoterEdit]) ->
         is_extra_vote = not (edit.old and weight_of(view, cmd.election, edit.old))
         if is_extra_vote and not edit.distinct and any(map(will_be_listed, matches.corrected)):
             raise Denied("WasCorrected", f"{label} was corrected, and is on the roll with other details")
+        if not (edit.old or edit.distinct) and needs_answer(view, cmd.election, matches, will_be_listed):
+            raise Denied("MayBeOnRoll", f"{label} may be a member with other details: if not, say `distinct`")
 
 
 def _steps(view: View, cmd: EditRoll, edit: VoterEdit, now_us: int) -> Iterator[list[Happening]]:

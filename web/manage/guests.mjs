@@ -89,7 +89,8 @@ export class Guests {
     if (!name) throw new Stopped(t("agenda.guest.name.missing"), "guest-name");
     const both = `${name} ${email}`.trim();
     if (email && !(await peopleNamed(desk, both)).length) {
-      await api.post(`${desk.path}/roll/changes`, { add: [{ name, email }] }).catch((error) => {
+      // A guest gets no vote, and so may share a name or an address with a member who has voted.
+      await api.post(`${desk.path}/roll/changes`, { add: [{ name, email, distinct: true }] }).catch((error) => {
         throw error.refusal ? new Stopped(desk.explain(error).text, "guest-email") : error;
       });
     }

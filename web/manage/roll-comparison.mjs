@@ -22,6 +22,8 @@ import { rollVersion } from "./roll-sending.mjs";
 /** A larger roll is read only on request. */
 const MAX_COMPARED_UNASKED = 10_000;
 const SHOWN = 20;
+/** More than these can be answered all at once. */
+const FEW_QUESTIONS = 5;
 const DETAILS = ["number", "name", "email"];
 
 export class RollComparison {
@@ -36,6 +38,8 @@ export class RollComparison {
   #declined = new Set();
   /** The voters who only look like a line of the list. @type {Set<string>} */
   #others = new Set();
+  /** For each doubtful line, by its label: whether it is another person. @type {Map<string, boolean>} */
+  #answers = new Map();
   #shown = SHOWN;
 
   /** @param {import("./desk.mjs").Desk} desk @param {import("./list-field.mjs").ListField} list */
@@ -86,11 +90,39 @@ export class RollComparison {
     }
     const { found } = this.#compared;
     const apart = found.changed.filter((one) => this.#isAnother(one));
+    const same = found.doubts.filter(({ member }) => this.#answers.get(labelOf(member)) === false);
+    const corrections = new Map(
+      same.filter(({ entry }) => found.gone.includes(entry)).map((doubt) => [doubt.entry, doubt]),
+    );
+    const notAdded = new Set([...same, ...this.#open(found)].map(({ member }) => member));
     return {
       ...found,
-      new: [...found.new, ...apart.map(({ member }) => member)],
-      gone: [...found.gone, ...apart.map(({ entry }) => entry)],
+      new: [...found.new.filter((member) => !notAdded.has(member)), ...apart.map(({ member }) => member)],
+      changed: [...found.changed, ...[...corrections.values()].map((doubt) => ({ ...doubt, isGuess: false }))],
+      gone: [...found.gone.filter((entry) => !corrections.has(entry)), ...apart.map(({ entry }) => entry)],
     };
+  }
+
+  /** @param {Comparison} found */
+  #open({ doubts }) {
+    return doubts.filter(({ member }) => !this.#answers.has(labelOf(member)));
+  }
+
+  /** Nothing is sent while a line may be somebody on the roll, and nobody has said whether it is. */
+  get isUnanswered() {
+    const { found } = this;
+    return Boolean(found && this.#open(found).length);
+  }
+
+  /** The lines as they are sent: those that were said to be other persons tell the nodes so. @param {Member[]} members */
+  answered(members) {
+    const { changed = [], doubts = [] } = this.found ?? {};
+    const others = [
+      ...changed.filter((change) => this.#isAnother(change)),
+      ...doubts.filter(({ member }) => this.#answers.get(labelOf(member))),
+    ];
+    const distinct = new Set(others.map(({ member }) => member));
+    return members.map((member) => (distinct.has(member) ? { ...member, distinct: true } : member));
   }
 
   /** @param {ChangedMember} difference */
@@ -104,7 +136,8 @@ export class RollComparison {
     if (!found) return new Set();
     const alike = found.changed.filter((one) => one.isGuess && !this.#isAnother(one));
     const declined = found.new.filter((member) => this.#declined.has(labelOf(member)));
-    return new Set([...[...alike, ...found.outdated].map(({ member }) => member), ...declined]);
+    const doubts = found.doubts.filter(({ member }) => !this.#answers.get(labelOf(member)));
+    return new Set([...[...alike, ...doubts, ...found.outdated].map(({ member }) => member), ...declined]);
   }
 
   /** What replacing the roll would do. @returns {Accepted | null} */
@@ -116,7 +149,7 @@ export class RollComparison {
       .map((one) => ({ ...one, fields: this.#possible(one).fields }));
     return {
       version: this.#roll.version,
-      add: found.new.filter((member) => !this.#declined.has(labelOf(member))),
+      add: this.answered(found.new.filter((member) => !this.#declined.has(labelOf(member)))),
       change: change.filter(({ fields }) => Object.keys(fields).length),
       remove: found.gone.filter((entry) => !this.#whyStays(entry) && !this.#declined.has(entry.id)),
     };
@@ -164,6 +197,12 @@ export class RollComparison {
         <h2 id="comparison-title">${t("compare.title")}</h2>
         ${found.unchanged ? html`<p>${t("compare.unchanged", { count: found.unchanged })}</p>` : nothing}
         ${kept.length ? notice(outdated) : nothing}
+        ${this.#part("doubts", found.doubts, true, (doubt) => this.#question(doubt))}
+        ${
+          this.#open(found).length > FEW_QUESTIONS
+            ? html`<p>${button(t("compare.doubts.all"), { onClick: () => this.#answer(this.#open(found), true) })}</p>`
+            : nothing
+        }
         ${this.#part("new", found.new, this.isWhole, (member) => this.#tick(labelOf(member), labelOf(member)))}
         ${this.#part("changed", found.changed, true, (one) => this.#change(one))}
         ${this.#part("gone", found.gone, this.isWhole, (entry) => this.#removal(entry))}
@@ -184,6 +223,29 @@ export class RollComparison {
       ${items.slice(0, this.#shown).map(line)}
       ${items.length > this.#shown ? button(t("roll.more"), { kind: "quiet", onClick: more }) : nothing}
     </details>`;
+  }
+
+  /** @param {ChangedMember} doubt */
+  #question(doubt) {
+    const { member, entry } = doubt;
+    const option = (/** @type {boolean} */ isAnother) =>
+      choice({
+        name: `doubt-${member.line}-${member.email}`,
+        value: isAnother ? "another" : "same",
+        label: t(isAnother ? "compare.another" : "compare.same"),
+        checked: this.#answers.get(labelOf(member)) === isAnother,
+        onChange: () => this.#answer([doubt], isAnother),
+      });
+    const hint = t(entry.status === "began" ? "compare.doubt.voted" : "compare.doubt", { name: labelOf(entry) });
+    return html`<fieldset class="doubt"><legend>${asWritten(labelOf(member))}</legend>
+      <p class="hint">${hint}</p>${option(false)}${option(true)}</fieldset>`;
+  }
+
+  /** @param {ChangedMember[]} doubts @param {boolean} isAnother */
+  #answer(doubts, isAnother) {
+    for (const { member } of doubts) this.#answers.set(labelOf(member), isAnother);
+    this.desk.problem = null;
+    this.desk.page.update();
   }
 
   /** @param {string} key @param {string} label @param {unknown} [about] */

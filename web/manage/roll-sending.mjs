@@ -155,7 +155,7 @@ async function sendChanges(desk, version, changes, sent) {
  * @param {Desk} desk @param {Voter[]} voters
  */
 export const linesOf = (desk, voters) =>
-  voters.map(({ id, key, written: email, weight, number, name, group }) => {
-    const fields = { id, key, weight, group, ...(desk.mails && { email, number, name }) };
+  voters.map(({ id, key, written: email, weight, number, name, group, distinct }) => {
+    const fields = { id, key, weight, group, ...(desk.mails && { email, number, name, distinct }) };
     return Object.fromEntries(Object.entries(fields).filter(([, value]) => value));
   });

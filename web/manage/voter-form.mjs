@@ -1,22 +1,25 @@
 // @ts-check
 // Adds one person to the roll, such as a new member or a spouse with the same mailbox.
 
+import { compare } from "../lists/comparison.mjs";
 import { labelOf } from "../lists/members.mjs";
 import { weightIn } from "../lists/weights.mjs";
 import { api } from "../ui/api.mjs";
 import { button, choice, field } from "../ui/components.mjs";
 import { locale, plainDigits, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
+import { lacksNames } from "./codes/names.mjs";
 import { Stopped } from "./codes/prompt.mjs";
+import { wholeRoll } from "./roll-pages.mjs";
 import { addVoters, areInvited, linesOf, nothingSent } from "./roll-sending.mjs";
 
 const EMPTY = { name: "", email: "", number: "", weight: "1", group: "" };
-const OWN_WORDS = ["AlreadyOnRoll", "WasCorrected"];
+const OWN_WORDS = ["AlreadyOnRoll", "WasCorrected", "MayBeOnRoll"];
 
 export class VoterForm {
   /** @type {Record<string, string>} */
   #typed = { ...EMPTY };
-  /** The nodes take this for somebody whose details were corrected. */
+  /** The nodes take this for somebody on the roll, with other details. */
   #isInDoubt = false;
   #isDistinct = false;
   #said = "";
@@ -80,7 +83,7 @@ export class VoterForm {
     if (!weight) return desk.refuse("person-weight", t("voters.refused.weight"));
     const member = { line: 1, number, name, email: written.toLowerCase(), written, weight, group: this.#typed.group };
     await desk.tryAt(written ? "person-email" : "person-name", async () => {
-      await this.#send({ ...member, postal: [], also: [] });
+      await this.#send({ ...member, postal: [], also: [], distinct: this.#isDistinct });
       [this.#typed, this.#isInDoubt, this.#isDistinct] = [{ ...EMPTY }, false, false];
       await desk.reload();
       await this.onAdded();
@@ -93,16 +96,27 @@ export class VoterForm {
   async #send(member) {
     const { desk } = this;
     if (desk.election.way !== "mail") {
+      if (!member.distinct && desk.election.roll_size) await this.#compare(member);
       const sent = nothingSent(1);
       await addVoters(desk, [member], sent);
       const [refused] = sent.refused;
       if (!sent.accepted) throw new Stopped(t(refused ? `voters.refused.${refused.cause}` : "person.AlreadyOnRoll"));
       return;
     }
-    const add = [{ ...linesOf(desk, [member])[0], distinct: this.#isDistinct }];
-    await api.post(`${desk.path}/roll/changes`, { add }).catch((error) => {
-      this.#isInDoubt = error.refusal === "WasCorrected";
+    await api.post(`${desk.path}/roll/changes`, { add: linesOf(desk, [member]) }).catch((error) => {
+      this.#isInDoubt = ["WasCorrected", "MayBeOnRoll"].includes(error.refusal);
       throw OWN_WORDS.includes(error.refusal) ? new Stopped(t(`person.${error.refusal}`)) : error;
     });
+  }
+
+  /**
+   * With codes the nodes may know no names, so the page asks what the leader would. Throws Stopped, Refused, NoAnswer.
+   * @param {import("../lists/members.mjs").Member} member
+   */
+  async #compare(member) {
+    if (lacksNames(this.desk)) await this.desk.codes.need();
+    const { changed, doubts } = compare(await wholeRoll(this.desk), [member]);
+    this.#isInDoubt = changed.some(({ isGuess }) => isGuess) || doubts.some(({ entry }) => entry.status === "began");
+    if (this.#isInDoubt) throw new Stopped(t("person.MayBeOnRoll"));
   }
 }

@@ -85,6 +85,7 @@ export class Screen {
     const mayReplace = accepted && accepted.change.length + accepted.remove.length > 0;
     const add = (words, kind) =>
       button(t(count ? words : "compare.keep", { count }), { kind, busy, onClick: () => this.#add() });
+    if (this.comparison.isUnanswered) return notice({ kind: "warn", text: t("compare.answer") });
     if (!mayReplace) return html`<div class="actions">${add("voters.send", "main")}</div>`;
     const replace = (kind) => button(t("compare.replace"), { kind, busy, onClick: () => ask("replace") });
     const numbers = { added: count, changed: accepted.change.length, removed: accepted.remove.length };
@@ -144,8 +145,9 @@ export class Screen {
       if (!(await desk.try(() => comparison.prepare()))) return;
       if (comparison.found?.changed.some(({ isGuess }) => isGuess)) return desk.refuse("", t("compare.look"));
     }
+    if (comparison.isUnanswered) return;
     const { withheld } = comparison;
-    const members = this.list.voters.filter((member) => !withheld.has(member));
+    const members = comparison.answered(this.list.voters.filter((member) => !withheld.has(member)));
     const sent = { ...nothingSent(members.length), withheld: withheld.size, isReplaced: false };
     await this.#send(sent, comparison.accepted?.add.length ?? members.length, () => addVoters(desk, members, sent));
   }
