@@ -38,7 +38,7 @@ def bare(cell: str) -> str:
     may_be_wrapped = (text.endswith((">", ")", "'")) or ":" in text) and len(text) <= _LONGEST
     wrapped = _WRAPPED.fullmatch(text) if may_be_wrapped else None
     if wrapped:
-        return next(filter(None, wrapped.groups()))
+        return str(next(filter(None, wrapped.groups())))
     return mailbox[1] if may_be_wrapped and (mailbox := _mailbox(text)) else text
 
 

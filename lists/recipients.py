@@ -46,10 +46,11 @@ def _without(start: re.Pattern[str], line: str) -> str:
 
 def _continues(above: str, below: str) -> bool:
     end = above.rstrip()
+    if "<" in end and end.count('"') % 2 == 1 and not re.search("[<>]", end.rpartition('"')[2]):
+        return True
     if not end or end[-1] in ">,;" or "\t" in end.lstrip() or _PLAIN_ADDRESS.fullmatch(end.split()[-1]):
         return False
-    is_in_name = "<" in end and (below[0].isspace() or end.count('"') % 2 == 1)
-    return is_in_name or below.lstrip().startswith("<")
+    return ("<" in end and below[0].isspace()) or below.lstrip().startswith("<")
 
 
 def recipients(line: str) -> list[str]:

@@ -147,9 +147,8 @@ def _is_another(doubt: ChangedMember, *, yes: bool) -> bool:
     """Asks, unless the line is `distinct` already or nobody is there to answer. --yes is no answer to this."""
     member, entry = doubt.member, doubt.entry
     if not member.distinct:
-        tell(
-            f"warning: line {member.line}: {member} may be {entry}, who {'has voted' if entry.began else 'is on the roll'}"
-        )
+        standing = "has voted" if entry.began else "is on the roll"
+        tell(f"warning: line {member.line}: {member} may be {entry}, who {standing}")
         member.distinct = not yes and sys.stdin.isatty() and click.confirm("Is it another person?", err=True)
     return member.distinct
 

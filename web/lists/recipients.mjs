@@ -19,15 +19,12 @@ const PLAIN_ADDRESS = /^[^\s@<>()"'][^\s@]*@[^\s@<>()"]+$/;
 /** Whether the line begins with a word such as "To:". @param {string} line */
 export const hasField = (line) => FIELD.test(line);
 
-/** The line without a bullet or a number before it. @param {string} line */
-export const withoutMark = (line) => line.replace(MARK, "");
-
 /**
  * The text without "To:" and the marks of a list. A recipient that is broken over two lines moves to the second.
  * @param {string} text
  */
 export function unwrapped(text) {
-  const lines = text.split(/\r\n|\n|\r/).map((line) => withoutMark(line.replace(FIELD, "")));
+  const lines = text.split(/\r\n|\n|\r/).map((line) => line.replace(FIELD, "").replace(MARK, ""));
   for (let at = 1; at < lines.length; at += 1) {
     const [above, below] = [lines[at - 1], lines[at]];
     if (!below.includes("<") || !continues(above, below)) continue;
@@ -43,9 +40,9 @@ const hasOpenQuote = (text) => text.split('"').length % 2 === 0;
 /** @param {string} above @param {string} below */
 function continues(above, below) {
   const end = above.trim();
+  if (end.includes("<") && hasOpenQuote(end) && /"[^"<>]*$/.test(end)) return true;
   if (!end || /[>,;]$|\t/.test(end) || PLAIN_ADDRESS.test(end.split(/\s+/).at(-1) ?? "")) return false;
-  const isInName = end.includes("<") && (/^\s/.test(below) || hasOpenQuote(end));
-  return isInName || below.trimStart().startsWith("<");
+  return (end.includes("<") && /^\s/.test(below)) || below.trimStart().startsWith("<");
 }
 
 /**
