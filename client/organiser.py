@@ -118,6 +118,9 @@ class Organiser:
         """Read it before the voters, so that none of them is older."""
         return int((await self._ask("GET", election, "/roll?limit=1"))["version"])
 
+    async def roll_groups(self, election: bytes) -> list[str]:
+        return list((await self._ask("GET", election, "/roll?limit=1"))["groups"])
+
     async def change_roll(
         self,
         election: bytes,
@@ -264,9 +267,10 @@ class Organiser:
         """Ends the wait of a closed election's count. Returns the election."""
         return await self._order(election, orders.COUNTING, "/count", {})
 
-    async def cancel(self, election: bytes, *, mail: bool = True) -> dict[str, Any]:
+    async def cancel(self, election: bytes, *, mail: bool = True, reason: str = "") -> dict[str, Any]:
         """Cancels the election for good, and tells the voters if they know of it. Returns it."""
-        return await self._order(election, orders.CANCELLING, "/cancel", {} if mail else {"mail": False})
+        body: dict[str, Any] = {"reason": reason} if reason else {}
+        return await self._order(election, orders.CANCELLING, "/cancel", body if mail else {"mail": False})
 
     async def start(self, election: bytes, *, mail: bool = False) -> dict[str, Any]:
         """Lets voting begin now in a scheduled election. Returns it."""

@@ -2,11 +2,12 @@
 
 import re
 from collections.abc import Iterable
-from typing import TypeVar
+from typing import Generic, TypeVar
 
 from .members import Named, searchable
 
 N = TypeVar("N", bound=Named)
+_LABELS = "number", "email", "name", "number name", "name email", "number email", "number name email"
 
 
 def words_of(text: str) -> list[str]:
@@ -18,11 +19,27 @@ def words_of(text: str) -> list[str]:
     return sorted(re.findall(r"[^\s·,;<>()]+", searchable(text)))
 
 
+class Directory(Generic[N]):
+    """Finds many members without reading all for each."""
+
+    def __init__(self, members: Iterable[N]) -> None:
+        self._members = list(members)
+        self._by_label: dict[str, dict[tuple[str, ...], list[N]]] = {}
+
+    def called(self, text: str) -> list[N]:
+        """All whom the text names. A number or an address comes before a name. A part of a name is not enough."""
+        wanted = tuple(words_of(text))
+        found = (self._index(fields).get(wanted) for fields in _LABELS) if wanted else ()
+        return next(filter(None, found), [])
+
+    def _index(self, fields: str) -> dict[tuple[str, ...], list[N]]:
+        if fields not in self._by_label:
+            index = self._by_label[fields] = {}
+            for member in self._members:
+                label = " ".join(getattr(member, field) for field in fields.split())
+                index.setdefault(tuple(words_of(label)), []).append(member)
+        return self._by_label[fields]
+
+
 def called(members: Iterable[N], text: str) -> list[N]:
-    """All whom the text names. A number or an address comes before a name. A part of a name is not enough."""
-    wanted, listed = words_of(text), list(members)
-    for fields in ("number", "email", "name", "number name", "name email", "number email", "number name email"):
-        labels = (" ".join(getattr(one, field) for field in fields.split()) for one in listed)
-        if wanted and (found := [one for one, label in zip(listed, labels, strict=True) if words_of(label) == wanted]):
-            return found
-    return []
+    return Directory(members).called(text)

@@ -22,7 +22,8 @@ WHOLE = {
     "counter": "n|no|nr|编号|番号",
     "vague number": "n|no|nr|id|number|nummer|num[eé]ro|número|номер|编号|番号",
     "company": "(company|organi[sz]ation|business|household|firm)(name)?|firma|firmenname|unternehmen|société"
-    "|raisonsociale|entreprise|empresa|razónsocial|ragionesociale|azienda|bedrijf(snaam)?|organisatie",
+    "|raisonsociale|entreprise|empresa|razónsocial|ragionesociale|azienda|bedrijf(snaam)?|organisatie"
+    "|d[eé]l[eé]gation|delegación|delegazione|delegatie|member(organi[sz]ation|club)|mitgliedsverein",
     "name": "(full|members?|voter|owners?|display|contact)?name|member|voter|owner|mitglied|eigentümer(in)?|naam"
     "|navn|namn|nimi|nom(complet|etprénom|prénom)?|(co)?propriétaire|nombre(completo|yapellidos)|nome(completo"
     "|ecognome)|propietario|imięinazwisko|adsoyad|adısoyadı|піб|الاسم(الكامل)?|姓名|氏名|名前"

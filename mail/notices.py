@@ -58,7 +58,8 @@ class Occasion(NamedTuple):
     withdrawn: Sequence[str] = ()  # The names of candidates,
     reinstated: Sequence[str] = ()  # also of those who stand again.
     agenda: Agenda = NO_AGENDA  # Of a meeting,
-    items: Sequence[str] = ()  # and the titles of its items and votes.
+    items: Sequence[str] = ()  # and the titles of its items and votes, each with its wording below.
+    why: str = ""  # It was cancelled.
 
     def values(self, kind: Kind, language: Language) -> dict[str, str]:
         """What the election gives to a letter of this kind."""
@@ -78,6 +79,7 @@ class Occasion(NamedTuple):
             "agenda": "\n".join([word("agenda", language), *numbered]) if numbered else "",
             "notice": "\n\n".join(self._notices(language)),
             "reason": self.reason,
+            "why": self.why,
             "opens": "" if self.is_open else moment(draft.opens_us, zone, language) or by_hand,
             "begins": moment(draft.opens_us, zone, language),
             "closes": moment(draft.closes_us, zone, language) or by_hand,

@@ -1,6 +1,6 @@
 """The code file in the commands of organisers: its options, opening and saving it, and naming its members."""
 
-from collections.abc import AsyncIterator, Iterable, Iterator
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -13,7 +13,7 @@ from ..client.files import SHORTEST_PASSPHRASE
 from ..client.issuing import DIFFERENCES, Difference, OnRoll
 from ..client.organiser import Organiser
 from ..client.voter import NotReady
-from ..lists.naming import called
+from ..lists.naming import Directory
 from .organising import Sitting, reach_options, sitting
 from .prompts import ask_secret, secret_file, with_options
 
@@ -117,19 +117,26 @@ def require_addresses(election: dict[str, Any]) -> None:
         raise NotReady("no server has an address: use `ballot organiser codes letters --reminder`, or `send`")
 
 
+def finder(compared: ComparedRoll) -> Callable[[str], OnRoll]:
+    """Finds the one voter with an id, a number, an address or a name, or raises NotReady."""
+    members, by_id = compared.followed.members, {line.id: line for line in compared.roll}
+    directory = Directory(members[line.id] for line in compared.roll)
+    lines = {id(members[line.id]): line for line in compared.roll}
+
+    def find(text: str) -> OnRoll:
+        found = [by_id[text.strip()]] if text.strip() in by_id else [lines[id(it)] for it in directory.called(text)]
+        if not found:
+            raise NotReady(f"nobody on the roll has the number, name or address {text!r} in this code file")
+        if len(found) > 1:
+            choices = "; ".join(f"{members[line.id].label} ({line.id})" for line in found[:MOST_NAMED])
+            raise NotReady(f"{text!r} may be several members. Give the number, or the id in brackets: {choices}")
+        return found[0]
+
+    return find
+
+
 def named(compared: ComparedRoll, text: str) -> OnRoll:
-    """The one voter with this id, number, address or name. Raises NotReady."""
-    members = compared.followed.members
-    found = [line for line in compared.roll if line.id == text.strip()]
-    if not found:
-        meant = called((members[line.id] for line in compared.roll), text)
-        found = [line for line in compared.roll if any(members[line.id] is one for one in meant)]
-    if not found:
-        raise NotReady(f"nobody on the roll has the number, name or address {text!r} in this code file")
-    if len(found) > 1:
-        choices = "; ".join(f"{members[line.id].label} ({line.id})" for line in found[:MOST_NAMED])
-        raise NotReady(f"{text!r} may be several members. Give the number, or the id in brackets: {choices}")
-    return found[0]
+    return finder(compared)(text)
 
 
 def told_apart(differences: Iterable[Difference]) -> Iterator[str]:

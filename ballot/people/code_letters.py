@@ -20,8 +20,10 @@ from ..mail.layout import Paragraph, as_html, as_text
 from ..mail.letter import Letter
 from ..mail.notices import moment
 from ..voting.definitions.moment import from_time, zone_of
+from ..voting.definitions.question import Question
 from ..voting.election.branding import Branding
 from ..voting.harmless import csv_file
+from ..voting.notice import item_wording
 
 WEB = Path(__file__).parents[1] / "web"
 PRINTED = "title", "organised_by", "contact", "language", "status", "opens_at", "closes_at", "time_zone", "way"
@@ -44,6 +46,22 @@ class CodeLetter(NamedTuple):
     link: str
 
 
+class Notice(NamedTuple):
+    """What the invitation to a meeting says of it. Each item has its title, and below it its wording."""
+
+    place: str = ""
+    chair: str = ""
+    items: Sequence[str] = ()
+
+    @classmethod
+    def of(cls, meeting: Mapping[str, Any]) -> "Notice":
+        """From the meeting as the API shows it to its committee."""
+        agenda = meeting["agenda"]
+        questions = {vote["id"]: msgspec.convert(vote["questions"], list[Question]) for vote in meeting["votes"]}
+        items = [item_wording(item["title"], item["text"], questions.get(item["id"], ())) for item in agenda["items"]]
+        return cls(agenda["place"], agenda["chair"], items)
+
+
 class LetterBatch(NamedTuple):
     """`election` and `branding` are as the API shows them, and `fingerprint` that of the organiser's key."""
 
@@ -51,6 +69,7 @@ class LetterBatch(NamedTuple):
     fingerprint: bytes
     letters: Sequence[CodeLetter]
     branding: Mapping[str, Any] | None = None
+    notice: Notice = Notice()
 
 
 def letters_page(batch: LetterBatch, paper: str, window: str) -> bytes:
@@ -59,6 +78,7 @@ def letters_page(batch: LetterBatch, paper: str, window: str) -> bytes:
         "election": {name: batch.election[name] for name in PRINTED} | {"meeting": batch.election.get("meeting")},
         "fingerprint": batch.fingerprint.hex(),
         "branding": batch.branding,
+        "notice": batch.notice._asdict(),
         "paper": paper,
         "window": window,
         "letters": [letter._asdict() for letter in batch.letters],
@@ -106,6 +126,7 @@ def as_mail(batch: LetterBatch, letter: CodeLetter) -> Letter:
         Paragraph([words["link"]], values),
         Paragraph([words["type"], Template("$code"), *[words["number"]] * bool(letter.number)], values),
         Paragraph([words["opens"]] * bool(opens), {"time": opens}),
+        *(_notice(batch.notice, words) if is_meeting else ()),
         Paragraph([] if is_meeting else [words["closes"]], {"time": closes}),
         Paragraph([words["both"]] * (election["way"] == "both"), values),
         Paragraph([words["secret"]], values),
@@ -116,6 +137,15 @@ def as_mail(batch: LetterBatch, letter: CodeLetter) -> Letter:
     subject = " \N{EN DASH} ".join(filter(None, (organisation, words[letter.kind].template, election["title"])))
     html = as_html(paragraphs, language, subject, organisation, branding)
     return Letter(subject, as_text(paragraphs), html, organisation, address_within(contact), branding.logo)
+
+
+def _notice(notice: Notice, words: Mapping[str, Template]) -> list[Paragraph]:
+    where = {"place": notice.place, "chair": notice.chair}
+    items = "\n".join(f"{number}. {item}" for number, item in enumerate(notice.items, 1))
+    return [
+        Paragraph([words[name] for name, text in where.items() if text], where),
+        Paragraph([words["agenda"], Template("$items")] if items else [], {"items": items}),
+    ]
 
 
 def _branding(shown: Mapping[str, Any]) -> Branding:

@@ -18,8 +18,9 @@ from ..errors import in_one_line
 from ..replay.options import accept_option, genesis_option
 from ..voting.codes import Link, write_link
 from ..voting.definitions.way import Way
+from .agenda import is_a_meeting
 from .code_keeping import Keeping, keeping, named, signing_options, told_apart
-from .code_letters import CodeLetter, LetterBatch, LetterKind, letters_page, merge_sheet
+from .code_letters import CodeLetter, LetterBatch, LetterKind, Notice, letters_page, merge_sheet
 from .code_roll import enrol
 from .code_sending import Sending, account_options
 from .log_memory import trusted_log
@@ -276,7 +277,9 @@ class _Wanted:
         if not found:
             raise NotReady("there is no letter to write: none of these voters has a code that waits to be used")
         found.sort(key=lambda letter: in_order(letter._asdict() | {"id": letter.code}))
-        return LetterBatch(compared.election, compared.issuer.fingerprint, found, await _branding(held))
+        is_meeting = is_a_meeting(compared.election)
+        notice = Notice.of(await held.organiser.chair(compared.id).show()) if is_meeting else Notice()
+        return LetterBatch(compared.election, compared.issuer.fingerprint, found, await _branding(held), notice)
 
     async def _waiting(self, held: Keeping, compared: ComparedRoll, lines: Sequence[OnRoll]) -> list[OnRoll]:
         log = await trusted_log(held.at.connections, held.at.wallet.store, *self._pin)

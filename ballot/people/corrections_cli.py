@@ -140,17 +140,18 @@ def withdraw(
 
 @click.command(cls=ElectionCommand)
 @election_argument
+@click.option("--reason", default="", help="Why. Voters read it in their mail.")
 @no_mail_option
 @yes_option
 @signing_options
-def cancel(election: bytes, no_mail: bool, yes: bool, **options: Any) -> None:
+def cancel(election: bytes, reason: str, no_mail: bool, yes: bool, **options: Any) -> None:
     """Cancel ELECTION for good, before its close, and tell its voters. No vote is counted."""
 
     async def work(at: Organiser) -> dict[str, Any]:
         fields = await at.election(election)
         tell(f"{fields['title']}: {fields['cast']} of {fields['roll_size']} have voted")
         confirm(yes, "Cancel it? This cannot be taken back")
-        return {"status": _mailed(await at.cancel(election, mail=not no_mail), not no_mail)["status"]}
+        return {"status": _mailed(await at.cancel(election, mail=not no_mail, reason=reason), not no_mail)["status"]}
 
     run(signing, work, options)
 

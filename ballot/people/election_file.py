@@ -68,7 +68,9 @@ def reading(path: Path) -> Iterator[None]:
     """Makes an ElectionFileError of what is wrong with the file."""
     try:
         yield
-    except (ValueError, msgspec.DecodeError, RecursionError) as error:
+    except RecursionError as error:
+        raise ElectionFileError(f"{path}: its brackets are nested too deeply: is this the right file?") from error
+    except (ValueError, msgspec.DecodeError) as error:
         reason = str(error).replace("Invalid RFC3339 encoded datetime", "write a time like 2027-06-18T18:00:00+02:00")
         raise ElectionFileError(f"{path}: {reason}") from error
 

@@ -14,7 +14,7 @@ from ..ledger.format.base64url import unb64
 from ..lists.proxies import ListedProxy, WhichHolder, read_proxies
 from ..lists.sheet import WhichSheet
 from ..voting.proxy import MOST_PROXIES
-from .code_keeping import Keeping, keeping, named, signing_options
+from .code_keeping import Keeping, finder, keeping, signing_options
 from .organising import organising, reach_options
 from .prompts import ElectionCommand, election_argument, run
 from .proxy_words import label, one_of, proxies_text
@@ -135,7 +135,8 @@ async def naming(held: Keeping, election: bytes) -> Callable[[str], str]:
     if not held.kept:
         return str.strip
     compared = await held.keeper.compare(unb64((await held.organiser.proxies(election).show())["election"]))
-    return lambda text: named(compared, text).id
+    find = finder(compared)
+    return lambda text: find(text).id
 
 
 def _with_option(error: Exception) -> str:

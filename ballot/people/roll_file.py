@@ -118,6 +118,8 @@ class ListedMembers:
         """The members. Where questions name groups, these show which column has them."""
         votes = (await at.chair(unb64(election["id"])).show())["votes"] if is_a_meeting(election) else [election]
         groups = frozenset(name for vote in votes for one in vote["questions"] for name in one.get("groups") or ())
+        if self._data and election["eid"] and not self._chosen.group:  # A late voter needs one of the roll's groups.
+            groups |= set(filter(None, await at.roll_groups(unb64(election["id"]))))
         if self._data and groups and not self._chosen.group:
             told = {*reading(self.upload), *refusals(self.upload)}
             self.upload = read_list(self._data, self._encoding, replace(self._chosen, groups=groups))

@@ -14,12 +14,14 @@ from .meeting_sync import pass_on
 
 
 async def cancel_election(
-    services: Services, req: Request, user: bytes, election: bytes, order: bytes | None, *, mail: bool
+    services: Services, req: Request, user: bytes, election: bytes, order: bytes | None, *, mail: bool, reason: str = ""
 ) -> None:
     recorded = await _cancel(services, election, user, order)
     await pass_on(services, election, user)
     if mail and recorded.new and await services.ask(mail_views.is_known_to_voters, election):
-        await notify_voters(services, req, user, election, CANCELLATION)
+        is_ordered = await notify_voters(services, req, user, election, CANCELLATION, reason)
+        if reason and not is_ordered:  # While a node has an older version, voters are still told, without the reason.
+            await notify_voters(services, req, user, election, CANCELLATION)
 
 
 async def _cancel(services: Services, election: bytes, user: bytes, order: bytes | None) -> Answer:

@@ -20,10 +20,14 @@ from ..services import Services, derive_id
 from ..signin.permissions import own_election
 
 
-async def notify_voters(services: Services, req: Request, user: bytes, election: bytes, kind: str) -> None:
+async def notify_voters(
+    services: Services, req: Request, user: bytes, election: bytes, kind: str, text: str = ""
+) -> bool:
     """Mails the voters what has just happened. It stands even if there is nobody to mail."""
     with suppress(Refused):
-        await services.record(c.OrderMail(derive_id(req, user, "mail"), election, user, kind))
+        await services.record(c.OrderMail(derive_id(req, user, "mail"), election, user, kind, text))
+        return True
+    return False
 
 
 AGAIN = Limit(3, 3600)

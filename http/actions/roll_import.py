@@ -16,7 +16,7 @@ from ...lists.columns import Chosen, Column
 from ...lists.members import RollMember
 from ...lists.upload import RefusedLine, Weights
 from ...lists.workbook import MARK
-from ...projections import queries
+from ...projections import franchises, queries
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.election.roll import MOST_VOTERS
 from ...voting.orders import MOST_ORDERED
@@ -70,7 +70,8 @@ class RollImporter:
         draft = await self._services.ask(self._services.draft, row)
         if media_type(req) != JSON:
             refuse_names(draft, "send ids and keys as JSON, and keep the list in the code file")
-        chosen = replace(chosen, groups=_groups(draft))
+        on_roll = await self._services.ask(franchises.groups, election) if row.eid else []
+        chosen = replace(chosen, groups=_groups(draft).union(filter(None, on_roll)))
         upload = await self._read(req, chosen)
         if upload.has_names:
             refuse_names(draft, "send only ids, weights, groups and keys")

@@ -1,13 +1,17 @@
 """/api/elections/{id}: opens, closes and cancels an election."""
 
+from typing import Annotated
+
 from falcon.asgi import Request
-from msgspec import UNSET
+from msgspec import UNSET, Meta
 
 from ...voting import commands as c
+from ...voting.election.corrections import MOST_LETTERS
 from ..actions.amending import Version
 from ..actions.cancelling import cancel_election
 from ..actions.opening import open_election
 from ..actions.signed_opening import PreparedOpening, open_prepared, prepare_opening
+from ..actions.texts import tidy_text
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.order_parameter import OrderParameter, order_in
 from ..plumbing.parse import B64, Input, Nothing
@@ -16,9 +20,12 @@ from ..views.elections import ElectionView, election_view
 
 
 class CancelBody(Input, frozen=True):
-    """`mail`: every voter is told, if the election was opened or its invitations were sent."""
+    """`mail`: every voter is told, if the election was opened or its invitations were sent. The mail has the
+    `reason`.
+    """
 
     mail: bool = True
+    reason: Annotated[str, Meta(max_length=MOST_LETTERS)] = ""
 
 
 class PrepareBody(Input, frozen=True):
@@ -79,7 +86,7 @@ class OpeningAndClosing(Routes):
         await self._record(c.CloseElection(election, user, order_in(order)))
         return await election_view(self._services, election, user)
 
-    @route(f"POST {ELECTION}/cancel", "organiser", "TooLate VoteRunning", appends=True)
+    @route(f"POST {ELECTION}/cancel", "organiser", "TooLate VoteRunning BadDefinition", appends=True)
     async def cancel_election(
         self, req: Request, user: bytes, election: bytes, body: CancelBody, order: OrderParameter = UNSET
     ) -> ElectionView:
@@ -87,5 +94,6 @@ class OpeningAndClosing(Routes):
 
         A meeting's open vote is cancelled with it. `order` is then that for the vote.
         """
-        await cancel_election(self._services, req, user, election, order_in(order), mail=body.mail)
+        reason = tidy_text(body.reason, "the reason")
+        await cancel_election(self._services, req, user, election, order_in(order), mail=body.mail, reason=reason)
         return await election_view(self._services, election, user)

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from functools import cache, partial
 from typing import cast
 
+from msgspec.structs import replace
+
 from ...ledger.format.base64url import b64
 from ...ledger.store.table import LogTable
 from ...ledger.store.vault import Vault
@@ -19,11 +21,13 @@ from ...mail.provider import Provider
 from ...mail.transport import Delivery
 from ...voting.definitions.draft import decode_draft
 from ...voting.election.addresses import NOBODY, ListedAddress
+from ...voting.election.mail import CANCELLATION, MailOrdered
 from .. import corrections, history, personal_links, queries
 from ..agenda import announced
 from ..branding import current_branding
+from ..contacts import current_contact
 from ..private import ROLLS_AT_ONCE, PrivateReader, addresses_in
-from ..rows import Connection
+from ..rows import Connection, column
 from . import mail_due
 from .mail_due import MailRound
 
@@ -99,11 +103,13 @@ class Writer:
         assert row is not None, "elections stay for good"
         corrected = (await corrections.of(connection, [due.election]))[due.election]
         dated = row.with_dates(decode_draft(draft))
+        private = PrivateReader(self._vault)
+        dated = replace(dated, contact=await current_contact(connection, private, row, dated.contact, corrected))
         tally = row.tally if due.kind == "result" else None
         at_opening = await history.other_verdicts(connection, row) if tally else []
         occasion = occasion_of(self._post.site, b64(due.election), dated, due.status, tally, at_opening)
         if row.is_meeting:
-            agenda, items = await announced(connection, PrivateReader(self._vault), due.election)
+            agenda, items = await announced(connection, private, due.election)
             occasion = occasion._replace(agenda=agenda, items=items)
 
         def candidates(kind: str) -> list[str]:
@@ -118,6 +124,7 @@ class Writer:
             branding=await current_branding(connection),
             notice=corrections.in_force(corrected, "notice"),
             reason=corrections.in_force(corrected, "given_up"),
+            why=await _own_words(connection, private, due) if due.kind == CANCELLATION else "",
             withdrawn=candidates("withdrawn"),
             reinstated=candidates("reinstated"),
         )
@@ -133,3 +140,12 @@ class Writer:
             for entry in await self._table.read_some(entries[start : start + ROLLS_AT_ONCE]):
                 found |= {one.voter: one for one in addresses_in(entry) if places.get(one.voter) == entry.index}
         return found
+
+
+async def _own_words(connection: Connection, private: PrivateReader, due: MailRound) -> str:
+    """What the organiser wrote into the election's newest mail."""
+    query = """select index from ledger_entry where kind = 'MailOrdered' and position(%b in public) > 0
+               and index <= (select index from ledger_applied) order by index desc limit 1"""
+    [index] = await column(connection, query, (due.election,))
+    words = await private.read(connection, index, MailOrdered.Private)
+    return words.text if words else ""

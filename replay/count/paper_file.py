@@ -4,12 +4,15 @@ A table may also have the columns `weight` and `group`, or `member`, which say w
 """
 
 from collections import Counter
-from collections.abc import Sequence
-from decimal import Decimal, InvalidOperation
+from collections.abc import Mapping, Sequence, Set
+from dataclasses import replace
+from decimal import Decimal
+from operator import itemgetter
 from pathlib import Path
 from typing import NamedTuple
 
 from ...lists import sheet, workbook
+from ...lists.weights import MARKS, WeightColumn, is_doubtful, mark_of
 from ...voting.counting import METHODS
 from ...voting.counting.irv import SKIPPED
 from ...voting.counting.method import NO_NUMBER, Form
@@ -20,10 +23,12 @@ from ...voting.write_in import Marks, normal_form
 from . import labels
 from .ballot_file import BallotFile, BallotFileError, read_ballot_file
 from .blt import is_blt
-from .table import Hints
+from .contest import MOST_BALLOTS, whole_number
+from .table import CHOOSE, Hints, read_table
 
 BLANK, SPOILT = "blank", "spoilt"
 OWNER_COLUMNS = ("weight", "group", "member")
+_HEADINGS = "keep only count and the ballot's columns, headed by the candidates, by answer, or by 1st, 2nd and so on"
 
 
 class Owner(NamedTuple):
@@ -43,53 +48,127 @@ class PaperLine(NamedTuple):
     ballots: int
 
 
-def read_paper_file(path: Path, question: Question, written: Sequence[str] = (), charset: str = "") -> list[PaperLine]:
-    """`written`: further names that voters wrote in. Raises BallotFileError, OSError."""
+def read_paper_file(
+    path: Path, question: Question, written: Sequence[str] = (), charset: str = "", weights: Set[Decimal] = frozenset()
+) -> list[PaperLine]:
+    """`written`: further names that voters wrote in. `weights`: those of the members whose ballots these are, by which
+    a weight is read that could be read in two ways. Raises BallotFileError, OSError.
+    """
     names = [*question.options, *question.declared, *(written if question.write_ins else ())]
-    words = [word for word in (BLANK, SPOILT) if look(word) not in map(look, names)]
-    columns, owners = _owners(path, charset, names)
+    words = [word for word in (BLANK, SPOILT) if look(word) not in map(look, [*names, *question.grades])]
     is_ranked = question.method not in ("plurality", "approval", "motion")
-    hints = Hints(columns, [*names, *words], is_ranked=is_ranked)
-    found = read_ballot_file(path, METHODS[question.method].form, question.grades, charset, hints)
+    hints, form = Hints((), [*names, *words], is_ranked=is_ranked), METHODS[question.method].form
+    try:
+        if table := _table(path, charset, names):
+            found, owners, without_answer = _read_table(table, question, hints, words, weights)
+        else:
+            found, owners, without_answer = read_ballot_file(path, form, question.grades, charset, hints), {}, []
+    except sheet.SheetError as error:
+        advice = ": keep only that sheet" if isinstance(error, sheet.WhichSheet) else ""
+        raise BallotFileError(error.line, error.reason + advice) from error
+    except BallotFileError as error:  # This command has no --column.
+        raise BallotFileError(error.line, error.reason.replace(CHOOSE, _HEADINGS)) from error
     if found.decimals:
         raise BallotFileError(0, "`count` is a number of ballots, so it is whole: give weights in a column `weight`")
     marks: dict[str, int | str] = {look(name): normal_form(name) for name in names}
     marks |= {look(name): number for number, name in enumerate(question.options)}
     if strange := [name for name in found.options if look(name) not in marks and look(name) not in words]:
         raise BallotFileError(0, f"{strange[0]!r} is none of the options {', '.join(names)}")
+    answers = [
+        (line, _answer(question, found, marks, given, line), count) for given, count, line in found.given if count
+    ]
     return [
-        PaperLine(line, owners.get(line, Owner()), _answer(question, found, marks, given, line), count)
-        for given, count, line in found.given
+        PaperLine(line, owners.get(line, Owner()), answer, count)
+        for line, answer, count in sorted([*answers, *without_answer], key=itemgetter(0))
         if count
     ]
 
 
-def _owners(path: Path, charset: str, names: Sequence[str]) -> tuple[list[str], dict[int, Owner]]:
-    """The columns of the ballot itself, and the owner of each line. Both are empty if no column names owners."""
-    data, known = path.read_bytes(), set(OWNER_COLUMNS) - set(map(look, names))
-    try:
-        if not data.startswith(workbook.MARK) and (
-            path.suffix.lower() == ".blt" or is_blt(sheet.decode(data, charset))
-        ):
-            return [], {}
-        table = sheet.load(data, lambda cells: not known.isdisjoint(map(look, cells)), charset, "")
-        places = {look(heading): place for place, heading in enumerate(table.headings) if look(heading) in known}
-        owners = {row.line: _owner(row, places) for row in table.rows} if places else {}
-    except sheet.SheetError as error:
-        raise BallotFileError(error.line, error.reason) from error
-    others = [heading for heading in table.headings if heading and look(heading) not in (*places, labels.COUNT)]
-    return (others if places else []), owners
+class _Table(NamedTuple):
+    """`ballot` has the headings of the ballot itself, and `owners` the places of the `OWNER_COLUMNS`."""
+
+    sheet: sheet.Sheet
+    ballot: list[str]
+    owners: dict[str, int]
+    is_grid: bool
 
 
-def _owner(row: sheet.Row, places: dict[str, int]) -> Owner:
-    weight, group, member = (row.cell(places[name]) if name in places else None for name in OWNER_COLUMNS)
-    try:
-        number = None if weight is None else Decimal(weight.replace(",", "."))
-    except InvalidOperation:
-        number = Decimal("NaN")
-    if number is not None and not number.is_finite():
-        raise BallotFileError(row.line, f"{weight!r} is not a weight")
-    return Owner(number, group, member)
+def _table(path: Path, charset: str, names: Sequence[str]) -> _Table | None:
+    """None for a BLT file, and for a table that has none of the headings that we know."""
+    data, candidates = path.read_bytes(), set(map(look, names))
+    if not data.startswith(workbook.MARK) and (path.suffix.lower() == ".blt" or is_blt(sheet.decode(data, charset))):
+        return None
+    known = set(OWNER_COLUMNS) - candidates
+
+    def is_candidate(heading: str) -> bool:
+        return look(labels.in_grid(heading)[1]) in candidates
+
+    def is_place(heading: str) -> bool:
+        return labels.is_place(heading) and not heading.isdecimal()
+
+    def is_header(cells: list[str]) -> bool:
+        is_labelled = Hints().is_header(cells) or not known.isdisjoint(map(look, cells)) or any(map(is_place, cells))
+        return is_labelled or (len(candidates) > 1 and candidates <= set(map(look, cells)) and len(cells) > len(names))
+
+    table = sheet.load(data, is_header, charset, "")
+    if not table.headings:
+        return None
+    owners = {look(heading): place for place, heading in enumerate(table.headings) if look(heading) in known}
+    ballot = [heading for heading in table.headings if heading and look(heading) not in (*owners, labels.COUNT)]
+    if not (owners or Hints().is_header(table.headings)):  # Such as "Ballot,1st,2nd".
+        ballot = [heading for heading in ballot if is_candidate(heading) or labels.is_place(heading)]
+    elif not owners:
+        ballot = []
+    return _Table(table, ballot, owners, any(map(is_candidate, table.headings)))
+
+
+def _read_table(
+    table: _Table, question: Question, hints: Hints, words: Sequence[str], weights: Set[Decimal]
+) -> tuple[BallotFile, dict[int, Owner], list[tuple[int, Marks | None, int]]]:
+    """The ballots; the owner of each line; and line, answer and count of a grid's blank and spoilt ballots."""
+    rows, headings = list(table.sheet.rows), list(map(look, table.sheet.headings))
+    counts = headings.index(labels.COUNT) if labels.COUNT in headings else None
+    owners = _owners(rows, table.owners, weights) if table.owners else {}
+    options = set(map(look, hints.options))
+    places = [at for at, heading in enumerate(table.sheet.headings) if look(labels.in_grid(heading)[1]) in options]
+    marked, without_answer = [], list[tuple[int, Marks | None, int]]()
+    for row in rows:
+        cells = {look(row.cell(at)) for at in places if row.cell(at)} if table.is_grid and not row.is_hidden else set()
+        if not (word := next((word for word in words if word in cells), "")):
+            marked.append(row)
+        elif len(cells) > 1:
+            raise BallotFileError(row.line, f"a ballot that is {word} has no other marks")
+        else:
+            count = whole_number(row.line, row.value(counts, "1"), range(MOST_BALLOTS), "a count")
+            without_answer.append((row.line, None if word == SPOILT else (), count))
+    if without_answer and not marked:
+        return BallotFile("", [], 0), owners, without_answer
+    rest, form = replace(table.sheet, rows=iter(marked)), METHODS[question.method].form
+    return read_table(rest, form, question.grades, replace(hints, columns=table.ballot)), owners, without_answer
+
+
+def _owners(rows: Sequence[sheet.Row], places: Mapping[str, int], known: Set[Decimal]) -> dict[int, Owner]:
+    weights = _weights({row.value(places["weight"]) for row in rows}, known) if "weight" in places else {}
+    owners = {}
+    for row in rows:
+        written = row.value(places.get("weight"))
+        if weights and not weights[written] and not row.fault:
+            raise BallotFileError(row.line, f"{written!r} is not a weight, or is not written like the others")
+        group, member = (row.cell(places[name]) if name in places else None for name in ("group", "member"))
+        owners[row.line] = Owner(weights.get(written), group, member)
+    return owners
+
+
+def _weights(cells: Set[str], known: Set[Decimal]) -> dict[str, Decimal]:
+    """Read as in a list of members; 0 for a cell that is no weight. Of several readings, the one that the roll has."""
+    column = WeightColumn(sorted(cells))
+    doubtful = next(filter(is_doubtful, column.numbers), "")
+    usual = mark_of(column.numbers) or doubtful[-4]
+    readings = [{cell: Decimal(column.weight(cell, mark)) for cell in cells} for mark in (usual, *MARKS.values())]
+    if known and all("/" in cell for cell in cells) and (most := max(readings[0].values())):
+        # The roll's fractions were brought to the denominator of all its members, and these are only some of them.
+        readings.append({cell: weight * max(known) / most for cell, weight in readings[0].items()})
+    return next((reading for reading in readings if set(reading.values()) <= known), readings[0])
 
 
 def _answer(

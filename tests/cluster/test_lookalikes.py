@@ -5,13 +5,14 @@ import json
 
 import pytest
 
+from ballot.client.member import Attendee
 from ballot.client.organiser import Organiser
 from ballot.client.voter import Voter
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64
 from ballot.lists.members import RollMember
 from tests.cluster.test_commands import QuickShell
-from tests.cluster.test_meetings import called, motion
+from tests.cluster.test_meetings import motion
 from tests.cluster.test_one_vote import Roll
 from tests.support.town import FRUIT, refusal
 
@@ -68,14 +69,14 @@ async def test_any_detail_of_somebody_who_has_voted_needs_an_answer(town):
 
 
 async def test_a_meeting_asks_about_those_who_came_once_it_has_voted(town):
-    chair, (ann, bob) = await called(town, 2)
+    chair, (ann, bob) = await town.organiser.call_meeting("Annual meeting"), [await town.voter() for _ in range(2)]
     roll, vote = Roll(town, chair.meeting), await chair.add_vote(motion())
-    for row in await roll.rows():
-        await roll.change(row, name=f"Kim {row['email'].partition('@')[0]}")
+    await roll.upload(*members(f"|Ann Berg|{ann.account.email}", f"|Bob Lind|{bob.account.email}"))
+    await town.caught_up()
     await chair.begin()
-    await ann.arrive()
+    await Attendee(ann, chair.meeting).arrive()
     await town.organiser.open(vote)
-    answer = await roll.upload(*members(*(f"|Lee Holm|{member.voter.account.email}" for member in (ann, bob))))
+    answer = await roll.upload(*members(*(f"|Lee Holm|{member.account.email}" for member in (ann, bob))))
     assert [(line["line"], line["cause"]) for line in answer["refused"]] == [(1, "alike")]
     await town.organiser.cancel(vote)
 

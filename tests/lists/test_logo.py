@@ -25,6 +25,17 @@ def test_a_large_picture_is_scaled_down_in_proportion(mode, kind):
     assert (logo.format, logo.size) == ("PNG", (320, 160))
 
 
+def test_a_large_logo_is_cropped_and_turned_without_a_copy_of_it_all(monkeypatch):
+    page, exif = Image.new("RGBA", (4000, 4500)), Image.Exif()
+    page.paste("navy", (900, 700, 1900, 3700))
+    exif[0x0112] = 6  # The camera was held upright.
+    file, converted, convert = saved(page, exif=exif, compress_level=1), [], Image.Image.convert
+    monkeypatch.setattr(Image.Image, "convert", lambda self, *how: converted.append(self.size) or convert(self, *how))
+    logo = Image.open(BytesIO(small_logo(file)))
+    assert (logo.size, logo.getcolors()) == ((480, 160), [(480 * 160, (0, 0, 128, 255))])
+    assert max(width * height for width, height in converted) < 2_000_000
+
+
 def test_nothing_but_the_pixels_is_kept():
     notes = PngInfo()
     notes.add_text("Comment", "<script>alert(1)</script>")

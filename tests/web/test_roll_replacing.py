@@ -67,7 +67,7 @@ async def test_a_new_line_at_the_address_of_somebody_who_leaves_needs_an_answer(
         await expect(page.locator(".doubt .hint")).to_contain_text(["Lund, Eva", "Roth, Max"])
         assert not await page.locator(".card > .actions button").count()
         assert await flaws(page) == []
-        await page.locator(".doubt", has_text="Per").get_by_label("another person").check()
+        await page.locator(".doubt", has_text="Lund").get_by_label("another person").check()
         await page.locator(".doubt", has_text="Mäxchen").get_by_label("the same person").check()
         await page.click(".card > .actions button.main")
         await page.click("dialog[open] button.main")

@@ -84,6 +84,11 @@ def check_apart(two: str, names: Iterable[str]) -> None:
 _ACTS = frozenset(map(chr, (*range(0x202A, 0x202F), *range(0x2066, 0x2070), 0xFEFF, *range(0xFFF9, 0xFFFC))))
 
 
+def without_controls(text: str) -> str:
+    """Without the invisible characters that `check_shown` refuses. File managers put them around parts of a name."""
+    return "".join(char for char in text if char not in _ACTS)
+
+
 def check_shown(value: Any, where: str = "") -> None:
     """Checks every text in a document. Raises DefinitionError, which names the text and the character."""
     if isinstance(value, str):

@@ -6,7 +6,7 @@ whom it concerns. Mail changes no result, so it has no rules for nodes and audit
 """
 
 from collections import Counter
-from typing import NamedTuple
+from typing import Annotated, NamedTuple
 
 import msgspec
 from msgspec import UNSET
@@ -16,6 +16,7 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import BEFORE_CLOSE, RUNNING, Status
 from ..state import Place, Plus, View, put
+from ..versions import Since
 from .book import Changes, Decided, Denied, Happening, change, decision, happens, organised_by
 from .messages import Cause, Command, Count, Event, Id, Name, Number, PrivatePart, Text, read_private
 from .roll import weight_of
@@ -63,6 +64,7 @@ class OrderMail(Command, frozen=True):
     election: bytes
     organiser: bytes
     kind: Text
+    text: Annotated[Text, Since(5)] = ""  # The organiser's own words in it.
 
 
 class MailAgain(Command, frozen=True):
@@ -91,6 +93,11 @@ class MailOrdered(Event, frozen=True, kw_only=True):
     kind: Name
     round: Count
 
+    class Private(PrivatePart, frozen=True):
+        """Only if the organiser has written something into the mail, such as why a vote is cancelled."""
+
+        text: str
+
 
 def _order_rows(cmd: OrderMail) -> list[Place]:
     return [t.MailOrder.place(cmd.election, cmd.kind)]
@@ -114,16 +121,17 @@ def _election_to_mail(view: View, cmd: OrderMail | MailAgain | MailFailedAgain) 
 def order(view: View, cmd: OrderMail, now_us: int) -> Decided:
     if not _election_to_mail(view, cmd).roll_size:
         raise Denied("RollEmpty", "the roll is empty: add voters first")
-    return next_round(view, cmd.command, cmd.election, cmd.kind, now_us)
+    return next_round(view, cmd.command, cmd.election, cmd.kind, now_us, cmd.text)
 
 
-def next_round(view: View, command: bytes, election: bytes, kind: str, now_us: int) -> Decided:
+def next_round(view: View, command: bytes, election: bytes, kind: str, now_us: int, text: str = "") -> Decided:
     before = _newest_order(view, election, kind)
     if before.round and before.round != before.claimed_round and kind not in NEWS:
         raise Denied("MailInProgress", "the last mails of this kind are still being sent")
     if kind == REMINDER and before.round and now_us < before.ordered_us + REMIND_EVERY_US:
         raise Denied("TooSoon", "voters are reminded at most once an hour")
-    return happens(MailOrdered(command=command, election=election, kind=kind, round=before.round + 1))
+    event = MailOrdered(command=command, election=election, kind=kind, round=before.round + 1)
+    return happens(event, MailOrdered.Private(text)) if text else happens(event)
 
 
 @decision(

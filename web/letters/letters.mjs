@@ -16,6 +16,7 @@ import { html, nothing, render } from "../ui/vendor/lit-html.js";
  * @property {Kind} kind Of the letters that have none of their own.
  * @property {"A4" | "Letter"} paper
  * @property {"left" | "right"} [window] Where the envelope has it.
+ * @property {import("./notice.mjs").Notice | null} [notice] Of a meeting.
  * @property {Letter[]} letters
  */
 
@@ -39,8 +40,11 @@ export async function makeLetters(container, batch, progress = () => {}) {
   sheets.className = `letters ${batch.paper.toLowerCase()}-paper ${batch.window ?? "left"}-window`;
   Object.assign(sheets, { lang: language, dir: language === "ar" ? "rtl" : "ltr", translate: false });
   sheets.style.setProperty("--letterhead-line", batch.branding?.colour ? `1mm solid ${batch.branding.colour}` : "");
+  const agenda = agendaSheet(words, batch);
   for (const [done, letter] of batch.letters.entries()) {
     render(write(letter), sheets.appendChild(document.createElement("article")));
+    if (batch.notice?.items.length && (letter.kind ?? batch.kind) !== "replacement")
+      sheets.append(agenda.cloneNode(true));
     if (done % 100 === 0) progress(done);
     await turn();
   }
@@ -52,8 +56,20 @@ export async function makeLetters(container, batch, progress = () => {}) {
   progress(batch.letters.length);
 }
 
+/** It follows each letter, and takes as many pages as the motions need. @param {Record<string, string>} words @param {Batch} batch */
+function agendaSheet(words, { election, notice }) {
+  const sheet = Object.assign(document.createElement("section"), { className: "agenda-sheet" });
+  const item = (text) => {
+    const [title, ...wording] = text.split("\n");
+    return html`<li><strong><bdi>${title}</bdi></strong><p dir="auto">${wording.join("\n")}</p></li>`;
+  };
+  const heading = html`<h2><bdi>${election.title}</bdi></h2><p>${words["letter.meeting.agenda"]}</p>`;
+  render(html`${heading}<ol>${notice?.items.map(item)}</ol>`, sheet);
+  return sheet;
+}
+
 /** What all letters share is worked out once. @param {Record<string, string>} words @param {Batch} batch */
-function writer(words, { election, branding, fingerprint, kind: usual }) {
+function writer(words, { election, branding, fingerprint, notice, kind: usual }) {
   const word = (key) => (election.meeting && words[`letter.meeting.${key}`]) || words[`letter.${key}`];
   const say = (key, values = {}) =>
     word(key)
@@ -65,11 +81,16 @@ function writer(words, { election, branding, fingerprint, kind: usual }) {
   const logo = branding?.logo ? html`<img src=${branding.logo} alt="" />` : nothing;
   const opens = opensAt && election.status !== "open" ? moment(opensAt, election) : "";
   const closes = closesAt ? strong(moment(closesAt, election)) : words["letter.by_hand"];
-  const isLong = `${title}${organisation}${contact}`.length > 240;
+  const isLong = `${title}${organisation}${contact}${notice?.place ?? ""}${notice?.chair ?? ""}`.length > 240;
+  const today = new Date().toLocaleDateString(LOCALES[election.language] ?? election.language, {
+    dateStyle: "long",
+    numberingSystem: "latn",
+  });
+  const details = ["place", "chair"].map((name) => (notice?.[name] ? html`${say(name, notice)}<br />` : nothing));
   const groups = fingerprint.match(/.{4}/g).join(" ");
   return ({ number, name, postal, code, link, kind = usual }) => html`
     <header class=${isLong ? "small" : ""}><bdi>${organisation}</bdi>${logo}</header>
-    ${addressee(name, postal)}
+    ${addressee(name, postal)}<time class="letter-date">${today}</time>
     <div class="letter-text ${isLong ? "small" : ""}">
       <h2>${say(kind)}</h2>
       <p>${name ? say("greeting.name", { name }) : say("greeting")}</p>
@@ -83,7 +104,7 @@ function writer(words, { election, branding, fingerprint, kind: usual }) {
           ${number ? html`<p>${say("number", { number })}</p>` : nothing}
         </div>
       </div>
-      <p>${opens ? html`${say("opens", { time: opens })}<br />` : nothing}${election.meeting ? nothing : say("closes", { time: closes })}</p>
+      <p>${opens ? html`${say("opens", { time: opens })}<br />` : nothing}${election.meeting ? details : say("closes", { time: closes })}</p>
       ${election.way === "both" ? html`<p>${say("both")}</p>` : nothing}
       <p>${say("secret")}</p>
       ${contact ? html`<p>${say("contact", { contact })}</p>` : nothing}

@@ -11,7 +11,7 @@ export const WHOLE = {
   "some number": "n|no|nr|id|编号|番号",
   "counter": "n|no|nr|编号|番号",
   "vague number": "n|no|nr|id|number|nummer|num[eé]ro|número|номер|编号|番号",
-  "company": "(company|organi[sz]ation|business|household|firm)(name)?|firma|firmenname|unternehmen|société|raisonsociale|entreprise|empresa|razónsocial|ragionesociale|azienda|bedrijf(snaam)?|organisatie",
+  "company": "(company|organi[sz]ation|business|household|firm)(name)?|firma|firmenname|unternehmen|société|raisonsociale|entreprise|empresa|razónsocial|ragionesociale|azienda|bedrijf(snaam)?|organisatie|d[eé]l[eé]gation|delegación|delegazione|delegatie|member(organi[sz]ation|club)|mitgliedsverein",
   "name": "(full|members?|voter|owners?|display|contact)?name|member|voter|owner|mitglied|eigentümer(in)?|naam|navn|namn|nimi|nom(complet|etprénom|prénom)?|(co)?propriétaire|nombre(completo|yapellidos)|nome(completo|ecognome)|propietario|imięinazwisko|adsoyad|adısoyadı|піб|الاسم(الكامل)?|姓名|氏名|名前|vorundnachname|namevorname",
   "first name": "(first|given|fore|christian)names?|first|vorname|prénom|nombre|nome|voornaam|imię|adı?|förnamn|fornavn|etunimi|імя|імʼя|الاسمالأول|名|prénom(del|du)?(adhérente?|membre|participante?)|members?firstname",
   "calling name": "roepnaam|rufname",

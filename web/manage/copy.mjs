@@ -1,12 +1,16 @@
 // A new draft from an election: a copy of it, or its second round.
 
 import { timeLimit } from "../lib/client/nodes.mjs";
+import { DEFAULT_SCHEME } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { button, choice, field } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { inAWeek } from "./clock.mjs";
-import { address } from "./route.mjs";
+import { draftOf } from "./draft.mjs";
+import { asList, canListVoters, votersOf } from "./earlier-voters.mjs";
+import { keep, keepList, kept } from "./keep.mjs";
+import { address, NEW } from "./route.mjs";
 import { mayDraft } from "./stages.mjs";
 
 /** A long roll takes a while. */
@@ -35,7 +39,12 @@ export class Screen {
     const { desk } = this;
     const { roll_size: count, trustees } = desk.election;
     const title = field({
-      ...{ name: "copy-title", label: t("copy.title"), value: this.title, maxlength: 200 },
+      ...{
+        name: "copy-title",
+        label: t(isItsOwnTitle(desk.election) ? "simple.question" : "copy.title"),
+        value: this.title,
+        maxlength: 200,
+      },
       ...{ error: desk.errorAt("copy-title"), onInput: (value) => (this.title = value) },
     });
     const voters = choice({
@@ -44,7 +53,7 @@ export class Screen {
     });
     return html`
       <h1>${t("stage.copy")}</h1>
-      <p class="lead">${t("copy.text")}</p>
+      <p class="lead">${t(isItsOwnTitle(desk.election) ? "copy.text.question" : "copy.text")}</p>
       <form novalidate @submit=${(event) => this.#copy(event)}>
         ${title} ${count ? voters : nothing}
         ${trustees.some(({ node }) => !node) ? html`<p>${t("copy.trustees")}</p>` : nothing} ${desk.problems()}
@@ -57,15 +66,41 @@ export class Screen {
     event.preventDefault();
     const title = this.title.trim();
     if (!title) return this.desk.refuse("copy-title", t("copy.title.missing"));
-    return draftFrom(this.desk, "copy", { title, voters: this.#hasVoters }, "about");
+    const { desk } = this;
+    const { election } = desk;
+    if (!isItsOwnTitle(election)) return draftFrom(desk, "copy", { title, voters: this.#hasVoters }, "about");
+    const questions = [{ ...election.questions[0], text: title }];
+    const onServer = () => draftFrom(desk, "copy", { title, questions, voters: this.#hasVoters }, "questions");
+    // Another vote that is begun in this browser must not be lost.
+    if (!fitsSimpleForm(election) || kept(NEW)?.title) return onServer();
+    return desk.try(async () => {
+      const voters = this.#hasVoters ? await votersOf(election) : [];
+      const draft = draftOf({ ...election, title, questions, contact: election.current_contact ?? election.contact });
+      keep(NEW, { ...draft, opens_at: null, counts_at: null, closes_at: election.closes_at ?? inAWeek() });
+      keepList(NEW, { source: asList(voters), file: "", chosen: {} });
+      location.hash = address(NEW, "start");
+    });
   }
 }
+
+/** A vote from the simple form is named after its one question. A copy without withdrawn candidates is not made here. */
+const isItsOwnTitle = ({ title, questions, withdrawn }) =>
+  questions.length === 1 && questions[0].text === title && !withdrawn.flat().length;
+
+/** Whether the simple form loses nothing of it. */
+const fitsSimpleForm = (election) =>
+  canListVoters(election) &&
+  election.scheme === DEFAULT_SCHEME &&
+  !(election.trustees.some(({ node }) => !node) || election.attachments.length || election.organiser_key) &&
+  !(election.paper || election.proxies || election.epochs || election.count_waits || election.meeting);
 
 export const leavesSeatOpen = ({ outcome }) => outcome.some(({ verdict }) => ["no_majority", "tied"].includes(verdict));
 
 /** The offer of a second round, if the result leaves something for it to decide. */
 export function secondRound(desk, results) {
-  if (desk.isObserver || !leavesSeatOpen(results) || results.annulled) return nothing;
+  if ((desk.isObserver && !desk.election.second_round) || !leavesSeatOpen(results) || results.annulled) return nothing;
+  const { second_round: second } = desk.election;
+  if (second) return html`<p class="no-print"><a class="button" href="#${second}">${t("second.open")}</a></p>`;
   const draft = () => draftFrom(desk, "second-round", {}, "open");
   return html`
     <section class="card no-print"><h2>${t("second.title")}</h2>

@@ -26,6 +26,8 @@ export class ListField {
   /** @type {import("../lists/columns.mjs").Chosen} */
   #chosen = {};
   #weights = new Set();
+  /** @type {string[]} */
+  #rollGroups = [];
 
   /** @param {import("./desk.mjs").Desk} desk */
   constructor(desk) {
@@ -41,6 +43,37 @@ export class ListField {
     return this.#weights.size > MOST_WEIGHTS ? [] : this.reading.members;
   }
 
+  /** A column that has groups of the roll is read as groups again. @param {string[]} groups */
+  expectGroups(groups) {
+    if (String(groups) === String(this.#rollGroups)) return;
+    this.#rollGroups = groups.filter(Boolean);
+    if (this.#source) this.#read(this.#source, this.#chosen);
+  }
+
+  /** Puts this text into the field. @param {string} text */
+  fill(text) {
+    this.#type(text);
+  }
+
+  /** Adds a line with this address, in the form that the other lines have. @param {string} email */
+  append(email) {
+    const { columns, roles, members } = this.reading;
+    const text = String(this.#source).trimEnd();
+    if (!columns.length) return this.#type(`${text}${text ? ", " : ""}${email}`);
+    const line = text.split("\n")[members.at(-1).line - 1];
+    const separator = ["\t", ";", "|"].find((sign) => line.includes(sign)) ?? ",";
+    const cells = Array.from({ length: columns.at(-1).number }, () => "");
+    cells[(roles.email?.number ?? 1) - 1] = email;
+    if (roles.weight) cells[roles.weight.number - 1] = "1";
+    this.#type(`${text}\n${cells.join(separator)}`);
+  }
+
+  /** Whether it is pasted text with addresses, to which a line can be added. */
+  get isAppendable() {
+    const { members, roles, columns } = this.reading;
+    return typeof this.#source === "string" && members.length > 0 && Boolean(roles.email || !columns.length);
+  }
+
   /** Forgets so many voters: they are on the roll. */
   drop(count) {
     this.reading.members.splice(0, count);
@@ -52,14 +85,17 @@ export class ListField {
     return html`
       <section class="card" @dragover=${(event) => event.preventDefault()} @drop=${this.#drop}>
         ${this.#file ? this.#opened() : this.#pasting()}
-        ${this.#isEmpty ? nothing : html`${this.#doubts()} ${this.#choices()} <div role="status">${preview(this.reading)}</div>`}
+        ${this.isEmpty ? nothing : html`${this.#doubts()} ${this.#choices()} <div role="status">${preview(this.reading)}</div>`}
         ${actions}
       </section>
     `;
   }
 
-  /** For the simple form. How a clear list was read is folded away, but doubts and refused lines never are. @param {string} error */
-  shortView(error) {
+  /**
+   * For the simple form. How a clear list was read is folded away, but doubts and refused lines never are.
+   * @param {string} error @param {unknown} [shortcut] A further way to fill the field.
+   */
+  shortView(error, shortcut = nothing) {
     const { unclear, refused, members, roles } = this.reading;
     const isWrong = error && !this.voters.length;
     const found = t("voters.found", { count: members.length });
@@ -71,15 +107,15 @@ export class ListField {
       <div class="short-list" @dragover=${(event) => event.preventDefault()} @drop=${this.#drop}>
         ${this.#file ? html`<span class="label">${t("simple.voters")}</span>${this.#opened()}` : this.#textarea(t("simple.voters"), t("simple.voters.hint"), isWrong)}
         ${isWrong && !this.#file ? html`<p class="error" id="roll-error">${error}</p>` : nothing}
-        ${this.#isEmpty ? nothing : this.#doubts()}
-        <div class="list-tools">${this.#isEmpty ? this.#fileButton("quiet") : details}</div>
-        <span class="unseen" role="status">${this.#isEmpty || unclear ? "" : found}</span>
+        ${this.isEmpty ? nothing : this.#doubts()}
+        <div class="list-tools">${this.isEmpty ? this.#fileButton("quiet") : details}${shortcut}</div>
+        <span class="unseen" role="status">${this.isEmpty || unclear ? "" : found}</span>
         ${refused.length ? refusals(refused) : nothing}
       </div>
     `;
   }
 
-  get #isEmpty() {
+  get isEmpty() {
     return !this.#file && !String(this.#source).trim();
   }
 
@@ -243,7 +279,8 @@ export class ListField {
   }
 
   #read(source, chosen = {}) {
-    const groups = (this.desk.draft?.questions ?? []).flatMap((question) => question.groups ?? []);
+    const asked = (this.desk.draft?.questions ?? []).flatMap((question) => question.groups ?? []);
+    const groups = [...asked, ...this.#rollGroups];
     [this.#source, this.#chosen, this.reading] = [source, chosen, readRoll(source, { ...chosen, groups })];
     this.#weights = new Set(this.reading.members.map(({ weight, group }) => `${weight} ${group}`));
   }

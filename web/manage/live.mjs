@@ -21,6 +21,7 @@ import { hasEverybodyVoted } from "./next.mjs";
 import { Quorums } from "./quorum.mjs";
 import { Reminders } from "./reminders.mjs";
 import { RollList } from "./roll-list.mjs";
+import { mayDraft } from "./stages.mjs";
 import { takesTurns } from "./trustee-keys.mjs";
 import { turnoutOf } from "./turnout.mjs";
 
@@ -152,7 +153,7 @@ export class Screen {
   #until() {
     const { status, opens_at: opens, closes_at: closes } = this.desk.election;
     if (status === "scheduled") return t("open.opens", { time: moment(opens) });
-    if (status !== "open") return t("live.over");
+    if (status !== "open") return t(status === "cancelled" ? "next.cancelled" : "live.over");
     return closes ? t("open.closes", { time: moment(closes) }) : t("open.byhand");
   }
 
@@ -164,6 +165,10 @@ export class Screen {
     if (isCountHeld(this.desk.election)) return heldCount(this.desk);
     if (this.desk.election.awaits_paper)
       return button(t("paper.go"), { kind: "main", onClick: () => this.desk.go("paper") });
+    if (status === "cancelled") {
+      const onClick = () => this.desk.go("copy");
+      return mayDraft() && !this.desk.isObserver ? button(t("live.again"), { kind: "main", onClick }) : nothing;
+    }
     if (!isRunning(this.desk.election)) {
       return button(t("live.results"), { kind: "main", onClick: () => this.desk.go("results") });
     }

@@ -23,7 +23,12 @@ import { WholeBallot } from "./whole-ballot.mjs";
 
 const KEY_MAKING = ["enrol", "deal", "confirm"];
 
-const plain = (text) => text.trim().toLowerCase().replace(/\s+/g, " ");
+/** The typing shows that the title was read, so accents and the form of quotation marks do not matter. */
+const plain = (text) =>
+  text
+    .normalize("NFKD")
+    .replace(/[\u0300-\u036f\s'"«»\u2018-\u201e]/g, "")
+    .toLowerCase();
 
 const goingOn = (questions) =>
   t("second.between", { names: questions.map((question) => worded(question).options.join(", ")).join("; ") });
@@ -36,6 +41,8 @@ function whatStays({ late_voters: isLate, way }) {
 
 export class Screen {
   #typed = "";
+  /** The organisation, if the draft names none yet. */
+  #sender = "";
   #invites = true;
   /** Whether everybody is mailed the dates; null where nobody was invited with others. */
   #mailsDates = null;
@@ -176,7 +183,7 @@ export class Screen {
     });
     return html`
       <form novalidate @submit=${(event) => this.#open(event)}>
-        ${this.#doubts()} <p>${trustSentence(election)} <a href="/check/" target="_blank">${t("e.way.more")}</a></p>
+        ${this.#senderField()} ${this.#doubts()} <p>${trustSentence(election)} <a href="/check/" target="_blank">${t("e.way.more")}</a></p>
         ${notice({ title: t("open.freezes"), text: t(whatStays(election)) })}
         ${election.organiser_key ? notice({ title: t("stage.letters"), text: aboutLetters(election) }) : nothing}
         ${closesFarAway(election) ? this.#far() : nothing} ${this.desk.mails ? [invites, this.forecast.before(election)] : nothing} ${this.#dates()}
@@ -185,6 +192,21 @@ export class Screen {
         ${busy ? html`<p role="status" class="under">${t("open.wait")}</p>` : nothing}
       </form>
     `;
+  }
+
+  /** Whoever began with the simple form has not been asked yet. */
+  #senderField() {
+    if (this.desk.election.organised_by) return nothing;
+    return field({
+      ...{ name: "organised_by", label: t("about.organised_by"), hint: t("about.organised_by.hint") },
+      ...{ value: this.#sender, maxlength: 200, onInput: (value) => (this.#sender = value) },
+    });
+  }
+
+  async #saveSender() {
+    if (this.desk.election.organised_by || !this.#sender.trim()) return;
+    const { desk } = this;
+    desk.take(await api.patch(desk.path, { organised_by: this.#sender.trim(), version: desk.election.version }));
   }
 
   #dates() {
@@ -219,6 +241,7 @@ export class Screen {
     const done = await desk.try(async () => {
       await desk.trusteeKeys.requireCompared(desk.election);
       try {
+        await this.#saveSender();
         desk.take(await openVote(desk, desk.election));
       } catch (error) {
         isStopped = error instanceof Stopped;

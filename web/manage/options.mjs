@@ -1,5 +1,6 @@
 // The options of a question: a line each, with a text, a link and a photo for whoever wants to say more.
 
+import { pastedOptions } from "../lists/items.mjs";
 import { button, field, lengthError } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
@@ -73,11 +74,7 @@ function telling(question, number, at, change, desk) {
 
 /** A list that is pasted becomes an option a line. */
 function paste(event, question, at, change) {
-  const lines = event.clipboardData
-    .getData("text")
-    .split(/\r?\n/)
-    .map((text) => text.trim())
-    .filter(Boolean);
+  const lines = pastedOptions(event.clipboardData.getData("text"));
   if (lines.length < 2) return;
   event.preventDefault();
   const place = question.options[at].trim() ? at + 1 : at;

@@ -31,7 +31,10 @@ export class Screen {
     this.codeless = new MissingCodes(desk);
   }
 
-  load = () => Promise.all([this.roll.load(), this.#changed()]);
+  load = async () => {
+    await Promise.all([this.roll.load(), this.#changed()]);
+    this.list.expectGroups(this.roll.groups);
+  };
 
   #changed() {
     this.comparison.forget();

@@ -6,8 +6,10 @@ import { html } from "./vendor/lit-html.js";
 
 const FOLDED_FROM = 400;
 const PREVIEW = 200;
+/** Chinese, Arabic and Indic punctuation ends a link at once, because no space follows it. So do marks of direction. */
+const ENDS = String.raw`\s<>"()«»\u060c\u061b\u061f\u06d4\u0964\u200b\u200e\u200f\u2014\u2018\u201a-\u201f\u2026\u202a-\u202e\u2039\u203a\u2066-\u2069\u3001\u3002\u3008-\u3011\u3014-\u301f\uff01\uff08\uff09\uff0c\uff1a-\uff1f\uff3b\uff3d\uff5b-\uff64`;
 /** Punctuation after a link is no part of it, but for a bracket that the link has opened. */
-const LINK = /((?:https?:\/\/|\bwww\.)(?:[^\s<>"„“”«»()，。]|\([^\s()]*\))+)/i;
+const LINK = new RegExp(String.raw`((?:https?://|\bwww\.)(?:[^${ENDS}]|\([^\s()]*\))+)`, "i");
 const TRAILING = /[.,;:!?'’\]]+$/;
 
 /** The text in pieces, each with the address that it links to, if any. @param {string} text */

@@ -50,3 +50,49 @@ def test_a_written_name_must_be_announced(tmp_path):
 def test_an_impossible_ballot_is_refused_with_its_line(tmp_path):
     with pytest.raises(BallotFileError, match="line 3: more options are marked than allowed"):
         read(tmp_path, MOTION, "count,first,second\n1,Yes,\n1,Yes,No\n")
+
+
+@pytest.mark.parametrize(
+    ("question", "cells", "answer"),
+    [
+        (Question("?", "approval", NAMES, 2), "x,x,", (0, 1)),
+        (Question("?", "plurality", NAMES, 1), ",x,", (1,)),
+        (Question("?", "irv", NAMES, 3), "2,1,", (1, 0)),
+        (Question("?", "schulze", NAMES, 3), "2,1,1", (2, 1, 1)),
+        (Question("?", "score", NAMES, 3), "7,0,", (7, 0, -1)),
+        (Question("?", "majority_judgement", NAMES, 3, grades=["Good", "Poor"]), "Poor,Good,Good", (1, 0, 0)),
+    ],
+)
+def test_a_grid_takes_spoilt_and_blank_in_place_of_an_answer(tmp_path, question, cells, answer):
+    lines = read(tmp_path, question, f"count,Ada,Bo,Cy\n2,{cells}\n1,spoilt,,\n3,,Blank,\n")
+    assert [(line.answer, line.ballots) for line in lines] == [(answer, 2), (None, 1), ((), 3)]
+    assert read(tmp_path, question, "count,Ada,Bo,Cy\n1,spoilt,spoilt,spoilt\n")[0].answer is None
+    with pytest.raises(BallotFileError, match="line 2: a ballot that is spoilt has no other marks"):
+        read(tmp_path, question, "count,Ada,Bo,Cy\n1,spoilt,1,\n")
+
+
+@pytest.mark.parametrize(
+    ("written", "on_roll"),
+    [
+        (("12.5%", "75%"), ("12.5", "75")),
+        (("1,250.75", "3"), ("1250.75", "3")),
+        (("1.250,75 €", "3 €"), ("1250.75", "3")),
+        (("1,250", "3"), ("1250", "3")),
+        (("1,250", "3"), ("1.25", "3")),
+        (("125/1000", "750/1000"), ("125", "750")),
+        (("1/3", "1/6"), ("4", "2")),
+    ],
+)
+def test_a_weight_is_read_as_the_list_of_members_had_it(tmp_path, written, on_roll):
+    weights = list(map(Decimal, on_roll))
+    text = "count;weight;answer\n2;{};Yes\n1;{};No\n".format(*written)
+    assert [line.owner.weight for line in read(tmp_path, MOTION, text, weights=set(weights))] == weights
+
+
+def test_numbered_ballots_are_read_and_advice_names_no_missing_option(tmp_path):
+    lines = read(tmp_path, Question("?", "irv", NAMES, 3), "Ballot,1st,2nd\n1,Ada,Bo\n2,Bo,\n")
+    assert [(line.answer, line.ballots) for line in lines] == [((0, 1), 1), ((1,), 1)]
+    for text in ("Slip,Erste\n1,Ada\n", "count,Ada,Bo,Ward\n1,1,2,North\n"):
+        with pytest.raises(BallotFileError, match="keep only count") as refused:
+            read(tmp_path, STV, text)
+        assert "--" not in str(refused.value)

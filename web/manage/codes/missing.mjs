@@ -40,11 +40,14 @@ export class MissingCodes {
         await (await loadCodeTools()).giveCodes(desk, this.#voters);
         await this.load();
       });
+    const offer = html`<div class="actions">${button(t("codes.missing.go", { count }), { busy: desk.busy, onClick: give })}</div>`;
+    const instead = html`<p>${t("codes.missing.paper")}</p>
+      <details class="rare"><summary>${t("codes.missing.online")}</summary><p>${t(`${words}.text`)}</p>${offer}</details>`;
+    const votesOnPaper = desk.election.paper && desk.election.way === "mail" && !desk.meeting;
     return html`
       <section class="card" id="codeless"><h2>${t(words, { count })}</h2>
         <p>${asWritten(someOf(this.#voters))}</p>
-        <p>${t(`${words}.text`)}</p>
-        <div class="actions">${button(t("codes.missing.go", { count }), { busy: desk.busy, onClick: give })}</div>
+        ${votesOnPaper ? instead : html`<p>${t(`${words}.text`)}</p>${offer}`}
       </section>
     `;
   }

@@ -2,6 +2,7 @@
 
 import { makeLetters } from "../../letters/letters.mjs";
 import { mergeSheet } from "../../letters/merge.mjs";
+import { noticeOf } from "../../letters/notice.mjs";
 import { hex, unbase64url } from "../../lib/format/bytes.mjs";
 import { fingerprint, writeLink } from "../../lib/format/codes.mjs";
 import { branding } from "../../ui/branding.mjs";
@@ -14,7 +15,7 @@ import { t } from "../../ui/i18n.mjs";
 const printed = Object.assign(document.createElement("div"), { id: "printed" });
 
 /** @param {import("../desk.mjs").Desk} desk @param {Holder[]} holders */
-async function batchOf({ election, codes }, holders) {
+async function batchOf({ election, meeting, codes }, holders) {
   const madeBy = fingerprint((await codes.key()).public, election.way);
   const [site, id] = [new URL(document.baseURI).origin, unbase64url(election.id)];
   const letter = ({ member, code = "" }) => ({
@@ -22,7 +23,8 @@ async function batchOf({ election, codes }, holders) {
     code,
     link: writeLink(site, { election: id, code, fingerprint: madeBy }),
   });
-  return { election, branding, fingerprint: hex(madeBy), letters: holders.map(letter) };
+  const notice = meeting && noticeOf(meeting);
+  return { election, branding, notice, fingerprint: hex(madeBy), letters: holders.map(letter) };
 }
 
 /**

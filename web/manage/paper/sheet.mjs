@@ -3,6 +3,7 @@
 
 import { STARS } from "../../lib/counting/forms.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
+import { branding, logo } from "../../ui/branding.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { askWords, t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
@@ -16,7 +17,8 @@ import { formOf, takesTotals } from "./typing.mjs";
 
 /** @param {string} language @returns {Promise<Words>} */
 export async function sheetWords(language) {
-  const messages = Object.assign({}, ...(await askWords(language, ["ballot-paper"])));
+  const messages = Object.assign({}, ...(await askWords(language, ["ballot-paper", "common"])));
+  messages["sheet.none"] = messages["rule.none"] ?? t("rule.none");
   return (key, values = {}) =>
     messages[`sheet.${key}`]?.replace(/\{(\w+)\}/g, (/** @type {string} */ _, /** @type {string} */ name) =>
       String(values[name]),
@@ -32,7 +34,8 @@ function instruction(question, say) {
 
 /** @param {Schemas["Question"]} question @param {number[]} withdrawn Their options. @param {Words} say */
 function lines(question, withdrawn, say) {
-  const { options, grades = [], write_ins: writeIns = 0 } = question;
+  const { grades = [], write_ins: writeIns = 0 } = question;
+  const options = question.options.map((name, at) => (at === question.rules?.none_of_these ? say("none") : name));
   const box = html`<span class="box ${takesTotals(question) || grades.length ? "round" : ""}"></span>`;
   /** @param {string} name @param {number} at */
   const label = (name, at) =>
@@ -65,7 +68,7 @@ export function ballotPaper(election, say, hasClasses) {
   </section>`;
   const toFillIn = isNamed(election) ? "name" : hasClasses && "class";
   return html`<article class="ballot-paper" lang=${language} dir=${language === "ar" ? "rtl" : "ltr"}>
-    <p>${asWritten(organisation)}</p>
+    <p class="letterhead">${asWritten(organisation || branding.name)}${logo()}</p>
     <h1>${say("title")}: ${asWritten(title)}</h1>
     <p>${say(isNamed(election) ? "named" : "secret")} ${say("once")}</p>
     ${toFillIn ? html`<p class="blank-line">${say(toFillIn)}</p>` : nothing}

@@ -7,6 +7,7 @@ import { paperDigest } from "../../lib/format/paper.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { weightClassesOf } from "../../schemes/definitions.mjs";
 import { api } from "../../ui/api.mjs";
+import { worded } from "../../ui/rules.mjs";
 import { act } from "../codes/acts.mjs";
 import { named } from "../codes/names.mjs";
 import { inOrder } from "../roll-pages.mjs";
@@ -29,7 +30,7 @@ export class PaperVotes {
     this.election = election;
     const definition = readDefinition(unbase64url(election.definition));
     /** @type {any[]} */
-    this.questions = definition.questions;
+    this.questions = definition.questions.map(worded);
     this.isNamed = isNamed(definition);
     /** Whether members differ in weight or group. */
     this.hasClasses = weightClassesOf(definition).length > 1;

@@ -1,10 +1,12 @@
 // @ts-check
 // A simple vote on one screen: the question, who votes, and until when. It edits the same draft as the full editor.
 
+import { api } from "../../ui/api.mjs";
 import { button, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, svg } from "../../ui/page.mjs";
 import { deleting } from "../deleting.mjs";
+import { asList, canListVoters, votersOf } from "../earlier-voters.mjs";
 import { ListField } from "../list-field.mjs";
 import { blankQuestion } from "../methods.mjs";
 import { MOST_QUESTIONS, questionFault } from "../question-checks.mjs";
@@ -28,6 +30,8 @@ const icon = (name) => html`<svg viewBox="0 0 24 24" aria-hidden="true">${svg`<p
 
 export class Screen {
   isAlone = true;
+  /** @type {import("#api").Schemas["ElectionView"] | undefined} */
+  #last;
 
   /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk) {
@@ -35,6 +39,30 @@ export class Screen {
     this.list = new ListField(desk);
     this.deadline = new Deadline(desk);
     if (this.#isEmpty) desk.draft.questions = [motion()];
+  }
+
+  /** The form does not wait for the last election, and works without it. */
+  load() {
+    if (!api.user) return;
+    api.get("/api/elections?role=organiser&limit=10").then(
+      ({ elections }) => {
+        this.#last = elections.find((election) => election.eid && !election.meeting && canListVoters(election));
+        this.desk.page.update();
+      },
+      () => {},
+    );
+  }
+
+  /** "The same people as last time" for an empty list, and "Add me" for one that lacks the organiser. */
+  #shortcut() {
+    const { desk, list } = this;
+    const [last, own] = [this.#last, api.user?.email];
+    if (list.isEmpty && last) {
+      const onClick = () => desk.try(async () => list.fill(asList(await votersOf(last))));
+      return button(t("simple.voters.same", { count: last.roll_size }), { kind: "quiet", busy: desk.busy, onClick });
+    }
+    if (!own || !list.isAppendable || list.voters.some(({ email }) => email === own)) return nothing;
+    return button(t("simple.voters.me"), { kind: "quiet", onClick: () => list.append(own) });
   }
 
   get #isEmpty() {
@@ -50,7 +78,7 @@ export class Screen {
         ${this.#startingPoints()}
         <div class="card ${desk.draft.questions.length > 1 ? "several" : ""}">
           ${this.#questions()}
-          <div class="halves">${this.list.shortView(desk.errorAt("roll"))}${this.deadline.view()}</div>
+          <div class="halves">${this.list.shortView(desk.errorAt("roll"), this.#shortcut())}${this.deadline.view()}</div>
           ${obstacle ? notice({ text: t(`simple.obstacle.${obstacle}`) }) : nothing} ${desk.problems()}
           <div class="actions">
             ${button(t(obstacle ? "onward" : "simple.review"), { kind: "main", type: "submit" })}

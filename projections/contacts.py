@@ -1,0 +1,34 @@
+"""Whom voters ask. An election's contact is signed with it, so after a hand-over the successor's is derived here."""
+
+from collections.abc import Sequence
+
+from ..mail.address import address_within
+from ..voting.events import PrivateAddress
+from . import queries
+from .corrections import CorrectionRow
+from .private import PrivateReader, named_in
+from .rows import Connection
+
+
+async def current_contact(
+    connection: Connection,
+    private: PrivateReader,
+    row: queries.ElectionRow,
+    contact: str,
+    corrected: Sequence[CorrectionRow],
+) -> str:
+    """The organiser's address, if `contact` has that of an earlier organiser. An office's contact stays as it is."""
+    hand_overs = [correction.made_at for correction in corrected if correction.kind == "handed_over"]
+    if not hand_overs or not (address := address_within(contact)):
+        return contact
+    entries = [await queries.entry(connection, index) for index in (row.drafted_at, *hand_overs)]
+    earlier = {named_in(entry.public, "organiser") for entry in entries if entry} - {row.organiser}
+    if address not in [await _address_of(connection, private, user) for user in earlier if user]:
+        return contact
+    return await _address_of(connection, private, row.organiser) or contact
+
+
+async def _address_of(connection: Connection, private: PrivateReader, user: bytes) -> str:
+    account = await queries.account_by_user(connection, user)
+    hidden = await private.read(connection, account.address_at, PrivateAddress) if account else None
+    return hidden.address if hidden else ""

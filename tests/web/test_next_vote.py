@@ -1,0 +1,83 @@
+"""The second vote is no harder than the first: copies, the same people again, and what the console asks on the way."""
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.ledger.format.base64url import b64, unb64
+from ballot.lists.members import RollMember
+from ballot.voting.definitions.question import Question
+from tests.web.shots import flaws
+from tests.web.test_console import club as club
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+MEMBERS = [RollMember(name=name, email=f"{name[:3].lower()}@next.example") for name in ("Ann Lee", "Berg; Bo")]
+
+
+def motion(text):
+    return Question(text, "motion", ["Yes", "No", "Abstain"], 1)
+
+
+async def test_a_copy_of_a_simple_vote_asks_its_new_question_of_the_same_people(club, console):
+    organiser, old, new = club.town.organiser, "Shall we raise the subscription?", "Shall we buy a new mower?"
+    first = await organiser.draft(old, [motion(old)], organised_by="Allotments")
+    await organiser.upload_roll(first, MEMBERS)
+    await organiser.open(first)
+    await club.town.caught_up()
+    async with console.at(f"{b64(first)}/copy") as sue:
+        page = sue.page
+        await page.fill("#copy-title", new)
+        await page.click("main form button.main")
+        await expect(page.locator("#text-0")).to_have_value(new)
+        await expect(page.locator(".list-tools summary")).to_have_text("2 voters found")
+        await page.fill("#roll", "")
+        await page.get_by_role("button", name="The same people as last time (2)").click()
+        await page.get_by_role("button", name="Add me").click()
+        await expect(page.locator(".list-tools summary")).to_have_text("3 voters found")
+        assert await flaws(page) == []
+        await page.get_by_role("button", name="Review").click()
+        await page.get_by_role("button", name="Send 3 invitations").click()
+        await page.wait_for_url("**/sent")
+        copy = unb64(page.url.partition("#")[2].partition("/")[0])
+    shown = await organiser.election(copy)
+    assert (shown["title"], shown["questions"][0]["text"], shown["organised_by"]) == (new, new, "Allotments")
+    assert {voter["name"] async for voter in organiser.voters(copy)} == {"Ann Lee", "Berg; Bo", None}
+
+
+async def test_the_opening_asks_for_the_organisation_and_paper_is_offered_in_its_language(club, console):
+    chair = Question("Vorsitz?", "plurality", ["Eva", "Max", "None of these"], 1, {"none_of_these": 2})
+    organiser = club.town.organiser
+    election = await organiser.draft("Élections d\u2019été", [chair], language="de", paper=True, late_voters=True)
+    roll = [RollMember(number=str(1000 + at), email=f"{at}@paper.example" if at < 40 else "") for at in range(42)]
+    await organiser.upload_roll(election, roll)
+    await club.town.caught_up()
+    async with console.at(f"{b64(election)}/open") as sue:
+        page = sue.page
+        await expect(page.locator("#codeless")).to_contain_text("They can vote on paper.")
+        await expect(page.locator("#codeless button")).to_be_hidden()
+        await page.fill("#organised_by", "Chor")
+        await page.fill("#typed", "Elections d'ete")
+        await page.uncheck("[name=invites]")
+        await page.click("main form button.main")
+        await page.wait_for_url("**/live")
+        await sue.show(f"{b64(election)}/paper")
+        await expect(page.locator(".ballot-paper .letterhead")).to_have_text("Chor")
+        await expect(page.locator(".ballot-paper li")).to_have_text(["Eva", "Max", "Niemand von diesen"])
+
+
+async def test_late_voters_get_their_group_from_the_same_column_as_before(club, console):
+    organiser = club.town.organiser
+    first_years = Question("Delegate?", "plurality", ["Ada", "Bo"], 1, groups=["L1"])
+    election = await organiser.draft("Students", [motion("Fees?"), first_years], late_voters=True)
+    await organiser.upload_roll(
+        election, [RollMember(email=f"{year}@uni.example", group=year) for year in ("L1", "L2")]
+    )
+    await organiser.open(election)
+    await club.town.caught_up()
+    table = "Nom;Courriel;Promo\nLéa Roux;lea@uni.example;L2"
+    async with console.at(f"{b64(election)}/voters") as sue:
+        await sue.page.fill("#roll", table)
+        await expect(sue.page.locator(".card .first")).to_have_text("Léa Roux lea@uni.example, L2")
+    path = f"/api/elections/{b64(election)}/roll"
+    reply = await club.town.organiser_account.api.ask("POST", path, body=table.encode(), media="text/csv")
+    assert (reply.json()["accepted"], reply.json()["columns"][2]["role"]) == (1, "group")

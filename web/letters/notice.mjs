@@ -1,0 +1,23 @@
+// @ts-check
+// What the invitation to a meeting says of it, for letters. `voting/notice.py` does the same for emails and the command.
+
+/**
+ * @import { Schemas } from "#api"
+ * @typedef {{place: string, chair: string, items: string[]}} Notice Each item has its title, and below it its wording.
+ */
+
+/** @param {Schemas["MeetingView"]} meeting @returns {Notice} */
+export function noticeOf({ agenda, votes }) {
+  const items = (agenda?.items ?? []).map(({ id, title, text }) => {
+    const questions = votes.find((vote) => vote.id === id)?.questions ?? [];
+    const wording = questions.flatMap((question) => [
+      question.text === title ? "" : question.text,
+      question.full_text,
+      question.method === "motion"
+        ? ""
+        : question.options.filter((_, at) => at !== question.rules?.none_of_these).join(", "),
+    ]);
+    return [title, text, ...wording].filter(Boolean).join("\n");
+  });
+  return { place: agenda?.place ?? "", chair: agenda?.chair ?? "", items };
+}

@@ -1,0 +1,39 @@
+// @ts-check
+// The voters of an earlier election, as a list that the simple form can show and the organiser can edit.
+
+import { wholeRoll } from "./roll-pages.mjs";
+
+/** @import { Schemas } from "#api" */
+
+/** A longer roll is copied by the nodes. */
+const MAX_LISTED = 2000;
+
+/** Whether the nodes know its voters by address, and they fit into a text field. @param {Schemas["ElectionView"]} election */
+export const canListVoters = ({ way, roll_size: size }) => way === "mail" && size > 0 && size <= MAX_LISTED;
+
+/** @param {string | number | null} value */
+const cell = (value) => (/[";]/.test(String(value)) ? `"${String(value).replaceAll('"', '""')}"` : (value ?? ""));
+
+/** With only the columns that say something. @param {Schemas["VoterView"][]} voters */
+export function asList(voters) {
+  const columns = /** @type {const} */ ([
+    ["number", "Member no."],
+    ["name", "Name"],
+    ["email", "Email"],
+    ["weight", "Votes"],
+    ["group", "Group"],
+  ]).filter(([field]) => voters.some((voter) => voter[field] && voter[field] !== 1));
+  // 1.125 could be read as thousands, and 1.1250 cannot.
+  const weightOf = (/** @type {unknown} */ weight) => String(weight).replace(/\.\d{3}$/, "$&0");
+  const lines = voters.map((voter) =>
+    columns.map(([field]) => cell(field === "weight" ? weightOf(voter.weight) : voter[field])).join(";"),
+  );
+  const isBare = columns.length === 1 && columns[0][0] === "email";
+  return [...(isBare ? [] : [columns.map(([, heading]) => heading).join(";")]), ...lines].join("\n");
+}
+
+/** Those who were erased are left out. Throws Refused, NoAnswer. @param {Schemas["ElectionView"]} election */
+export async function votersOf(election) {
+  const voters = await wholeRoll({ election, path: `/api/elections/${election.id}` });
+  return voters.filter(({ number, name, email }) => number || name || email);
+}
