@@ -67,7 +67,7 @@ def read_paper_file(
         advice = ": keep only that sheet" if isinstance(error, sheet.WhichSheet) else ""
         raise BallotFileError(error.line, error.reason + advice) from error
     except BallotFileError as error:  # This command has no --column.
-        raise BallotFileError(error.line, error.reason.replace(CHOOSE, _HEADINGS)) from error
+        raise BallotFileError(0, str(error).replace(CHOOSE, _HEADINGS)) from error
     if found.decimals:
         raise BallotFileError(0, "`count` is a number of ballots, so it is whole: give weights in a column `weight`")
     marks: dict[str, int | str] = {look(name): normal_form(name) for name in names}

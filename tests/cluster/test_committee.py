@@ -98,6 +98,26 @@ async def test_an_admin_hands_over_an_election_whose_organiser_is_gone(town: Tow
     assert [one["by"]["email"] for one in acts] == [gone.email, admin.email, successor.email]
 
 
+async def test_the_contact_follows_a_hand_over_and_a_cancellation_gives_its_reason(town: Town) -> None:
+    (gone, election), admin, successor = await organiser(town), await town.admin(), await town.account()
+    before, after = Organiser(gone.api), Organiser(successor.api)
+    await before.amend(election, {"contact": f"Sue ({gone.email})"})
+    await before.upload_roll(election, ["voter@handed.example"])
+    await before.open(election)
+    await Committee(admin.api, election).hand_over(successor.email)
+    await town.caught_up(admin)
+    await after.cancel(election, reason="It should say £45.")
+
+    async def is_told() -> bool:
+        return bool(town.letters(to="voter@handed.example"))
+
+    await until(is_told)
+    [mail] = town.letters(to="voter@handed.example")
+    text = mail.get_body(("plain",)).get_content()
+    assert (mail["Reply-To"], gone.email in text) == (successor.email, False)
+    assert "The reason: It should say £45." in text and "could not be counted" not in text
+
+
 async def test_a_meeting_is_handed_over_only_as_a_whole(town: Town) -> None:
     chair, admin, successor = await town.organiser.call_meeting("Meeting"), await town.admin(), await town.account()
     vote = await chair.add_vote(motion())

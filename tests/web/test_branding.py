@@ -20,6 +20,8 @@ pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 NAME, YELLOW = "St Cecilia <Chamber> Choir", "#ffd400"
 SVG = b"""<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 100 100"><script>alert(1)</script>
 <circle cx="50" cy="50" r="48" fill="#ffd400"/><path d="M45 20h25v12H52v36a12 10 0 1 1-7-9z"/></svg>"""
+ON_A_PAGE = b"""<svg xmlns="http://www.w3.org/2000/svg" width="210mm" height="297mm" viewBox="0 0 210 297">
+<circle cx="30" cy="40" r="10"/><rect x="44" y="36" width="36" height="8"/></svg>"""
 
 
 @pytest.fixture
@@ -54,8 +56,12 @@ class Choir:
             await page.fill("#colour", YELLOW)
             await page.set_input_files("#logo", {"name": "a.png", "mimeType": "image/png", "buffer": b"%PDF"})
             await expect(page.get_by_role("alert")).to_contain_text("not a picture")
+            await page.set_input_files("#logo", {"name": "a4.svg", "mimeType": "image/svg+xml", "buffer": ON_A_PAGE})
+            await expect(page.locator(".logo-preview")).to_be_visible()
+            await page.locator(".logo-preview").evaluate("(image) => image.decode()")
+            assert await page.locator(".logo-preview").evaluate("(image) => image.naturalWidth") > 1400
             await page.set_input_files("#logo", {"name": "a.svg", "mimeType": "image/svg+xml", "buffer": SVG})
-            await page.wait_for_selector(".logo-preview")
+            await expect(page.locator(".logo-preview")).to_have_js_property("naturalHeight", 480)
             await page.click("button.main")
             await expect(page.locator(".brand")).to_have_text(NAME)
             assert await flaws(page) == []

@@ -9,7 +9,7 @@ import pytest
 from ballot.client.code_file import CodeHolder, new_code_file, new_voter_id
 from ballot.client.issuing import Issuer
 from ballot.mail.letter import LANGUAGES
-from ballot.people.code_letters import CodeLetter, LetterBatch, as_mail, letters_page, merge_sheet
+from ballot.people.code_letters import CodeLetter, LetterBatch, Notice, as_mail, letters_page, merge_sheet
 from ballot.voting.codes import Link, write_link
 from tests.support import node
 from tests.support.paper import poppler, scanned
@@ -115,3 +115,39 @@ def test_a_meetings_letters_speak_of_the_meeting():
     text = as_mail(letters, letters.letters[0]).text
     assert "invited to the meeting" in text and "election" not in text and "closes" not in text
     assert b"M" * 22 in letters_page(letters, "A4", "left"), "by this the page chooses its words"
+
+
+STATUTES = {"text": "Change the statutes", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}
+CHAIR = {"text": "Who shall chair?", "method": "plurality", "options": ["Ada", "Bo"], "max_choices": 1}
+MEETING = {
+    "agenda": {
+        "place": "Club house",
+        "chair": "Sue",
+        "items": [
+            {"id": "a", "title": "Welcome", "text": ""},
+            {"id": "b", "title": "Change the statutes", "text": "Needs three quarters."},
+            {"id": "c", "title": "Election", "text": ""},
+        ],
+    },
+    "votes": [
+        {"id": "b", "questions": [STATUTES | {"full_text": "Section 4 now reads:\nDogs stay on a lead."}]},
+        {"id": "c", "questions": [CHAIR]},
+    ],
+}
+
+
+@pytest.mark.skipif(PROGRAM is None, reason=MISSING)
+async def test_the_invitation_to_a_meeting_has_its_place_and_its_whole_agenda(tmp_path):
+    notice = Notice.of(MEETING)
+    code = f"""import {{ noticeOf }} from "./web/letters/notice.mjs";
+        console.log(JSON.stringify(noticeOf({json.dumps(MEETING)})));"""
+    assert node.evaluate(code) == [notice._asdict()]
+    letters = batch(letter(), letter(), letter("replacement"), meeting="m")._replace(notice=notice)
+    async with browser() as chromium, device(chromium, "desktop") as page:
+        pdf = await shown(page, tmp_path, letters, "A4")
+        await page.pdf(path=pdf, prefer_css_page_size=True)
+    assert re.search(r"Pages: +5\n", poppler("pdfinfo", pdf))
+    printed = poppler("pdftotext", pdf, "-")
+    assert re.search(r"^\d+ \w+ 20\d\d$", printed, re.M)  # The day on which it was written.
+    for text in (printed, as_mail(letters, letters.letters[0]).text):
+        assert all(part in text for part in ("Place: Club house", "Welcome", "Dogs stay on a lead.", "Ada, Bo"))

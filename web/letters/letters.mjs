@@ -90,7 +90,7 @@ function writer(words, { election, branding, fingerprint, notice, kind: usual })
   const groups = fingerprint.match(/.{4}/g).join(" ");
   return ({ number, name, postal, code, link, kind = usual }) => html`
     <header class=${isLong ? "small" : ""}><bdi>${organisation}</bdi>${logo}</header>
-    ${addressee(name, postal)}<time class="letter-date">${today}</time>
+    ${addressee(name, postal)}
     <div class="letter-text ${isLong ? "small" : ""}">
       <h2>${say(kind)}</h2>
       <p>${name ? say("greeting.name", { name }) : say("greeting")}</p>
@@ -109,7 +109,8 @@ function writer(words, { election, branding, fingerprint, notice, kind: usual })
       <p>${say("secret")}</p>
       ${contact ? html`<p>${say("contact", { contact })}</p>` : nothing}
       <p class="fingerprint">${say("fingerprint")}<br /><bdi dir="ltr">${groups}</bdi></p>
-    </div>`;
+    </div>
+    <time class="letter-date">${today}</time>`;
 }
 
 function addressee(name, postal) {
