@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+from ballot.http.actions.roll_parsing import read_upload
+from ballot.http.plumbing.problems import Refused
 from ballot.lists import roll, workbook
 from ballot.lists.number_format import NumberFormat
 from ballot.lists.sheet import SheetError
@@ -56,10 +58,11 @@ def test_a_number_is_shown_in_its_format():
 
 
 def test_a_list_of_too_many_lines_is_refused_with_the_limit():
-    with pytest.raises(SheetError, match="more than 500000 lines"):
-        roll.read_roll(f"{A}\n".encode() * 500_001)
+    with pytest.raises(Refused, match="more than 1100000 lines") as refused:
+        read_upload("text/csv", f"{A}\n".encode() * 1_100_001)
+    assert refused.value.refusal == "RollTooLarge"
     code = """import { readRoll } from "./web/lists/roll.mjs";
-        console.log(JSON.stringify(readRoll("a\\n".repeat(500_001)).unclear.what))"""
+        console.log(JSON.stringify(readRoll("a\\n".repeat(1_100_001)).unclear.what))"""
     assert node.evaluate(code) == ["size"]
 
 

@@ -24,6 +24,7 @@ VALUES = {
     "begins": "on Friday",
     "notice": "Bo has withdrawn.\n<img src=y>",
     "reason": "Two keys are lost.",
+    "why": "The sum was wrong.",
     "closes": "2030-01-01 12:00 UTC",
     "name": "Ada (Verein)",
     "outcome": "Who?\nAda",

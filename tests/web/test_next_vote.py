@@ -29,11 +29,11 @@ async def test_a_copy_of_a_simple_vote_asks_its_new_question_of_the_same_people(
         await page.fill("#copy-title", new)
         await page.click("main form button.main")
         await expect(page.locator("#text-0")).to_have_value(new)
-        await expect(page.locator(".list-tools summary")).to_have_text("2 voters found")
+        await expect(page.locator(".list-tools > details > summary")).to_have_text("2 voters found")
         await page.fill("#roll", "")
         await page.get_by_role("button", name="The same people as last time (2)").click()
         await page.get_by_role("button", name="Add me").click()
-        await expect(page.locator(".list-tools summary")).to_have_text("3 voters found")
+        await expect(page.locator(".list-tools > details > summary")).to_have_text("3 voters found")
         assert await flaws(page) == []
         await page.get_by_role("button", name="Review").click()
         await page.get_by_role("button", name="Send 3 invitations").click()

@@ -11,8 +11,9 @@ import { trimmed } from "./cells.mjs";
  *   the places of the columns that a spreadsheet does not show.
  */
 
-/** Of one file. A roll can take several. */
-export const MAX_LINES = 500_000;
+/** Of a text: as many as a roll has voters, and some that name nobody. */
+const MAX_LINES = 1_100_000;
+const MAX_WORKBOOK_ROWS = 500_000;
 
 const SEPARATORS = [",", ";", "\t", "|"];
 const MOST_LINES_OF_A_ROW = 50;
@@ -29,7 +30,7 @@ export class Unclear extends Error {
   name = "Unclear";
 
   /**
-   * @param {string} what @param {any[]} [among] The columns or the sheets that come into question.
+   * @param {string} what @param {any[]} [among] The columns or the sheets that come into question, or the limit of a "size".
    * @param {string} [why] A word for the doubt, if it is not the usual one.
    */
   constructor(what, among = [], why = "") {
@@ -64,9 +65,9 @@ export function decode(bytes, encoding = "") {
 export async function worksheets(bytes) {
   const { readSheets } = await import("./workbook.mjs");
   try {
-    return readSheets(bytes, MAX_LINES);
+    return readSheets(bytes, MAX_WORKBOOK_ROWS);
   } catch (error) {
-    throw new Unclear(error.name === "TooLarge" ? "size" : "file");
+    throw new Unclear(error.name === "TooLarge" ? "size" : "file", [MAX_WORKBOOK_ROWS]);
   }
 }
 
@@ -77,7 +78,7 @@ export async function worksheets(bytes) {
  */
 export function textRows(text, fit) {
   const lines = text.split(/\r\n|\n|\r/, MAX_LINES + 2);
-  if (lines.length > MAX_LINES + 1) throw new Unclear("size");
+  if (lines.length > MAX_LINES + 1) throw new Unclear("size", [MAX_LINES]);
   const said = SAID.exec(lines[0]);
   const [separators, start] = said ? [[said[1]], 1] : [SEPARATORS, 0];
   const fits = separators.map((separator) => fit(rowsOf(lines, start, separator, SAMPLE)));

@@ -4,7 +4,6 @@ import { isAscii } from "../lists/cells.mjs";
 import { ALL, NONE } from "../lists/columns.mjs";
 import { Reading } from "../lists/reading.mjs";
 import { MOST_WEIGHTS, readRoll, sourceOf } from "../lists/roll.mjs";
-import { MAX_LINES } from "../lists/sheet.mjs";
 import { MARKS } from "../lists/weights.mjs";
 import { button, choice, field, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
@@ -160,11 +159,11 @@ export class ListField {
       return notice({ kind: "bad", text: t("voters.weights.many", { count: this.#weights.size, most: MOST_WEIGHTS }) });
     }
     if (!unclear) return nothing;
-    const names = unclear.among.map((one) => (typeof one === "string" ? one : nameOf(one))).join(", ");
+    const names = unclear.among.map((one) => (typeof one === "object" ? nameOf(one) : one)).join(", ");
     const doubt = unclear.why || (FURTHER.includes(unclear.what) ? "column" : unclear.what);
     return notice({
       kind: ["file", "size"].includes(unclear.what) ? "bad" : "warn",
-      text: t(`voters.ask.${doubt}`, { names, most: MAX_LINES }),
+      text: t(`voters.ask.${doubt}`, { names, most: unclear.among[0] }),
     });
   }
 
