@@ -26,7 +26,7 @@ COMPILED_TESTS = byzantine cluster/test_failover.py fuzz ledger projections repl
 
 LOCK = $(TOOLS)/bin/uv pip compile --quiet --universal --generate-hashes --no-annotate --no-header --python-version 3.11 \
 	-c constraints.txt setup.cfg
-SCRIPTS = .ci/run $(wildcard deploy/*.sh scripts/*.sh tests/*/*.sh)
+SCRIPTS = .ci/run $(wildcard deploy/*.sh deploy/*/*.sh scripts/*.sh tests/*/*.sh)
 
 .DEFAULT_GOAL := help
 .PHONY: help venv python redis browser demo up test test-all unit election-test slow-test cluster-test story-test test-long \

@@ -146,17 +146,22 @@ def install(folder: HostFolder, new_password: bool, user: str, unit: Path, **opt
 
     It takes the same settings as `ballot host run`. Run it again to change some.
     """
+    from . import container
     from .service import hand_over_copies, install_service, require_systemd, require_usable
     from .setting_up import set_up
 
     with in_one_line(OSError):
-        require_systemd(unit)
-        if options["backups"]:
-            require_usable(Path(options["backups"]).resolve(), folder, user)
-        config = set_up(folder, options, new_password=new_password)
-        if options["copy_to"]:
-            hand_over_copies(folder, config, user)
-        status = install_service(folder, config, user, unit)
+        if container.is_container():
+            config = set_up(folder, options, new_password=new_password)
+            status = container.restart(folder, config)
+        else:
+            require_systemd(unit)
+            if options["backups"]:
+                require_usable(Path(options["backups"]).resolve(), folder, user)
+            config = set_up(folder, options, new_password=new_password)
+            if options["copy_to"]:
+                hand_over_copies(folder, config, user)
+            status = install_service(folder, config, user, unit)
     for problem in status.problems:
         say(f"{problem.what}: {problem.detail}", err=True)
     wrong = {problem.what for problem in status.problems}

@@ -8,6 +8,7 @@ import stat
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
@@ -231,8 +232,15 @@ def install_service(folder: HostFolder, config: HostConfig, user: str, unit: Pat
     unit.chmod(0o644)
     run_program("systemctl", "daemon-reload")
     run_program("systemctl", "enable", "--now", unit.name)
+    if (status := await_status(folder, config, lambda: _is_active(unit))) is None:
+        raise HostError(f"the service did not get ready: `journalctl -u {unit.stem}` says why")
+    return status
+
+
+def await_status(folder: HostFolder, config: HostConfig, is_active: Callable[[], bool]) -> HostView | None:
+    """The status of a starting server, once it is ready or has a problem. None if it ends or takes too long."""
     deadline = time.monotonic() + READY_S
-    while time.monotonic() < deadline and _is_active(unit):
+    while time.monotonic() < deadline and is_active():
         status = read_status(folder.status)
         if status is not None and status.ready:
             return _after_first_copy(folder, status)
@@ -241,7 +249,7 @@ def install_service(folder: HostFolder, config: HostConfig, user: str, unit: Pat
         ):
             return status
         time.sleep(POLL_S)
-    raise HostError(f"the service did not get ready: `journalctl -u {unit.stem}` says why")
+    return None
 
 
 def _has(status: HostView, what: str) -> bool:
