@@ -9,11 +9,14 @@ from ....projections.jobs.counting import CountPool
 from ....projections.jobs.duty import DueElection
 from ....projections.rows import Connection, select
 from ..voting import tables as own
+from ..voting.group import generator
 from .work import CountSoFar, find_fault
 
 log = logging.getLogger("ballot.duties")
 
 KEPT_FAULTS = 1000
+PREPARED_GENERATORS = 1024
+"""Enough for a large hall, which waits for its result."""
 
 _ATTESTED = "select fault from mix_attestations where election = %b and step = %b and node = %b"
 
@@ -30,7 +33,7 @@ class StepChecker(CountPool):
     def warm_up(self) -> None:
         """A count takes one step after the other, so one process is enough."""
         if self._pool is None:
-            self._started().submit(_import_work)
+            self._started().submit(_prepare)
 
     def remember(self, digest: bytes, fault: str = "") -> None:
         """A step's digest covers its data, the input and all earlier shuffles."""
@@ -75,5 +78,7 @@ class StepChecker(CountPool):
         return CountSoFar(self._dsn, election.election, election.definition, accepted)
 
 
-def _import_work() -> None:
+def _prepare() -> None:
     """To call this, a process must import this module, and with it all that a count needs."""
+    for index in range(PREPARED_GENERATORS):
+        generator(index)

@@ -7,7 +7,7 @@ from .group import (
     Draw,
     Point,
     Scalar,
-    check_words,
+    check_words_through,
     cut,
     multiply,
     multiply_add,
@@ -49,8 +49,12 @@ def prove_shares(
 
 def check_shares(start: bytes, points: Buffer, public_share: Point, data: Buffer) -> Steps[None]:
     """Raises MixnetError unless `data` has each point multiplied by the logarithm of `public_share`, and the proof."""
+    yield from check_words_through(_check_proof(start, points, public_share, data), data, len(points) // WORD, 2)
+
+
+def _check_proof(start: bytes, points: Buffer, public_share: Point, data: Buffer) -> Steps[None]:
+    """It multiplies every share."""
     size = len(points) // WORD
-    yield from check_words(data, size, 2)
     shares, proof = cut(data, size)
     c, s = words(proof)
     seed = yield from _seed(start, public_share, points, shares)

@@ -27,6 +27,10 @@ IDENTITY: Point = (1).to_bytes(WORD, "little")
 ZERO: Scalar = bytes(WORD)
 ONE: Scalar = (1).to_bytes(WORD, "little")
 
+_ORDER_TWO = bytes.fromhex("ec" + "ff" * 30 + "7f")
+_OUTSIDE_SUBGROUP = bytes.fromhex("95" + "99" * 31)  # The base plus the point of order 2.
+_FIRST_GENERATOR = bytes.fromhex("b67597a79e94e3fa6877b1cc01321723e9f8edb92af113e445ad75c7a537f666")
+
 # These two accept any point of the curve, so whatever arrives goes through `check_words` first.
 add = sodium.crypto_core_ed25519_add
 subtract = sodium.crypto_core_ed25519_sub
@@ -73,7 +77,8 @@ def multiply(scalar: Scalar, point: Point = BASE) -> Point:
 
 def total(points: Iterable[Point]) -> Point:
     """The sum of a few points."""
-    return reduce(add, points, IDENTITY)
+    rest = iter(points)
+    return reduce(add, rest, next(rest, IDENTITY))
 
 
 def weighted_sum(scalars: Iterable[Scalar], points: Iterable[Point]) -> Steps[Point]:
@@ -121,6 +126,24 @@ def check_words(data: Buffer, points: int, scalars: int) -> Steps[None]:
         yield
 
 
+def check_words_through(proof: Steps[None], data: Buffer, points: int, scalars: int) -> Steps[None]:
+    """The same as `check_words` followed by `proof`, without validating any point twice.
+
+    libsodium validates every point that it multiplies, which is half the cost of `multiply`. So `proof` must multiply
+    each point of the message, or compare it with a point that it has computed from valid ones.
+    """
+    try:
+        check_length(data, WORD * (points + scalars))
+        for index, encoded in enumerate(words(data)):
+            if encoded == IDENTITY if index < points else int.from_bytes(encoded, "little") >= ORDER:
+                raise MixnetError("InvalidPoint" if index < points else "InvalidScalar", f"word {index} is not allowed")
+            yield
+        yield from proof
+    except (MixnetError, RuntimeError):  # `add` raises the second for a point that is not on the curve.
+        yield from check_words(data, points, scalars)  # An invalid word comes before every other fault.
+        raise
+
+
 def weights(seed: bytes, length: int) -> Steps[bytearray]:
     """The scalars of a random linear combination. The seed must cover everything that is combined."""
     result = bytearray()
@@ -148,3 +171,24 @@ def hash_to_point(seed: bytes) -> Point:
 def generator(index: int) -> Point:
     """The independent generator with this number, from 0."""
     return hash_to_point(frame_hash("mix-generator", u32(index)))
+
+
+def require_sound_library() -> None:
+    """Raises ImportError unless libsodium behaves as this module needs. PyNaCl may be built against an old one."""
+    advice = "install PyNaCl from its wheel, or upgrade the system's libsodium"
+    try:
+        sodium.crypto_scalarmult_ed25519_noclamp(ONE, _OUTSIDE_SUBGROUP)
+        accepts_outsider = True
+    except RuntimeError:
+        accepts_outsider = is_valid_point(_OUTSIDE_SUBGROUP)
+    if accepts_outsider:
+        raise ImportError(f"this libsodium accepts points outside the group (CVE-2025-69277): {advice}")
+    try:
+        adds_outsiders = add(BASE, _ORDER_TWO) == _OUTSIDE_SUBGROUP  # Otherwise `hash_to_point` gives other points.
+    except RuntimeError:
+        adds_outsiders = False
+    if not adds_outsiders or generator(0) != _FIRST_GENERATOR:
+        raise ImportError(f"this libsodium derives other generators than the protocol has: {advice}")
+
+
+require_sound_library()

@@ -22,6 +22,7 @@ from .group import (
     Scalar,
     add,
     check_words,
+    check_words_through,
     cut,
     generator,
     multiply,
@@ -143,7 +144,13 @@ def check_shuffle(statement: ShuffleStatement, data: Buffer) -> Steps[None]:
     if not size:
         yield from check_words(data, 0, 0)
         return
-    yield from check_words(data, (2 * width + 3) * (size + 1), 3 + width + 2 * size)
+    points, scalars = (2 * width + 3) * (size + 1), 3 + width + 2 * size
+    yield from check_words_through(_check_proof(statement, data), data, points, scalars)
+
+
+def _check_proof(statement: ShuffleStatement, data: Buffer) -> Steps[None]:
+    """It multiplies the rows, the commitments and the links, and compares `t_hat` and `t` with what they must be."""
+    size, width = statement.size, statement.width
     lengths = 2 * width * size, size, size, size, 3 + 2 * width, 3 + width, size
     rows, commitments, links, t_hat, t, s, s_hat, s_prime = cut(data, *lengths)
     seed = yield from _seed(statement, rows, commitments)
@@ -183,7 +190,7 @@ def _images(
 
 
 def _check_equation(image: Point, commitment: Point, c: Scalar, target: Point) -> None:
-    if image != add(commitment, multiply(c, target)):
+    if commitment != subtract(image, multiply(c, target)):
         raise MixnetError("ShuffleProof", "the proof does not show that these are the same ballots in another order")
 
 

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from dataclasses import replace
+from functools import partial
 
 import pytest
 from hypothesis import given, settings
@@ -165,3 +166,35 @@ def test_no_step_grows_with_the_list(monkeypatch):
         for _ in steps:
             assert len(calls) <= 3
             calls.clear()
+
+
+NOT_ON_THE_CURVE = (2).to_bytes(32, "little")
+NOT_CANONICAL = b"\xee" + b"\xff" * 30 + b"\x7f"  # The identity, with y = p + 1.
+
+
+def test_every_invalid_point_is_refused_as_such_wherever_it_stands():
+    """The checks leave the validation of most points to their multiplication."""
+    statement, points, secret = statement_of(2, 1), BASE + CONTEXT.key, random_scalar()
+    shuffle, shares = finish(make_shuffle(statement)), finish(make_shares(b"", points, secret))
+    faults = set()
+    for data, count, check in (
+        (shuffle, 15, partial(check_shuffle, statement)),
+        (shares, 2, partial(check_shares, b"", points, multiply(secret))),
+    ):
+        for at in range(count):
+            invalid = add(word(data, at), ORDER_8), ORDER_8, IDENTITY, NOT_ON_THE_CURVE, NOT_CANONICAL
+            faults |= {fault_of(check, put(data, at, point)) for point in invalid}
+    assert faults == {"InvalidPoint"}
+
+
+@pytest.mark.parametrize(
+    ("name", "stand_in", "reason"),
+    [
+        ("is_valid_point", lambda point: True, "CVE-2025-69277"),
+        ("add", lambda left, right: multiply(ONE, left), "other generators"),
+    ],
+)
+def test_an_unsound_libsodium_is_refused(monkeypatch, name, stand_in, reason):
+    monkeypatch.setattr(group, name, stand_in)
+    with pytest.raises(ImportError, match=reason):
+        group.require_sound_library()
