@@ -64,7 +64,7 @@ async def cast_ballots(town: Town, election: bytes, ballots: int) -> None:
 
 
 async def agree(page: Page) -> None:
-    await page.get_by_role("button", name="No, count the votes now").click(timeout=1000 * PATIENCE_S)
+    await page.get_by_role("button", name="Count the votes", exact=True).click(timeout=1000 * PATIENCE_S)
 
 
 async def show_timeline(town: Town) -> None:

@@ -335,6 +335,10 @@ class Organiser:
         """{keys_wanted, keys_ready, exposed, alone, groups: [{name, voters, questions}], unknown_groups}"""
         return await self._ask("GET", election, "/registrars")
 
+    async def secrecy(self, election: bytes, **action: str | int) -> dict[str, Any]:
+        """{exposed, alone, warnings}: whose votes hide among too few people, now or `after` an action."""
+        return await self._ask("GET", election, f"/secrecy?{urlencode(action)}")
+
     async def mixnet(self, election: bytes) -> dict[str, Any]:
         """How far the trustees of a mix-net are. The scheme's `client.key` computes their fingerprints from it."""
         return await self._ask("GET", election, "/mixnet?consistency=linearizable")

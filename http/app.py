@@ -55,6 +55,7 @@ from .routes import (
     reminders,
     results,
     roll,
+    secrecy,
     trustees,
     voters,
 )
@@ -79,6 +80,7 @@ ROUTES: tuple[type[Routes], ...] = (
     *(meetings.Meetings, agenda.Agendas, attendance.Attendances, live.Live, minutes.Minutes),
     *(paper.PaperVotes, proxies.CommitteeProxies, own_proxies.OwnProxies),
     *(copies.Copies, quorum.Quorums, host.Host, branding.BrandingRoutes, earlier.IdentityKeys),
+    secrecy.Secrecy,
 )
 
 

@@ -18,7 +18,6 @@ from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.moment import to_time, zone_of
 from ..voting.definitions.question import Question
 from ..voting.election.branding import NO_BRANDING, Branding
-from ..voting.scheme import is_named_vote
 from .letter import ANYBODY, Addressee, Kind, Language, Letter, Letterhead, letter, placeholders, word
 
 PAGES = {
@@ -70,7 +69,7 @@ class Occasion(NamedTuple):
         first_line = 1 if [question.text for question in draft.questions] == [draft.title] else 0
         told = ["\n".join([*_told(*outcome, language)][first_line:]) for outcome in outcomes]
         numbered = [f"{number}. {title}" for number, title in enumerate(self.items, 1)]
-        named = [word("named_meeting" if self.is_meeting else "named", language)] if is_named_vote(draft.scheme) else []
+        named = [word("named_meeting" if self.is_meeting else "named", language)] if draft.is_named else []
         known = {
             "link": f"{self.site}/{PAGES.get(kind, 'vote')}/#{self.id}",
             "description": "\n\n".join(filter(None, [draft.description, *named])),

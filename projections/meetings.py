@@ -162,3 +162,8 @@ async def headcount(connection: Connection, election: bytes) -> tuple[Headcount,
 
 async def on_roll(connection: Connection, vote: bytes) -> set[bytes]:
     return set(await column(connection, "select voter from roll where election = %b and weight is not null", (vote,)))
+
+
+async def members_with_code(connection: Connection, meeting: bytes) -> int:
+    query = "select count(*) from roll where election = %b and weight is not null and guest is not true and key <> ''"
+    return int((await column(connection, query, (meeting,)))[0])

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from ..voting.definitions.draft import ElectionDraft
     from ..voting.events import PrivateErased
     from ..voting.state import View
-    from .jobs.duty import Duty
+    from .jobs.duty import DueElection, Duty
     from .jobs.mail_due import MailRound
     from .queries import ElectionRow
 
@@ -61,6 +61,10 @@ class NodeScheme(ABC):
     @abstractmethod
     async def erased(self, connection: Connection, election: bytes, event: PrivateErased) -> list[Erased]:
         """Which private parts the event deletes in an election of this scheme."""
+
+    async def is_readable(self, connection: Connection, election: DueElection) -> bool:
+        """Whether the log has all that it takes to read the ballots of this `published` election."""
+        return True
 
     def signature_checks(self) -> list[SignatureCheck]:
         return []

@@ -11,7 +11,7 @@ import msgspec
 from . import events  # It loads every topic.
 from .election.accounts import ChangePassword, GrantRole, RegisterUser, WithdrawRole
 from .election.agenda import WriteAgenda
-from .election.annulment import AnnulVote
+from .election.annulment import AbandonCount, AnnulVote
 from .election.attachments import RemoveAttachment, StoreAttachment
 from .election.branding import Branding, SetBranding
 from .election.closing import CancelElection, CloseElection

@@ -184,6 +184,11 @@ def is_named_vote(scheme: str | UnsetType | None) -> bool:
     return name in SCHEME_NAMES and scheme_named(name).is_named
 
 
+def named_scheme() -> SchemeName:
+    """The one that a vote gets if it is to be named, and no scheme is given."""
+    return next(name for name in SCHEME_NAMES if is_named_vote(name))
+
+
 def vote_kinds() -> frozenset[str]:
     """The kinds of all entries with which voters vote, in any scheme."""
     return frozenset(kind for scheme in schemes().values() for kind in (*scheme.reserving_kinds, scheme.cast_kind))

@@ -16,6 +16,7 @@ from ..ledger.store.migrate import migrate, require_migrated
 from ..ledger.store.table import install_genesis
 from ..loop_watch import LoopWatch
 from ..mail.saved_usage import SavedUsage
+from ..projections.jobs.abandoning import Abandoning
 from ..projections.jobs.confirming import Confirming
 from ..projections.jobs.duties import Schedule
 from ..projections.jobs.mailing import Mailing
@@ -57,7 +58,7 @@ async def _run(settings: Settings) -> None:
     await node.start()
     post = make_post(settings)
     mailing, notifying = Mailing(node, settings.dsn, post), Notifying(node, settings.dsn, post)
-    common = [kind(node, settings.dsn) for kind in (Schedule, Reminding, WaitingErasures)]
+    common = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding, WaitingErasures)]
     of_schemes = [duty for scheme in node_schemes() for duty in scheme.jobs(node, settings.dsn, settings.spare_keys)]
     for duty in (*common, *of_schemes):
         node.watchers.append(duty.notice)

@@ -15,6 +15,7 @@ from .code_keeping import require_addresses, signing, signing_options
 from .organising import organising, reach_options
 from .prompts import ElectionCommand, confirm, election_argument, run, tell, yes_option
 from .times import placed, typed_time
+from .weight_classes import secrecy_warnings
 
 mail_option = click.option("--mail", is_flag=True, help="Tell every voter by mail.")
 no_mail_option = click.option("--no-mail", is_flag=True, help="Do not tell the voters by mail.")
@@ -128,6 +129,10 @@ def withdraw(
         except UnknownCandidate as error:
             raise click.BadParameter(str(error), param_hint="NAME") from error
         tell(f"{candidate.name}, in question {candidate.question + 1}: {questions[candidate.question].text}")
+        option = questions[candidate.question].candidates.index(candidate.name)
+        after = await at.secrecy(election, after="withdraw", question=candidate.question, option=option)
+        for warning in secrecy_warnings(after):
+            tell(f"warning: {warning}")
         confirm(
             yes, f"{'Let this candidate stand again' if undo else 'Withdraw this candidate'}? It is recorded in public"
         )

@@ -31,7 +31,7 @@ from .proxies_cli import for_minutes
 from .results import result_text
 from .roll_file import encoding_option
 from .voters_cli import with_names
-from .weight_classes import warnings
+from .weight_classes import secrecy_warnings, warnings
 
 COUNT_S = 600.0
 
@@ -260,6 +260,8 @@ def close(meeting: bytes, yes: bool, **options: Any) -> None:
                 tell(f"not voted: {await _names(held, meeting, missing)}")
             if unfinished := vote["issued"] - vote["cast"]:
                 tell(f"{unfinished} begun, not arrived")
+            for warning in secrecy_warnings(await at.secrecy(name, after="close")):
+                tell(f"warning: {warning}")
             confirm(yes, "Close it?")
             await at.close(name)
         if vote["status"] not in FINISHED and shown["list"]["trustees"]:

@@ -16,11 +16,12 @@ from ..lists.members import RollMember
 from ..lists.naming import called
 from ..replay.count.ballot_file import BallotFileError
 from ..replay.count.paper_file import BLANK, SPOILT, PaperLine, question_count, read_paper_file
+from ..voting.anonymity import exposed_in_batch
 from ..voting.counting import METHODS
 from ..voting.counting.irv import OVERVOTED
 from ..voting.counting.method import NO_NUMBER, Form
 from ..voting.definitions.question import Question
-from ..voting.franchise import CROWD, Franchise
+from ..voting.franchise import Franchise
 from ..voting.paper import Answer, PaperBatch
 from ..voting.scheme import is_named_vote
 from .code_keeping import Keeping, keeping, signing_options
@@ -267,5 +268,5 @@ def _described(
             if given := totals[first["id"], number]:
                 yield f"  {question.text}"
                 yield from (f"    {count}  {answer}" for answer, count in sorted(given.items()))
-        if is_secret and len(batch.voters) < CROWD:
+        if is_secret and exposed_in_batch(len(batch.voters)):
             yield "  WARNING: these are so few that the public totals may show how each of them voted"

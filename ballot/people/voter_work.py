@@ -191,9 +191,9 @@ def _franchise(election: TrustedElection) -> Iterator[str]:
     if election.is_named:
         return
     if election.alike == 1:
-        yield "\nYour vote is not secret: nobody else has your weight and group, so others can tell how you voted."
+        yield "\nYour vote is not secret: nobody else casts a ballot like yours, so others can tell how you voted."
     elif election.alike and election.alike < CROWD:
-        yield "\nYour vote is not secret: fewer than five voters have your weight and group, so others may tell it."
+        yield "\nYour vote is not secret: fewer than five people cast a ballot like yours, so others may tell it."
 
 
 def _given(number: int, question: Question, text: str) -> Marks:

@@ -1,6 +1,7 @@
 """What the weights and groups of a roll mean before the opening: secrecy, who is asked nothing, and the keys."""
 
 import asyncio
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -15,14 +16,22 @@ FEW_KEYS = 5
 
 def warnings(registrars: Mapping[str, Any]) -> Iterator[str]:
     """From the answer of `Organiser.registrars`."""
-    if exposed := registrars["exposed"]:
-        few = f"not secret for {amount(exposed, 'voters')}: fewer than five have the same weight and group"
-        alone = f", and {registrars['alone']} alone, whose votes will be known" if registrars["alone"] else ""
-        yield f"{few}{alone}. Their ballots say so"
+    yield from secrecy_warnings(registrars)
     for group in registrars["groups"]:
         if not group["questions"]:
             who = f'in the group "{group["name"]}"' if group["name"] else "in no group"
             yield f"no question is for the {amount(group['voters'], 'voters')} {who}"
+
+
+def secrecy_warnings(secrecy: Mapping[str, Any]) -> Iterator[str]:
+    """One for each cause, with its remedy."""
+    causes = defaultdict(list)
+    for warning in secrecy.get("warnings", ()):
+        causes[warning["reason"], warning["remedy"]].append(warning)
+    for (reason, remedy), sets in causes.items():
+        alone = sum(found["ballots"] for found in sets if found["people"] == 1)
+        known = f", and {alone} alone, whose votes will be known" if alone else ""
+        yield f"not secret for {amount(sum(found['ballots'] for found in sets), 'voters')}: {reason}{known}. {remedy}"
 
 
 async def wait_for_keys(at: Organiser, election: bytes) -> None:

@@ -3,15 +3,18 @@
 import asyncio
 import hashlib
 import secrets
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from functools import partial
 
 from msgspec import UNSET
 from msgspec.structs import replace
 
 from ...projections import queries
 from ...projections.attachments import is_on_record, part_entries, stored_parts, unerased_entries
+from ...projections.rows import Connection
 from ...voting import commands as c
 from ...voting.definitions.attachment import PART_BYTES, Attachment, attachment_of, with_attachment
+from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.looks import trimmed
 from ...voting.life_cycle import Status
 from ..plumbing.problems import Refused
@@ -23,15 +26,36 @@ from .meeting_sync import pass_on
 ListChange = Callable[[list[Attachment]], list[Attachment]]
 
 
-async def attach(services: Services, user: bytes, election: bytes, name: str, content: bytes) -> None:
-    """The file is stored before the draft names it, so no draft names half a file. Raises Refused, DefinitionError."""
+async def attach(
+    services: Services, user: bytes, election: bytes, name: str, content: bytes, private: bool | None = None
+) -> None:
+    """The file is stored before the draft names it, so no draft names half a file. Without `private`, a new file is
+    public, and a known one stays as it is. Raises Refused, DefinitionError.
+    """
     attachment = await asyncio.to_thread(attachment_of, trimmed(name), content)
 
     async def attempt() -> None:
         # What would be refused is not stored. And if the file is removed after this, the amendment is refused.
-        amendment = await _amendment(services, user, election, lambda listed: with_attachment(listed, attachment))
+        privacy = {} if private is None else {attachment.sha256: private}
+        amendment = await _amendment(services, user, election, partial(with_attachment, new=attachment), privacy)
         await _store(services, user, election, attachment, content)
         if amendment:
+            await services.record(amendment)
+
+    await on_newest_draft(services, attempt)
+    await pass_on(services, election, user)
+
+
+async def set_private(services: Services, user: bytes, election: bytes, sha256: str, *, private: bool) -> None:
+    """Raises Refused."""
+
+    def require_listed(attachments: list[Attachment]) -> list[Attachment]:
+        if all(listed.sha256 != sha256 for listed in attachments):
+            raise Refused("UnknownAttachment", "the election has no such attachment")
+        return attachments
+
+    async def attempt() -> None:
+        if amendment := await _amendment(services, user, election, require_listed, {sha256: private}):
             await services.record(amendment)
 
     await on_newest_draft(services, attempt)
@@ -66,24 +90,38 @@ async def removal_of_all(services: Services, user: bytes, election: bytes) -> tu
 
 
 async def download(services: Services, user: bytes, election: bytes, sha256: str) -> tuple[Attachment, bytes]:
-    """For whoever may see the election. Raises Refused."""
+    """For whoever may see the election, unless the file is private. Raises Refused."""
     row = (await services.ask(shown_election, election, user)).election
     draft = await services.ask(services.draft, row)
     attachment = next((listed for listed in draft.attachments or () if listed.sha256 == sha256), None)
     if attachment is None:
         raise Refused("UnknownAttachment", "the election has no such attachment")
+    if sha256 in (draft.private_attachments or ()):
+        await services.ask(_require_insider, row, user)
     if (content := await _read(services, row, attachment)) is None:
         raise Refused("UnknownAttachment", f"{attachment.name!r} is no longer stored")
     return attachment, content
 
 
+async def _require_insider(connection: Connection, row: queries.ElectionRow, user: bytes) -> None:
+    """A meeting's files are also for the members who miss one of its votes."""
+    detail = "this file is only for those on the roll and for the committee"
+    if not user:
+        raise Refused("NotAuthenticated", detail)
+    for election in {row.election, row.meeting or row.election}:
+        if (seen := await queries.seen(connection, election, user)) and (seen.on_roll or seen.seat):
+            return
+    raise Refused("NotOnRoll", detail)
+
+
 async def copy_attachments(
-    services: Services, user: bytes, source: queries.ElectionRow, copy: bytes, attachments: list[Attachment]
+    services: Services, user: bytes, source: queries.ElectionRow, copy: bytes, draft: ElectionDraft
 ) -> None:
     """Erased files are left out: a dropped vote still names those that its meeting has removed since."""
-    for attachment in attachments:
+    for attachment in draft.attachments or ():
         if (content := await _read(services, source, attachment)) is not None:
-            await attach(services, user, copy, attachment.name, content)
+            is_private = attachment.sha256 in (draft.private_attachments or ())
+            await attach(services, user, copy, attachment.name, content, is_private)
 
 
 async def _store(services: Services, user: bytes, election: bytes, attachment: Attachment, content: bytes) -> None:
@@ -105,15 +143,23 @@ async def _read(services: Services, row: queries.ElectionRow, attachment: Attach
     return content if (await asyncio.to_thread(hashlib.sha256, content)).digest() == attachment.digest else None
 
 
-async def _amendment(services: Services, user: bytes, election: bytes, change: ListChange) -> c.AmendElection | None:
-    """None if nothing changes. Raises Refused, DefinitionError."""
+async def _amendment(
+    services: Services, user: bytes, election: bytes, change: ListChange, privacy: Mapping[str, bool] | None = None
+) -> c.AmendElection | None:
+    """`privacy` says by hash whether files are private from now on. None if nothing changes.
+
+    Raises Refused, DefinitionError.
+    """
     row = await services.ask(own_election, election, user)
     if row.meeting and not row.is_meeting:
         raise Refused("NotADraft", "a vote has the attachments of its meeting: change them there")
     if row.status != Status.DRAFT:
         raise Refused("NotADraft", f"the election is {row.status}, so its attachments are fixed")
     before = await services.ask(services.draft, row)
-    after = replace(before, attachments=change(before.attachments or []) or UNSET)
+    attachments = change(before.attachments or [])
+    is_private = {**dict.fromkeys(before.private_attachments or (), True), **(privacy or {})}
+    private = [listed.sha256 for listed in attachments if is_private.get(listed.sha256)]
+    after = replace(before, attachments=attachments or UNSET, private_attachments=private or UNSET)
     if after == before:
         return None
     draft = await encoded(after, unfinished=not before.questions)

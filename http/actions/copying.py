@@ -50,7 +50,7 @@ async def copy_election(services: Services, req: Request, user: bytes, election:
     source = await _source(services, row)
     withdrawn = await services.ask(corrections.withdrawn, election)
     questions = still_standing(source.questions, source.questions, withdrawn)
-    draft = amended(replace(source, questions=questions, own_scheme=UNSET, first_round=UNSET), body)
+    draft = amended(replace(source, questions=questions, own_scheme=UNSET, named_votes=UNSET, first_round=UNSET), body)
     return await _copy(services, req, user, row, draft, voters=body.voters)
 
 
@@ -107,12 +107,13 @@ async def _copy(
     refuse_past(draft)
     if voters and await services.ask(code_keys.has_names, row.election):
         refuse_names(draft, "copy it without its voters")
-    copy, made = derive_id(req, user), await encoded(replace(draft, attachments=UNSET), unfinished=True)
+    bare = replace(draft, attachments=UNSET, private_attachments=UNSET)
+    copy, made = derive_id(req, user), await encoded(bare, unfinished=True)
     owner = row.organiser if same_committee else user
     refuse_other_draft(await services.record(c.DraftElection(copy, owner, made)), made)
     if same_committee:
         await _carry_over(services, req, user, row, copy)
-    await copy_attachments(services, user, row, copy, draft.attachments or [])
+    await copy_attachments(services, user, row, copy, draft)
     if voters:
         way = (await services.ask(services.draft, row)).way or "mail"
         await copy_roll(services, row.election, copy, user, same_ids=bool(draft.organiser_key), way=way)

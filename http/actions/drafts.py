@@ -4,15 +4,26 @@ import secrets
 from functools import partial
 
 from falcon.asgi import Request
+from msgspec import UNSET
+from msgspec.structs import replace
 
 from ...ledger.client import Answer
 from ...projections import code_keys, mail_views, proxies, rolls
+from ...projections.queries import ElectionRow
 from ...projections.rows import Connection
 from ...voting import commands as c
-from ...voting.definitions.draft import DraftBody, DraftChange, ElectionDraft, amended, amended_vote, draft_of
+from ...voting.definitions.draft import (
+    DraftBody,
+    DraftChange,
+    ElectionDraft,
+    amended,
+    amended_meeting,
+    amended_vote,
+    draft_of,
+)
 from ...voting.election.mail import CANCELLATION
 from ..services import Services, derive_id
-from ..signin.permissions import own_election
+from ..signin.permissions import known_election, own_election
 from .amending import Version, at_least_version, encoded, on_newest_draft, refuse_other_draft
 from .attachments import removal_of_all
 from .mailing import notify_voters
@@ -43,7 +54,7 @@ async def amend_draft(services: Services, req: Request, user: bytes, election: b
     """Raises Refused, DefinitionError."""
     amend = partial(_amend, services, derive_id(req, user), user, election, body)
     await (on_newest_draft(services, amend) if body.version is None else amend())
-    if body.scheme:
+    if body.scheme or body.named is not UNSET:
         await follow_scheme(services, election)
     await pass_on(services, election, user)
 
@@ -63,7 +74,7 @@ async def _amend(services: Services, command: bytes, user: bytes, election: byte
     """The leader refuses an old version, because only it can tell that from a request that is sent again."""
     row = await at_least_version(services, await services.ask(own_election, election, user), body.version or 0)
     before = await services.ask(services.draft, row)
-    after = (amended_vote if row.meeting and not row.is_meeting else amended)(before, body)
+    after = await _changed(services, row, before, body)
     roll_version = await services.ask(_check_names, election, before, after)
     proxy_settings = await services.ask(_proxy_settings, election, before, after)
     if after.closes_us != before.closes_us:
@@ -73,6 +84,16 @@ async def _amend(services: Services, command: bytes, user: bytes, election: byte
     changes_codes = (after.organiser_key, after.way) != (before.organiser_key, before.way)
     amendment = c.AmendElection(command, election, user, draft, version, changes_codes, proxy_settings, roll_version)
     refuse_other_draft(await services.record(amendment), draft)
+
+
+async def _changed(services: Services, row: ElectionRow, before: ElectionDraft, change: DraftChange) -> ElectionDraft:
+    if row.meeting is None or row.is_meeting:
+        return (amended_meeting if row.is_meeting else amended)(before, change)
+    after = amended_vote(before, change)
+    if change.named is not False:
+        return after
+    meeting = await services.ask(services.draft, await services.ask(known_election, row.meeting))
+    return replace(after, scheme=meeting.secret_scheme)
 
 
 async def _check_names(

@@ -17,7 +17,7 @@ from ...voting.definitions.draft import ElectionDraft, encode_draft
 from ...voting.election.committee import Seat
 from ...voting.events import PrivateAddress
 from ...voting.life_cycle import DRAFT, FINISHED, FROZEN
-from ...voting.scheme import is_named_vote
+from ...voting.scheme import is_named_vote, named_scheme
 from ...voting.tables import ids_in
 from ..services import Services
 from ..signin.permissions import known_election
@@ -30,8 +30,11 @@ def in_meeting(meeting: ElectionDraft, vote: ElectionDraft) -> ElectionDraft:
     All else is the meeting's, which alone has personal links.
     """
     words = {name: getattr(vote, name) for name in ("title", "description", "questions", "closes_us", "first_round")}
-    if vote.own_scheme:
-        words |= {"scheme": vote.scheme, "own_scheme": True}
+    if vote.own_scheme is UNSET:
+        scheme = named_scheme() if meeting.named_votes else meeting.scheme
+    else:
+        scheme = vote.scheme if vote.own_scheme else meeting.secret_scheme
+    words |= {"scheme": scheme, "own_scheme": vote.own_scheme, "named_votes": UNSET}
     return replace(meeting, **words, opens_us=0, late_voters=False, epochs=UNSET, personal_links=UNSET, counts_us=UNSET)
 
 

@@ -83,8 +83,8 @@ async def _words_of_repeat(services: Services, vote: queries.ElectionRow, wordin
     if wording:
         new = wording.draft
         words = replace(words, title=new.title, description=new.description, questions=new.questions)
-        if new.own_scheme:
-            words = replace(words, scheme=new.scheme, own_scheme=True)
+        if new.own_scheme is not UNSET:
+            words = replace(words, scheme=new.scheme, own_scheme=new.own_scheme)
     withdrawn = await services.ask(corrections.withdrawn, vote.election)
     if not (questions := still_standing(words.questions, held.questions, withdrawn)):
         raise Refused("BadDefinition", "all candidates have withdrawn: add a new vote instead")

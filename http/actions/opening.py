@@ -149,7 +149,7 @@ async def prepare(
     # Read before the leaves, so that these are not older.
     roll_version = None if called or drafted.way else await services.ask(rolls.version, row.election)
     leaves = called.leaves if called else await _own_leaves(services, row)
-    voters = await _check(services, row, drafted, leaves)
+    voters = await check_opening(services, row, drafted, leaves.franchises, leaves.keyed)
     add_keys = await actions_of(drafted.scheme).prepare_keys(services, row.election, drafted, sorted(voters))
     if called and (is_signed or not called.fits_one_command):  # Whoever signs reads the roll, to compare it.
         called = await called.record_ahead(services, user)
@@ -183,24 +183,26 @@ async def _is_code_file_lost(services: Services, row: queries.ElectionRow) -> bo
     return bool(meeting and meeting.code_file_lost_us)
 
 
-async def _check(
-    services: Services, row: queries.ElectionRow, drafted: ElectionDraft, leaves: Leaves
+async def check_opening(
+    services: Services, row: queries.ElectionRow, drafted: ElectionDraft, on_roll: Counter[Franchise], keyed: int
 ) -> Counter[Franchise]:
-    """Refuses an election that cannot be held. Returns its voters, and in a meeting also the absent members."""
+    """Refuses an election that cannot be held by those `on_roll`, of whom `keyed` have a code. Returns its voters, and
+    in a meeting also the absent members.
+    """
     async with services.reading() as connection:
         invited = (await trustees_of(connection, [row.election]))[row.election]
         expected = await franchises.to_come(connection, row.election)
         given = await proxies.in_force(connection, row.meeting or row.election)
     refuse_past(drafted)
     check_questions(drafted.questions)
-    _check_codes(drafted, leaves.franchises.total(), leaves.keyed)
+    _check_codes(drafted, on_roll.total(), keyed)
     with _as_the_leader_would():
         if scheme_named(drafted.scheme or DEFAULT_SCHEME).enrols_in_each_election:
             require_all_enrolled(len(invited), sum(trustee.n is not None for trustee in invited))
         require_within_cap((proxy.holder for proxy in given), drafted.proxies or 0)
     if row.meeting and drops_weights(drafted):
         expected = unweighted(expected)
-    voters = expected | leaves.franchises
+    voters = expected | on_roll
     if len(voters) > MAX_WEIGHT_CLASSES:
         raise Refused("BadDefinition", f"an election has at most {MAX_WEIGHT_CLASSES} different weights")
     check_voters(drafted.questions, expected if row.meeting else voters)

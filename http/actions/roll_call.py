@@ -78,18 +78,13 @@ async def call_roll(services: Services, row: queries.ElectionRow) -> RollCall | 
         listed, meeting = await known_election(connection, row.meeting), await meeting_row(connection, row.meeting)
         excluded = await meetings.excluded(connection, row.election)
         entitled = await meetings.entitled(connection, row.meeting, excluded)
-        barred = await roll_views.lines(connection, row.meeting, list(excluded)) if excluded else {}
         on_roll = await meetings.on_roll(connection, row.election)
     if meeting.state != "running":
         raise Refused("MeetingEnded" if meeting.is_over else "MeetingNotBegun", f"the meeting is {meeting.state}")
     await refuse_running(services, row)
-    if excluded != {voter for voter, line in barred.items() if line.weight}:
-        detail = "somebody who may not vote on this was corrected or taken off the list: lift that, and say it anew"
-        raise Refused("ExclusionOutdated", detail)
+    await services.ask(require_callable, listed, excluded)
     if not entitled:
         raise Refused("RollEmpty", "nobody is present")
-    if listed.roll_size > MOST_MEMBERS:
-        raise Refused("RollTooLarge", f"a meeting has at most {MOST_MEMBERS} members")
     await follow_people(services, listed, row)
     vote = await services.ask(known_election, row.election)
     draft, salt = await _draft(services, listed, vote)
@@ -99,6 +94,16 @@ async def call_roll(services: Services, row: queries.ElectionRow) -> RollCall | 
     leaves = Leaves()
     await in_turns(lambda new: leaves.add(new.voter, new.weight, new.salt, new.address, new.group, new.key), voters)
     return RollCall(vote, listed.draft_changes, draft, salt, voters, sorted(on_roll - entitled), leaves)
+
+
+async def require_callable(connection: Connection, listed: queries.ElectionRow, excluded: Set[bytes]) -> None:
+    """Raises Refused(ExclusionOutdated, RollTooLarge) unless a vote's roll can be made from this meeting's list."""
+    barred = await roll_views.lines(connection, listed.election, list(excluded)) if excluded else {}
+    if excluded != {voter for voter, line in barred.items() if line.weight}:
+        detail = "somebody who may not vote on this was corrected or taken off the list: lift that, and say it anew"
+        raise Refused("ExclusionOutdated", detail)
+    if listed.roll_size > MOST_MEMBERS:
+        raise Refused("RollTooLarge", f"a meeting has at most {MOST_MEMBERS} members")
 
 
 async def state_meeting(

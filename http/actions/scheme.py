@@ -38,6 +38,9 @@ class SchemeActions(ABC):
     ) -> AddKeys:
         """Refuses what the scheme cannot open, and waits for keys. Its result may be called several times."""
 
+    async def check_trustees(self, services: Services, election: bytes, draft: ElectionDraft) -> None:  # noqa: B027
+        """Raises what `prepare_keys` would refuse because of the trustees."""
+
     async def uses_earlier_key(self, services: Services, copy: bytes, draft: ElectionDraft) -> bool:
         """Whether the trustees of a copy have nothing to do before its opening."""
         return False

@@ -73,12 +73,13 @@ async def list_trustees(services: Services, user: bytes, election: bytes) -> Inv
 
 
 async def invite_trustee(
-    services: Services, command: bytes, user: bytes, election: bytes, email: str, name: str
+    services: Services, command: bytes, user: bytes, election: bytes, email: str, name: str, *, mail: bool = True
 ) -> InvitedList:
     address = normal_address(email)
     _, draft = await _own(services, election, user)
     await invite(services, command, user, election, address, name)
-    mail_invitation(services, election, draft, address, name)
+    if mail:
+        mail_invitation(services, election, draft, address, name)
     await pass_on(services, election, user)
     return await invited(services, election, draft)
 

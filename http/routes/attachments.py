@@ -1,11 +1,11 @@
 """/api/elections/{election}/attachments: the PDFs that come with an election or a meeting."""
 
-from typing import Annotated
+from typing import Annotated, Literal
 
 from falcon.asgi import Request, Response
 
 from ...voting.definitions.attachment import MAX_ATTACHMENT_BYTES
-from ..actions.attachments import attach, detach, download
+from ..actions.attachments import attach, detach, download, set_private
 from ..plumbing.describe import ELECTION, Media, route
 from ..plumbing.parse import PDF, Text, matching, read_body
 from ..services import Routes
@@ -13,6 +13,7 @@ from ..views.elections import ElectionView, election_view
 
 UPLOAD_TIMEOUT_S = 300.0
 
+Flag = Literal["0", "1"]
 Sha256 = Annotated[str, matching("^[0-9a-f]{64}$", "a SHA-256 hash in lower-case hex")]
 
 
@@ -24,13 +25,25 @@ class Attachments(Routes):
         body=Media(PDF, "the file"),
         media=(PDF,),
     )
-    async def attach(self, req: Request, user: bytes, election: bytes, name: Text) -> ElectionView:
+    async def attach(
+        self, req: Request, user: bytes, election: bytes, name: Text, private: Flag | None = None
+    ) -> ElectionView:
         """Attach a PDF to a draft or a meeting.
 
-        Voters see it under `name`. Sending the same file again changes only its name.
+        Voters see it under `name`. Sending the same file again changes only its name. With `private=1`, only those on
+        the roll and the committee can download it. Its name, size and hash are public in any case.
         """
         content = await read_body(req, MAX_ATTACHMENT_BYTES, UPLOAD_TIMEOUT_S)
-        await attach(self._services, user, election, name, content)
+        await attach(self._services, user, election, name, content, None if private is None else private == "1")
+        return await election_view(self._services, election, user)
+
+    @route(f"PATCH {ELECTION}/attachments", "organiser", "NotADraft UnknownAttachment")
+    async def publish_attachment(self, user: bytes, election: bytes, sha256: Sha256, private: Flag) -> ElectionView:
+        """Publish an attachment of a draft or a meeting, or keep it for the roll and the committee.
+
+        The votes that a meeting has opened keep the setting that they had.
+        """
+        await set_private(self._services, user, election, sha256, private=private == "1")
         return await election_view(self._services, election, user)
 
     @route(f"DELETE {ELECTION}/attachments", "organiser", "NotADraft")
@@ -42,7 +55,9 @@ class Attachments(Routes):
         await detach(self._services, user, election, sha256)
         return await election_view(self._services, election, user)
 
-    @route(f"GET {ELECTION}/attachments", "guest", "UnknownAttachment", answer=Media(PDF, "the file"), large=True)
+    @route(
+        f"GET {ELECTION}/attachments", "guest", "UnknownAttachment NotOnRoll", answer=Media(PDF, "the file"), large=True
+    )
     async def attachment(self, resp: Response, user: bytes, election: bytes, sha256: Sha256) -> bytes:
         """One attachment.
 

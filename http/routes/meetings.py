@@ -19,6 +19,7 @@ from ..actions.meetings import (
     end_meeting,
     set_quorum,
 )
+from ..actions.obstacles import ObstacleList, list_obstacles
 from ..actions.phones import note_phone
 from ..plumbing.describe import MEETING, route
 from ..plumbing.parse import B64, Input, Nothing
@@ -70,6 +71,14 @@ class Meetings(Routes):
         """
         election = await call_meeting(self._services, req, user, body)
         return await meeting_view(self._services, req, election, user)
+
+    @route(f"GET {MEETING}/obstacles", "organiser", etag=True)
+    async def obstacles(self, user: bytes, election: bytes) -> ObstacleList:
+        """What would keep each vote on the agenda from being opened, if all members were present.
+
+        It has the first reason for each vote that has any, and can be asked before the meeting begins.
+        """
+        return await list_obstacles(self._services, user, election)
 
     @route("GET /api/meetings", "user", etag=True, by_api_key=True, by_code=True)
     async def meetings(self, req: Request, user: bytes, role: Literal["organiser"] | UnsetType = UNSET) -> MeetingList:

@@ -10,10 +10,11 @@ from ..services import Routes, derive_id
 
 
 class InviteBody(Input, frozen=True):
-    """`name` will be in the election's definition, and everybody can see it."""
+    """`name` will be in the election's definition, and everybody can see it. `mail`: whether to mail the invitation."""
 
     email: str
     name: str
+    mail: bool = True
 
 
 class Trustees(Routes):
@@ -32,7 +33,7 @@ class Trustees(Routes):
         Mails an invitation. The same request again mails it again.
         """
         return await trustees.invite_trustee(
-            self._services, derive_id(req, user), user, election, body.email, body.name
+            self._services, derive_id(req, user), user, election, body.email, body.name, mail=body.mail
         )
 
     @route(

@@ -13,11 +13,13 @@ from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.frame import read_u64, u64
 from ...mail.letter import Language
 from ...projections import code_keys, corrections, proxies, queries
+from ...projections.anonymity import sets_of
 from ...projections.corrections import CorrectionRow
 from ...projections.rows import Connection
 from ...projections.trustees import TrusteeRow
 from ...projections.trustees import of as trustees_of
 from ...schemes.blind.projections.boards import bucket_bits, opened_ballots
+from ...voting.anonymity import AnonymitySet
 from ...voting.codes import fingerprint_in
 from ...voting.definitions.attachment import Attachment
 from ...voting.definitions.document import DocumentError
@@ -34,16 +36,16 @@ from ...voting.definitions.way import Way
 from ...voting.election.book import definition_of
 from ...voting.election.committee import Seat
 from ...voting.election.count_gate import WaitReason
-from ...voting.life_cycle import UNCOUNTED
+from ...voting.life_cycle import OPEN, UNCOUNTED
 from ...voting.scheme import DEFAULT_SCHEME, SchemeName
 from ...voting.tables import Orders, ProxyCount
 from ...voting.weight import as_number
 from ..plumbing.parse import B64, doc
 from ..services import Services
 from ..signin.access import may_see
-from ..signin.permissions import shown_election
+from ..signin.permissions import known_election, shown_election
 from .corrections import CorrectionView, correction_views, give_up_from, is_countable
-from .electors import ElectorView, elector_views
+from .electors import ElectorView, elector_views, with_anonymity
 from .trustees import KeysEvent, TrusteeView, trustee_view
 
 log = logging.getLogger("ballot.elections")
@@ -104,7 +106,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     on_roll: bool
     weight: Annotated[int | float | None, doc("The weight of the user's ballot.")]
     group: str | None
-    alike: Annotated[int | None, doc("How many voters have the user's weight and group.")]
+    alike: Annotated[int | None, doc("Among how many people the user's vote hides.")]
     credential_issued: bool
     voters: Annotated[list[ElectorView] | None, doc("The members for whom the user may vote.")]
     way: Annotated[Way, doc("How voters sign in.")]
@@ -115,6 +117,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     audience: Audience
     description: str
     attachments: list[Attachment]
+    private_attachments: Annotated[list[str], doc("The hashes of those that are only for the roll and the committee.")]
     organised_by: str
     contact: str
     late_voters: bool
@@ -129,6 +132,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     meeting: Annotated[B64 | None, doc("A vote's meeting. For a meeting's list of members it is `id`.")]
     version: Annotated[int, doc("It counts the draft's changes. An amendment or an opening can name it.")]
     scheme: Annotated[SchemeName, doc("The ballot scheme.")]
+    named: Annotated[bool, doc("It is a named vote. For a meeting's list: its votes are by default.")]
     epochs_held_back: Annotated[
         bool,
         doc("It has `epochs` and several weights or groups, so ballots are published only after the close."),
@@ -160,6 +164,7 @@ def _drafted(draft: ElectionDraft) -> dict[str, Any]:
         "count_waits": draft.counts_us is not msgspec.UNSET,
         "counts_at": to_time(draft.counts_us or 0),
         "scheme": draft.scheme or DEFAULT_SCHEME,
+        "named": draft.is_named,
         "way": draft.way or "mail",
         "organiser_key": draft.organiser_key or None,
         "fingerprint": fingerprint_in(draft).hex() or None,
@@ -167,6 +172,7 @@ def _drafted(draft: ElectionDraft) -> dict[str, Any]:
         "audience": draft.audience,
         "description": draft.description,
         "attachments": draft.attachments or [],
+        "private_attachments": draft.private_attachments or [],
         "organised_by": draft.organised_by,
         "contact": draft.contact,
         "late_voters": draft.late_voters,
@@ -272,11 +278,31 @@ async def _same_for_all(
     )
 
 
+LARGE_SET = 100
+"""From this size on, a voter is told the size of their class."""
+
+
+def _may_hide_among_few(
+    row: queries.ElectionRow, in_class: int, corrected: Sequence[CorrectionRow], counted: ProxyCount | None
+) -> bool:
+    """Whether a voter's class may be divided so far that its size misleads. To find out takes the whole roll."""
+    before_withdrawal = row.issued if any(correction.kind == "withdrawn" for correction in corrected) else 0
+    apart = row.voted_offline + before_withdrawal + (counted.given + counted.used if counted else 0)
+    return row.status is OPEN and apart > 0 and in_class - apart < LARGE_SET
+
+
+async def _forecast(connection: Connection, services: Services, election: bytes) -> list[AnonymitySet]:
+    row = await known_election(connection, election)
+    return await sets_of(connection, row, await services.draft(connection, row), with_earlier=False)
+
+
 async def election_view(services: Services, election: bytes, user: bytes) -> ElectionView:
     """A whole hall asks for it in the same moment. Raises Refused(UnknownElection)."""
     seen, draft, voters = await services.peek(_as_user_sees_it, services, election, user)
     wanted = election, bool(draft.organiser_key), bool(draft.proxies)
     trustees, corrected, ordered, counted = await services.shared.ask(_same_for_all, *wanted)
+    if voters and _may_hide_among_few(seen.election, min(one.alike for one in voters), corrected, counted):
+        voters = with_anonymity(voters, await services.shared.ask(_forecast, services, election))
     own = min(voters, key=lambda one: (one.credential_issued, one.id), default=None)
     shown = view(seen, trustees, draft, corrected)
     group, alike = (own.group, own.alike) if own else (None, None)

@@ -1,15 +1,18 @@
 """How the API shows the members for whom a login may vote."""
 
+from collections.abc import Sequence
 from typing import Annotated
 
 import msgspec
+from msgspec.structs import replace
 
 from ...projections import franchises
 from ...projections.electors import electors
 from ...projections.private import PrivateReader
 from ...projections.rows import Connection
+from ...voting.anonymity import AnonymitySet, Ballots, Cause, anonymity_sets
 from ...voting.election.addresses import NOBODY
-from ...voting.franchise import Franchise
+from ...voting.franchise import CROWD, Franchise
 from ...voting.weight import as_number
 from ..plumbing.parse import B64, b64_pattern, doc, matching
 
@@ -23,7 +26,7 @@ class ElectorView(msgspec.Struct, frozen=True):
     weight: int | float
     group: str
     credential_issued: bool
-    alike: Annotated[int, doc("How many voters have this weight and group. Below five, the vote is not called secret.")]
+    alike: Annotated[int, doc("Among how many people the vote hides, if all who still can vote online do.")]
     key: Annotated[B64 | None, doc("The key of the code that must sign; for a proxy, the holder's.")]
     as_proxy: Annotated[bool, doc("The user holds this member's proxy.")]
     represented: Annotated[bool, doc("This own member has given a proxy, and so has no ballot.")]
@@ -31,6 +34,7 @@ class ElectorView(msgspec.Struct, frozen=True):
     holder: Annotated[B64 | None, doc("For a proxy, the user's own id as its holder.")] = None
     guest: Annotated[bool, doc("On a meeting's list: the user is no member, and has no vote of their own.")] = False
     on_paper: Annotated[bool, doc("The member is ticked off as having voted on paper or by hand.")] = False
+    exposure: Annotated[Cause | None, doc("Why `alike` is below five, so that the vote is not called secret.")] = None
 
 
 async def elector_views(
@@ -60,7 +64,18 @@ async def elector_views(
             guest=one.guest,
         )
         views.append(view)
+    if any(view.alike < CROWD for view in views):
+        views = with_anonymity(views, anonymity_sets([Ballots(*pair) for pair in voters.items()]))
     return sorted(views, key=lambda view: (view.as_proxy, view.name or "", view.number or "", view.email or ""))
+
+
+def with_anonymity(views: Sequence[ElectorView], sets: Sequence[AnonymitySet]) -> list[ElectorView]:
+    """Each member with the set that a ballot would join now."""
+    joined = {(as_number(found.franchise.weight), found.franchise.group): found for found in sets if found.is_open}
+    return [
+        replace(view, alike=own.people, exposure=own.cause) if (own := joined.get((view.weight, view.group))) else view
+        for view in views
+    ]
 
 
 VoterId = Annotated[str, matching(b64_pattern(16), "the id of one of the election's `voters`")]

@@ -9,16 +9,18 @@ import msgspec
 
 from ...ledger.format.frame import parse_frame, read_u64
 from ...projections import corrections, franchises, history, paper, queries
+from ...projections.anonymity import sets_of
 from ...projections.rows import Connection
 from ...replay.audit.report import CAVEAT
 from ...schemes.blind.projections import boards
+from ...voting.anonymity import exposed_in_batch, exposure
 from ...voting.counting.at_opening import OtherVerdict
 from ...voting.counting.outcome import QuestionOutcome, outcomes_of
 from ...voting.counting.result_types import CountDocument
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.question import Question
-from ...voting.franchise import CROWD, Franchise, exposed
+from ...voting.franchise import Franchise
 from ...voting.life_cycle import PUBLISHED, TALLIED
 from ...voting.paper import decode_paper
 from ...voting.scheme import is_named_vote
@@ -27,6 +29,7 @@ from ...voting.weight import Weight, as_number, joined
 from ..plumbing.parse import doc
 from ..services import Services
 from .elections import StatusWord
+from .secrecy import SecrecyWarning, warning_views
 
 
 class AttestationView(msgspec.Struct, frozen=True):
@@ -73,8 +76,8 @@ class ResultsView(msgspec.Struct, frozen=True):
     which nodes confirm the published ballots. Voting `began` and `ended` at these times.
 
     `at_opening` has for each counted question the verdict with the roll of the opening, or null if that is the same.
-    `exposed`: so many who took part had their weight and group in common with fewer than four others who did, although
-    not all had the same. `alone`: so many of them with nobody, so that their votes are known.
+    `exposed`: so many online ballots hid among fewer than five people. `alone`: so many of them among nobody, so that
+    these votes are known. `secrecy` has each cause.
     """
 
     status: StatusWord
@@ -94,6 +97,7 @@ class ResultsView(msgspec.Struct, frozen=True):
     alone: int = 0
     annulled: Annotated[str | None, doc("The reason, if this vote of a meeting was annulled.")] = None
     paper: PaperResult | None = None
+    secrecy: list[SecrecyWarning] = []
 
 
 def accounting_of(row: queries.ElectionRow, tally: CountDocument | None, issued: Counter[Franchise]) -> Accounting:
@@ -137,8 +141,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
     tally: CountDocument | None = None if row.tally is None else msgspec.json.decode(row.tally)
     # Before the count is published, nobody can agree with it.
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]
-    may_expose = tally is not None and len(issued) > 1 and not is_named_vote(draft.scheme)
-    few = list(exposed(issued).values()) if may_expose else []
+    sets = [] if tally is None else await sets_of(connection, row, draft)
     return ResultsView(
         status=row.status.value,
         title=draft.title,
@@ -153,8 +156,9 @@ async def results_of(services: Services, connection: Connection, row: queries.El
         began=await time_of_entry(connection, row.started_at or (row.opened_at if row.closed_at else None)),
         ended=await time_of_entry(connection, row.closed_at),
         at_opening=await history.other_verdicts(connection, row),
-        exposed=sum(few),
-        alone=few.count(1),
+        exposed=exposure(sets).exposed,
+        alone=exposure(sets).alone,
+        secrecy=warning_views(sets),
         annulled=await corrections.annulment(connection, row.election) if row.meeting else None,
         paper=await _paper_result(connection, row) if tally and "paper" in tally else None,
     )
@@ -164,9 +168,9 @@ async def _paper_result(connection: Connection, row: queries.ElectionRow) -> Pap
     if (entered := await paper.entered(connection, row.election)) is None:
         return None
     is_secret = not row.meeting and not is_named_vote(decode_definition(row.definition or b"").scheme)
-    sizes = [len(batch.voters) for batch in decode_paper(entered.document).batches] if is_secret else []
+    batches = decode_paper(entered.document).batches if is_secret else []
     confirmed = entered.confirmed_by not in (None, b"", entered.entered_by)
-    return PaperResult(bool(row.meeting), confirmed, sum(size for size in sizes if size < CROWD))
+    return PaperResult(bool(row.meeting), confirmed, sum(exposed_in_batch(len(batch.voters)) for batch in batches))
 
 
 async def time_of_entry(connection: Connection, index: int | None) -> datetime | None:

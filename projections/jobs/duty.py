@@ -96,6 +96,7 @@ class DueElection(DueWork, frozen=True, kw_only=True):
     opened_at: int = 0
     closed_at: int = 0
     published_at: int = 0
+    annulled_at: int = 0
 
 
 R = TypeVar("R", bound=DueWork)

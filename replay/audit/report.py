@@ -258,6 +258,7 @@ class ElectionReport:
     rejected_steps: Sequence[RejectedStep] = ()
     verified_steps: int = 0
     named: bool = False
+    fingerprints: Sequence[str] = ()  # Of the trustees' key, with their names and how many are needed.
 
 
 @dataclass(frozen=True, slots=True)
@@ -323,7 +324,7 @@ class Report:
         """The report as values for JSON, without the series, which may be long: see `show.json_parts`."""
         elections = [asdict(replace(election, series=())) for election in self.elections]
         for election in elections:
-            del election["series"], election["verified_steps"], election["named"]
+            del election["series"], election["verified_steps"], election["named"], election["fingerprints"]
             if not election["rejected_steps"]:
                 del election["rejected_steps"]
         return {

@@ -75,6 +75,7 @@ def election_lines(election: ElectionReport, *, counted: bool = True) -> list[st
         lines.append(
             f"  proxies: {election.proxies_given} in force, {election.proxies_used} credentials went to holders"
         )
+    lines += [f"  the trustees' key: {fingerprint}" for fingerprint in election.fingerprints]
     lines += map(_rejected_line, election.rejected_steps)
     if election.recounted and election.verified_steps:
         lines += _mixnet_lines(election.verified_steps // 2 - 1)
@@ -102,7 +103,7 @@ def _mixnet_lines(k: int) -> list[str]:
     holders = f"the servers and {k} trustees" if k > 1 else "the servers and one trustee"
     return [
         f"  mix-net: {holders} shuffled and decrypted, and every proof holds: these are the ballots that were cast",
-        f"    a vote is secret among those of its weight and group, unless {holders} join their keys",
+        f"    a vote hides at most among those of its weight and group, and not if {holders} join their keys",
     ]
 
 

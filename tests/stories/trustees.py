@@ -39,5 +39,5 @@ async def fingerprint_on(page: Page) -> str:
 
 
 async def agree_to_count(page: Page) -> None:
-    await says(page, "Have you counted this vote before")
-    await press(page, "No, count the votes now")
+    await says(page, "If you have counted this vote before")
+    await press(page, "Count the votes")

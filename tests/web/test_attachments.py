@@ -12,6 +12,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.attachment import MAX_ATTACHMENT_BYTES, PART_BYTES
 from ballot.voting.definitions.definition import decode_definition
 from ballot.voting.definitions.question import About, Question
+from tests.cluster.test_meetings import motion
 from tests.support.town import FRUIT, refusal
 from tests.web.polls import Polls
 from tests.web.test_drafts import look
@@ -136,8 +137,13 @@ async def test_an_organiser_attaches_a_file_and_a_voter_reads_it(pages, console)
         await page.set_input_files("#attachment", file("Budget.pdf", BUDGET))
         await expect(page.locator(".attachments")).to_contain_text("Budget.pdf PDF, 525 kB")
         await expect(page.locator("#contact")).to_have_value("Sue")
+        await expect(page.locator(".attachments")).to_contain_text("Voters only")
         await look(page, "attached")
+        for label, tag in (("Publish", "Public"), ("Keep for voters", "Voters only")):
+            await page.get_by_role("button", name=label).click()
+            await expect(page.locator(".attachments .tag")).to_have_text(tag)
     await town.organiser.open(election)
+    assert (await town.ask("GET", path_of(election, BUDGET))).status == 401
 
     async with polls.phone() as context:
         page = await polls.enter(context, email, f"{polls.url}/vote/#{b64(election)}")
@@ -157,3 +163,31 @@ async def test_an_organiser_attaches_a_file_and_a_voter_reads_it(pages, console)
         await page.route("**/attachments?*", lambda route: route.fulfill(body=AGENDA))
         await page.tap(".attachment")
         await expect(page.locator(".attachments")).to_contain_text("This is not the file that was attached")
+
+
+async def test_a_private_file_is_for_the_roll_and_the_committee_until_it_is_published(town):
+    api, voter, stranger = town.organiser_account.api, await town.voter(), await town.account()
+    chair = await town.organiser.call_meeting("Annual meeting", audience="everyone")
+    await town.organiser.upload_roll(chair.meeting, [voter.account.email, "present@attached.example"])
+    await town.organiser.attach(chair.meeting, "Agenda", AGENDA)
+    await api.ask("PATCH", path_of(chair.meeting, AGENDA) + "&private=1")
+    shown = await town.organiser.attach(chair.meeting, "The agenda", AGENDA)
+    assert shown["private_attachments"] == [hashlib.sha256(AGENDA).hexdigest()], "sent again, it stays private"
+    assert await refusal(api.ask("PATCH", path_of(chair.meeting, BUDGET) + "&private=0")) == "UnknownAttachment"
+    await chair.begin()
+    async for member in town.organiser.voters(chair.meeting):
+        await chair.mark(unb64(member["id"]), present=member["email"] != voter.account.email)
+
+    async def statuses():
+        await town.organiser.open(vote := await chair.add_vote(motion()))
+        readers = None, stranger, voter.account, town.organiser_account
+        found = [(await town.ask("GET", path_of(vote, AGENDA), reader)).status for reader in readers]
+        await town.organiser.cancel(vote)
+        return found
+
+    assert await statuses() == [401, 403, 200, 200]
+    copy = await town.organiser.copy(chair.meeting)
+    assert copy["private_attachments"] == shown["private_attachments"]
+    await api.ask("PATCH", path_of(chair.meeting, AGENDA) + "&private=0")
+    assert await statuses() == [200, 200, 200, 200]
+    await chair.end()

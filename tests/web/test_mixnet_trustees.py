@@ -126,7 +126,7 @@ async def test_in_a_meeting_a_page_from_a_disk_has_one_key_and_one_tap_for_each_
         # Nobody waits for the count of a vote that was annulled before it.
         await hold(sue.page, [ann], [0])
         await town.organiser.close(spare)
-        await says(tess, "Have you counted this vote before")
+        await says(tess, "If you have counted this vote before")
         await chair.annul(spare, "The wrong sum.")
         await chair.end()
         await says(tess, "The meeting has ended.", "Delete your key file")

@@ -7,10 +7,14 @@ import pytest
 from playwright.async_api import Page, Route, expect
 
 from ballot.ledger.format.base64url import unb64
+from tests.stories.console import election_on
+from tests.stories.people import says
+from tests.stories.trustees import agree_to_count
 from tests.support.town import PASSWORD, Town
 from tests.support.waiting import until
 from tests.web.console import Console
 from tests.web.shots import SMALL, flaws
+from tests.web.test_chair import look as look_at
 from tests.web.test_console import Club
 from tests.web.test_console import club as club
 from tests.web.test_signin import sign_in
@@ -18,6 +22,12 @@ from tests.web.test_signin import sign_in
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 FORM = "new/start"
+REMEMBER_ANOTHER_FINGERPRINT = """async () => {
+  const { openStore } = await import("/lib/client/store.mjs");
+  const { recordsOf, STORE } = await import("/schemes/mixnet/trustee/records.mjs");
+  const { api } = await import("/ui/api.mjs");
+  await (await openStore(STORE)).save(recordsOf(api.user.id, location.hash.slice(1)).fingerprints, ["C2YD"]);
+}"""
 
 
 async def look(page: Page, name: str) -> None:
@@ -216,3 +226,47 @@ async def test_a_welcome_link_signs_in_once_and_the_login_follows_her_tabs_and_h
         await next_day.click("header button")
         await expect(next_day.locator("#email")).to_be_visible()
         assert await next_day.evaluate("localStorage.length") == 0
+
+
+async def test_one_tick_keeps_the_votes_secret_from_the_server_and_the_organiser_counts_them(club: Club) -> None:
+    town, passphrase = club.town, "four words of my own"
+    voter = await town.voter()
+    async with club.hands(f"/manage/#{FORM}", size="phone") as sue:
+        page = sue.page
+        await page.fill("#text-0", "Shall we sell the boat?")
+        await page.fill("#roll", voter.account.email)
+        await press(page, "Review")
+        await page.get_by_label("Keep votes secret from the server too").click()
+        await says(page, "If you lose the key or forget the passphrase, nobody can count the votes")
+        await page.fill("#passphrase", passphrase)
+        await press(page, "Send 1 invitation")
+        await says(page, "The two passphrases differ.")
+        await page.fill("#again", passphrase)
+        await look_at(page, "simple-own-key")
+        async with page.expect_download():
+            await press(page, "Send 1 invitation")
+        await says(page, "1 invitation sent", "Your key file is in your downloads")
+        name = election_on(page)
+        shown = await town.organiser.election(unb64(name))
+        assert (shown["scheme"], [trustee["name"] for trustee in shown["trustees"]]) == ("mixnet", ["Organiser"])
+        await town.vote(voter, await voter.fetch_election(unb64(name)))
+        await town.organiser.close(unb64(name))
+        await page.goto(f"{club.url}/manage/#{name}/trustees")
+        await says(page, "It is your turn: open your trustee")
+        await page.goto(f"{club.url}/trustee/#{name}")
+        await page.fill("#passphrase", passphrase)
+        await press(page, "Open my key")
+        await says(page, "If you have counted this vote before")
+        await expect(page.get_by_text("This browser has no record of the fingerprint")).to_be_hidden()
+
+        # As if a server had swapped the keys since she saw the fingerprint.
+        await page.evaluate(REMEMBER_ANOTHER_FINGERPRINT)
+        await page.reload()
+        await page.fill("#passphrase", passphrase)
+        await press(page, "Open my key")
+        await says(page, "The key has changed")
+        await expect(page.get_by_role("button", name="Count the votes")).to_be_hidden()
+        await look_at(page, "trustee-key-changed")
+        await press(page, "I have compared the new fingerprint")
+        await agree_to_count(page)
+        await says(page, "The votes are counted.")

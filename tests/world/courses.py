@@ -70,6 +70,7 @@ def everything() -> list[c.Command]:
             vote.call_and_open(),
             vote.close(),
             c.AnnulVote(vote.election, vote.organiser, vote.meeting.election, "The sum was wrong."),
+            *(c.AbandonCount(vote.election), c.EraseNodeKeys(vote.election, 1, 1)),
             vote.retract(vote.voters[0]),
             vote.lose_code_file(),
             vote.end(),

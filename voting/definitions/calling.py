@@ -55,12 +55,15 @@ class MeetingBody(QuorumBody, frozen=True, forbid_unknown_fields=True, kw_only=T
 
 
 class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """`title`: by default the first question. `scheme`: by default that of the meeting."""
+    """`title`: by default the first question. `scheme`: by default that of the meeting. `named`: whether it is a
+    named vote, or a secret one that follows the meeting's trustees.
+    """
 
     questions: Annotated[list[Question], msgspec.Meta(min_length=1)]
     title: str = ""
     description: str = ""
     scheme: SchemeName | msgspec.UnsetType = msgspec.UNSET
+    named: bool | msgspec.UnsetType = msgspec.UNSET
 
     @property
     def draft(self) -> ElectionDraft:
@@ -68,4 +71,4 @@ class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         text = self.questions[0].text
         title = self.title or (text if len(text) <= MAX_TITLE else text[: MAX_TITLE - 1] + "…")
         words = draft_of(DraftBody(title, self.questions, description=self.description))
-        return amended_vote(words, DraftChange(scheme=self.scheme))
+        return amended_vote(words, DraftChange(scheme=self.scheme, named=self.named))

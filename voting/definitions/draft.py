@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal
 import msgspec
 
 from ..proxy import MOST_PROXIES
-from ..scheme import DEFAULT_SCHEME, SchemeName, scheme_named
+from ..scheme import DEFAULT_SCHEME, SchemeName, is_named_vote, named_scheme, scheme_named
 from ..trustee import MOST_TRUSTEES, threshold
 from . import document
 from .attachment import Attachment
@@ -31,6 +31,9 @@ MOST_DRAFT_BYTES = 1_000_000
 """Every voter loads all of it. It holds two hundred statements of the greatest length, in Ukrainian."""
 CLAIMS_S = 7 * 86_400
 AS_THEY_ARE = ("title", "language", "claims_s", "k", "audience", "organised_by", "contact", "late_voters")
+
+_NAMED = """Whether it is a named vote; for a meeting, whether its votes are by default. Unlike `scheme`, it leaves a
+meeting its ballot scheme for secret votes, and a secret vote follows that."""
 
 
 class Epochs(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -126,6 +129,7 @@ class DraftChange(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     count_waits: bool | msgspec.UnsetType = msgspec.UNSET
     counts_at: Time | msgspec.UnsetType | None = msgspec.UNSET
     scheme: SchemeName | msgspec.UnsetType = msgspec.UNSET
+    named: Annotated[bool, msgspec.Meta(description=_NAMED)] | msgspec.UnsetType = msgspec.UNSET
 
 
 class ElectionDraft(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -154,7 +158,19 @@ class ElectionDraft(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     scheme: SchemeName | msgspec.UnsetType = msgspec.UNSET
     attachments: list[Attachment] | msgspec.UnsetType = msgspec.UNSET
     counts_us: int | msgspec.UnsetType = msgspec.UNSET  # As in the definition.
-    own_scheme: bool | msgspec.UnsetType = msgspec.UNSET  # Of a vote that does not follow its meeting's.
+    # Of a meeting's vote. True: it keeps its scheme. False: it is secret, in the meeting's scheme for secret votes.
+    own_scheme: bool | msgspec.UnsetType = msgspec.UNSET
+    private_attachments: list[str] | msgspec.UnsetType = msgspec.UNSET  # By hash: only for the roll and the committee.
+    named_votes: bool | msgspec.UnsetType = msgspec.UNSET  # Of a meeting whose `scheme` is only for its secret votes.
+
+    @property
+    def is_named(self) -> bool:
+        """For a meeting: whether its votes are by default."""
+        return bool(self.named_votes) or is_named_vote(self.scheme)
+
+    @property
+    def secret_scheme(self) -> SchemeName | msgspec.UnsetType:
+        return msgspec.UNSET if is_named_vote(self.scheme) else self.scheme
 
     def needed(self, trustees: int, *, nodes: bool = False) -> int:
         """How many of the trustees open the ballots. If they are nodes, always more than half."""
@@ -208,7 +224,10 @@ def amended(draft: ElectionDraft, change: DraftChange) -> ElectionDraft:
         epochs = change.epochs
         changes["epochs"] = Epochs(epochs.minutes * MINUTE_US, epochs.ballots) if epochs else msgspec.UNSET
     changes["counts_us"] = _counting_time(draft, change)
-    return msgspec.structs.replace(draft, **changes, time_zone=_time_zone(draft, change))
+    changed = msgspec.structs.replace(draft, **changes, time_zone=_time_zone(draft, change))
+    if change.named is msgspec.UNSET:
+        return changed
+    return msgspec.structs.replace(changed, scheme=named_scheme() if change.named else changed.secret_scheme)
 
 
 def _counting_time(draft: ElectionDraft, change: DraftChange) -> int | msgspec.UnsetType:
@@ -223,7 +242,19 @@ def _counting_time(draft: ElectionDraft, change: DraftChange) -> int | msgspec.U
 def amended_vote(draft: ElectionDraft, change: DraftChange) -> ElectionDraft:
     """The same for a meeting's vote. Once it is given a ballot scheme, it keeps that whatever the meeting has."""
     changed = amended(draft, change)
-    return changed if change.scheme is msgspec.UNSET else msgspec.structs.replace(changed, own_scheme=True)
+    if change.scheme is msgspec.UNSET and change.named is msgspec.UNSET:
+        return changed
+    return msgspec.structs.replace(changed, own_scheme=change.named is not False)
+
+
+def amended_meeting(draft: ElectionDraft, change: DraftChange) -> ElectionDraft:
+    """The same for a meeting's list. If its trustees need a scheme of their own, named votes do not displace that."""
+    changed = amended(draft, msgspec.structs.replace(change, named=msgspec.UNSET))
+    was_named = draft.is_named if change.scheme is msgspec.UNSET else is_named_vote(change.scheme)
+    is_named, secret = was_named if change.named is msgspec.UNSET else change.named, changed.secret_scheme
+    if is_named and not secret:
+        return msgspec.structs.replace(changed, scheme=named_scheme(), named_votes=msgspec.UNSET)
+    return msgspec.structs.replace(changed, scheme=secret, named_votes=is_named or msgspec.UNSET)
 
 
 def _time_zone(draft: ElectionDraft, change: DraftChange) -> str | msgspec.UnsetType:

@@ -1,4 +1,7 @@
-"""The chair annuls a vote of a running meeting, to repeat it. Its ballots and its count stay, and decide nothing."""
+"""The chair annuls a vote of a running meeting, to repeat it. A count that was made stays, and decides nothing.
+
+If the ballots cannot be read yet, they never will be: two counts that differ by one voter would show that vote.
+"""
 
 from msgspec import UNSET
 
@@ -7,15 +10,27 @@ from ...ledger.format.entry import Entry
 from ...ledger.format.frame import frame_hash
 from .. import orders
 from .. import tables as t
-from ..life_cycle import AFTER_CLOSE, CANCELLED, Status, When
+from ..life_cycle import AFTER_CLOSE, CANCELLED, UNCOUNTED, Status, When
 from ..state import Place, View, put
-from .book import Changes, Decided, Violation, change, decision, definition_of, election_of, happens, organised_by, rule
+from .book import (
+    Changes,
+    Decided,
+    Denied,
+    Violation,
+    change,
+    decision,
+    definition_of,
+    election_of,
+    happens,
+    organised_by,
+    rule,
+)
 from .corrections import Statement
-from .messages import Cause, Command, CorrectionKind, Hash, Id, OrderBytes, OrderedEvent
+from .messages import Cause, Command, CorrectionKind, Event, Hash, Id, OrderBytes, OrderedEvent
 from .opening import ElectionOpened
 from .topic import Topic
 
-TOPIC = Topic(findings={"ballots": "AnnulledWrongly"}, refusals={})
+TOPIC = Topic(findings={"ballots": "AnnulledWrongly"}, refusals={"Annulled": (409, "The vote was annulled")})
 
 
 def repeat_of(vote: bytes) -> bytes:
@@ -92,3 +107,45 @@ def an_annulled_vote_has_no_second_round(view: View, event: ElectionOpened, now_
 @change
 def vote_annulled(event: VoteAnnulled, entry: Entry) -> Changes:
     yield put(t.Election, event.election, annulled_at=entry.index)
+
+
+# -- ending the count
+
+
+def refuse_annulled(election: t.Election) -> None:
+    """For the decision on each step that helps to read ballots. It is no rule, because earlier versions went on."""
+    if election.annulled_at and election.status is not Status.TALLIED:
+        raise Denied("Annulled", "the chair has annulled this vote, so its ballots are never opened")
+
+
+class AbandonCount(Command, frozen=True):
+    election: bytes
+
+    leaders_duty = True
+
+
+@TOPIC.event(Cause.NODE, When(UNCOUNTED, "AnnulledWrongly", "TooLate", leads_to={CANCELLED}), correction=None, since=5)
+class CountAbandoned(Event, frozen=True, kw_only=True):
+    """An annulled vote is cancelled. Every later step of its count is void, and the servers erase their keys."""
+
+    election: Id
+    eid: Hash
+
+
+@decision()
+def abandon_count(view: View, cmd: AbandonCount, now_us: int) -> Decided:
+    vote = election_of(view, cmd.election)
+    if vote.status is CANCELLED and vote.annulled_at:
+        return Known(vote.at)
+    return happens(CountAbandoned(election=cmd.election, eid=vote.eid))
+
+
+@rule()
+def only_the_count_of_an_annulled_vote_is_abandoned(view: View, event: CountAbandoned, now_us: int) -> None:
+    if not election_of(view, event.election).annulled_at:
+        raise Violation("AnnulledWrongly", "the vote was not annulled")
+
+
+@change
+def count_abandoned(event: CountAbandoned, entry: Entry) -> Changes:
+    yield put(t.Election, event.election, status=CANCELLED)

@@ -10,6 +10,7 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import IN_DRAFT, Status
 from ..state import Place, Plus, Put, View, put
+from ..versions import needs_version
 from . import earlier
 from .book import (
     Changes,
@@ -155,3 +156,9 @@ def _newest_draft(event: ElectionDrafted | ElectionAmended, entry: Entry) -> Put
     if event.draft is not UNSET:
         return earlier.public_draft(event.election, event.draft)
     return put(t.Election, event.election, draft=None, draft_at=entry.index, draft_changes=Plus(1))
+
+
+@needs_version(5)
+def has_private_attachments_or_named_votes(message: DraftElection | AmendElection) -> bool:
+    """Within a text, the quotation marks would be escaped."""
+    return b'"private_attachments":' in message.draft or b'"named_votes":' in message.draft

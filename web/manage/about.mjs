@@ -5,7 +5,7 @@ import { LANGUAGES, t } from "../ui/i18n.mjs";
 import { html } from "../ui/page.mjs";
 import { attachmentsField } from "./attachments.mjs";
 import { deleting } from "./deleting.mjs";
-import { namingField } from "./naming.mjs";
+import { electionNamingField } from "./naming.mjs";
 import { NEW } from "./route.mjs";
 
 export class Screen {
@@ -20,7 +20,7 @@ export class Screen {
       <form novalidate @submit=${(event) => this.#next(event)}>
         ${textField(desk, "title")} ${textField(desk, "organised_by")} ${textField(desk, "contact")}
         ${textField(desk, "description", { lines: true, maxlength: 5000 })}
-        ${attachmentsField(desk)} ${namingField(desk.draft, (scheme) => desk.type({ scheme }))}
+        ${attachmentsField(desk)} ${electionNamingField(desk)}
         ${audienceField(desk)} ${languageField(desk)} ${desk.problems()}
         <div class="actions">${button(t("next"), { kind: "main", type: "submit", busy: desk.busy })}</div>
       </form>

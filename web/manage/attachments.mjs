@@ -28,7 +28,7 @@ async function attach(desk, file) {
   if (wrong) return desk.refuse(FIELD, t(wrong, { name: file.name }));
   if (!desk.draft.title.trim()) return desk.refuse("title", t("about.title.missing"));
   const send = async () => {
-    const path = `${desk.path}/attachments?name=${encodeURIComponent(file.name)}`;
+    const path = `${desk.path}/attachments?name=${encodeURIComponent(file.name)}&private=1`;
     const headers = { "Content-Type": "application/pdf" };
     desk.take(await (await api.ask("POST", path, undefined, headers, { body: file, signal: null })).json());
   };
@@ -46,7 +46,7 @@ async function attach(desk, file) {
 
 /** @param {Desk} desk */
 export function attachmentsField(desk) {
-  const { id, attachments = [] } = desk.election;
+  const { id, attachments = [], private_attachments: hidden = [] } = desk.election;
   const error = desk.errorAt(FIELD);
   /** @param {Attachment} attachment */
   const remove = ({ sha256 }) =>
@@ -54,6 +54,16 @@ export function attachmentsField(desk) {
       kind: "quiet",
       onClick: () => desk.try(async () => desk.take(await api.delete(`${desk.path}/attachments?sha256=${sha256}`))),
     });
+  /** @param {Attachment} attachment */
+  const publish = ({ sha256 }) => {
+    const isPrivate = hidden.includes(sha256);
+    const path = /** @type {const} */ (`${desk.path}/attachments?sha256=${sha256}&private=${isPrivate ? 0 : 1}`);
+    return html`<span class="tag ${isPrivate ? "" : "warn"}">${t(isPrivate ? "attach.private" : "attach.public")}</span>
+      ${button(t(isPrivate ? "attach.publish" : "attach.unpublish"), {
+        kind: "quiet",
+        onClick: () => desk.try(async () => desk.take(await api.patch(path))),
+      })}`;
+  };
   /** @param {{target: HTMLInputElement}} event */
   const picked = async ({ target }) => {
     const [file] = target.files ?? [];
@@ -61,7 +71,7 @@ export function attachmentsField(desk) {
     target.value = "";
   };
   return html`<details class="rare" ?open=${attachments.length > 0 || Boolean(error)}><summary>${t("attach")}</summary>
-    ${attachmentList(desk.page, id, attachments, remove)}
+    ${attachmentList(desk.page, id, attachments, (attachment) => [publish(attachment), remove(attachment)])}
     <div class="field">
       <label for=${FIELD}>${t("attach.file")}</label>
       <p class="hint" id="${FIELD}-hint">${t("attach.hint")}</p>

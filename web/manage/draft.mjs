@@ -10,7 +10,7 @@ import { blankQuestion, tidyQuestion, tidyText, typedQuestion } from "./methods.
  * @typedef {{title: string, organised_by: string, contact: string, description: string, scheme: string,
  *   language: string, audience: string, late_voters: boolean, personal_links: boolean, paper: boolean, k: number,
  *   count_waits: boolean, counts_at: string | null, opens_at: string | null, closes_at: string | null,
- *   time_zone: string, questions: import("./methods.mjs").TypedQuestion[]}} Draft
+ *   time_zone: string, named?: boolean, questions: import("./methods.mjs").TypedQuestion[]}} Draft
  */
 
 const TEXTS = ["title", "organised_by", "contact", "description"];
@@ -53,6 +53,7 @@ export function draftOf(election) {
   const fields = Object.fromEntries([...TEXTS, ...RULES].map((name) => [name, election[name]]));
   return {
     .../** @type {Draft} */ (fields),
+    ...(election.meeting && { named: election.named }),
     time_zone: election.time_zone ?? ownZone(),
     questions: election.questions.length ? election.questions.map(typedQuestion) : [blankQuestion()],
   };
@@ -65,6 +66,7 @@ export function bodyOf(draft) {
   return {
     ...texts,
     ...rules,
+    ...(draft.named !== undefined && { named: draft.named }),
     time_zone: draft.time_zone ?? ownZone(),
     questions: draft.questions.filter(isBegun).map(tidyQuestion),
   };

@@ -1,7 +1,7 @@
 // @ts-check
 // Named votes in the console: the choice, which is folded away, its suggestion, and who voted how.
 
-import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../lib/scheme/name.mjs";
+import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME, TRUSTEE_SCHEME } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { button, choice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
@@ -14,25 +14,33 @@ import { lacksNames, membersOf, openFirst } from "./codes/names.mjs";
  * @import { Desk } from "./desk.mjs"
  */
 
-/**
- * @param {{scheme?: string}} draft @param {(scheme: string) => void} onChange
- * @param {{secret?: string, hint?: string}} [options] `secret` is the scheme that the vote has if it is not named.
- */
-export function namingField(draft, onChange, { secret = DEFAULT_SCHEME, hint = "" } = {}) {
-  if (!isNamed(draft) && draft.scheme && draft.scheme !== secret) return nothing; // Its trustees have made it a mix-net.
+/** @param {boolean} named @param {(named: boolean) => void} onChange */
+export function namingField(named, onChange, hint = "") {
   const box = choice({
-    ...{ name: "named", value: "yes", type: "checkbox", checked: isNamed(draft), label: t("naming.choose") },
+    name: "named",
+    value: "yes",
+    type: "checkbox",
+    checked: named,
+    label: t("naming.choose"),
     about: `${t("naming.hint")} ${hint}`,
-    onChange: (isOn) => onChange(isOn ? NAMED_SCHEME : secret),
+    onChange,
   });
-  return html`<details class="rare" id="naming"><summary>${t(isNamed(draft) ? "naming.named" : "naming.secret")}</summary>${box}</details>`;
+  return html`<details class="rare" id="naming"><summary>${t(named ? "naming.named" : "naming.secret")}</summary>${box}</details>`;
+}
+
+/** For an election outside a meeting. If it is secret and has trustees, they shuffle its ballots. @param {Desk} desk */
+export function electionNamingField(desk) {
+  const { draft, election } = desk;
+  if (draft.scheme === TRUSTEE_SCHEME && election.scheme === TRUSTEE_SCHEME) return nothing;
+  const gainsTrustees = isNamed(election) && election.trustees?.length;
+  const secret = gainsTrustees ? TRUSTEE_SCHEME : DEFAULT_SCHEME;
+  return namingField(isNamed(draft), (named) => desk.type({ scheme: named ? NAMED_SCHEME : secret }));
 }
 
 /** @param {Desk} desk @param {{id: string, scheme: string}} vote An election, a meeting's list, or one of its votes. */
 export function namingSuggestion(desk, { id, scheme }) {
   if (desk.isObserver || (id === desk.election.id && scheme !== DEFAULT_SCHEME)) return nothing;
-  const onClick = () =>
-    desk.try(() => api.patch(`/api/elections/${id}`, { scheme: NAMED_SCHEME }).then(() => desk.reload()));
+  const onClick = () => desk.try(() => api.patch(`/api/elections/${id}`, { named: true }).then(() => desk.reload()));
   return html`<p>${t("naming.suggested")}</p><p>${button(t("naming.choose"), { busy: desk.busy, onClick })}</p>`;
 }
 

@@ -97,8 +97,10 @@ export class TrusteeKeys {
     if (!names.length) return progressBar({ label: t("turns.servers") });
     const key = stage === "enrol" ? "turns.enrol" : needed < names.length ? "turns.waiting.some" : "turns.waiting";
     const title = t(key, { names: names.join(", "), needed });
+    const isOwnTurn = progress.trustees.some(({ own, turn }) => own && turn);
+    const own = html`<a href="/trustee/#${election.id}" target="_blank">${t("turns.own")}</a>`;
     return html`${complaint ? notice({ kind: "warn", text: t("turns.complaint", complaint) }) : nothing}
-      ${notice({ kind: "warn", title, text: html`${t(`turns.${stage}.text`)} ${more}` })}`;
+      ${notice({ kind: "warn", title, text: html`${t(`turns.${stage}.text`)} ${isOwnTurn ? own : nothing} ${more}` })}`;
   }
 
   /** What the organiser compares before an opening, once the key is made. @param {Election} election */
@@ -145,12 +147,12 @@ export class TrusteeKeys {
   /**
    * Without an order, nothing binds the servers to the key that was compared, so it is checked after the opening.
    * Throws Stopped.
-   * @param {Election} draft @param {{definition: string}} opened
+   * @param {Election} draft @param {{definition: string | null}} opened
    */
   async requireSameKey(draft, opened) {
     if (!takesTurns(draft)) return;
     const { fingerprintsInDefinition } = await loadTurns(draft);
-    const fingerprints = await fingerprintsInDefinition(draft.id, opened.definition);
+    const fingerprints = await fingerprintsInDefinition(draft.id, opened.definition ?? "");
     if (!this.wereCompared(fingerprints)) throw new Stopped(t("prints.changed"));
   }
 }

@@ -19,6 +19,7 @@ export class Screen {
   #name = "";
   #email = "";
   #said = "";
+  #whyNoShuffling = "";
   #leaving = { name: "", email: "" };
 
   constructor(desk) {
@@ -50,7 +51,7 @@ export class Screen {
     return html`
       <h1>${t("trustees")}</h1>
       <p class="lead">${t(this.#invited.length && !takesTurns(desk.election) ? "trustees.blind" : "trustees.why")}</p>
-      ${isDraft ? nothing : lostKeys(desk.election)}
+      ${isEditable ? this.#shuffling() : nothing} ${isDraft ? nothing : lostKeys(desk.election)}
       ${this.#invited.length ? this.#list(isEditable) : this.#nobody()}
       ${desk.trusteeKeys.waiting(desk.election)} ${this.#isWaiting ? this.#reminding() : nothing}
       ${isDraft ? [desk.trusteeKeys.comparison(desk.election), isEditable ? this.#visits() : nothing] : nothing}
@@ -58,6 +59,17 @@ export class Screen {
       ${isDraft ? html`<div class="actions">${this.#onward()}</div>` : nothing}
       ${this.#withdrawing()}
     `;
+  }
+
+  /** For trustees who would only lock the votes, while none of them has a key. */
+  #shuffling() {
+    const { desk } = this;
+    const mayChange = this.#invited.length && this.#invited.every(({ trustee }) => trustee.status === "invited");
+    if (!mayChange || takesTurns(desk.election) || (isNamed(desk.election) && !desk.meeting)) return nothing;
+    if (this.#whyNoShuffling)
+      return notice({ kind: "warn", title: t("trustees.shuffle.not"), text: this.#whyNoShuffling });
+    const onClick = () => desk.try(() => this.#settleScheme(true));
+    return html`<p>${button(t("trustees.shuffle"), { busy: desk.busy, onClick })}</p>`;
   }
 
   /** How far a mix-net's trustees are. */
@@ -83,7 +95,8 @@ export class Screen {
   /** Nobody is invited: once the vote is open, the servers hold the keys. */
   #nobody() {
     const { trustees } = this.desk.election;
-    if (isNamed(this.desk.election)) return html`<p>${t("naming.no_trustees")}</p>`;
+    if (isNamed(this.desk.election))
+      return html`<p>${t(this.desk.meeting ? "naming.some_trustees" : "naming.no_trustees")}</p>`;
     if (trustees.some(({ node }) => node)) return html`<p>${t("trustees.nodes")}</p>`;
     if (this.#isOneServer) return notice({ kind: "warn", title: t("trustees.urged"), text: t("trustees.urged.text") });
     return notice({ kind: "warn", title: t("trustees.none"), text: t("trustees.none.text") });
@@ -215,20 +228,24 @@ export class Screen {
 
   /**
    * The first trustee brings the mix-net, and it goes with the last one. A draft that already has trustees keeps its
-   * scheme, and so does one that the mix-net cannot serve, such as one whose ballots are too long.
+   * scheme, and so does one that the mix-net cannot serve, such as one whose ballots are too long. A meeting of named
+   * votes gets the mix-net for its secret ones.
    */
   async #settleScheme(isFirst = false) {
     const { desk } = this;
     await desk.reload();
     const [{ scheme, k }, count] = [desk.election, this.#invited.length];
-    const [gains, loses] = [scheme === DEFAULT_SCHEME && isFirst, scheme === TRUSTEE_SCHEME && !count];
+    const gains = isFirst && (scheme === DEFAULT_SCHEME || Boolean(desk.meeting));
+    const loses = scheme === TRUSTEE_SCHEME && !count;
     const wanted = gains ? TRUSTEE_SCHEME : loses ? DEFAULT_SCHEME : scheme;
     const isTooFew = wanted === TRUSTEE_SCHEME && k > 0 && 2 * k <= count;
     if (wanted === scheme && !isTooFew) return;
     try {
-      await api.patch(desk.path, { scheme: wanted, ...(isTooFew && { k: 0 }) });
+      const naming = desk.meeting && { named: desk.election.named };
+      await api.patch(desk.path, { scheme: wanted, ...naming, ...(isTooFew && { k: 0 }) });
     } catch (error) {
       if (error.refusal !== "BadDefinition") throw error;
+      this.#whyNoShuffling = desk.explain(error).text;
     }
     await desk.reload();
     this.#take(await api.get(`${desk.path}/trustees`));

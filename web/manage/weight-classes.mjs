@@ -1,17 +1,17 @@
 // What the weights and groups of a roll mean before the opening: the keys, secrecy, and who is asked nothing.
 
-import { isNamed } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { notice, progress } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { namingSuggestion } from "./naming.mjs";
+import { secrecyNotice } from "./secrecy.mjs";
 
 /** The opening itself waits for so few keys. */
 const FEW_KEYS = 5;
 
 export class WeightClasses {
-  #shown = { keys_wanted: 0, keys_ready: 0, classes: 0, exposed: 0, alone: 0, groups: [], unknown_groups: [] };
+  #shown = { keys_wanted: 0, keys_ready: 0, classes: 0, exposed: 0, warnings: [], groups: [], unknown_groups: [] };
 
   constructor(desk) {
     this.desk = desk;
@@ -36,9 +36,9 @@ export class WeightClasses {
 
   /** `present`: a running meeting counts only those who could vote now, in the next `vote`. */
   secrecy({ present = false, vote = this.desk.election } = {}) {
-    if (!this.#shown.exposed || isNamed(vote)) return nothing;
+    if (vote.named) return nothing;
     const title = t(present ? "secrecy.title.present" : "secrecy.title");
-    const warning = notice({ kind: "warn", title, text: `${this.#exposure()} ${t("secrecy.told")}` });
+    const warning = secrecyNotice(this.#shown.warnings, { title, isOpened: false });
     return html`${warning}${this.#exposesMost(present) ? namingSuggestion(this.desk, vote) : nothing}`;
   }
 
@@ -53,19 +53,6 @@ export class WeightClasses {
     const unasked = ({ name, voters: count }) =>
       notice({ kind: "warn", text: name ? t("groups.unasked", { name, count }) : t("groups.unasked.none", { count }) });
     return html`${this.secrecy()} ${this.#shown.groups.filter(({ questions }) => !questions).map(unasked)}`;
-  }
-
-  /** What gives votes away, and how many. */
-  #exposure() {
-    const { exposed, alone, groups, classes } = this.#shown;
-    if (classes === 1) return t("secrecy.all");
-    return [
-      t(groups.length > 1 ? "secrecy.groups" : "secrecy.weights"),
-      alone && t("secrecy.alone", { count: alone }),
-      exposed > alone && t("secrecy.few", { count: exposed - alone }),
-    ]
-      .filter(Boolean)
-      .join(" ");
   }
 
   progress() {

@@ -12,6 +12,7 @@ export const KINDS = {
   RoleWithdrawn: { user: id, role: label, by: blob },
   UserRegistered: { user: id },
   AgendaWritten: { election: id },
+  CountAbandoned: { election: id, eid: hash },
   VoteAnnulled: { order: optional(bytes(112)), election: id, eid: hash, meeting: id, by: blob, reason: statement },
   ApiKeyCreated: { key: id, user: id, name: label, scope: oneOf(["manage", "read"]), expires_us: count, digest: hash },
   ApiKeyRevoked: { key: id, user: id },
@@ -113,6 +114,7 @@ export const KINDS = {
 /** The states of its election in which an event may come. */
 export const LIFE_CYCLE = {
   AgendaWritten: when(["draft", "cancelled"], "ballots", "UnknownMeeting"),
+  CountAbandoned: when(["closed", "published"], "ballots", "AnnulledWrongly"),
   VoteAnnulled: when(["closed", "published", "tallied", "cancelled"], "ballots", "AnnulledWrongly"),
   AttachmentStored: when(["draft"], "ballots", "ChangedAfterFreeze"),
   ElectionCancelled: when(["draft", "frozen", "scheduled", "open"], "ballots", "CancelledAfterClose"),

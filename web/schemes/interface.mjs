@@ -117,6 +117,9 @@
  *   beside what the draft and the `people` among its trustees ask for. The organiser signs only if they are equal.
  * @property {(trustee: any) => string} [fingerprintOf] Of a trustee in a definition, if each has a key of their own.
  * @property {Turns} [turns] If its trustees take turns.
+ * @property {() => Promise<MakeOwnKey>} [loadOwnKey] If the organiser can be its only trustee.
+ *
+ * @typedef {(election: string, passphrase: string, fileName: string) => Promise<Fingerprint | undefined>} MakeOwnKey
  *
  * @typedef {{times?: [unknown, unknown], trustees: [unknown, unknown]}} Terms
  *
@@ -128,7 +131,7 @@
  * @typedef {object} TrusteeProgress What the servers say, which proves nothing.
  * @property {string} scope The id of the election or meeting for which the key is made.
  * @property {string} stage
- * @property {unknown[]} trustees
+ * @property {{own: boolean, turn: string | null}[]} trustees
  * @property {string[]} waiting_for
  * @property {number} needed
  * @property {{trustee: string, dealer: string} | null} complaint

@@ -1,6 +1,6 @@
 // The screens that show a ballot: to fill in, to read through before the cast, and as it was counted.
 
-import { isNamed } from "../lib/scheme/name.mjs";
+import { isNamed, schemeOf } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
@@ -53,8 +53,8 @@ function choose(booth) {
 /** The voter's own questions, each with its number in the definition. @param {Paper} booth */
 const each = ({ asked, definition }, view) => asked.map((number) => view(definition.questions[number], number));
 
-/** Among fewer voters of one weight and group, a vote is not called secret. */
-const CROWD = 5;
+/** The member as the nodes show them, with the reason if their vote hides among too few. @param {Paper} booth */
+const electorOf = ({ shown, member }) => shown?.voters?.find(({ id }) => !member || id === member) ?? {};
 
 /** For each member and warning, the vote in which it was first shown. @type {Map<string, string>} */
 const firstWarnedIn = new Map();
@@ -63,15 +63,16 @@ const firstWarnedIn = new Map();
  * What the vote weighs, and whether that gives it away. In a meeting, the warning is explained once, and then takes
  * one line. @param {Paper} booth
  */
-function franchise({ id: vote, shown, member, definition }) {
-  const { weight = 1, alike = CROWD } = shown?.voters?.find(({ id }) => !member || id === member) ?? {};
+function franchise(booth) {
+  const { id: vote, member, definition } = booth;
+  const { weight = 1, alike, exposure } = electorOf(booth);
   const weighs = weight === 1 ? nothing : html`<p>${t("vote.weight", { weight })}</p>`;
-  if (alike >= CROWD || isNamed(definition)) return weighs;
-  const reason = `vote.exposed.${alike >= shown.roll_size ? "all" : alike < 2 ? "alone" : "few"}`;
+  if (!exposure || isNamed(definition)) return weighs;
+  const reason = `vote.exposed.${{ turnout: "all", class: alike < 2 ? "alone" : "few" }[exposure] ?? "others"}`;
   const warning = `${member} ${reason}`;
   if (!firstWarnedIn.has(warning)) firstWarnedIn.set(warning, vote);
   return firstWarnedIn.get(warning) === vote
-    ? html`${weighs}${notice({ kind: "warn", title: t("vote.exposed"), text: t(reason) })}`
+    ? html`${weighs}${notice({ kind: "warn", title: t("vote.exposed"), text: `${t(reason)} ${t("vote.exposed.remedy")}` })}`
     : html`${weighs}<p><span class="tag warn">${t("vote.exposed")}</span></p>`;
 }
 
@@ -100,7 +101,7 @@ function review(booth, { stays = !booth.canHandOver }) {
     ${organisersNotice(booth)}
     <div class="card">${each(booth, asked)}</div>
     ${booth.store.lasts ? nothing : volatile(booth, stays)} ${wrong(booth.problem)}
-    ${namedNotice(booth.definition)}
+    ${isNamed(booth.definition) ? namedNotice(booth.definition) : whoCouldLearn(booth)}
     <p><strong>${t("vote.final")}</strong></p>
     <div class="actions">
       ${button(t("vote.cast"), { kind: "main", busy: booth.isBusy, onClick: () => booth.cast() })}
@@ -109,6 +110,10 @@ function review(booth, { stays = !booth.canHandOver }) {
     ${booth.link?.view() ?? nothing}
   `;
 }
+
+/** @param {Paper} booth */
+const whoCouldLearn = (booth) =>
+  html`<p class="soft secrecy">${t(electorOf(booth).exposure ? "vote.exposed.others" : `vote.secrecy.${schemeOf(booth.definition)}`)}</p>`;
 
 /** For browsers that keep nothing: the file is what is left should the page be closed too early. @param {Booth} booth */
 const volatile = (booth, stays) => html`

@@ -193,7 +193,8 @@ function writeIn({ question, number, onWrite }) {
   return html`
     <div class="write-in">
       <label for=${id}>${t("vote.write")}</label>
-      <div><input class="input" id=${id} dir="auto" autocomplete="off" @keydown=${onEnter} />${button(t("vote.add"), { onClick: add })}</div>
+      <p class="hint" id="${id}-hint">${t("vote.write.hint")}</p>
+      <div><input class="input" id=${id} aria-describedby="${id}-hint" dir="auto" autocomplete="off" @keydown=${onEnter} />${button(t("vote.add"), { onClick: add })}</div>
     </div>
   `;
 }

@@ -2,11 +2,13 @@
 
 import asyncio
 import time
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from ....http.actions.scheme import AddKeys
 from ....http.plumbing.problems import Refused
 from ....http.services import Services
+from ....projections.trustees import TrusteeRow
 from ....projections.trustees import of as trustees_of
 from ....voting.definitions.definition import CommonDefinition, Definition
 from ....voting.definitions.draft import ElectionDraft
@@ -33,10 +35,7 @@ async def prepare_blind_keys(
     services: Services, election: bytes, draft: ElectionDraft, classes: list[Franchise]
 ) -> AddKeys:
     """If nobody was invited as a trustee, the nodes are the trustees. Raises Refused(BadDefinition, KeysNotReady)."""
-    invited = (await services.ask(trustees_of, [election]))[election]
-    if names := ", ".join(trustee.name for trustee in invited if trustee.key_scheme != "blind"):
-        advice = "choose that scheme again, or withdraw these trustees and invite them again"
-        raise Refused("TrusteeMissing", f"{names} enrolled for the mix-net: {advice}")
+    invited = await blind_trustees(services, election)
     enrolled = [ListedTrustee(trustee.name, trustee.n.hex()) for trustee in invited if trustee.n is not None]
     await wait_for_keys(services, len(classes))
 
@@ -48,6 +47,15 @@ async def prepare_blind_keys(
         return with_keys(common, draft, k, trustees, registrars, nodes=not enrolled), private
 
     return add_keys
+
+
+async def blind_trustees(services: Services, election: bytes) -> Sequence[TrusteeRow]:
+    """Those who are invited. Raises Refused(TrusteeMissing) if one has a key of another scheme."""
+    invited = (await services.ask(trustees_of, [election]))[election]
+    if names := ", ".join(trustee.name for trustee in invited if trustee.key_scheme != "blind"):
+        advice = "choose that scheme again, or withdraw these trustees and invite them again"
+        raise Refused("TrusteeMissing", f"{names} enrolled for the mix-net: {advice}")
+    return invited
 
 
 async def choose_registrars(services: Services, election: bytes, wanted: list[Franchise]) -> ChosenKeys:

@@ -1,20 +1,28 @@
 """The blind-signature scheme's part in common requests."""
 
 from ....http.actions.scheme import AwaitedTrustees, SchemeActions
+from ....http.plumbing.problems import Refused
 from ....http.services import Services
 from ....projections.queries import ElectionRow
 from ....projections.trustees import TrusteeRow
 from ....projections.trustees import of as trustees_of
 from ....voting.definitions.draft import ElectionDraft
+from ....voting.definitions.looks import check_looks
 from ....voting.life_cycle import PUBLISHED
 from ..voting.lost_keys import LoseTrusteeKey
 from .keepsakes import kept_under
-from .opening import prepare_blind_keys
+from .opening import blind_trustees, prepare_blind_keys
 
 
 class BlindActions(SchemeActions):
     names_missing_keys = True
     prepare_keys = staticmethod(prepare_blind_keys)
+
+    async def check_trustees(self, services: Services, election: bytes, draft: ElectionDraft) -> None:
+        if invited := await blind_trustees(services, election):
+            check_looks(draft.questions, [trustee.name for trustee in invited])
+            if draft.k > len(invited):
+                raise Refused("BadDefinition", f"{draft.k} trustees are needed, and {len(invited)} are invited")
 
     async def awaited_trustees(
         self, services: Services, row: ElectionRow, draft: ElectionDraft

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncGenerator, Callable
-from contextlib import aclosing
+from contextlib import aclosing, suppress
 from typing import Any, NamedTuple, Protocol
 
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
@@ -12,6 +12,7 @@ from ....client.api import Refused
 from ....client.chair import Chair
 from ....client.live import listen
 from ....client.log import Log
+from ....client.trustee import Annulled
 from ....client.voter import NotReady
 from ....ledger.format.base64url import unb64
 from .trustee import Invitation, ProvenBoard, Trustee
@@ -90,8 +91,9 @@ class MeetingTrustee:
             return KeyStep(vote["title"], "missing", fingerprint)
         trustee = Trustee(self._account, self._log, key)
         board = await trustee.board(election)
-        if not await asyncio.to_thread(self._agrees, board):
-            self._passed.add(election)
-            return KeyStep(vote["title"], "withheld", fingerprint)
-        await trustee.release(board)
-        return KeyStep(vote["title"], "released", fingerprint)
+        with suppress(Annulled):
+            if await asyncio.to_thread(self._agrees, board):
+                await trustee.release(board)
+                return KeyStep(vote["title"], "released", fingerprint)
+        self._passed.add(election)
+        return KeyStep(vote["title"], "withheld", fingerprint)

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -12,12 +13,12 @@ from ....client.account import Account
 from ....client.log import Log
 from ....client.organiser import Organiser
 from ....client.trust import Untrusted, doubting, number_in
-from ....client.trustee import WAITS_FOR
+from ....client.trustee import WAITS_FOR, Annulled
 from ....client.voter import NotReady
 from ....ledger.format import rsa
 from ....ledger.format.base64url import b64
 from ....ledger.format.checkpoint import Checkpoint
-from ....ledger.format.entry import Entry
+from ....ledger.format.entry import Entry, EntryError
 from ....ledger.format.members import MembershipError
 from ....ledger.raft.quorum import has_majority
 from ....voting.attestation import board_message
@@ -145,7 +146,9 @@ class Trustee:
         return has_majority(agreeing, members.conf.voters)
 
     async def release(self, board: ProvenBoard) -> Released:
-        """Releases the key, and checks that the log has it. Raises Refused, NoAnswer, Untrusted."""
+        """Releases the key, and checks that the log has it. Raises Annulled, Refused, NoAnswer, Untrusted."""
+        if board.election.definition.meeting and await self._is_annulled(board):
+            raise Annulled
         election, checkpoint = board.election, board.checkpoint
         p, q = factors(self._key)
         if problem := key_problem(self.n, p, q):
@@ -165,6 +168,15 @@ class Trustee:
         expected = {"election": election.id, "eid": election.eid, "number": board.number, "p": p, "q": q}
         entry = await self.log.told(number_in(answer, "index"), "TrusteeKeyReleased", expected)
         return Released(entry.index, number_in(answer, "missing"))
+
+    async def _is_annulled(self, board: ProvenBoard) -> bool:
+        """Reads the log from the close to its newest checkpoint, whatever a node says of the vote."""
+        newest = max(board.checkpoint.size, self.account.api.index)
+        async for entry in self.log.after(await self.log.entry(board.closed_at), newest):
+            with suppress(EntryError):  # A malformed entry is void.
+                if entry.kind == "VoteAnnulled" and entry.fields.get("eid") == board.election.eid:
+                    return True
+        return False
 
     def _number(self, election: vote.TrustedElection) -> int:
         moduli = [bytes.fromhex(trustee.n) for trustee in as_blind(election.definition).trustees]

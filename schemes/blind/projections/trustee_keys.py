@@ -17,9 +17,10 @@ from ....ledger.format.checkpoint import Checkpoint, read_note
 from ....ledger.node import Node
 from ....projections.count_gate import COUNT_MAY_START
 from ....projections.jobs.duty import SUBMIT_TIMEOUT_S, DueElection, DueWork, Duty, ask
-from ....projections.rows import Connection
+from ....projections.rows import Connection, select
 from ....voting.events import ElectionOpened, read_private
 from ....voting.known_keys import key_hash
+from ..voting.erasing import EraseNodeKeys
 from ..voting.trustee_keys import OfferTrusteeKey, TrusteeKeyOffered
 from .node_keys import SPARE, make_offer, make_release, open_offered
 from .stocking import key_maker
@@ -83,7 +84,7 @@ def _copy(node: Node, n: bytes) -> Path:
 _DUE = f"""
 select elections.*, trustees.number, trustees.n, offered.offered_at, (select max(index) from ledger_applied) as applied
 from elections join trustees using (election) left join offered_keys as offered using (election, n)
-where status = 'published' and erased_at is not null and {COUNT_MAY_START}
+where status = 'published' and erased_at is not null and coalesce(annulled_at, 0) = 0 and {COUNT_MAY_START}
   and (offered.node = %b or offered.node is null and not exists (
     select from invited_trustees as invited where invited.election = trustees.election and invited.n = trustees.n))
   and not exists (
@@ -142,3 +143,35 @@ class Releasing(Duty[ToRelease]):
                 return read_note(await self._node.notes.covering(board))
         except TimeoutError as error:
             raise Unavailable("no majority has signed for the whole board yet") from error
+
+
+_ABANDONED = """
+select elections.*, (select max(index) from ledger_applied) as applied from elections
+where status = 'cancelled' and annulled_at > 0 and scheme is null and election <> all(%b::bytea[])"""
+_OFFERS = """
+select n, offered_at, exists (select from ledger_private where index = offered_at)
+from offered_keys where election = %b"""
+
+
+class Discarding(Duty[DueElection]):
+    """The board of an annulled vote may be public. If its count was abandoned, no node keeps its key to it."""
+
+    name = "discarding"
+    row = DueElection
+    after = ("CountAbandoned",)
+
+    def __init__(self, node: Node, dsn: str) -> None:
+        super().__init__(node, dsn)
+        self._done: list[bytes] = []
+
+    def due(self) -> tuple[LiteralString, Sequence[Any]]:
+        return _ABANDONED, (self._done,)
+
+    async def work(self, connection: Connection, election: DueElection) -> None:
+        offers = await select(connection, _OFFERS, (election.election,))
+        for n, _, _ in offers:
+            await asyncio.to_thread(_copy(self._node, n).unlink, missing_ok=True)
+        if not (kept := [index for _, index, is_kept in offers if is_kept]):
+            self._done.append(election.election)
+        elif self.leads(election):
+            await self.record(EraseNodeKeys(election.election, min(kept), max(kept)))

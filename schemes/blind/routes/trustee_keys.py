@@ -28,7 +28,7 @@ class Keys(Routes):
     @route(
         f"POST {ELECTION}/trustee-key",
         "user",
-        "NotPublished "
+        "NotPublished Annulled "
         "CountWaits BadTrusteeKey BadSignature BoardNotAttested CheckpointTooEarly CheckpointDiffers BadRange "
         "UnknownTrustee",
         status=(201, 200),

@@ -1,4 +1,6 @@
-"""Erasing the private parts of an election's casts, once the board stands or the election is cancelled."""
+"""Erasing the private parts of an election's casts, once the board stands or the election is cancelled; and the
+nodes' keys to an annulled vote.
+"""
 
 import msgspec
 from msgspec import UNSET
@@ -6,7 +8,7 @@ from msgspec import UNSET
 from ....ledger.decision import Known
 from ....ledger.format.entry import Entry
 from ....voting import tables as t
-from ....voting.election.book import Changes, Decided, Violation, change, decision, election_of, happens
+from ....voting.election.book import Changes, Decided, Denied, Violation, change, decision, election_of, happens
 from ....voting.election.erasing import PrivateErased
 from ....voting.election.messages import Command, Number, content_key
 from ....voting.life_cycle import Status
@@ -14,6 +16,7 @@ from ....voting.state import View, clear
 from . import tables as own
 from .board import require_confirmed_board, verdict_rows
 from .casting import BallotCast
+from .trustee_keys import TrusteeKeyOffered
 
 
 class EraseCasts(Command, frozen=True):
@@ -63,3 +66,37 @@ def require_standing_board(view: View, election: t.Election) -> None:
 def casts_erased(event: PrivateErased, entry: Entry) -> Changes:
     if event.final and event.election is not UNSET and event.eid is not UNSET:
         yield clear(own.Cast, eid=event.eid)
+
+
+class EraseNodeKeys(Command, frozen=True):
+    """Erases the keys with which the nodes could open the ballots of a vote whose count was abandoned. `first` and
+    `last` are the entries with the first and the last of their offers.
+    """
+
+    election: bytes
+    first: Number
+    last: Number
+
+    leaders_duty = known_by_content = True
+
+    @property
+    def changes_no_row(self) -> bool:
+        return True
+
+
+@decision()
+def erase_node_keys(view: View, cmd: EraseNodeKeys, now_us: int) -> Decided:
+    election = election_of(view, cmd.election)
+    if election.status is not Status.CANCELLED:
+        raise Denied("NotTallied", "the nodes' keys are needed until the count")
+    return happens(
+        PrivateErased(
+            command=content_key(cmd),
+            election=cmd.election,
+            eid=election.eid or UNSET,
+            kind=TrusteeKeyOffered.__name__,
+            first=cmd.first,
+            last=cmd.last,
+            reason="cancelled",
+        )
+    )

@@ -5,6 +5,7 @@ from msgspec.structs import asdict
 from ....ledger.decision import Known
 from ....ledger.format.entry import Entry
 from ....voting import tables as t
+from ....voting.election.annulment import refuse_annulled
 from ....voting.election.book import (
     Changes,
     Decided,
@@ -63,6 +64,7 @@ def _trustee_rows(said: ReleaseTrusteeKey | TrusteeKeyReleased) -> list[Place]:
 def release(view: View, cmd: ReleaseTrusteeKey, now_us: int) -> Decided:
     if known := view.get(own.ReleasedKey, cmd.election, cmd.number, product(cmd.p, cmd.q)):
         return Known(known.released_at)
+    refuse_annulled(election_of(view, cmd.election))
     return happens(TrusteeKeyReleased(**asdict(cmd), eid=election_of(view, cmd.election).eid))
 
 

@@ -16,6 +16,7 @@ from ....voting.franchise import Franchise
 from ..projections.progress import MixProgress, attempt_of, progress_of
 from ..voting.ceremony import is_threshold
 from ..voting.definition import with_keys
+from ..voting.key_making import KeyAttempt
 from ..voting.keys import ElectionKeys, make_servers_key
 
 SEED_BYTES = 32
@@ -27,6 +28,20 @@ async def prepare_mixnet_keys(
     services: Services, election: bytes, draft: ElectionDraft, classes: list[Franchise]
 ) -> AddKeys:
     """Raises Refused(BadDefinition, TrusteeMissing, TrusteesChanged)."""
+    attempt = await usable_key(services, election, draft)
+    ceremony = attempt.ceremony
+
+    async def add_keys(common: CommonDefinition) -> tuple[Definition, list[bytes]]:
+        seed = secrets.token_bytes(SEED_BYTES)
+        servers = make_servers_key(seed, election, ceremony.transcript(attempt.deals))
+        keys = ElectionKeys(election, ceremony, attempt.deals, attempt.confirmations, servers)
+        return with_keys(common, classes, keys), [seed]
+
+    return add_keys
+
+
+async def usable_key(services: Services, election: bytes, draft: ElectionDraft) -> KeyAttempt:
+    """The trustees' key for this election. Raises as `prepare_mixnet_keys`."""
     progress = await _finished_key(services, election, draft)
     attempt = await services.ask(attempt_of, progress.scope)
     if attempt is None or not attempt.is_complete:
@@ -36,14 +51,7 @@ async def prepare_mixnet_keys(
         detail = f"this election uses the key of {', '.join(ceremony.names)}, so exactly these must be its trustees"
         raise Refused("TrusteesChanged", detail)
     check_looks(draft.questions, list(ceremony.names))
-
-    async def add_keys(common: CommonDefinition) -> tuple[Definition, list[bytes]]:
-        seed = secrets.token_bytes(SEED_BYTES)
-        servers = make_servers_key(seed, election, ceremony.transcript(attempt.deals))
-        keys = ElectionKeys(election, ceremony, attempt.deals, attempt.confirmations, servers)
-        return with_keys(common, classes, keys), [seed]
-
-    return add_keys
+    return attempt
 
 
 async def _finished_key(services: Services, election: bytes, draft: ElectionDraft) -> MixProgress:

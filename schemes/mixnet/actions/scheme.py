@@ -9,12 +9,15 @@ from ....projections.trustees import TrusteeRow
 from ....voting.definitions.draft import ElectionDraft
 from ..projections.calls import LETTERS
 from ..projections.progress import progress_of, scope_for
-from .opening import prepare_mixnet_keys
+from .opening import prepare_mixnet_keys, usable_key
 from .trustees import report_lost_mix_key
 
 
 class MixnetActions(SchemeActions):
     prepare_keys = staticmethod(prepare_mixnet_keys)
+
+    async def check_trustees(self, services: Services, election: bytes, draft: ElectionDraft) -> None:
+        await usable_key(services, election, draft)
 
     async def uses_earlier_key(self, services: Services, copy: bytes, draft: ElectionDraft) -> bool:
         return await services.ask(_uses_earlier_key, copy, draft)

@@ -11,6 +11,7 @@ from ....replay.audit.scratch import Spool
 from ....replay.audit.state import AuditedElection, AuditState, Progress, SchemeAudit
 from ....voting import events as e
 from ....voting.tally import OpenedBallot
+from ..client.key import fingerprints
 from ..voting.casting import MixBallotCast
 from ..voting.counting import MixPartSent, MixStepAttested
 from ..voting.errors import MixnetError
@@ -51,7 +52,10 @@ class MixnetAudit(SchemeAudit):
 
     def complete(self, report: ElectionReport) -> ElectionReport:
         accounting = replace(report.accounting, silent_votes=0) if report.recounted else report.accounting
-        return replace(report, accounting=accounting, rejected_steps=self._rejected, verified_steps=self._verified)
+        report = replace(report, accounting=accounting, rejected_steps=self._rejected, verified_steps=self._verified)
+        if not self._election.row.eid:
+            return report
+        return replace(report, fingerprints=list(map(str, fingerprints(opened_election(self._election.row).keys))))
 
     def _verify_steps(self, progress: Progress) -> Mix | None:
         """None if no step was decided, or if an accepted one is wrong."""

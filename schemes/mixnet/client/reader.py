@@ -1,18 +1,26 @@
 """Follows one mix-net election through the log, by the same rules as a node. It trusts no server."""
 
 import asyncio
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
 from hashlib import sha256
+from typing import Any, Literal
 
 from ....client.api import Api
+from ....client.chair import Chair
 from ....client.log import Log
 from ....client.organiser import Organiser
 from ....client.trust import Untrusted, UpdateNeeded, doubting
 from ....ledger.format.base64url import unb64
-from ....ledger.format.entry import Entry
+from ....ledger.format.entry import Entry, EntryError
 from ....voting import events as e
 from ....voting import tables as t
-from ....voting.election.book import Violation, enforce, objections
+from ....voting.anonymity import AnonymitySet, Ballots, Candidacy, EarlierVote, anonymity_sets
+from ....voting.election.annulment import repeat_of
+from ....voting.election.book import Violation, definition_of, election_of, enforce, objections
+from ....voting.election.roll import franchise_of
 from ....voting.fold import fold
+from ....voting.life_cycle import TALLIED
 from ....voting.state import MemoryTables, Scope
 from ..voting.casting import MixBallotCast
 from ..voting.record import DecidedStep, MixRecord
@@ -23,7 +31,8 @@ BATCH = 500
 
 class ElectionReader:
     """`tables` has the state of the election, its meeting and its earlier rounds. `names` has the SHA-256 of each
-    ballot in the input, `decided` the steps as they were decided, and `warnings` what an audit would object to.
+    ballot in the input, `decided` the steps as they were decided, and `warnings` the election's entries that are
+    void or that an audit would object to.
     """
 
     def __init__(self, api: Api, log: Log, election: bytes) -> None:
@@ -38,6 +47,9 @@ class ElectionReader:
         self.warnings: list[str] = []
         self.late_voters = self.new_codes = 0
         self._followed: set[bytes] = set()
+        self._earlier: list[tuple[bytes, Literal["repeat", "second_round"]]] = []
+        self._voters: dict[bytes, set[bytes]] = defaultdict(set)  # Everybody who was ever on each roll.
+        self._candidacies: list[Candidacy] = []
         self._newest: Entry | None = None
 
     @property
@@ -47,6 +59,24 @@ class ElectionReader:
         if row is None:
             raise Untrusted("the log does not have this election")
         return row
+
+    def anonymity_sets(self) -> list[AnonymitySet]:
+        """Those of the online ballots so far."""
+        return anonymity_sets(list(self._cast(self._election)), self._candidacies, self._counted_before(), by_hand=True)
+
+    def _counted_before(self) -> EarlierVote | None:
+        for name, cause in self._earlier:
+            if (row := self.tables.get(t.Election, name)) and row.status is TALLIED:
+                return EarlierVote(cause, {part.voter: part.franchise for part in self._cast(name) if not part.offline})
+        return None
+
+    def _cast(self, election: bytes) -> Iterator[Ballots]:
+        eid = election_of(self.tables, election).eid
+        for voter in self._voters[election]:
+            if (voted := self.tables.get(t.Participation, eid, voter)) and voted.issued_at:
+                proxy = self.tables.get(t.Proxy, election, voter) or t.Proxy(election, voter)
+                franchise = franchise_of(self.tables.get(t.Voter, election, voter))
+                yield Ballots(franchise, 1, voted.issued_at, voted.offline, voter, proxy.used_by)
 
     async def catch_up(self) -> None:
         """Reads at least as far as the nodes' answers have reached. Raises Untrusted, Refused, NoAnswer."""
@@ -71,7 +101,7 @@ class ElectionReader:
 
     async def _related(self) -> set[bytes]:
         """The elections whose state the rules read. If a node names too few, the opening is void here."""
-        related, waiting = set(), [self._election]
+        related, waiting = set[bytes](), [self._election]
         while waiting:
             if (name := waiting.pop()) not in related:
                 related.add(name)
@@ -79,7 +109,23 @@ class ElectionReader:
                 with doubting("the election shown does not parse"):
                     waiting += [unb64(shown["first_round"])] if shown["first_round"] else []
                     related |= {unb64(shown["meeting"])} if shown["meeting"] else set()
+                if name == self._election and shown["meeting"]:
+                    self._earlier = await self._earlier_votes(shown)
+                    waiting += [vote for vote, _ in self._earlier]
         return related
+
+    async def _earlier_votes(self, shown: Mapping[str, Any]) -> list[tuple[bytes, Literal["repeat", "second_round"]]]:
+        """The votes of the meeting that this one repeats, the newest first, and then its first round."""
+        votes = (await Chair(self._api, unb64(shown["meeting"])).show())["votes"]
+        with doubting("the meeting shown does not parse"):
+            repeated = {repeat_of(name): name for name in (unb64(vote["id"]) for vote in votes)}
+        found: list[tuple[bytes, Literal["repeat", "second_round"]]] = []
+        name = self._election
+        while name in repeated:
+            found.append((name := repeated[name], "repeat"))
+        if shown["first_round"]:
+            found.append((unb64(shown["first_round"]), "second_round"))
+        return found
 
     def _apply(self, entries: list[Entry]) -> None:
         for entry in entries:
@@ -90,8 +136,10 @@ class ElectionReader:
                 if name and name not in self._followed:
                     continue
                 enforce(self.tables, event, entry.time_us)
-            except (Violation, e.EventError):
-                continue  # It is void.
+            except (Violation, e.EventError) as error:
+                if _election_in(entry) == self._election:
+                    self.warnings.append(f"entry {entry.index} is void: {getattr(error, 'detail', error)}")
+                continue
             except e.UnknownKind as error:
                 raise UpdateNeeded(str(error)) from error
             if name == self._election:
@@ -99,6 +147,8 @@ class ElectionReader:
                     f"entry {entry.index}: {o.detail}" for o in objections(self.tables, event, entry.time_us)
                 ]
             self.tables.merge(entry.index, fold(entry))
+            if isinstance(event, e.VotersAdded):
+                self._voters[event.election].update(voter for voter, _ in event.voters)
             if name == self._election:
                 self._note(event, entry.index)
 
@@ -107,6 +157,10 @@ class ElectionReader:
             is_mixnet = self.election.scheme == "mixnet"
             self.record = MixRecord(opened_election(self.election)) if is_mixnet else None
             self.late_voters = self.new_codes = 0
+            self._candidacies = []
+        elif isinstance(event, e.CandidateWithdrawn | e.CandidateReinstated):
+            groups = definition_of(self.election.definition).questions[event.question].groups
+            self._candidacies.append(Candidacy(index, (event.question, event.option), groups))
         elif isinstance(event, e.CodesGiven):
             self.new_codes += event.replaced
         elif isinstance(event, e.VotersAdded):
@@ -117,6 +171,14 @@ class ElectionReader:
             self.names.add(sha256(event.ballot).digest())
         if self.record is not None and (decided := self.record.add(event, index)):
             self.decided.append(decided)
+
+
+def _election_in(entry: Entry) -> object:
+    """What even a malformed entry names as its election."""
+    try:
+        return entry.fields.get("election")
+    except EntryError:
+        return None
 
 
 async def input_names(api: Api, log: Log, election: bytes) -> set[bytes]:

@@ -2,7 +2,8 @@
 
 import asyncio
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -10,12 +11,15 @@ from ....client.account import Account
 from ....client.api import Refused
 from ....client.log import Log
 from ....client.trust import Untrusted, doubting, number_in
+from ....client.trustee import Annulled
 from ....client.voter import NotReady
 from ....ledger.format.base64url import b64, unb64
 from ....voting import tables as t
+from ....voting.anonymity import AnonymitySet, Ballots, anonymity_sets, small
 from ....voting.franchise import Franchise
 from ....voting.life_cycle import PUBLISHED, TALLIED
 from ..voting.ceremony import BadDealtShare, TrusteeSecrets, fingerprint
+from ..voting.errors import MixnetError
 from ..voting.keys import SERVERS, KeyHolder
 from ..voting.mix import Mix
 from ..voting.parts import MixStep, StepKind
@@ -40,7 +44,8 @@ class SecondInput(Untrusted):
 class CountApproval:
     """What a trustee must see before counting. `ballots` has their number in each class. `late_voters` were added after
     the opening, and `new_codes` replaced others since. `counted_early`: the organiser did not wait for the time that
-    was announced for the count. `warnings` are what an audit would object to.
+    was announced for the count. `warnings` are what an audit would object to. `key` has the fingerprints of the
+    election's key, and `sets` says among how many people the ballots hide.
     """
 
     election: bytes
@@ -54,6 +59,13 @@ class CountApproval:
     late_voters: int
     new_codes: int
     warnings: list[str]
+    key: Sequence[Fingerprint] = ()
+    sets: Sequence[AnonymitySet] = ()
+
+    @property
+    def exposed(self) -> list[AnonymitySet]:
+        """The ballots that hide among too few people."""
+        return small(self.sets or anonymity_sets([Ballots(*pair) for pair in self.ballots.items()]))
 
     @property
     def fingerprint(self) -> str:
@@ -79,7 +91,7 @@ class MixTrustee:
         self._seed, self._scope = seed, scope
         self._reader = ElectionReader(account.api, log, election)
         self._mix: Mix | None = None
-        self._made: list[MixStep] = []
+        self._proven: list[MixStep] = []  # Steps that this trustee made, or checked while they were pending.
 
     def in_election(self, election: bytes) -> "MixTrustee":
         """The same trustee in another election that shares the key: a meeting's vote, or a second round."""
@@ -152,6 +164,11 @@ class MixTrustee:
 
     # -- counting
 
+    async def read_ahead(self) -> None:
+        """Checks the ballots that were cast so far, so that less is left to do after the close."""
+        await self.status()
+        await self._reader.catch_up()
+
     async def inspect(self) -> CountApproval:
         """Checks the whole election in the log, and says what would be counted. It sends nothing."""
         await self.status()
@@ -170,6 +187,8 @@ class MixTrustee:
             late_voters=reader.late_voters,
             new_codes=reader.new_codes,
             warnings=list(reader.warnings),
+            key=await asyncio.to_thread(fingerprints, turns.opened.keys),
+            sets=reader.anonymity_sets(),
         )
 
     async def count(self, approved: bytes, *, wait: bool = True, report: Report = lambda activity: None) -> bool:
@@ -177,7 +196,7 @@ class MixTrustee:
 
         `approved` is the one input that this trustee ever counts in this election. Without `wait` it returns as soon
         as it would have to wait for another trustee. `report` hears "verify", "shuffle", "shares" and "wait".
-        Run `Account.stay` beside a long count.
+        Run `Account.stay` beside a long count. Raises Annulled once the log annuls the vote.
         """
         rejected = None
         while True:
@@ -199,6 +218,7 @@ class MixTrustee:
                 await self._send_step(mix, holder, kind, approved)
             elif wait or pending or turns.due_kind(SERVERS):
                 report("wait")
+                await asyncio.to_thread(self._check_pending, mix, turns)
                 await self._wait_for_change(status)
             else:
                 return False
@@ -212,6 +232,8 @@ class MixTrustee:
     async def _checked_turns(self) -> tuple[MixTurns, KeyHolder]:
         await self._reader.catch_up()
         tables, election, trust = self._reader.tables, self._reader.election, self.log.trust
+        if election.annulled_at and election.status is not TALLIED:
+            raise Annulled
         if election.status not in (PUBLISHED, TALLIED):
             raise NotReady(f"the count has not started: the election is {election.status}")
         if election.scheme != "mixnet":
@@ -237,14 +259,27 @@ class MixTrustee:
         for step in accepted[len(mix.shufflers) + len(mix.shares) :]:
             report("verify")
             with doubting(f"the {step.kind} of key holder {step.author}"):
-                self._mix = mix = finish((mix.accept_verified if step in self._made else mix.accept)(step))
+                self._mix = mix = finish((mix.accept_verified if step in self._proven else mix.accept)(step))
         return mix
+
+    def _check_pending(self, mix: Mix, turns: MixTurns) -> None:
+        """Checks the oldest pending shuffle at the same time as the nodes, instead of after them."""
+        assert self._reader.record is not None
+        pending = sorted((turns.pending(row.author), row.author) for row in turns.authors if row.kind == "shuffle")
+        author = next((author for index, author in pending if index), None)
+        if author is not None and (step := self._reader.record.pending(author)) not in self._proven:
+            with suppress(MixnetError):  # The nodes will reject it. If they do not, it is checked again.
+                finish(mix.accept(step))
+                self._proven = [*self._proven[-1:], step]
 
     async def _send_step(self, mix: Mix, holder: KeyHolder, kind: StepKind, approved: bytes) -> None:
         make = mix.shuffle if kind == "shuffle" else mix.decrypt
         with doubting("the count"):
             step = await asyncio.to_thread(finish, make(holder, approved))
-        self._made = [step]
+        self._proven = [step]
+        if kind == "shares":
+            await self.status()
+            await self._checked_turns()  # The vote may have been annulled meanwhile.
         common = {"kind": kind, "author": holder.number, "previous": mix.previous}
         for number, (data, signature) in enumerate(step.parts()):
             if not await self._send_unless(
@@ -259,6 +294,8 @@ class MixTrustee:
         try:
             return await self._send(route, **fields)
         except Refused as refused:
+            if refused.refusal == "Annulled":
+                raise Annulled from refused
             if refused.refusal != overtaken:
                 raise
         await asyncio.sleep(POLL_S)

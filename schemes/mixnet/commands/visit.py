@@ -1,7 +1,7 @@
 """What `ballot trustee join` and `count` do: a trustee's part in a mix-net, as on the trustee's page."""
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import aclosing
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -14,11 +14,13 @@ from ....client.account import Account
 from ....client.chair import Chair
 from ....client.live import listen
 from ....client.log import Log
+from ....client.trustee import Annulled
 from ....client.voter import NotReady
 from ....client.wallet import Store
 from ....ledger.format.base64url import b64, unb64
 from ....people.prompts import confirm, tell
-from ....voting.franchise import exposed
+from ....voting.anonymity import WARNINGS
+from ..client.key import Fingerprint
 from ..client.key_file import TrusteeFile, make_trustee_file, read_trustee_file
 from ..client.trustee import CountApproval, MixTrustee, SecondInput
 
@@ -72,7 +74,23 @@ class Visit:
             return {"fingerprint": None, "waiting_for": waiting}
         fingerprint = await trustee.fingerprint()
         tell(f"Read this to the organiser, who must see the same:\n  {fingerprint}")
+        await self._require_compared(status["scope"], [fingerprint], self.yes, remember=True)
         return {"fingerprint": fingerprint.text, "waiting_for": []}
+
+    async def _require_compared(self, scope: str, shown: Sequence[Fingerprint], yes: bool, *, remember: bool) -> None:
+        """Stops unless the key is one whose fingerprint `join` printed, or the trustee has compared the new one."""
+        record = f"fingerprints-{unb64(scope).hex()}"
+        compared, texts = (self.records.load(record) or b"").decode().split(), [key.text for key in shown]
+        if not set(texts).isdisjoint(compared):
+            return
+        if compared:
+            tell(f"WARNING      the key has changed: the fingerprint that you compared was {compared[-1]}")
+            question = "Do the organiser and all other trustees see the new one, and did you expect the change?"
+            await asyncio.to_thread(confirm, yes, question)
+        elif not remember:
+            tell("this computer has no record of the key's fingerprint: check that it is the one that you compared")
+            return
+        self.records.save(record, " ".join([*compared, *texts]).encode())
 
     async def _make_key(self, trustee: MixTrustee) -> list[str]:
         """Returns the trustees who have yet to act before there is a fingerprint."""
@@ -123,6 +141,16 @@ class Visit:
         return len(counted)
 
     async def _count(self, election: bytes, key: TrusteeFile) -> bool:
+        """Returns whether nothing more is needed of this trustee."""
+        try:
+            return await self._approve_and_count(election, key)
+        except Annulled as annulled:
+            if election == self.election:
+                raise
+            tell(str(annulled))
+            return False
+
+    async def _approve_and_count(self, election: bytes, key: TrusteeFile) -> bool:
         trustee, record = self._trustee(election, key), f"input-{election.hex()}"
         tell("checking the election and every ballot")
         approval, approved = await trustee.inspect(), self.records.load(record)
@@ -130,13 +158,14 @@ class Visit:
             raise SecondInput("you have counted other ballots in this election, and a second count could show a vote")
         tell(_show(approval))
         if approved is None:
+            await self._require_compared(key.scope, approval.key, False, remember=False)
             await asyncio.to_thread(self._ask)
             self.records.save(record, approval.input)
         return await trustee.count(approval.input, wait=self.waits, report=lambda name: tell(ACTIVITIES[name]))
 
     def _ask(self) -> None:
         if not self.yes and click.confirm("Have you counted this election before, on another device?", err=True):
-            confirm(False, "Two counts of different ballots can show a vote. Was the fingerprint exactly the same?")
+            confirm(False, "Two counts of different ballots can show a vote. Was the check code exactly the same?")
         confirm(self.yes, "Count these ballots?")
 
     def _trustee(self, election: bytes, key: TrusteeFile) -> MixTrustee:
@@ -171,10 +200,11 @@ def _show(approval: CountApproval) -> str:
     lines += [f"ballots      {sum(approval.ballots.values())} online, of {approval.roll_size} voters"]
     if len(approval.ballots) > 1:
         lines += [f"             {count} of {franchise}" for franchise, count in approval.ballots.items()]
-    for franchise, count in exposed(approval.ballots).items():
-        if count:
-            whose = f" of {franchise}" if len(approval.ballots) > 1 else ""
-            lines += [f"WARNING      with so few ballots{whose}, the count may show how somebody voted"]
+    lines += [f"key          {key}" for key in approval.key]
+    for franchise, ballots, _, cause, _ in approval.exposed:
+        whose = f" of {franchise}" if len(approval.ballots) > 1 else ""
+        why = f"{ballots}, and {WARNINGS[cause][0]}" if cause else ""
+        lines += [f"WARNING      with so few ballots{whose}, the count may show how somebody voted: {why}"]
     if approval.closed_early:
         closes = datetime.fromtimestamp(approval.closes_us / 1e6, UTC)
         lines += [f"WARNING      it was closed early, and was to end on {closes:%Y-%m-%d %H:%M} UTC"]
@@ -185,4 +215,4 @@ def _show(approval: CountApproval) -> str:
     if approval.new_codes:
         lines += [f"WARNING      voting codes replaced after the opening: {approval.new_codes}"]
     lines += [f"WARNING      {warning}" for warning in approval.warnings]
-    return "\n".join([*lines, f"fingerprint  {approval.fingerprint}"])
+    return "\n".join([*lines, f"check code   {approval.fingerprint}"])

@@ -35,7 +35,7 @@ where scheme = 'mixnet' and erased_at is null
 class Mixing(Duty[DueElection]):
     name = "mixing"
     row = DueElection
-    after = ("ElectionClosed", "MixStarted", "MixPartSent", "MixStepAttested", "TallyPublished")
+    after = ("ElectionClosed", "MixStarted", "MixPartSent", "MixStepAttested", "TallyPublished", "CountAbandoned")
     needs_checkpoint = True
 
     def __init__(self, node: Node, dsn: str, checker: StepChecker) -> None:
@@ -57,11 +57,11 @@ class Mixing(Duty[DueElection]):
         if row.status in FINISHED or is_interrupted(view, row):
             if leads:
                 await self.record(EraseServersKey(name) if row.status in FINISHED else CancelInterrupted(name))
-        elif row.status is CLOSED and leads and not count_waits_for(row):
+        elif row.status is CLOSED and leads and not (count_waits_for(row) or row.annulled_at):
             await self.record(StartMix(name, len(MixTurns.of(view, row).opened.classes)))
         elif row.status is PUBLISHED:
             turns = MixTurns.of(view, row)
-            if leads and (kind := turns.turn_of(SERVERS)):
+            if leads and not row.annulled_at and (kind := turns.turn_of(SERVERS)):
                 await self._send_step(connection, election, kind)
             elif any(turns.pending(author.author) for author in turns.authors):
                 await self._attest_next(connection, election)

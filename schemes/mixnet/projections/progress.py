@@ -54,7 +54,9 @@ class MixProgress:
 
     @property
     def waiting_for(self) -> list[str]:
-        return [trustee.name for trustee in self.trustees if trustee.turn]
+        """A trustee who has lost their key is awaited only if the others are too few."""
+        able = [trustee.name for trustee in self.trustees if trustee.turn and not trustee.lost]
+        return able if len(able) >= self.needed else [trustee.name for trustee in self.trustees if trustee.turn]
 
 
 async def scope_for(connection: Connection, election: ElectionRow, draft: ElectionDraft) -> bytes:

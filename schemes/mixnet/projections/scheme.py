@@ -4,7 +4,7 @@ from typing import Any
 
 from ....ledger.machine import Erased
 from ....ledger.node import Node
-from ....projections.jobs.duty import Duty
+from ....projections.jobs.duty import DueElection, Duty
 from ....projections.queries import ElectionRow
 from ....projections.rows import Connection, column, select
 from ....projections.scheme import CallsToTrustees, NodeScheme
@@ -18,7 +18,7 @@ from .key_making import KeyMaking
 from .mixing import Mixing, MixTallying
 from .progress import attempt_of
 from .servers_key import servers_seed
-from .state import is_interrupted_mix
+from .state import is_interrupted_mix, turns_of
 
 _OPENED_AT = "select opened_at from elections where election = %b"
 _UNFINISHED = """
@@ -40,6 +40,10 @@ class MixnetNodeScheme(NodeScheme):
     async def erased(self, connection: Connection, election: bytes, event: PrivateErased) -> list[Erased]:
         """The servers' key is the private part of the opening."""
         return [Erased(at, at, ElectionOpened.__name__) for at in await column(connection, _OPENED_AT, (election,))]
+
+    async def is_readable(self, connection: Connection, election: DueElection) -> bool:
+        turns = await turns_of(connection, election.election)
+        return sum(turns.has_delivered(row.author) for row in turns.authors) > turns.opened.definition.k
 
     def calls_to_trustees(self) -> list[CallsToTrustees]:
         return [TrusteeCalls()]

@@ -66,7 +66,7 @@ class MixTrustees(Routes):
     @route(
         f"POST {ELECTION}/mixnet/parts",
         "user",
-        f"{_OF_TRUSTEES} StepOutOfTurn StepSignature TooManySteps ElectionInterrupted",
+        f"{_OF_TRUSTEES} StepOutOfTurn StepSignature TooManySteps ElectionInterrupted Annulled",
         status=(201, 200),
         appends=True,
         long_body=True,

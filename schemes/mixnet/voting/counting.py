@@ -13,6 +13,7 @@ from ....ledger.decision import Known
 from ....ledger.format.entry import Entry
 from ....ledger.format.frame import frame, u32, u64
 from ....voting import tables as t
+from ....voting.election.annulment import refuse_annulled
 from ....voting.election.book import (
     Changes,
     Decided,
@@ -177,6 +178,7 @@ def send_part(view: View, cmd: SendMixPart, now_us: int) -> Decided:
     is_sent = known and 0 < author.begun_at <= known.at and not begins_again
     if known and (is_sent or turns.turn_of(cmd.author) != cmd.kind):
         return Known(known.at)
+    refuse_annulled(election_of(view, cmd.election))
     if cmd.author != SERVERS and not cmd.part and (author.begun >= MAX_BEGUN or author.rejected >= MAX_REJECTED):
         raise Denied("TooManySteps", "this trustee has begun too many steps, or sent too many wrong ones")
     digest = extend_digest(_digest_before(turns, cmd), cmd.data)

@@ -49,6 +49,10 @@ class MixRecord:
         """The count before its first step. Call it after the last ballot."""
         return Mix.begin(self._opened.keys, self.input)
 
+    def pending(self, author: int) -> MixStep:
+        """The step of an author whose last part has come, and which the nodes have not decided yet."""
+        return joined_step(self._parts[author])
+
     def add(self, event: Event, index: int) -> DecidedStep | None:
         """The step that this event decides, if any."""
         if isinstance(event, MixBallotCast):

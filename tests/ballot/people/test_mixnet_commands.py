@@ -1,16 +1,21 @@
 """What the commands show of a mix-net, and what they check for their users."""
 
+import io
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
 
+import click
 import pytest
 
 from ballot.client.trust import Untrusted
 from ballot.client.voter import NotReady
+from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64
 from ballot.people.key_comparison import require_same_key, show_fingerprints
+from ballot.schemes.mixnet.client.key import Fingerprint
 from ballot.schemes.mixnet.client.trustee import CountApproval
-from ballot.schemes.mixnet.commands.visit import _awaits_trustees, _show
+from ballot.schemes.mixnet.commands.visit import Visit, _awaits_trustees, _show
+from ballot.schemes.mixnet.projections.progress import MixProgress, TrusteeProgress
 from ballot.voting.franchise import Franchise
 from tests.support.mixnet import key_status
 from tests.world.mixnet import mix_vote
@@ -51,3 +56,20 @@ def test_a_trustee_does_not_count_an_annulled_vote():
     vote = {"scheme": "mixnet", "status": "published", "corrections": [{"kind": "closed_early"}]}
     assert _awaits_trustees(vote)
     assert not _awaits_trustees(vote | {"corrections": [{"kind": "annulled"}]})
+
+
+async def test_a_trustee_stops_at_another_fingerprint_than_the_one_that_was_compared(monkeypatch, capsys):
+    visit = Visit(None, None, MemoryStore(), bytes(16), None, "", yes=True, waits=False)
+    compared, swapped = (Fingerprint(text, 2, ["Ada", "Bo", "Cy"]) for text in ("C2YD", "6JSN"))
+    await visit._require_compared(b64(bytes(16)), [compared], True, remember=True)
+    await visit._require_compared(b64(bytes(16)), [compared], False, remember=False)
+    monkeypatch.setattr("sys.stdin", io.StringIO("n\n"))
+    with pytest.raises(click.Abort):
+        await visit._require_compared(b64(bytes(16)), [swapped], False, remember=False)
+    assert "the fingerprint that you compared was C2YD" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(("needed", "awaited"), [(1, ["Theo"]), (2, ["Tess", "Theo"])])
+def test_a_trustee_who_lost_her_key_is_awaited_only_if_the_others_are_too_few(needed, awaited):
+    trustees = [TrusteeProgress("Tess", lost=True, turn="shuffle"), TrusteeProgress("Theo", turn="shuffle")]
+    assert MixProgress(bytes(16), 2, "shuffle", needed, 1, trustees).waiting_for == awaited

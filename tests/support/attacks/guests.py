@@ -78,6 +78,11 @@ def annulled_while_open(log: ElectionLog) -> list[Record]:
     return seal_drafts([*log.drafts[: log.find("ElectionOpened") + 1], log.drafts[-1]])
 
 
+def abandoned_unasked(log: ElectionLog) -> list[Record]:
+    abandoned = Draft("CountAbandoned", {"election": ELECTION, "eid": said(log, "ElectionClosed")["eid"]})
+    return seal_drafts([*log.drafts[: log.find("ElectionClosed") + 1], abandoned])
+
+
 def instructions_without_the_code(log: ElectionLog) -> list[Record]:
     at = log.find("ProxyGiven")
     coded = Draft("CodesGiven", {"election": MEETING, "eid": b"", "keys": [(ANN, GUEST_KEY.public)], "replaced": 0})
@@ -158,5 +163,6 @@ GUEST_ATTACKS: dict[str, Attack] = {
     ),
     "a vote is annulled while it is open": attack("AnnulledWrongly", annulled_while_open, "VoteAnnulled"),
     "a vote is annulled after its meeting": attack("OutsideMeeting", before_the_annulment(ENDED), "VoteAnnulled"),
+    "a count is abandoned without an annulment": attack("AnnulledWrongly", abandoned_unasked, "CountAbandoned"),
     "an annulment has a false order": attack("OrderSignature", edit("VoteAnnulled", order=bytes(112)), "VoteAnnulled"),
 }

@@ -16,6 +16,14 @@ const seen = /** @type {any} */ ({ genesis: unhex(genesis), follow: async () => 
 
 for (const id of followed) {
   const log = new AuditedLog(account, seen, id, {});
-  const review = new Counter(election, { account, log, store: memoryStore(), key }).review(() => {});
-  console.log(JSON.stringify(await review.then(({ title }) => title).catch(({ message }) => message)));
+  const counter = new Counter(election, { account, log, store: memoryStore(), key });
+  const shown = counter
+    .review(() => {})
+    .then((review) => {
+      const exposed = review?.exposed
+        .filter(({ cause }) => cause === "withdrawal")
+        .map(({ ballots }) => `exposed: ${ballots}`);
+      return [review?.title ?? "no count", ...counter.warnings, ...(exposed ?? [])].join("; ");
+    });
+  console.log(JSON.stringify(await shown.catch(({ message }) => message)));
 }

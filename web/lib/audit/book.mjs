@@ -69,7 +69,7 @@ export async function holds({ state, index }, rule) {
     return true;
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
-    state.find(error.level, error.finding, index, error.message);
+    state.findBrokenRule(error.level, error.finding, index, error.message);
     return false;
   }
 }

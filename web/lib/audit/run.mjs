@@ -115,7 +115,8 @@ async function takeEntry(state, entry) {
     event = readEvent(entry);
   } catch (error) {
     if (!(error instanceof EventError || error instanceof UnknownKind)) throw error;
-    state.find("structure", error instanceof UnknownKind ? "UnknownKind" : "MalformedEvent", index, error.message);
+    if (error instanceof UnknownKind) state.find("structure", "UnknownKind", index, error.message);
+    else state.findBrokenRule("structure", "MalformedEvent", index, error.message);
     return;
   }
   const election = event.election && state.elections.get(hex(event.election));

@@ -112,6 +112,14 @@ export class AuditState {
     this.findings.add(level, name, index, detail);
   }
 
+  /**
+   * A finding that leaves the state as every node has it: the entry is void, or counts despite an objection.
+   * @param {Level} level @param {string} name @param {number} index @param {string} detail
+   */
+  findBrokenRule(level, name, index, detail) {
+    this.find(level, name, index, detail);
+  }
+
   /** Has a job done at the end, which answers with flaws. @param {number} index @param {Job} job */
   later(index, ...job) {
     this.waiting.push({ index, job });

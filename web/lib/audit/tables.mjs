@@ -46,6 +46,8 @@ export class Election {
   excluded = new Set();
   /** @type {{question: number, option: number, casts: number}[]} Those in force, each after so many ballots. */
   withdrawals = [];
+  /** @type {{at: number, question: number, option: number}[]} Each entry in which a candidate withdrew or returned. */
+  candidacies = [];
   listing = new Listing();
   codes = new Codes();
   trustees = new Trustees();

@@ -6,6 +6,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { hasEverybodyVoted } from "../next.mjs";
+import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
 import { action, isRunning } from "./action.mjs";
 
 /** The message that says what follows. @param {{paper?: boolean, on_paper?: number, count_waits?: boolean}} election */
@@ -16,6 +17,9 @@ function afterClosing({ paper, on_paper: onPaper, count_waits: countWaits }) {
 }
 
 export class Ending {
+  /** Whose votes a close would give away. @type {import("../secrecy.mjs").Warning[]} */
+  #exposed = [];
+
   /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk) {
     this.desk = desk;
@@ -28,18 +32,26 @@ export class Ending {
     const offered = election.status === "open" && !hasEverybodyVoted(election) ? ["close", "cancel"] : ["cancel"];
     /** @param {string} name */
     const offer = (name) => html`<div class="way"><p>${t(`live.${name}.hint`)}</p>
-      ${button(t(`live.${name}`), { kind: name === "close" ? "plain" : "danger", onClick: () => ask(name) })}</div>`;
+      ${button(t(`live.${name}`), { kind: name === "close" ? "plain" : "danger", onClick: () => this.#ask(name) })}</div>`;
     return html`<div class="ending">${action("ending", t("live.end"), offered.map(offer))}</div>
       ${this.#confirmation("close")} ${this.#confirmation("cancel")}`;
+  }
+
+  /** @param {string} name */
+  async #ask(name) {
+    const read = async () => (this.#exposed = await readSecrecy(this.desk.election, { after: "close" }));
+    if (name === "close" && !(await this.desk.try(read))) return;
+    if (document.getElementById(name)) ask(name);
   }
 
   /** @param {"close" | "cancel"} name */
   #confirmation(name) {
     const { desk } = this;
+    const exposed = hasEverybodyVoted(desk.election) ? nothing : secrecyNotice(this.#exposed);
     return dialog({
       id: name,
       title: t(`live.${name}.title`),
-      text: t(name === "close" ? afterClosing(desk.election) : "live.cancel.text"),
+      text: name === "close" ? html`<p>${t(afterClosing(desk.election))}</p>${exposed}` : t("live.cancel.text"),
       kind: name === "close" ? "main" : "danger",
       yes: t(`live.${name}`),
       no: t("live.keep"),

@@ -6,11 +6,12 @@ import { ask, asWritten, button, choice, dialog, field } from "../../ui/componen
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
+import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
 import { action, isRunning } from "./action.mjs";
 
 /**
  * @import { Schemas } from "#api"
- * @typedef {{id: string, question: number, name: string, label: string, isWithdrawn: boolean}} Candidate
+ * @typedef {{id: string, question: number, option: number, name: string, label: string, isWithdrawn: boolean}} Candidate
  */
 
 export class Withdrawals {
@@ -18,6 +19,8 @@ export class Withdrawals {
   /** The one whom the open dialog is about. @type {Candidate | null} */
   #asked = null;
   #mails = true;
+  /** Whose votes the change would give away. @type {Schemas["SecrecyWarning"][]} */
+  #exposed = [];
 
   /**
    * @param {import("../desk.mjs").Desk} desk
@@ -47,7 +50,7 @@ export class Withdrawals {
         if (!canWithdraw({ rules: {}, ...asked }, option)) return [];
         const label = questions.length > 1 ? `${name} (${asked.text})` : name;
         const isWithdrawn = withdrawn[question].includes(option);
-        return [{ id: `${question}-${option}`, question, name, label, isWithdrawn }];
+        return [{ id: `${question}-${option}`, question, option, name, label, isWithdrawn }];
       }),
     );
   }
@@ -94,10 +97,13 @@ export class Withdrawals {
   }
 
   /** @param {Candidate} candidate */
-  #ask(candidate) {
-    this.#asked = candidate;
-    this.desk.problem = null;
-    this.desk.page.update();
+  async #ask(candidate) {
+    const { question, option } = candidate;
+    const isRead = await this.desk.try(async () => {
+      const warnings = await readSecrecy(this.#election, { after: "withdraw", question, option });
+      [this.#asked, this.#exposed] = [candidate, warnings.filter(({ cause }) => cause === "withdrawal")];
+    });
+    if (!isRead || !document.getElementById("ask-withdrawal")) return;
     ask("ask-withdrawal");
   }
 
@@ -108,7 +114,7 @@ export class Withdrawals {
     const isLast = !isWithdrawn && standing.filter((other) => other.question === question).length === 1;
     return dialog({
       ...{ id: "ask-withdrawal", title: t(`${key}.title`, { name: label }), yes: t(key), no: t("live.keep") },
-      text: `${t(`${key}.text`)} ${isLast ? t("withdraw.last") : ""}`,
+      text: html`<p>${t(`${key}.text`)} ${isLast ? t("withdraw.last") : ""}</p>${secrecyNotice(this.#exposed)}`,
       onYes: () => this.#asked && this.#send(this.#asked),
     });
   }

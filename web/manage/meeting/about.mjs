@@ -1,5 +1,6 @@
 // What a meeting is called, when it begins, and its quorum: of a new one, or of the one at hand.
 
+import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
 import { button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -72,7 +73,7 @@ export class Screen {
       <form novalidate @submit=${(event) => this.#next(event)}>
         ${textField(this, "title", { label: t("chair.title"), hint: t("chair.title.hint") })} ${date} ${this.#quorum()}
         ${textField(this, "organised_by")} ${textField(this, "contact")}
-        ${namingField(draft, (scheme) => this.type({ scheme }), { hint: t("naming.meeting") })}
+        ${this.#naming()}
         <details class="rare" id="details"><summary>${t("agenda.details")}</summary>${DETAILS.map((name) => this.#detail(name))}</details>
         <details class="rare"><summary>${t("chair.more")}</summary>
           ${textField(this, "description", { lines: true, maxlength: 5000 })} ${audienceField(this)} ${languageField(this)}
@@ -82,6 +83,14 @@ export class Screen {
       </form>
       ${deleting(desk)}
     </div>`;
+  }
+
+  /** A meeting that exists may have trustees, whose ballot scheme must stay. */
+  #naming() {
+    const { draft } = this;
+    const onChange = (named) =>
+      this.type(this.desk.meeting ? { named } : { scheme: named ? NAMED_SCHEME : DEFAULT_SCHEME });
+    return namingField(this.desk.draft?.named ?? isNamed(draft), onChange, t("naming.meeting"));
   }
 
   #detail(name) {

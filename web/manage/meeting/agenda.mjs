@@ -8,6 +8,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { Editor, typedVote, unsavedVote } from "./editor.mjs";
 import { Exclusions } from "./exclusions.mjs";
 import { ItemForm, itemsOf } from "./items.mjs";
+import { Obstacles } from "./obstacles.mjs";
 import { held, heldList, waiting, wording } from "./votes.mjs";
 
 export class Screen {
@@ -19,10 +20,11 @@ export class Screen {
   constructor(desk) {
     this.desk = desk;
     this.exclusions = new Exclusions(desk);
+    this.obstacles = new Obstacles(desk);
   }
 
   async load() {
-    await this.exclusions.load();
+    await Promise.all([this.exclusions.load(), this.obstacles.load()]);
     const unsaved = !this.desk.isObserver && unsavedVote(this.desk);
     if (unsaved) await this.#edit(unsaved);
   }
@@ -30,7 +32,7 @@ export class Screen {
   async #edit(vote) {
     const { desk } = this;
     const editor = new Editor(desk, vote, async () => {
-      await desk.try(() => desk.reload());
+      await desk.try(() => Promise.all([desk.reload(), this.obstacles.load()]));
       this.#editor = null;
       desk.page.turn();
     });
@@ -71,6 +73,7 @@ export class Screen {
       <h1>${t("stage.agenda")}</h1>
       <p class="lead">${t(waiting(desk.meeting).length ? "chair.agenda" : "chair.agenda.empty")}</p>
       <ol class="agenda">${items.map(line)}</ol>
+      ${this.obstacles.view()}
       ${desk.problems()} ${desk.isObserver ? nothing : this.#actions()} ${heldList(held(desk.meeting))}
     `;
   }

@@ -8,6 +8,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames } from "../codes/names.mjs";
 import { votesIn } from "../next.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
+import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
 import { nameOf } from "./members.mjs";
 
 /** @import { Schemas } from "#api" */
@@ -22,7 +23,7 @@ export const unfinishedNote = (count) =>
 export class Closing {
   /**
    * The vote as it was when the chair was asked, and who had not begun.
-   * @type {{vote: Schemas["ElectionView"], missing: Schemas["VoterView"][]} | null}
+   * @type {{vote: Schemas["ElectionView"], missing: Schemas["VoterView"][], exposed: Schemas["SecrecyWarning"][]} | null}
    */
   #asked = null;
 
@@ -48,20 +49,20 @@ export class Closing {
       if (vote.status !== "open" || votesIn(vote) >= vote.roll_size) return this.hands.close(vote);
       if (lacksNames(desk) && !desk.meeting?.code_file_lost_at) await desk.codes.need();
       const missing = await wholeRoll({ election: desk.election, codes: desk.codes, path }, { took_part: "no" });
-      this.#asked = { vote, missing };
+      this.#asked = { vote, missing, exposed: await readSecrecy(vote, { after: "close" }) };
     });
     if (this.#asked && document.getElementById("closing")) ask("closing");
   }
 
   view() {
     if (!this.#asked) return nothing;
-    const { vote, missing } = this.#asked;
+    const { vote, missing, exposed } = this.#asked;
     const names = missing.map(nameOf);
     const listed = [...names.slice(0, NAMED), ...(names.length > NAMED ? ["…"] : [])].join(", ");
     const text = html`
       <p><strong>${t("chair.turnout", { cast: votesIn(vote), count: vote.roll_size })}</strong></p>
       ${missing.length ? html`<p>${t("chair.close.missing", { count: missing.length })}<br />${asWritten(listed)}</p>` : nothing}
-      ${unfinishedNote(vote.issued - vote.cast)}
+      ${unfinishedNote(vote.issued - vote.cast)} ${secrecyNotice(exposed)}
       <p>${t("chair.close.text")}</p>`;
     const onYes = () => this.run(() => this.hands.close(vote));
     return dialog({

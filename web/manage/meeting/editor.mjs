@@ -1,6 +1,5 @@
 // A vote on the agenda, new or amended, in the editor that elections have. Until it is saved it stays in this browser.
 
-import { secretSchemeOf } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -11,7 +10,7 @@ import { forget, keep, kept } from "../keep.mjs";
 import { blankQuestion, ofKind, tidyQuestion, typedQuestion } from "../methods.mjs";
 import { namingField } from "../naming.mjs";
 import { Screen as Questions } from "../questions.mjs";
-import { ownScheme } from "./votes.mjs";
+import { ownNaming } from "./votes.mjs";
 
 const LONGEST_TITLE = 200;
 const keyOf = (id) => `vote:${id}`;
@@ -42,7 +41,7 @@ export const typedVote = (meeting, vote) => ({
   id: vote?.id,
   isUntitled: !vote || vote.title === titleOf(vote.questions),
   questions: vote?.questions.map(typedQuestion) ?? [blankMotion(meeting)],
-  scheme: (vote ?? meeting.list).scheme,
+  named: (vote ?? meeting.list).named,
   base: vote && draftOf(vote),
 });
 
@@ -62,7 +61,7 @@ export class Editor extends Questions {
     const base = saved && (vote.base ?? draftOf(saved));
     /** Only a vote that is on the agenda can be changed by others meanwhile. */
     this.edit =
-      saved && new Edit(saved, { ...base, questions: vote.questions, scheme: vote.scheme ?? saved.scheme }, base);
+      saved && new Edit(saved, { ...base, questions: vote.questions, named: vote.named ?? saved.named }, base);
   }
 
   get questions() {
@@ -79,15 +78,12 @@ export class Editor extends Questions {
   }
 
   settings() {
-    const { election } = this.desk;
-    const onChange = (scheme) => {
-      this.vote.scheme = scheme;
-      if (this.edit) this.edit.draft.scheme = scheme;
+    const onChange = (named) => {
+      this.vote.named = named;
+      if (this.edit) this.edit.draft.named = named;
       this.typed();
     };
-    return namingField(this.edit?.draft ?? this.vote, onChange, {
-      secret: secretSchemeOf(election),
-    });
+    return namingField((this.edit?.draft ?? this.vote).named ?? this.desk.election.named, onChange);
   }
 
   actions() {
@@ -104,7 +100,7 @@ export class Editor extends Questions {
     const questions = this.questions.map(tidyQuestion);
     if (edit && this.vote.isUntitled) edit.draft.title = titleOf(questions);
     const send = () =>
-      edit ? edit.save() : api.post(`${desk.meetingPath}/votes`, { questions, ...ownScheme(desk, this.vote) });
+      edit ? edit.save() : api.post(`${desk.meetingPath}/votes`, { questions, ...ownNaming(desk, this.vote) });
     if (await desk.try(send)) this.#leave();
     else this.typed();
   }

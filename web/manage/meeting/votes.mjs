@@ -15,8 +15,8 @@ export const waiting = ({ votes }) => votes.filter(({ status }) => ["draft", "fr
 
 export const held = ({ votes }) => votes.filter(({ eid }) => eid);
 
-/** For adding a vote like this one. It names its ballot scheme only if that is not the meeting's. */
-export const ownScheme = ({ election }, { scheme }) => (scheme === election.scheme ? {} : { scheme });
+/** For adding a vote. It says whether it is named only if the meeting's votes are otherwise. */
+export const ownNaming = ({ election }, { named = election.named }) => (named === election.named ? {} : { named });
 
 /** These come next. Throws Refused, NoAnswer. @param {import("../desk.mjs").Desk} desk */
 export async function putFirst(desk, votes) {

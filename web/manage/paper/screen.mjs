@@ -1,6 +1,7 @@
 // @ts-check
 // Paper beside online: the ballot paper to print, the members to tick off, and after the close their ballots.
 
+import { smallSets } from "../../lib/anonymity.mjs";
 import { ask, asWritten, button, dialog, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -16,8 +17,6 @@ import { PaperVotes } from "./votes.mjs";
 
 /** @import { Schemas } from "#api" */
 
-/** Among fewer ballots, a vote is not called secret. */
-const CROWD = 5;
 const FOUND = 30;
 
 export class Screen {
@@ -116,7 +115,10 @@ export class Screen {
 
   #secrecy() {
     const piles = this.votes.isNamed ? [] : pilesOf(this.votes.voters, () => false);
-    const count = piles.reduce((sum, { voters }) => sum + (voters.length < CROWD ? voters.length : 0), 0);
+    const sets = piles.flatMap(({ voters }) =>
+      smallSets([{ weight: 1, group: "", size: voters.length, offline: true }]),
+    );
+    const count = sets.reduce((sum, { ballots }) => sum + ballots, 0);
     return count ? notice({ kind: "warn", title: t("paper.few", { count }), text: t("paper.few.text") }) : nothing;
   }
 

@@ -14,6 +14,7 @@ import { refusals } from "../list-preview.mjs";
 import { questionFault } from "../question-checks.mjs";
 import { address, NEW } from "../route.mjs";
 import { WholeBallot } from "../whole-ballot.mjs";
+import { OwnKey } from "./own-key.mjs";
 import { enrol, obstacleIn, openAndInvite } from "./sending.mjs";
 
 const MAX_LISTED = 500;
@@ -29,6 +30,7 @@ export class Screen {
     this.desk = desk;
     this.list = new ListField(desk);
     this.ballot = new WholeBallot(desk);
+    this.ownKey = new OwnKey(desk);
   }
 
   /** An election that is no longer new comes here after a reload, when sending failed half way. */
@@ -74,7 +76,8 @@ export class Screen {
           ${this.#voters(count)} ${refused.length ? refusals(refused) : nothing}
           <p>${t("open.closes", { time: moment(desk.draft.closes_at) })}</p>
           ${this.#sender()}
-          <p class="small soft">${trustSentence(desk.election)} ${link}</p>
+          <p class="small soft">${trustSentence({ ...desk.election, scheme: this.ownKey.scheme })} ${link}</p>
+          ${this.ownKey.view()}
           <p class="small" id="final">${t("simple.final")}</p>
           ${this.#refused.length ? notice({ kind: "warn", text: t("simple.refused") }) : nothing} ${desk.problems()}
           <div class="actions">
@@ -123,6 +126,8 @@ export class Screen {
   async #send(event) {
     event.preventDefault();
     const { desk } = this;
+    if (!this.ownKey.isReady()) return;
+    if (desk.draft.scheme !== this.ownKey.scheme) desk.type({ scheme: this.ownKey.scheme });
     let isSent = false;
     await desk.try(async () => {
       const shown = this.#isNew || desk.isUnsaved ? await desk.save() : desk.election;
@@ -131,6 +136,7 @@ export class Screen {
       const known = this.#refused.length;
       this.#refused = await enrol(desk, election, this.list.voters);
       if (this.#refused.length > known) return; // Nobody is left out without her seeing it.
+      await this.ownKey.enrol(election);
       await openAndInvite(desk, election, shown.version);
       forgetList(election.id);
       isSent = true;

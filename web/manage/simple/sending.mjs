@@ -4,6 +4,7 @@
 import { api, Refused } from "../../ui/api.mjs";
 import { act } from "../codes/acts.mjs";
 import { addVoters, areInvited, nothingSent } from "../roll-sending.mjs";
+import { takesTurns } from "../trustee-keys.mjs";
 
 /**
  * @typedef {import("../../lists/members.mjs").Member} Member
@@ -38,6 +39,7 @@ export async function openAndInvite(desk, election, version) {
   const standIn = deskFor(desk, election);
   if (!election.eid) await act(standIn, "open", { version }).catch(unlessDone("AlreadyOpened"));
   else if (await areInvited(standIn)) return;
+  if (takesTurns(election)) await desk.trusteeKeys.requireSameKey(election, await api.get(standIn.path));
   // The leader invites only those who have no invitation yet.
   await api.post(`${standIn.path}/mail`, { kind: "invitation" }).catch(unlessDone("MailInProgress"));
 }

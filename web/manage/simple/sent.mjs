@@ -26,9 +26,10 @@ export class Screen {
 
   view() {
     const { mail } = this;
-    const { id, closes_at: closes } = this.desk.election;
+    const { id, closes_at: closes, trustees } = this.desk.election;
     const [sent, total] = [mail.count({ kind: "invitation", state: "sent" }), mail.count({ kind: "invitation" })];
     const isDone = !mail.isMoving && total > 0 && sent === total;
+    const isKeyHolder = trustees.some(({ node }) => !node);
     const heading = mail.isMoving ? t("simple.sending") : t("simple.sent", { count: sent });
     return html`<div class="narrow sent">
       <div class="card">
@@ -36,7 +37,7 @@ export class Screen {
         <h1 aria-live="polite">${heading}</h1>
         ${mail.isMoving ? html`${progress({ label: t("simple.sending.count", { sent, total }), value: sent, max: total })}${mail.forecast.during()}` : nothing}
         ${mail.isMoving || isDone ? nothing : mail.view()} ${this.desk.problems()}
-        <p>${closes ? t("simple.next", { time: moment(closes) }) : t("open.byhand")}</p>
+        <p>${closes ? t(isKeyHolder ? "simple.next.key" : "simple.next", { time: moment(closes) }) : t("open.byhand")}</p>
         <a class="button main" href=${address(id, "live")}>${t("overview.follow")}</a>
       </div>
       ${staySignedIn()}

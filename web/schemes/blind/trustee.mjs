@@ -1,6 +1,7 @@
 // A trustee: a key that is enrolled before an election opens, and released once the log shows the whole board
 // (docs/trustees.md; docs/protocol.md, section 7). What is asked of the log is what `ballot trustee` asks.
 
+import { NoAnswer } from "../../lib/client/nodes.mjs";
 import { demand } from "../../lib/client/reader.mjs";
 import { sign } from "../../lib/cryptography/keys.mjs";
 import { verifyPss } from "../../lib/cryptography/rsa.mjs";
@@ -17,6 +18,7 @@ import { unpack } from "../../lib/format/msgpack.mjs";
  * @property {string} title
  * @property {Uint8Array} eid
  * @property {number} casts
+ * @property {number} [annullableFrom] For a meeting's vote, the first entry that may annul it.
  * @property {{size: number, root: Uint8Array}} checkpoint
  */
 
@@ -50,7 +52,7 @@ export async function wholeBoard(log, shown, key, account) {
   const end = await find(log, closed, "ElectionClosed", { election, eid });
   const board = await find(log, published, "BallotsPublished", { election, eid });
   demand(board.get("last") === true, "the board is not complete");
-  const { title, trustees, origin, genesis, attested, counts_us: countsUs } = readDefinition(data);
+  const { title, trustees, origin, genesis, attested, counts_us: countsUs, meeting } = readDefinition(data);
   if (countsUs !== undefined) await find(log, shown.count_allowed_at, "CountAllowed", { election, eid });
   demand(origin === log.origin && genesis === hex(log.genesis), "the election is another log's");
   demand(
@@ -61,7 +63,38 @@ export async function wholeBoard(log, shown, key, account) {
     const places = (await account.get(`/api/elections/${id}/results`)).board_attested;
     await requireAttested(log, eid, published, places);
   }
-  return { id, title, eid, casts: Number(end.get("casts")), checkpoint: await log.checkpoint(published) };
+  const [casts, checkpoint] = [Number(end.get("casts")), await log.checkpoint(published)];
+  return { id, title, eid, casts, checkpoint, ...(meeting && { annullableFrom: closed + 1 }) };
+}
+
+/**
+ * Whether the log annuls this vote, whatever a node says of it. Ask right before the release.
+ * Throws Untrusted, Refused, NoAnswer.
+ * @param {import("../../lib/client/log.mjs").Log} log @param {Board} board
+ */
+export async function isAnnulledIn(log, { eid, annullableFrom, checkpoint }) {
+  if (!annullableFrom) return false;
+  await log.follow(await log.reader.checkpoint());
+  const last = await log.entry((await log.checkpoint(checkpoint.size)).size);
+  let before = await log.entry(annullableFrom - 1);
+  for await (const entry of log.reader.entries(annullableFrom)) {
+    demand(equal(entry.prevHash, before.hash), `entry ${entry.index} does not follow the one before`);
+    if (entry.kind === "VoteAnnulled" && names(entry, eid)) return true;
+    if (entry.index === last.index) {
+      demand(equal(entry.hash, last.hash), "the entries shown are not those of the log");
+      return false;
+    }
+    before = entry;
+  }
+  throw new NoAnswer(`the node has not got to entry ${last.index} yet`);
+}
+
+function names({ publicPart }, eid) {
+  try {
+    return equal(unpack(publicPart, { textKeys: true }).get("eid"), eid);
+  } catch {
+    return false; // A malformed entry is void.
+  }
 }
 
 /** A majority of the nodes must have signed, in these entries, that the board is what each of them recorded. */

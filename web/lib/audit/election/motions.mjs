@@ -11,7 +11,7 @@ import { definitionIn } from "./opening.mjs";
  */
 
 /** @param {Election} vote */
-const isAnnulled = ({ history }) => history.corrections.some(({ kind }) => kind === "annulled");
+export const isAnnulled = ({ history }) => history.corrections.some(({ kind }) => kind === "annulled");
 
 /** The list of the meeting that the event names, if this is a vote of it. @param {Step<"ExclusionChanged" | "VoteAnnulled">} step */
 const listOf = ({ event, election }) =>
@@ -62,9 +62,20 @@ function exclusionChanged({ event, election }) {
   else election.excluded.delete(hex(event.voter));
 }
 
+/** @param {Step<"CountAbandoned">} step */
+function onlyTheCountOfAnAnnulledVoteIsAbandoned({ election }) {
+  ensure(isAnnulled(election), "ballots", "AnnulledWrongly", "the vote was not annulled");
+}
+
+/** @param {Step<"CountAbandoned">} step */
+function countAbandoned({ election }) {
+  election.status = "cancelled";
+}
+
 /** @type {Topic} */
 export const MOTIONS = {
   ExclusionChanged: { rules: [anExclusionIsFromAVoteOfTheMeeting], changes: [exclusionChanged] },
   ElectionOpened: { rules: [theExcludedAreInTheDefinitionAndOffTheRoll, anAnnulledVoteHasNoSecondRound] },
   VoteAnnulled: { rules: [aVoteIsAnnulledOnceWhileItsMeetingRuns] },
+  CountAbandoned: { rules: [onlyTheCountOfAnAnnulledVoteIsAbandoned], changes: [countAbandoned] },
 };

@@ -33,11 +33,13 @@ function candidacyChanged(step) {
   const [earlier, casts] = [withdrawalOf(step), Number(event.casts)];
   if (earlier) election.withdrawals = election.withdrawals.filter((withdrawal) => withdrawal !== earlier);
   else election.withdrawals.push({ question: event.question, option: event.option, casts });
+  election.candidacies.push({ at: step.index, question: event.question, option: event.option });
 }
 
 /** The next definition may number its candidates otherwise. @param {Step<"OpeningTakenBack">} step */
 function withdrawalsForgotten({ election }) {
   election.withdrawals = [];
+  election.candidacies = [];
 }
 
 const CANDIDACY = { rules: [aCandidateWithdrawsOrReturnsBeforeTheDeadline], changes: [candidacyChanged] };

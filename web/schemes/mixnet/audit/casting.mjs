@@ -68,9 +68,14 @@ function theInputGrowsByThisBallot({ event, election }) {
 }
 
 /** @param {Step<"MixBallotCast">} step */
-function ballotCast({ event, election }) {
+function ballotCast({ index, event, election }) {
   openingOf(election).input = event.input;
   openingOf(election).casts.push(castIn(event));
+  openingOf(election).casters.push({
+    at: index,
+    voter: hex(event.voter),
+    holder: event.holder ? hex(event.holder) : "",
+  });
   election.casts += 1;
 }
 

@@ -41,6 +41,8 @@ class ScopeRows {
 export class Opening {
   /** @type {Cast[]} The input. */
   casts = [];
+  /** @type {{at: number, voter: string, holder: string}[]} Who cast each of these ballots, and in which entry. */
+  casters = [];
   /** @type {Map<number, string>} The faults of ballots that were checked ahead of their turn, by entry. */
   checkedAhead = new Map();
   /** @type {Set<number>} The trustees who declared their key lost. */

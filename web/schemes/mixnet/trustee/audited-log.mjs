@@ -26,15 +26,24 @@ const SILENCE_MS = 20_000;
 /** Ballots are checked faster the more there are at once. */
 const BATCH_BYTES = 2 << 20;
 
-/** A void entry of another election must not stop this count, so only what concerns it or the whole log is kept. */
+/** A void entry must not stop a count, so it is only a warning. Findings about other elections are ignored. */
 class TrusteeState extends AuditState {
   fault = "";
+  /** @type {{election: string, name: string, index: number}[]} The broken rules, each with the election in hex. */
+  warnings = [];
   /** @type {Map<number, Uint8Array>} The public parts of the entries that are being read. */
   reading = new Map();
 
   /** @param {Level} level @param {string} name @param {number} index */
   find(level, name, index) {
-    if (level === "structure" || level === "chain" || this.#concerns(index)) this.fault ||= `${name}, entry ${index}`;
+    const isOfAll = level === "structure" || level === "chain" || !this.reading.has(index);
+    if (isOfAll || this.#followedAt(index)) this.fault ||= `${name}, entry ${index}`;
+  }
+
+  /** @param {Level} _level @param {string} name @param {number} index */
+  findBrokenRule(_level, name, index) {
+    const election = this.#followedAt(index);
+    if (election) this.warnings.push({ election, name, index });
   }
 
   /** What later entries say about a forgotten election is void here, and concerns no other. */
@@ -45,13 +54,17 @@ class TrusteeState extends AuditState {
     }
   }
 
-  /** @param {number} index */
-  #concerns(index) {
-    const publicPart = this.reading.get(index);
-    if (!publicPart) return true;
-    const id = unpack(publicPart, { textKeys: true }).get("election");
+  /** The id in hex of the election that this entry names, if the trustee follows it. @param {number} index */
+  #followedAt(index) {
+    let fields;
+    try {
+      fields = unpack(this.reading.get(index) ?? new Uint8Array(), { textKeys: true });
+    } catch {
+      return ""; // It names none.
+    }
+    const id = fields instanceof Map && fields.get("election");
     const election = id instanceof Uint8Array && this.elections.get(hex(id));
-    return Boolean(election && this.covers(election));
+    return election && this.covers(election) ? hex(election.id) : "";
   }
 }
 

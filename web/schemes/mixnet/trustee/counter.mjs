@@ -1,6 +1,7 @@
 // @ts-check
 // A trustee's part in the count of one election (docs/protocol.md, "What a trustee's program checks").
 
+import { isAnnulled } from "../../../lib/audit/election/motions.mjs";
 import { correctionsOf } from "../../../lib/audit/history.mjs";
 import { votersOn } from "../../../lib/audit/roll.mjs";
 import { timeLimit } from "../../../lib/client/nodes.mjs";
@@ -12,6 +13,7 @@ import { checkSteps } from "../audit/recount.mjs";
 import { countOf, definitionOf, openingOf } from "../audit/tables.mjs";
 import { ensure } from "../group.mjs";
 import { fingerprint } from "../keys.mjs";
+import { exposedBy } from "./exposure.mjs";
 import { fingerprintsOf, mixnetPath } from "./key-making.mjs";
 
 /**
@@ -27,7 +29,9 @@ import { fingerprintsOf, mixnetPath } from "./key-making.mjs";
  * @property {string} title
  * @property {Uint8Array} input
  * @property {string} fingerprint That of the input.
- * @property {string} keyFingerprint The one that the trustee compared before the opening.
+ * @property {import("./key-making.mjs").Fingerprint} key That of the election's key, which covers this trustee's.
+ * @property {{k: number, names: string[]}} trustees
+ * @property {import("../../../lib/anonymity.mjs").SmallSet[]} exposed
  * @property {{weight: number, group: string, ballots: number}[]} classes
  * @property {number} voters
  * @property {number} closedBeforeMs The closing time if voting ended before it, or 0.
@@ -60,12 +64,21 @@ export class Counter {
     return `input of ${this.#id} for ${hex(this.#parties.key.signingKey)}`;
   }
 
-  /** The election, or null unless the log shows that its count is under way. @param {OnProgress} onProgress */
+  /** The election's entries that break a rule, as far as the log has been read. */
+  get warnings() {
+    const own = this.#parties.log.state.warnings.filter(({ election }) => election === hex(unbase64url(this.#id)));
+    return own.map(({ name, index }) => `${name}, entry ${index}`);
+  }
+
+  /**
+   * The election, or null unless the log shows that its count is under way. That of an annulled vote is not.
+   * @param {OnProgress} onProgress
+   */
   async #election(onProgress) {
     const { log } = this.#parties;
     await log.catchUp((fraction) => onProgress("read", fraction));
     const election = log.state.elections.get(hex(unbase64url(this.#id)));
-    if (election?.status !== "published") return null;
+    if (election?.status !== "published" || isAnnulled(election)) return null;
     // A server names a meeting's votes, and the audit checks ballots only in the elections that it covers.
     demand(log.state.covers(election), "the election is no vote of this meeting");
     demand(definitionOf(election).scheme === "mixnet", "the election has another ballot scheme");
@@ -94,7 +107,9 @@ export class Counter {
     const prints = fingerprintsOf(keys);
     return {
       ...{ title, input, fingerprint: fingerprint(input), voters: votersOn(election.roll) },
-      keyFingerprint: (prints[number - 1] ?? prints[0]).text,
+      key: prints[number - 1] ?? prints[0],
+      trustees: { k: keys.attempt.k, names: keys.attempt.trustees.map(({ name }) => name) },
+      exposed: exposedBy(election, this.#parties.log.state.elections),
       classes: mixnet.classes.map(({ weight, group = "" }, index) => ({
         ...{ weight: weight / 10 ** decimals, group },
         ballots: sizes[index],
@@ -141,6 +156,7 @@ export class Counter {
       onProgress(kind, 0);
       this.#outgoing = { step: (await count.make(kind, holder, { ...work(kind), signal })).step, sent: 0 };
     }
+    if (kind === "shares" && !(await this.#election(() => {}))) return false; // It was annulled meanwhile.
     await this.#send(this.#outgoing, onProgress);
     return true;
   }

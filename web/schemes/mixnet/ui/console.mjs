@@ -16,5 +16,6 @@ export const CONSOLE = {
       [draft.keys_needed, namesOf(people)],
     ],
   }),
+  loadOwnKey: async () => (await import("./sole-trustee.mjs")).makeOwnKey,
   turns: { path: mixnetPath, fingerprintsIn, fingerprintsInDefinition },
 };

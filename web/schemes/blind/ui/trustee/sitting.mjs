@@ -6,7 +6,7 @@ import { api } from "../../../../ui/api.mjs";
 import { annulment } from "../../../../ui/corrections.mjs";
 import { t } from "../../../../ui/i18n.mjs";
 import { follow } from "../../../../ui/live.mjs";
-import { enrolKey, fingerprint, releaseKey, wholeBoard } from "../../trustee.mjs";
+import { enrolKey, fingerprint, isAnnulledIn, releaseKey, wholeBoard } from "../../trustee.mjs";
 import { Office, STORE } from "./office.mjs";
 import { Ring } from "./ring.mjs";
 
@@ -146,7 +146,10 @@ export class Sitting extends Office {
 
   releaseFor(vote) {
     return this.try(async () => {
-      await releaseKey(api, this.boards.get(vote.id), this.keyOf(vote));
+      const board = this.boards.get(vote.id);
+      if (await isAnnulledIn(await Log.open(api.nodes, null, this.#store, api), board))
+        this.said = t("trustee.annulled");
+      else await releaseKey(api, board, this.keyOf(vote));
       await this.#look();
     });
   }

@@ -3,18 +3,28 @@
 
 import { asWritten, button, notice, progress as progressBar, table } from "../../../../ui/components.mjs";
 import { fingerprintView } from "../../../../ui/fingerprint.mjs";
-import { locale, moment, t } from "../../../../ui/i18n.mjs";
+import { locale, moment, parts, t } from "../../../../ui/i18n.mjs";
 import { html, nothing } from "../../../../ui/page.mjs";
 
 /**
  * @import { Review } from "../../trustee/counter.mjs"
- * @import { Listed, Progress } from "../../trustee/key-making.mjs"
+ * @import { Fingerprint, Listed, Progress } from "../../trustee/key-making.mjs"
  * @import { Counting } from "./counting.mjs"
  * @import { Session } from "./session.mjs"
  */
 
-/** Among fewer ballots than this, a vote is easy to guess. */
-const FEW = 5;
+/** Who can use the key. @param {{k: number, names: string[]}} trustees */
+export const holdersView = ({ k, names }) =>
+  names.length > 1
+    ? html`<p>${parts("mix.compare.holders", { k, n: names.length, names: asWritten(names.join(", ")) })}</p>`
+    : nothing;
+
+/** Stands in the way until the trustee has compared the new fingerprint. @param {Session} session @param {Fingerprint} key */
+export const changedKeyView = (session, key) => html`
+  ${notice({ kind: "bad", title: t("mix.key.changed"), text: t("mix.key.changed.text") })}
+  ${fingerprintView(key.text)} ${holdersView(key)}
+  <div class="actions">${button(t("mix.key.accept"), { onClick: () => session.accept(key) })}</div>
+`;
 
 /** @param {Progress} progress @param {Listed} own */
 export function waitingFor({ waiting_for: waiting, needed }, own) {
@@ -29,25 +39,33 @@ export function countView(session, counting) {
   const { review, task, progress, isRunning } = counting;
   const bar = task && progressBar({ label: t(`mix.task.${task.name}`), value: task.fraction });
   if (!isRunning) return progressBar({ label: t("mix.counting") });
-  if (!review) return bar ?? progressBar({ label: t("mix.task.read") });
+  const [first] = counting.warnings;
+  const broken = first
+    ? notice({ kind: "warn", text: t("mix.void", { number: counting.warnings.length, first }) })
+    : nothing;
+  if (!review) return html`${broken}${bar ?? progressBar({ label: t("mix.task.read") })}`;
+  if (!review.isApproved && session.keyFile.differsFrom(review.key)) return changedKeyView(session, review.key);
+  const isCompared = session.keyFile.compared.includes(review.key.text);
+  const key = html`<p>${t(isCompared ? "mix.key.print" : "mix.key.unknown")}</p>${fingerprintView(review.key.text)}
+    ${holdersView(review.trustees)}`;
   const going = html`${bar ?? waitingFor(progress, session.own)}<p>${t("mix.count.stay")}</p>`;
   return html`<div class="count">
-    <h3>${asWritten(review.title)}</h3> ${facts(review)} ${review.isApproved ? going : question(session, counting, review)}
-    <details><summary>${t("mix.checked")}</summary>
-      <p>${t("mix.checked.text")}</p><p>${t("mix.key.print")}</p>${fingerprintView(review.keyFingerprint)}
-    </details>
+    <h3>${asWritten(review.title)}</h3> ${facts(review)} ${broken} ${review.isApproved ? going : question(session, counting, review)}
+    ${isCompared ? nothing : key}
+    <details><summary>${t("mix.checked")}</summary><p>${t("mix.checked.text")}</p>${isCompared ? key : nothing}</details>
   </div>`;
 }
 
 /** @param {Review} review */
-function facts({ classes, voters, closedBeforeMs, countedBeforeMs, lateVoters, newCodes, fingerprint }) {
+function facts(review) {
+  const { classes, voters, closedBeforeMs, countedBeforeMs, lateVoters, newCodes, fingerprint } = review;
   const count = classes.reduce((sum, { ballots }) => sum + ballots, 0);
   const warnings = [
     closedBeforeMs && t("mix.early", { time: moment(closedBeforeMs) }),
     countedBeforeMs && t("mix.counted.early", { time: moment(countedBeforeMs) }),
     lateVoters && t("mix.late", { number: lateVoters }),
     newCodes && t("mix.codes", { number: newCodes }),
-    classes.some(({ ballots }) => ballots && ballots < FEW) && t(classes.length > 1 ? "mix.few.class" : "mix.few"),
+    ...exposures(review),
   ].filter(Boolean);
   return html`
     <p><strong>${t("mix.ballots", { number: count, voters })}</strong></p>
@@ -55,6 +73,15 @@ function facts({ classes, voters, closedBeforeMs, countedBeforeMs, lateVoters, n
     ${warnings.length ? notice({ kind: "warn", text: `${warnings.join(" ")} ${t("mix.doubt")}` }) : nothing}
     <p>${t("mix.input")}</p>${fingerprintView(fingerprint)}
   `;
+}
+
+/** One sentence for each cause. @param {Review} review */
+function exposures({ exposed }) {
+  const causes = [...new Set(exposed.map(({ cause }) => cause))];
+  return causes.map((cause) => {
+    const number = exposed.reduce((sum, set) => sum + (set.cause === cause ? set.ballots : 0), 0);
+    return t(cause === "turnout" ? "mix.few" : `mix.few.${cause}`, { number });
+  });
 }
 
 /** @param {Review["classes"]} classes */

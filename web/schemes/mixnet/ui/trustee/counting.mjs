@@ -36,6 +36,10 @@ export class Counting {
     return this.progress.trustees.find(({ own }) => own)?.turn ?? null;
   }
 
+  get warnings() {
+    return this.#counter?.warnings ?? [];
+  }
+
   /** Whether the trustees are at work. */
   get isRunning() {
     return ["shuffle", "shares"].includes(this.progress.stage);

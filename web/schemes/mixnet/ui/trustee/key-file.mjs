@@ -9,6 +9,7 @@ import { t } from "../../../../ui/i18n.mjs";
 import { Work } from "../../../../ui/work.mjs";
 import { readTrusteeFile, writeTrusteeFile } from "../../key-file.mjs";
 import { bytesOf, enrol, hasEnrolled } from "../../trustee/key-making.mjs";
+import { recordsOf } from "../../trustee/records.mjs";
 import { newSeed, TrusteeKey } from "../../trustee-key.mjs";
 
 export class KeyFile extends Work {
@@ -22,6 +23,8 @@ export class KeyFile extends Work {
   kept;
   /** @type {TrusteeKey | null} Once the passphrase has opened it. */
   key = null;
+  /** @type {string[]} The fingerprints that this page gave the trustee to compare. A meeting may need several. */
+  compared = [];
   #session;
 
   /** @param {import("./session.mjs").Session} session */
@@ -30,12 +33,24 @@ export class KeyFile extends Work {
     this.#session = session;
   }
 
-  get #recordName() {
-    return `trustee key of ${api.user?.id} for ${this.#session.progress.scope}`;
+  get #records() {
+    return recordsOf(api.user?.id, this.#session.progress.scope);
   }
 
   async load() {
-    this.kept = await this.#session.store.load(this.#recordName);
+    this.kept = await this.#session.store.load(this.#records.key);
+    this.compared = (await this.#session.store.load(this.#records.fingerprints)) ?? [];
+  }
+
+  /** Whether the trustee was given another fingerprint to compare than this one. @param {{text: string}} fingerprint */
+  differsFrom({ text }) {
+    return this.compared.length > 0 && !this.compared.includes(text);
+  }
+
+  /** @param {{text: string}} fingerprint */
+  async noteCompared({ text }) {
+    this.compared = [...this.compared, text];
+    await this.#session.store.save(this.#records.fingerprints, this.compared);
   }
 
   make() {
@@ -61,7 +76,7 @@ export class KeyFile extends Work {
       if (!isOwn) throw new KeyFileError("another");
       if (!own.enrolment) await enrol(api, id, own.name, key);
       this.kept = { text, publicKeys: key.publicKeys };
-      await store.save(this.#recordName, this.kept);
+      await store.save(this.#records.key, this.kept);
       [this.key, this.passphrase, this.file] = [key, "", null];
       await this.#session.refresh();
     });
@@ -70,7 +85,8 @@ export class KeyFile extends Work {
   /** Removes the key from this page and from this browser. */
   async forget() {
     [this.key, this.kept, this.isMade, this.file] = [null, undefined, false, null];
-    await this.#session.store.remove(this.#recordName);
+    this.compared = [];
+    for (const name of Object.values(this.#records)) await this.#session.store.remove(name);
   }
 
   /** @param {any} error */

@@ -11,7 +11,8 @@ import { api, explain, isSingleFile, NoAnswer } from "../../../../ui/api.mjs";
 import { annulment } from "../../../../ui/corrections.mjs";
 import { t } from "../../../../ui/i18n.mjs";
 import { AuditedLog } from "../../trustee/audited-log.mjs";
-import { advanceKey, hasEnrolled, mixnetPath, ownFingerprint } from "../../trustee/key-making.mjs";
+import { advanceKey, hasEnrolled, hasRounds, mixnetPath, ownFingerprint } from "../../trustee/key-making.mjs";
+import { STORE } from "../../trustee/records.mjs";
 import { Counting } from "./counting.mjs";
 import { KeyFile } from "./key-file.mjs";
 
@@ -20,13 +21,11 @@ import { KeyFile } from "./key-file.mjs";
  * @import { Shown } from "../../../interface.mjs"
  */
 
-/** The booth's: whoever was shown one log, on whatever page, is held to it. */
-const STORE = "ballots";
 const PAUSE_MS = { least: 80, attending: 700, idle: 3000 };
 const READ_AHEAD_MS = 2000;
 const MAX_WORKERS = 8;
-/** Another trustee, or another tab, was faster. */
-const OVERTAKEN = ["StepOutOfTurn", "CeremonyOutOfTurn"];
+/** Another trustee, or another tab, was faster, or the chair was. */
+const OVERTAKEN = ["StepOutOfTurn", "CeremonyOutOfTurn", "Annulled"];
 
 /** A node that is cut off from the others must not keep the page waiting. @param {string} id */
 const readProgress = (id) => api.get(`${mixnetPath(id)}?consistency=linearizable`);
@@ -69,6 +68,12 @@ export class Session {
       : ["done", "cancelled"].includes(this.progress.stage);
   }
 
+  /** Whether the trustee's key is linked with the others, and no vote has been opened with it. */
+  get isComparing() {
+    const isLinked = !hasRounds(this.progress) || Boolean(this.own.confirmation);
+    return isLinked && this.election.status === "draft" && !this.meeting?.votes.some(({ eid }) => eid);
+  }
+
   /** Throws Error("stranger") for who is no trustee of it, Refused, NoAnswer. */
   async start() {
     this.store = await bestStore(STORE);
@@ -97,6 +102,11 @@ export class Session {
   /** @param {Counting} count */
   approve(count) {
     return this.#attempt(() => count.approve()).then(() => this.#wake());
+  }
+
+  /** The trustee has compared a fingerprint that replaced the earlier one. @param {Fingerprint} fingerprint */
+  accept(fingerprint) {
+    return this.#attempt(() => this.keyFile.noteCompared(fingerprint));
   }
 
   /** In a draft the steps begin again. */
@@ -177,9 +187,9 @@ export class Session {
     const publicKeys = keyFile.kept?.publicKeys;
     const sent = progress.trustees.map(({ enrolment, deal }) => [enrolment, deal]);
     const shown = JSON.stringify([publicKeys, progress.k, sent]);
-    if (shown === this.#fingerprinted) return;
-    this.fingerprint = publicKeys && (await ownFingerprint(progress, publicKeys));
+    if (shown !== this.#fingerprinted) this.fingerprint = publicKeys && (await ownFingerprint(progress, publicKeys));
     this.#fingerprinted = shown;
+    if (this.fingerprint && this.isComparing && !keyFile.compared.length) await keyFile.noteCompared(this.fingerprint);
   }
 
   async #act() {

@@ -8,7 +8,7 @@ import { fingerprintView } from "../../../../ui/fingerprint.mjs";
 import { moment, parts, t } from "../../../../ui/i18n.mjs";
 import { html, nothing } from "../../../../ui/page.mjs";
 import { hasRounds } from "../../trustee/key-making.mjs";
-import { countView, waitingFor } from "./count-view.mjs";
+import { changedKeyView, countView, holdersView, waitingFor } from "./count-view.mjs";
 
 /** @import { Session } from "./session.mjs" */
 
@@ -85,10 +85,9 @@ function share(session) {
 function compare(session) {
   const { fingerprint, progress, own, keyFile, meeting } = session;
   if (!fingerprint) return keyFile.key ? waitingFor(progress, own) : unlock(session);
-  const { text, k, names } = fingerprint;
+  if (keyFile.differsFrom(fingerprint)) return changedKeyView(session, fingerprint);
   return html`
-    <p>${t("mix.compare.text")}</p>${fingerprintView(text)}
-    ${names.length > 1 ? html`<p>${parts("mix.compare.holders", { k, n: names.length, names: asWritten(names.join(", ")) })}</p>` : nothing}
+    <p>${t("mix.compare.text")}</p>${fingerprintView(fingerprint.text)} ${holdersView(fingerprint)}
     <p>${t(meeting ? "mix.meeting.wait" : "mix.compare.then")}</p>
     ${meeting && !keyFile.key ? unlock(session) : nothing}
   `;
@@ -109,8 +108,15 @@ function count(session) {
   return html`
     <p>${meeting ? t("mix.meeting.wait") : counts.size ? t("mix.count.held") : when}</p>
     ${keyFile.key ? notice({ kind: "good", text: t("mix.count.ready") }) : early}
-    ${fingerprint ? html`<details><summary>${t("mix.key.print")}</summary>${fingerprintView(fingerprint.text)}</details>` : nothing}
+    ${fingerprint ? currentKey(session, fingerprint) : nothing}
   `;
+}
+
+/** @param {Session} session @param {import("../../trustee/key-making.mjs").Fingerprint} fingerprint */
+function currentKey(session, fingerprint) {
+  if (session.keyFile.differsFrom(fingerprint)) return changedKeyView(session, fingerprint);
+  const label = t(session.keyFile.compared.length ? "mix.key.print" : "mix.key.current");
+  return html`<details><summary>${label}</summary>${fingerprintView(fingerprint.text)}${holdersView(fingerprint)}</details>`;
 }
 
 /** @param {Session} session */

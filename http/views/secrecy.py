@@ -1,0 +1,58 @@
+"""How the API shows among how many people the votes hide."""
+
+from collections.abc import Iterable
+from typing import Annotated
+
+import msgspec
+
+from ...projections.anonymity import Action, sets_of
+from ...voting.anonymity import WARNINGS, AnonymitySet, Cause, exposure, small
+from ...voting.weight import as_number
+from ..plumbing.parse import doc
+from ..plumbing.problems import Refused
+from ..services import Services
+from ..signin.permissions import own_election
+
+
+class SecrecyWarning(msgspec.Struct, frozen=True):
+    """So many `ballots` of one weight and group hide only among each other, and fewer than five `people` cast them."""
+
+    cause: Cause
+    ballots: int
+    people: int
+    weight: int | float
+    group: str
+    reason: Annotated[str, doc("The cause, in English.")]
+    remedy: Annotated[str, doc("What the organiser can do, in English.")]
+
+
+class SecrecyView(msgspec.Struct, frozen=True):
+    """`exposed`: so many online ballots may not stay secret. `alone`: so many of them will not. Both leave out the
+    causes `paper`, `repeat` and `second_round`.
+    """
+
+    exposed: int
+    alone: int
+    warnings: list[SecrecyWarning]
+
+
+def warning_views(sets: Iterable[AnonymitySet]) -> list[SecrecyWarning]:
+    return [
+        SecrecyWarning(cause, ballots, people, as_number(franchise.weight), franchise.group, *WARNINGS[cause])
+        for franchise, ballots, people, cause, _ in small(sets)
+        if cause
+    ]
+
+
+async def secrecy_view(
+    services: Services, user: bytes, election: bytes, action: Action | None, question: int, option: int | None
+) -> SecrecyView:
+    async with services.reading() as connection:
+        row = await own_election(connection, election, user)
+        draft = await services.draft(connection, row)
+        if action == "withdraw" and question >= len(draft.questions):
+            raise Refused("UnknownCandidate", "there is no such question")
+        if action == "repeat" and (row.meeting is None or row.is_meeting):
+            raise Refused("UnknownMeeting", "this is no vote of a meeting")
+        sets = await sets_of(connection, row, draft, action, (question, -1 if option is None else option))
+    return SecrecyView(*exposure(sets), warning_views(sets))

@@ -1,0 +1,147 @@
+"""Reads what `voting/anonymity.py` needs to know of a vote: as it stands, or as it will be after the next action."""
+
+from collections.abc import Mapping
+from typing import Literal
+
+from ..voting.anonymity import NOT_YET, AnonymitySet, Ballots, Candidacy, EarlierVote, anonymity_sets
+from ..voting.definitions.draft import ElectionDraft
+from ..voting.election.annulment import repeat_of
+from ..voting.election.roll_call import drops_weights
+from ..voting.franchise import Franchise
+from ..voting.life_cycle import BEFORE_CLOSE, TALLIED
+from ..voting.weight import joined
+from . import franchises, meetings, proxies, queries
+from .queries import ElectionRow
+from .rows import Connection, select
+
+Action = Literal["close", "hands", "withdraw", "repeat"]
+"""Closing the vote now, taking all remaining votes by hand or on paper, withdrawing or reinstating a candidate, and
+holding a meeting's vote again."""
+
+_BALLOTS = """
+select roll.weight, coalesce(roll.decimals, 0), coalesce(roll.group, ''), count(*), max(own.voted_at),
+       own.online is false, case when %(all_named)b or roll.voter = any(%(named)b::bytea[]) then roll.voter end
+from roll left join lateral (select * from participation where eid = %(eid)b and voter = roll.voter offset 0) as own
+    on true
+where election = %(roll)b and weight is not null and guest is not true
+  and (%(only)b::bytea[] is null or roll.voter = any(%(only)b::bytea[]))
+group by 1, 2, 3, 6, 7, width_bucket(own.voted_at, %(changes)b::bigint[])"""
+_CANDIDACIES = """
+select made_at, question, option from corrections
+where election = %b and made_at > %b and kind in ('withdrawn', 'reinstated') order by made_at"""
+
+
+async def sets_of(
+    connection: Connection,
+    row: ElectionRow,
+    draft: ElectionDraft,
+    action: Action | None = None,
+    candidate: tuple[int, int] = (0, -1),
+    *,
+    with_earlier: bool = True,
+) -> list[AnonymitySet]:
+    """Before the close it assumes that everybody who still can will vote online. A named vote has no sets."""
+    if draft.is_named:
+        return []
+    if action == "repeat":
+        earlier = await _as_earlier(connection, row, "repeat") if row.tally else await _earlier(connection, row, draft)
+        return anonymity_sets(await _expected(connection, row, draft, all_named=True), (), earlier)
+    earlier = await _earlier(connection, row, draft) if with_earlier else None
+    if row.eid is None:
+        return anonymity_sets(await _expected(connection, row, draft, all_named=bool(earlier)), (), earlier)
+    changes = await _candidacies(connection, row, draft)
+    is_forecast = action is None and row.status in BEFORE_CLOSE
+    if is_forecast and not (changes or earlier or draft.proxies or row.voted_offline):
+        ballots = [Ballots(*pair) for pair in (await franchises.on_roll(connection, row.election)).items()]
+    else:
+        ballots = await _on_roll(connection, row, draft, changes, all_named=bool(earlier))
+    if action == "close" or row.status not in BEFORE_CLOSE:
+        ballots = [part for part in ballots if part.at != NOT_YET]
+    elif action == "hands":
+        ballots = [part._replace(offline=True) if part.at == NOT_YET else part for part in ballots]
+    elif action == "withdraw":
+        changes.append(Candidacy(NOT_YET - 1, candidate, draft.questions[candidate[0]].groups))
+    return anonymity_sets(ballots, changes, earlier, by_hand=bool(row.meeting))
+
+
+async def _on_roll(
+    connection: Connection, row: ElectionRow, draft: ElectionDraft, changes: list[Candidacy], *, all_named: bool
+) -> list[Ballots]:
+    """The ballots of an opened vote, cast or not."""
+    holders = await _holders(connection, row) if draft.proxies else {}
+    used = dict(await proxies.used(connection, row.election)) if draft.proxies else {}
+    named = [*holders, *holders.values(), *used, *used.values()]
+    found = await _read(connection, row.election, row.eid, None, None if all_named else named, changes)
+    return [part._replace(holder=(holders if part.at == NOT_YET else used).get(part.voter, b"")) for part in found]
+
+
+async def _expected(
+    connection: Connection, row: ElectionRow, draft: ElectionDraft, *, all_named: bool
+) -> list[Ballots]:
+    """The ballots of a vote that opens now. Before a meeting has begun, all its members are expected."""
+    source, holders = row.meeting or row.election, await _holders(connection, row) if draft.proxies else {}
+    excluded = await meetings.excluded(connection, row.election) if row.meeting else set()
+    entitled = await meetings.entitled(connection, source, excluded) if row.meeting else set()
+    if holders or entitled or all_named:
+        named = None if all_named else [*holders, *holders.values()]
+        found = await _read(connection, source, None, list(entitled) or None, named, [])
+    else:
+        found = [Ballots(*pair) for pair in (await franchises.on_roll(connection, source)).items()]
+    moves: Mapping[Franchise, Franchise] = {}
+    if row.meeting and drops_weights(draft):
+        moves = {part.franchise: Franchise(1, part.franchise.group) for part in found}
+    return [
+        part._replace(franchise=moves.get(part.franchise, part.franchise), holder=holders.get(part.voter, b""))
+        for part in found
+    ]
+
+
+async def _holders(connection: Connection, row: ElectionRow) -> dict[bytes, bytes]:
+    """Who would vote for each represented member."""
+    given = await proxies.in_force(connection, row.meeting or row.election)
+    return {proxy.voter: proxy.holder for proxy in given if proxy.is_represented or not row.meeting}
+
+
+async def _read(
+    connection: Connection,
+    roll: bytes,
+    eid: bytes | None,
+    only: list[bytes] | None,
+    named: list[bytes] | None,
+    changes: list[Candidacy],
+) -> list[Ballots]:
+    """The `named` voters come one by one, and all of them if that is None."""
+    values = {"roll": roll, "eid": eid or b"", "only": only, "named": named or [], "all_named": named is None}
+    rows = await select(connection, _BALLOTS, values | {"changes": [0, *(change.at for change in changes)]})
+    return [
+        Ballots(Franchise(joined(weight, decimals), group), size, at or NOT_YET, offline, voter or b"")
+        for weight, decimals, group, size, at, offline, voter in rows
+    ]
+
+
+async def _candidacies(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> list[Candidacy]:
+    return [
+        Candidacy(at, (question, option), draft.questions[question].groups)
+        for at, question, option in await select(connection, _CANDIDACIES, (row.election, row.opened_at))
+    ]
+
+
+async def _earlier(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> EarlierVote | None:
+    """Outside a meeting, a second round has new ids, so the log does not show who took part in both."""
+    if row.meeting is None or row.is_meeting:
+        return None
+    votes = {vote.election: vote for vote in await queries.votes_of(connection, row.meeting)}
+    repeated, vote = {repeat_of(name): vote for name, vote in votes.items()}, row
+    while vote.election in repeated:
+        vote = repeated[vote.election]
+        if vote.status is TALLIED:
+            return await _as_earlier(connection, vote, "repeat")
+    first = votes.get(bytes.fromhex(draft.first_round or ""))
+    return await _as_earlier(connection, first, "second_round") if first else None
+
+
+async def _as_earlier(
+    connection: Connection, row: ElectionRow, cause: Literal["repeat", "second_round"]
+) -> EarlierVote:
+    found = await _read(connection, row.election, row.eid, None, None, [])
+    return EarlierVote(cause, {part.voter: part.franchise for part in found if part.at != NOT_YET and not part.offline})

@@ -1,0 +1,242 @@
+"""Who is warned that a vote will not stay secret, and that an annulled vote stays closed for good."""
+
+import asyncio
+import itertools
+
+import psycopg
+import pytest
+
+from ballot.client.trustee import Annulled
+from ballot.ledger.format import rsa
+from ballot.ledger.format.base64url import b64, unb64
+from ballot.schemes.blind.client.trustee import Trustee
+from ballot.schemes.mixnet.commands.visit import _show
+from ballot.voting.definitions.question import Question
+from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
+from tests.cluster.test_erasure import private_parts
+from tests.cluster.test_meetings import called, motion
+from tests.support.mix_town import count_mixnet, invite_trustees, make_keys, open_mixnet
+from tests.support.town import refusal
+from tests.support.waiting import PATIENCE_S, until
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+
+async def warnings(town, election, **action):
+    await town.all_applied()
+    return causes((await town.organiser.secrecy(election, **action))["warnings"])
+
+
+def causes(shown):
+    return [(warning["cause"], warning["ballots"], warning["people"]) for warning in shown]
+
+
+async def vote(town, voters, election):
+    await town.caught_up()
+    for voter in voters:
+        await town.vote(voter, await voter.fetch_election(election))
+
+
+async def sitting(town, online, others=0, **settings):
+    """A meeting with one vote, at which all are present. Only the first have an account."""
+    chair, members = await called(town, online, **settings)
+    if others:
+        await town.organiser.upload_roll(chair.meeting, [f"hand{number}@example.org" for number in range(others)])
+    first = await chair.add_vote(motion())
+    await chair.begin()
+    ids = {voter["email"]: unb64(voter["id"]) async for voter in town.organiser.voters(chair.meeting)}
+    for voter in ids.values():
+        await chair.mark(voter, present=True)
+    return chair, first, [member.voter for member in members], ids
+
+
+async def test_a_withdrawal_after_one_vote_is_warned_of_before_and_told_to_the_trustee_and_the_minutes(town):
+    voters = [await town.voter() for _ in range(6)]
+    question = Question("Chair?", "plurality", ["Ada", "Bo", "Cy"], 1)
+    election, trustees = await open_mixnet(town, [voter.account.email for voter in voters], [question], n=1)
+    assert await warnings(town, election, after="withdraw", option=0) == []
+    await vote(town, voters[:1], election)
+    assert await warnings(town, election) == []
+    assert await warnings(town, election, after="close") == [("turnout", 1, 1)]
+    assert await warnings(town, election, after="withdraw", option=2) == [("withdrawal", 1, 1)]
+    assert await refusal(town.organiser.secrecy(election, after="withdraw", question=1)) == "UnknownCandidate"
+    await town.organiser.withdraw_candidate(election, 0, "Cy", mail=False)
+    await town.caught_up()
+    assert (await voters[1].view(election))["alike"] == 5
+    await vote(town, voters[1:], election)
+    results = await count_mixnet(town, election, trustees)
+    assert (results["exposed"], results["alone"], causes(results["secrecy"])) == (1, 1, [("withdrawal", 1, 1)])
+    shown = _show(await trustees[0].inspect())
+    assert "were offered the same candidates" in shown and str(await trustees[0].fingerprint()) in shown
+
+
+async def test_the_one_phone_among_seven_hands_is_told_so(town):
+    chair, election, [phone], ids = await sitting(town, 1, 7)
+    await town.organiser.open(election)
+    await town.caught_up()
+    assert (await phone.view(election))["alike"] == 8
+    hands = [voter for email, voter in ids.items() if email != phone.account.email]
+    await town.organiser.tick_paper_voters(election, hands)
+    await town.caught_up()
+    [own] = (await phone.view(election))["voters"]
+    assert (own["alike"], own["exposure"]) == (1, "offline")
+    await town.organiser.tick_paper_voters(election, hands, undo=True)
+    await vote(town, [phone], election)
+    assert await warnings(town, election, after="hands") == [("offline", 1, 1)]
+    await town.organiser.tick_paper_voters(election, hands)
+    await town.organiser.close(election)
+    await town.organiser.enter_paper_ballots(
+        election, [PaperBatch(sorted(map(b64, hands)), 1, "", [QuestionCount([AnswerCount([0], 7)], 0)])]
+    )
+    await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
+    results = await town.organiser.results(election)
+    assert (results["exposed"], results["alone"]) == (1, 1)
+    await chair.end()
+
+
+async def test_four_ballots_of_one_holder_are_one_person(town):
+    holder, other = await town.voter(), await town.voter()
+    givers = [f"giver{number}@example.org" for number in range(3)]
+    election = await town.organiser.draft("Proxies", motion()["questions"], proxies=3)
+    await town.organiser.upload_roll(election, [holder.account.email, other.account.email, *givers])
+    assert await warnings(town, election) == []
+    for giver in givers:
+        await town.organiser.proxies(election).record(giver, holder.account.email)
+    assert await warnings(town, election) == [("proxies", 5, 2)]
+    await town.organiser.open(election)
+    await town.caught_up()
+    assert [(own["alike"], own["exposure"]) for own in (await other.view(election))["voters"]] == [(2, "proxies")]
+    await town.organiser.cancel(election)
+
+
+def kept_keys(town, election):
+    """The private parts that could help to open this vote's ballots."""
+    query = """select opened_at from elections where election = %(id)s and scheme = 'mixnet'
+               union select offered_at from offered_keys where election = %(id)s"""
+    with psycopg.connect(town.cluster.nodes[0].settings.dsn) as connection:
+        indexes = {index for (index,) in connection.execute(query, {"id": election})}
+    return indexes & private_parts(town.cluster.nodes[0]).keys()
+
+
+async def test_a_repeat_is_warned_of_and_if_it_is_annulled_uncounted_it_is_never_decrypted(town):
+    chair, first, voters, ids = await sitting(town, 6, scheme="mixnet")
+    [trustee] = await invite_trustees(town, chair.meeting, 1)
+    await make_keys(town, [trustee])
+    await town.organiser.open(first)
+    await vote(town, voters, first)
+    await count_mixnet(town, first, [trustee])
+    repeat = await chair.annul(first, "One member has a conflict of interest.")
+    assert await warnings(town, repeat) == []
+    await chair.exclude(repeat, ids[voters[0].account.email], "It is her contract.")
+    assert await warnings(town, repeat) == [("repeat", 1, 1)]
+    await town.organiser.open(repeat)
+    await vote(town, voters[1:], repeat)
+    await town.organiser.close(repeat)
+    counting = trustee.in_election(repeat)
+
+    async def is_her_turn():
+        return (await counting.status())["waiting_for"]
+
+    await until(is_her_turn)
+    approval = await counting.inspect()
+    assert [(found.cause, found.ballots) for found in approval.exposed] == [("repeat", 1)]
+    assert kept_keys(town, repeat)
+    third = await chair.annul(repeat, "The wrong sum.")
+    await town.organiser.wait_for(repeat, ["cancelled"], PATIENCE_S)
+    with pytest.raises(Annulled):
+        await counting.count(approval.input)
+    await until(lambda: not kept_keys(town, repeat))
+    assert await warnings(town, third) == [("repeat", 1, 1)], "it still follows the first count"
+    assert (await town.organiser.election(first))["status"] == "tallied"
+    await chair.end()
+
+
+async def test_the_nodes_discard_their_keys_to_a_vote_that_is_annulled_while_it_waits_for_hands(town):
+    chair, election, [phone], ids = await sitting(town, 1, 1)
+    await town.organiser.open(election)
+    await vote(town, [phone], election)
+    await town.organiser.tick_paper_voters(election, [ids["hand0@example.org"]])
+    await town.organiser.close(election)
+    await town.organiser.wait_for(election, ["published"], PATIENCE_S)
+    node = town.cluster.nodes[0]
+    with psycopg.connect(node.settings.dsn) as connection:
+        [(key,)] = connection.execute("select key from offered_keys where election = %s", (election,))
+    copy = node.settings.state_file.with_name(f"offered-{key.hex()}")
+    assert kept_keys(town, election) and copy.exists()
+    await chair.annul(election, "The wrong sum.")
+    await town.organiser.wait_for(election, ["cancelled"], PATIENCE_S)
+    await until(lambda: not kept_keys(town, election) and not copy.exists())
+    await chair.end()
+
+
+async def test_a_trustee_finds_the_annulment_in_the_log_and_keeps_her_key(town):
+    chair, election, [phone], _ = await sitting(town, 1)
+    account = await town.account()
+    await town.organiser.invite_trustee(chair.meeting, account.email, "Tess")
+    await town.caught_up()
+    trustee = Trustee(account, town.log(), await asyncio.to_thread(rsa.generate, 3072))
+    await trustee.enrol(await trustee.invitation(election))
+    await town.all_applied()
+    await town.organiser.open(election)
+    await vote(town, [phone], election)
+    await town.organiser.close(election)
+    await town.organiser.wait_for(election, ["published"], PATIENCE_S)
+    board = await trustee.board(election)
+    await chair.annul(election, "The wrong sum.")
+    await trustee.log.checkpoint(town.organiser_account.api.index)
+    with pytest.raises(Annulled):
+        await trustee.release(board)
+    await chair.end()
+
+
+async def test_the_order_of_setting_up_a_meeting_does_not_decide_its_schemes(town):
+    api = town.organiser_account.api
+
+    async def schemes(order):
+        chair = await town.organiser.call_meeting("Congress")
+        path, votes = f"/api/elections/{b64(chair.meeting)}", {}
+
+        async def named_by_default():
+            await api.ask("PATCH", path, {"named": True})
+
+        async def trustees():
+            await api.ask("PATCH", path, {"scheme": "mixnet", "named": (await chair.show())["list"]["named"]})
+
+        async def agenda():
+            votes.update(
+                motion=await chair.add_vote(motion()), secret=await chair.add_vote(motion() | {"named": False})
+            )
+
+        for step in order:
+            await (named_by_default, trustees, agenda)[step]()
+        found = [vote["scheme"] for vote in (await chair.show())["votes"]]
+        await api.ask("DELETE", path)
+        return found
+
+    for order in itertools.permutations(range(3)):
+        assert await schemes(order) == ["open", "mixnet"], order
+
+
+async def test_what_would_stop_a_vote_is_shown_before_the_meeting(town):
+    chair, _ = await called(town, 1, scheme="mixnet")
+    api = town.organiser_account.api
+    [trustee] = await invite_trustees(town, chair.meeting, 1)
+    fine, stray = await chair.add_vote(motion()), await chair.add_vote(motion() | {"scheme": "blind"})
+    unreachable = await chair.add_vote(motion(quorum=2) | {"named": True})
+
+    async def obstacles():
+        shown = (await api.ask("GET", f"/api/meetings/{b64(chair.meeting)}/obstacles")).json()["obstacles"]
+        return {unb64(obstacle["vote"]): obstacle["refusal"] for obstacle in shown}
+
+    assert await obstacles() == {fine: "TrusteeMissing", stray: "TrusteeMissing", unreachable: "BadDefinition"}
+    await make_keys(town, [trustee])
+    assert await obstacles() == {stray: "TrusteeMissing", unreachable: "BadDefinition"}
+    await api.ask("PATCH", f"/api/elections/{b64(stray)}", {"named": False})
+    assert await obstacles() == {unreachable: "BadDefinition"}
+    await chair.begin()
+    async for member in town.organiser.voters(chair.meeting):
+        await chair.mark(unb64(member["id"]), present=True)
+    assert await refusal(town.organiser.open(unreachable)) == "BadDefinition"
+    assert (await town.organiser.open(stray))["scheme"] == "mixnet"
+    await town.organiser.cancel(stray)
+    await chair.end()

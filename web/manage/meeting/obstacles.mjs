@@ -1,0 +1,79 @@
+// @ts-check
+// What would keep a vote on the agenda from being opened. The chair sees it before the room waits.
+
+import { api } from "../../ui/api.mjs";
+import { asWritten, button, notice } from "../../ui/components.mjs";
+import { has, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { address } from "../route.mjs";
+import { takesTurns } from "../trustee-keys.mjs";
+import { waiting } from "./votes.mjs";
+
+/** @import { Schemas } from "#api" */
+
+/** The screen on which each refusal is mended. @type {Record<string, string>} */
+const SCREENS = {
+  TrusteeMissing: "trustees",
+  TrusteesChanged: "trustees",
+  RollEmpty: "voters",
+  CodesMissing: "voters",
+};
+
+export class Obstacles {
+  /** @type {Schemas["Obstacle"][]} */
+  #found = [];
+
+  /** @param {import("../desk.mjs").Desk} desk */
+  constructor(desk) {
+    this.desk = desk;
+  }
+
+  /** Throws Refused, NoAnswer. */
+  async load() {
+    this.#found = (await api.get(`${this.desk.meetingPath}/obstacles`)).obstacles;
+  }
+
+  /** One notice for each reason, with the votes that it stops. */
+  view() {
+    const { desk } = this;
+    /** @type {Schemas["ElectionView"][]} */
+    const votes = desk.meeting ? waiting(desk.meeting) : [];
+    /** @type {Map<string, {obstacle: Schemas["Obstacle"], titles: string[]}>} */
+    const reasons = new Map();
+    for (const obstacle of this.#found) {
+      const vote = votes.find(({ id }) => id === obstacle.vote);
+      if (!vote || obstacle.refusal === "RollEmpty" || this.#strays(vote)) continue; // The screens say these otherwise.
+      const { titles } = reasons.get(obstacle.detail) ?? { titles: [] };
+      reasons.set(obstacle.detail, { obstacle, titles: [...titles, vote.title] });
+    }
+    const uncompared = votes.some(takesTurns) && !desk.isObserver && !desk.trusteeKeys.isCompared(desk.election);
+    return html`${[...reasons.values()].map(({ obstacle, titles }) => this.#reason(obstacle, titles))}
+      ${votes.filter((vote) => this.#strays(vote)).map((vote) => this.#stray(vote))}
+      ${uncompared ? desk.trusteeKeys.comparison(desk.election) : nothing}`;
+  }
+
+  /** @param {Schemas["Obstacle"]} obstacle @param {string[]} titles */
+  #reason({ refusal, detail }, titles) {
+    const screen = SCREENS[refusal] ?? "agenda";
+    const why = refusal !== "BadDefinition" && has(`refused.${refusal}`) ? t(`refused.${refusal}`) : asWritten(detail);
+    const link = html`<a href=${address(this.desk.election.id, screen)}>${t(`stage.${screen}`)}</a>`;
+    const text = html`${asWritten(titles.join(" · "))}<br />${why} ${link}`;
+    return notice({ kind: "warn", title: t("chair.obstacle", { count: titles.length }), text });
+  }
+
+  /** A secret vote that was given another ballot scheme than the meeting's trustees serve. @param {Schemas["ElectionView"]} vote */
+  #strays(vote) {
+    const isStopped = this.#found.some((obstacle) => obstacle.vote === vote.id && obstacle.refusal !== "RollEmpty");
+    return isStopped && !vote.named && takesTurns(vote) !== takesTurns(this.desk.election);
+  }
+
+  /** @param {Schemas["ElectionView"]} vote */
+  #stray({ id, title }) {
+    const { desk } = this;
+    const follow = () => api.patch(`/api/elections/${id}`, { named: false });
+    const onClick = () => desk.try(() => follow().then(() => Promise.all([desk.reload(), this.load()])));
+    const text = html`${asWritten(title)}<br />${t("chair.obstacle.scheme")}`;
+    return html`${notice({ kind: "warn", title: t("chair.obstacle", { count: 1 }), text })}
+      ${desk.isObserver ? nothing : html`<p>${button(t("chair.obstacle.follow"), { busy: desk.busy, onClick })}</p>`}`;
+  }
+}
