@@ -28,8 +28,8 @@ const openedWith = ({ event }) => /** @type {MixDefinition} */ (definitionIn(eve
 function ceremonyFor(step) {
   const { meeting, first_round: firstRound = "", mixnet } = openedWith(step);
   const first = step.state.elections.get(firstRound);
-  const allowed = meeting ? [meeting.id] : [hex(step.election.id), first && definitionOf(first)?.mixnet?.scope];
-  const scope = allowed.includes(mixnet.scope) && step.state.elections.get(mixnet.scope);
+  const due = meeting?.id ?? (first && definitionOf(first)?.mixnet?.scope) ?? hex(step.election.id);
+  const scope = mixnet.scope === due && step.state.elections.get(mixnet.scope);
   const ceremony = scope && currentCeremony(scope);
   ensure(ceremony && isComplete(ceremony), "ballots", "TrusteeMissing", "the trustees have not made a key for it");
   return ceremony;
