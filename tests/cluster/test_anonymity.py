@@ -161,7 +161,7 @@ async def test_the_nodes_discard_their_keys_to_a_vote_that_is_annulled_while_it_
     node = town.cluster.nodes[0]
     with psycopg.connect(node.settings.dsn) as connection:
         [(key,)] = connection.execute("select key from offered_keys where election = %s", (election,))
-    copy = node.settings.state_file.with_name(f"offered-{key.hex()}")
+    copy = node.settings.node_settings().state_file.with_name(f"offered-{key.hex()}")
     assert kept_keys(town, election) and copy.exists()
     await chair.annul(election, "The wrong sum.")
     await town.organiser.wait_for(election, ["cancelled"], PATIENCE_S)

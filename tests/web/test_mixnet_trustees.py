@@ -235,7 +235,7 @@ async def test_trustees_who_come_apart_use_commands_and_pages_and_count_only_one
         await says(phone, "There is no connection.")
         await phone.context.set_offline(False)
         await agree_to_count(phone)
-        await says(phone, "Waiting for any 1 of:")
+        await says(phone, "Waiting for: Bo.", "This browser has no record")  # Cy has reported her key lost.
         assert await cy.does("count", "n", "y") == {"done": True}
         await says(phone, "The votes are counted.")
     await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)

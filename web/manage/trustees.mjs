@@ -120,7 +120,7 @@ export class Screen {
       const isSettled = await this.desk.try(() => this.#settleScheme());
       if (isSettled) this.desk.go(this.desk.meeting ? "agenda" : "dates");
     };
-    return button(label, { onClick });
+    return button(label, { busy: this.desk.busy, onClick });
   }
 
   #list(isDraft) {

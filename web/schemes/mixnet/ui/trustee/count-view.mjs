@@ -50,8 +50,8 @@ export function countView(session, counting) {
     ${holdersView(review.trustees)}`;
   const going = html`${bar ?? waitingFor(progress, session.own)}<p>${t("mix.count.stay")}</p>`;
   return html`<div class="count">
-    <h3>${asWritten(review.title)}</h3> ${facts(review)} ${broken} ${review.isApproved ? going : question(session, counting, review)}
-    ${isCompared ? nothing : key}
+    <h3>${asWritten(review.title)}</h3> ${facts(review)} ${broken} ${isCompared ? nothing : key}
+    ${review.isApproved ? going : question(session, counting, review)}
     <details><summary>${t("mix.checked")}</summary><p>${t("mix.checked.text")}</p>${isCompared ? key : nothing}</details>
   </div>`;
 }
