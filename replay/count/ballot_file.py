@@ -3,7 +3,8 @@
 Anything unclear is refused, with its line: a wrong guess would give a wrong result.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from itertools import islice
 from pathlib import Path
 
 from ...lists import sheet, workbook
@@ -12,6 +13,7 @@ from .blt import is_blt
 from .blt import read_blt as read_blt
 from .contest import BallotFile as BallotFile
 from .contest import BallotFileError as BallotFileError
+from .labels import is_entry
 from .table import Hints, read_table
 
 NO_HINTS = Hints()
@@ -29,7 +31,9 @@ def read_ballot_file(
                 if hints.columns:
                     raise BallotFileError(0, "a BLT file has no columns: leave out --column")
                 return read_blt(text, form)
-        return read_table(sheet.load(data, hints.is_header, charset, hints.sheet), form, grades, hints)
+        return read_table(
+            _table(lambda is_header: sheet.load(data, is_header, charset, hints.sheet), hints), form, grades, hints
+        )
     except sheet.WhichSheet as error:
         raise BallotFileError(0, f"{error.reason}: choose with --sheet") from error
     except sheet.SheetError as error:
@@ -38,4 +42,14 @@ def read_ballot_file(
 
 def read_csv(text: str, form: Form, grades: Sequence[str] = ()) -> BallotFile:
     """Raises BallotFileError."""
-    return read_table(sheet.read(text, NO_HINTS.is_header), form, grades, NO_HINTS)
+    return read_table(_table(lambda is_header: sheet.read(text, is_header), NO_HINTS), form, grades, NO_HINTS)
+
+
+def _table(load: Callable[[Callable[[list[str]], bool]], sheet.Sheet], hints: Hints) -> sheet.Sheet:
+    """CIVS and Elekto write a header of candidates only. It shows by the numbers below it."""
+    table = load(hints.is_header)
+    if table.headings or hints.columns:
+        return table
+    rows = [row.cells for row in islice(table.rows, 2)]
+    is_grid = len(rows) == 2 and len(rows[0]) > 1 and not any(map(is_entry, rows[0])) and all(map(is_entry, rows[1]))
+    return load(rows[0].__eq__ if is_grid else hints.is_header)

@@ -7,22 +7,31 @@ from pathlib import Path
 import click
 import msgspec
 
+from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.counting import METHODS, NO_SEED, count_question, lot
 from ...voting.counting.conditions import CONDITIONS, MOTION, Electorate, check_quorum, needs_roll
+from ...voting.counting.contest import Contest
+from ...voting.counting.decision import Decision, Ruling, decide_election
 from ...voting.counting.irv import OVERVOTED, SKIPPED
 from ...voting.counting.method import Form, Result
-from ...voting.counting.outcome import outcome_of
+from ...voting.counting.outcome import QuestionOutcome, outcome_of
+from ...voting.counting.seat_rules import SEAT_RULES
 from ...voting.counting.verdict import decide
 from ...voting.definitions.definition import DefinitionError, Question, check_questions
+from ...voting.definitions.entering import as_defined
 from ...voting.definitions.looks import check_looks, check_shown, look
 from ...voting.definitions.percentages import as_fraction
-from ...voting.definitions.question import InvalidChoice
+from ...voting.definitions.question import InvalidChoice, Rules
 from ...voting.weight import in_units, joined
 from ..terminal import literal_console, say
 from .ballot_file import BallotFile, BallotFileError, read_ballot_file
+from .rules_file import read_rules
 from .table import Hints
 
 PLURALITY, APPROVAL, DROP = "plurality", "approval", "drop_in_round_1"
+NO_OPINION_IS_LAST = (
+    '"No opinion" was read as ranked last. To leave it out of the comparisons, add --rule unranked=no_opinion.'
+)
 ANSWERS = ("yes", "no", "abstain")
 
 
@@ -36,6 +45,14 @@ ANSWERS = ("yes", "no", "abstain")
     help="How many options one ballot may mark. Default: the most that a ballot has.",
 )
 @click.option("--rule", "rules", multiple=True, metavar="NAME=VALUE", help="A rule of the count. Repeat for more.")
+@click.option(
+    "--rules",
+    "rules_file",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help="A JSON file of rules, such as limits and terms, with candidates by name.",
+)
+@click.option("--without", "declining", multiple=True, metavar="NAME", help="A winner who declines. Repeat for more.")
+@click.option("--highest-is-best", is_flag=True, help="In a grid of ranks, a higher number is better.")
 @click.option("--roll", type=click.IntRange(1), help="How many were entitled to vote, if a rule depends on it.")
 @click.option("--grade", "grades", multiple=True, help="A grade of the scale. Repeat for each, the best first.")
 @click.option("--option", "options", multiple=True, help="A candidate. Repeat for all: any other name is refused.")
@@ -58,6 +75,9 @@ def count_command(
     encoding: str,
     seed: str | None,
     as_json: bool,
+    rules_file: Path | None = None,
+    declining: tuple[str, ...] = (),
+    highest_is_best: bool = False,
 ) -> None:
     """Count the ballots in FILE (BLT, CSV or .xlsx) and print every round.
 
@@ -66,34 +86,49 @@ def count_command(
       ballot replay count mayor.csv --method irv --rule max_skipped_ranks=1 --rule drop_in_round_1=UWI
       ballot replay count motion.csv --method motion --rule 'needs=>=2/3' --rule quorum=1/4 --roll 60
       ballot replay count chair.csv --method plurality --rule 'needs=>1/2' --rule ties=open --rule none_of_these=Nobody
+      ballot replay count board.csv --method schulze --seats 5 --rules statutes.json --without Ada
 
     The value of a --rule is a number, true, false, the name of an option, or a text. docs/counting.md describes the
     rules and the formats. A motion's options are yes, no and abstain; --option gives other words, in this order.
     """
     options = options or (ANSWERS if method == MOTION else ())
-    hints = Hints(columns, options, sheet, is_ranked=method not in (PLURALITY, APPROVAL, MOTION))
+    hints = Hints(columns, options, sheet, method not in (PLURALITY, APPROVAL, MOTION), highest_is_best)
     try:
         contest = read_ballot_file(file, METHODS[method].form, grades, encoding, hints)
         if method == MOTION:
             _check_order(contest.options, options)
         _check_declared(contest.options, options)
-        question = _question(contest, method, seats, max_choices, rules, grades)
+        given = (read_rules(rules_file) if rules_file else {}) | _rules(rules, method, contest.options)
+        question = _question(contest, method, seats, max_choices, given, grades)
         _check(question, contest.seats)
         ballots = _ballots(contest, question)
-    except (BallotFileError, DefinitionError, OSError) as error:
+        rulings = [Ruling(0, "declined", [find_candidate([question], name).name]) for name in declining]
+    except (BallotFileError, DefinitionError, UnknownCandidate, OSError) as error:
         raise click.ClickException(str(error)) from error
     drawn = lot.draw(_seed(seed), 0, len(question.candidates))
-    result = count_question(question, ballots.items(), drawn)
+    result = count_question(question, ballots.items(), drawn, decimals=contest.decimals)
     if contest.decimals:
         result["decimals"] = contest.decimals
     result = _decided(question, result, roll)
+    [decision] = decide_election([Contest(question, result, drawn, ballots)], rulings)
+    if contest.has_no_opinion and question.rules.get("unranked") != "no_opinion":
+        contest.notes.append(NO_OPINION_IS_LAST if method == "schulze" else '"No opinion" was read as not ranked.')
     if as_json:
-        counted = {"question": question, "result": result, "outcome": outcome_of(question, result)}
-        click.echo(json.dumps(msgspec.to_builtins(counted | {"notes": contest.notes})))
+        counted = {"question": question, "result": result, "outcome": _outcome(question, result, decision)}
+        click.echo(json.dumps(msgspec.to_builtins(counted | {"decision": decision, "notes": contest.notes})))
         return
     for note in contest.notes:
         say(note)
-    _print(question, result)
+    is_plain = not (rulings or decision.passed_over or question.rules.keys() & SEAT_RULES)
+    _print(question, result, None if is_plain else decision)
+
+
+def _outcome(question: Question, result: Result, decision: Decision) -> QuestionOutcome:
+    """Its winners are those who end up seated. `result` has those of the count."""
+    outcome, winners = outcome_of(question, result), [question.candidates.index(seat.name) for seat in decision.seats]
+    if not decision.differs or decision.verdict == "new_vote":
+        return outcome
+    return msgspec.structs.replace(outcome, verdict=decision.verdict, winners=winners, open_seats=decision.open_seats)
 
 
 def _check_order(found: list[str], answers: tuple[str, ...]) -> None:
@@ -132,21 +167,21 @@ def _question(
     method: str,
     seats: int | None,
     max_choices: int | None,
-    rules: tuple[str, ...],
+    given: Rules,
     grades: tuple[str, ...],
 ) -> Question:
-    given = dict(filter(None, (_rule(rule, method, contest.options) for rule in rules)))
     elected = seats or contest.seats or 1
     # For plurality, the first preference of a ranked ballot counts.
     most = 1 if method in (PLURALITY, MOTION) else max((len(answer) for answer, _, _ in contest.given), default=1)
-    return Question(
+    question = Question(
         text=contest.title or "?",
         method=method,
         options=contest.options,
         max_choices=max_choices or max(most, 1),
-        rules=given | ({"seats": elected} if elected > 1 else {}),
+        rules=given | ({"seats": elected} if elected > 1 and (seats or "seats" not in given) else {}),
         grades=list(grades),
     )
+    return as_defined(question)
 
 
 def _check(question: Question, seats: int) -> None:
@@ -162,12 +197,20 @@ def _check(question: Question, seats: int) -> None:
     check_shown(msgspec.to_builtins(question))
 
 
+def _rules(texts: tuple[str, ...], method: str, options: list[str]) -> Rules:
+    return dict(filter(None, (_rule(text, method, options) for text in texts)))
+
+
 def _rule(text: str, method: str, options: list[str]) -> tuple[str, int | bool | str] | None:
     """Reads a rule. None if it names an option that no ballot has."""
     name, equals, value = text.partition("=")
     if not equals:
         raise click.UsageError(f"--rule {text!r} is not NAME=VALUE")
-    if method == MOTION or (name in CONDITIONS and name != "none_of_these"):
+    if name in ("replacement", "unranked", "default_option"):
+        return name, value
+    if name in ("limits", "terms", "further_rounds", "ratios", "points"):
+        raise click.UsageError(f"the rule {name} has several parts: put it in a file, and name that with --rules")
+    if method == MOTION or (name in CONDITIONS and name not in ("none_of_these", "quota_required")):
         return name, int(value) if value.isascii() and value.isdigit() else as_fraction(value)
     if value in options:
         return name, options.index(value)
@@ -222,10 +265,10 @@ def _seed(text: str | None) -> bytes:
     return bytes.fromhex(text)
 
 
-def _print(question: Question, result: Result) -> None:
+def _print(question: Question, result: Result, decision: Decision | None) -> None:
     from .show import print_count
 
     console = literal_console()
     if not console.is_terminal:
         console = literal_console(width=max(120, 20 + 18 * len(result["rounds"])))
-    print_count(console, question, result)
+    print_count(console, question, result, decision)

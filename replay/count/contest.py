@@ -33,6 +33,7 @@ class BallotFile:
     given: list[Given] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     is_ordered: bool = True
+    has_no_opinion: bool = False  # Some cells say "No opinion".
     decimals: int = 0  # So many digits of each count stand after the point.
 
 

@@ -7,6 +7,7 @@ from ...voting.definitions.looks import look
 
 COUNT = "count"
 SKIPS = frozenset(("", "undervote", "under vote", "under-vote", "undervoted"))
+NO_OPINION = "no opinion"
 OVERVOTES = frozenset(("overvote", "over vote", "over-vote", "overvoted"))
 MARKS = frozenset(("x", "1", "yes", "y", "true", "ja", "✓", "✔"))
 NO_MARKS = frozenset(("", "0", "no", "n", "false", "nein"))
@@ -24,6 +25,8 @@ _PLACE = r"(?:choice|rank(?:ing)?|pref(?:erence)?|place|mark|vote|option|candida
 _NUMBERED = re.compile(
     rf"(?:{_PLACE}[ _-]?)?#?(\d{{1,4}}|{'|'.join(_ORDINALS)})(?:st|nd|rd|th|\.0?)?(?:[ _-]?{_PLACE})?"
 )
+_RATIO = re.compile(r"\b\d:\d\b")
+_OPTION = re.compile(r"option[ _-]?\d+")
 _IN_A_GRID = re.compile(r"(.*?)\s*\[(.+)\]", re.DOTALL)
 
 
@@ -54,8 +57,18 @@ def is_place(heading: str) -> bool:
 def in_grid(heading: str) -> tuple[str, str]:
     """The question and the row of a form's grid.
 
-    >>> in_grid("Who shall chair? [Mira]"), in_grid("Mira")
-    (('Who shall chair?', 'Mira'), ('', 'Mira'))
+    >>> in_grid("Who shall chair? [Mira]"), in_grid("Mira"), in_grid("Amend the rules [3:1]")
+    (('Who shall chair?', 'Mira'), ('', 'Mira'), ('', 'Amend the rules [3:1]'))
     """
     found = _IN_A_GRID.fullmatch(heading)
-    return (found[1], found[2].strip()) if found else ("", heading)
+    return (found[1], found[2].strip()) if found and not _RATIO.search(found[2]) else ("", heading)
+
+
+def is_numbered_option(heading: str) -> bool:
+    """Whether it is like "Option 1". Above numbers that is a candidate, and above names a place."""
+    return bool(_OPTION.fullmatch(heading.casefold()))
+
+
+def is_entry(cell: str) -> bool:
+    """Whether this could stand below a candidate's name."""
+    return cell.isdecimal() or cell.casefold() in ("", "x", NO_OPINION)

@@ -7,6 +7,8 @@ from rich.table import Table
 from rich.text import Text
 
 from ...voting.counting.conditions import MOTION
+from ...voting.counting.decision import Decision
+from ...voting.counting.decision_words import decision_details, decision_headline
 from ...voting.counting.outcome import OptionLine, QuestionOutcome, RoundOutcome, outcome_of, with_point
 from ...voting.counting.result_types import Result
 from ...voting.counting.words import headline, remarks
@@ -16,8 +18,8 @@ from ...voting.harmless import plain
 FATES = {"elected": (" ✓", "green"), "out": (" out", "dim"), "": ("", "")}
 
 
-def print_count(console: Console, question: Question, result: Result) -> None:
-    """Prints a table with a row for each candidate and a column for each round, then the outcome."""
+def print_count(console: Console, question: Question, result: Result, decision: Decision | None = None) -> None:
+    """Prints a table with a row for each candidate and a column for each round, then the outcome or the decision."""
     names, outcome = [_text(name) for name in question.candidates], outcome_of(question, result)
     console.print(_rounds(names, result, outcome))
     if "pairwise" in result:
@@ -25,7 +27,11 @@ def print_count(console: Console, question: Question, result: Result) -> None:
     if "grades" in result:
         console.print(_grades(names, question.grades, result))
     written = [f"written in: {one['name']} {one['votes']}" for one in result.get("write_ins", {}).get("listed", ())]
-    for line in (*written, *remarks(question, outcome), headline(question, outcome), _last_line(question, outcome)):
+    ending = [headline(question, outcome), _last_line(question, outcome)]
+    if decision:
+        ending = [f"By the count alone: {ending[0]}"] if decision.differs else []
+        ending += [*decision_details(decision), decision_headline(decision)]
+    for line in (*written, *remarks(question, outcome), *ending):
         console.print(_text(line), soft_wrap=True)
 
 

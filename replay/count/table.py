@@ -23,6 +23,8 @@ from .contest import MOST_BALLOTS, BallotFile, BallotFileError, answer_of, check
 
 CHOOSE = "name the columns of the ballot with --column"
 DECLARE = "name every candidate with --option"
+LOWEST_IS_BEST = "The numbers were read as ranks: 1 is the best. If the highest is the best, add --highest-is-best."
+HIGHEST_IS_BEST = "The highest number was read as the best."
 _PERHAPS_BETWEEN_NAMES = re.compile("[,;>=|/]")
 
 
@@ -30,12 +32,14 @@ _PERHAPS_BETWEEN_NAMES = re.compile("[,;>=|/]")
 class Hints:
     """What the person says about a table: the `columns` of the ballot, by their headings or their question; all
     `options`; the `sheet` of a workbook. `is_ranked`: the method needs an order, so marks are not enough.
+    `is_highest_best`: in a grid of ranks, a higher number is better.
     """
 
     columns: Sequence[str] = ()
     options: Sequence[str] = ()
     sheet: str = ""
     is_ranked: bool = True
+    is_highest_best: bool = False
 
     def is_header(self, cells: list[str]) -> bool:
         if self.columns:
@@ -199,11 +203,13 @@ def _filled(headings: list[str], papers: list[_Paper]) -> list[tuple[str, set[st
 
 
 def _is_grid(headings: list[str], papers: list[_Paper], hints: Hints) -> bool:
-    if any(map(labels.is_place, headings)):
-        return False
+    filled = [cells for _, cells in _filled(headings, papers)]
+    if places := list(filter(labels.is_place, headings)):
+        are_numbers = all(labels.is_entry(cell) for cells in filled for cell in cells)
+        are_declared = set(map(look, places)) <= set(map(look, hints.options))
+        return are_numbers and (are_declared if hints.options else all(map(labels.is_numbered_option, places)))
     if hints.options:
         return not set(map(look, headings)).isdisjoint(map(look, hints.options))
-    filled = [cells for _, cells in _filled(headings, papers)]
     has_ranks = any(labels.rank_in(cell) is not None for cells in filled for cell in cells)
     if len(headings) == 1 and has_ranks:
         raise BallotFileError(0, f"the numbers under {headings[0]!r} may be ranks or candidates: {DECLARE}")
@@ -227,18 +233,33 @@ def _read_grid(headings: list[str], papers: list[_Paper], form: Form, hints: Hin
         if are_marks:
             answer = tuple(option for option, cell in enumerate(paper.cells) if cell.casefold() in labels.MARKS)
         else:
-            ranks = [_rank(paper.line, name, cell, options) for name, cell in zip(headings, paper.cells, strict=True)]
+            ranks = _ranks(paper, headings, hints)
             tiers = [[at for at in range(options) if ranks[at] == rank] for rank in range(1, max(ranks) + 1)]
             answer = tuple(ranks) if form is Form.RANKS else answer_of(paper.line, tiers, form, options)
         contest.given.append((answer, paper.count, paper.line))
+    if not are_marks:
+        contest.notes.append(HIGHEST_IS_BEST if hints.is_highest_best else LOWEST_IS_BEST)
+    contest.has_no_opinion = any(labels.NO_OPINION in cells for _, cells in _filled(headings, papers))
     if form is Form.LIST and (equal := [line for answer, _, line in contest.given if OVERVOTED in answer]):
         contest.notes.append(f"Lines that give one rank to several candidates: {len(equal)}, first line {equal[0]}.")
     return contest
 
 
+def _ranks(paper: _Paper, headings: list[str], hints: Hints) -> list[int]:
+    """One for each candidate; 1 is the best."""
+    cells = {
+        at: cell for at, cell in enumerate(paper.cells) if cell.casefold() not in (*labels.SKIPS, labels.NO_OPINION)
+    }
+    if hints.is_highest_best:
+        numbers = {at: whole_number(paper.line, cell, range(MOST_BALLOTS), "a number") for at, cell in cells.items()}
+        descending = sorted(set(numbers.values()), reverse=True)
+        ranks = {at: descending.index(number) + 1 for at, number in numbers.items()}
+    else:
+        ranks = {at: _rank(paper.line, headings[at], cell, len(headings)) for at, cell in cells.items()}
+    return [ranks.get(at, NO_NUMBER) for at in range(len(headings))]
+
+
 def _rank(line: int, heading: str, cell: str, options: int) -> int:
-    if cell.casefold() in labels.SKIPS:
-        return NO_NUMBER
     rank = labels.rank_in(cell)
     if rank is None or not 1 <= rank <= options:
         reason = f"{cell!r} under {heading!r} is not a rank from 1 to {options}. If that is no candidate, {CHOOSE}"

@@ -14,9 +14,13 @@ from collections import Counter
 from collections.abc import Iterable, Sequence, Set
 from typing import cast
 
+from msgspec.structs import replace
+
 from ..definitions.question import Question
+from ..weight import in_units
 from ..write_in import Marks, resolve
 from . import lot
+from .borda import Borda
 from .conditions import MOTION, Electorates, entitled, none_of
 from .heads import is_by_both, is_by_heads
 from .irv import InstantRunoff
@@ -43,6 +47,7 @@ METHODS: dict[str, Method] = {
     "meek": Meek(),
     "star": Star(),
     MOTION: Motion(),
+    "borda": Borda(),
 }
 
 NO_SEED = bytes(lot.SEED_BYTES)
@@ -80,6 +85,10 @@ class Tally:
         for number, heads in self._heads.items():
             heads.update(other._heads[number])
 
+    def ballots(self) -> list[Counter[Marks]]:
+        """For each question, its answers with their votes."""
+        return self._given
+
     def results(
         self,
         seed: bytes,
@@ -93,7 +102,8 @@ class Tally:
         results = []
         for number, (question, given) in enumerate(zip(self._questions, self._given, strict=True)):
             drawn = lot.draw(seed, number, len(question.candidates))
-            counted = count_question(question, given.items(), drawn, (withdrawn or {}).get(number, frozenset()))
+            gone = (withdrawn or {}).get(number, frozenset())
+            counted = count_question(question, given.items(), drawn, gone, self._decimals)
             voters = sum(alike for group, alike in self._voters.items() if question.is_for(group))
             electorate = None if roll is None else entitled(question, roll)
             if self._decimals and self._weighted[number]:
@@ -107,10 +117,16 @@ class Tally:
 
 
 def count_question(
-    question: Question, given: Iterable[tuple[Marks, int]], drawn: lot.Lot, withdrawn: Set[int] = frozenset()
+    question: Question,
+    given: Iterable[tuple[Marks, int]],
+    drawn: lot.Lot,
+    withdrawn: Set[int] = frozenset(),
+    decimals: int = 0,
 ) -> Result:
     """The result of one question, from answers (perhaps with written names) and how often each was given."""
     method = METHODS[question.method]
+    if quorum := question.number("option_quorum"):  # It is in whole votes, and the method counts without the point.
+        question = replace(question, rules=question.rules | {"option_quorum": in_units(quorum, decimals)})
     if (none := none_of(question)) is not None:  # A candidate must do better than "none of these".
         drawn = (none, *(option for option in drawn if option != none))
     ballots, write_ins = cast("Iterable[tuple[Answer, int]]", given), None

@@ -67,6 +67,8 @@ def _other_verdict(question: Question, result: Result, people: Electorate, in_me
         would_have_quorum = result["quorum"]["reached"] >= (needed or 0)
     if not would_have_quorum:
         return "no_quorum" if has_quorum else None
+    if result["verdict"] == "undecided":
+        return None
     is_of_them = rules.get("of") in (("members",) if in_meeting else ("roll", "members"))
     if question.method == MOTION:
         whole = people.voters if is_by_heads(question) else people.weight
@@ -75,7 +77,7 @@ def _other_verdict(question: Question, result: Result, people: Electorate, in_me
             by_heads = carried_or_not(question, heads, people.voters if is_of_them else heads["whole"])
             decided = double_majority(decided, by_heads)
         verdict: Verdict = "carried" if decided["verdict"] == "carried" else "not_carried"
-        return None if verdict == result["verdict"] else verdict
+        return None if result["verdict"] in (verdict, decided["verdict"]) else verdict
     if not has_quorum:
         return "quorum"
     return _other_majority(question, result, people.weight) if is_of_them else None

@@ -7,7 +7,11 @@
 - `of`: what that is a share of: `took_part` (with abstentions and blanks), `roll`, `members`, or by default the votes
   that say something: `yes_no` for a motion, else `counted`.
 - `count_by`: whether a motion's majority is of `weight` (the default), `heads` or `both`: see `.heads`.
-- `ties`: `lot` (the default), or `open`: the lot fills no seat.
+- `ties`: `lot` (the default); `open`: the lot fills no seat; `decide`: the same, and a ruling may settle the tie.
+- `min_yes`: the yes votes that a motion needs besides its share.
+- `abstention_ceiling`: the share of abstentions and blanks that leaves the question undecided, as `>1/2` or `>=1/2`.
+- `abstentions_of`: what that is a share of, as for `of`; by default `took_part`.
+- `quota_required`: STV gives no seat without a quota.
 - `none_of_these`: the number of the option that stands for electing nobody.
 
 The roll is the one at the close, and of it only those who may answer the question. In a meeting it has the members
@@ -23,10 +27,32 @@ from ..franchise import Franchise
 from ..weight import in_units, joined
 
 MOTION = "motion"
-CONDITIONS = ("quorum", "quorum_by", "quorum_of", "needs", "of", "ties", "none_of_these", "count_by")
-DEFAULTS = {"count_by": "weight", "needs": ">1/2", "of": "yes_no", "quorum_by": "heads", "ties": "lot"}
+CONDITIONS = (
+    "quorum",
+    "quorum_by",
+    "quorum_of",
+    "needs",
+    "of",
+    "ties",
+    "none_of_these",
+    "count_by",
+    "min_yes",
+    "abstention_ceiling",
+    "abstentions_of",
+    "quota_required",
+)
+DEFAULTS = {
+    "count_by": "weight",
+    "needs": ">1/2",
+    "of": "yes_no",
+    "quorum_by": "heads",
+    "ties": "lot",
+    "abstentions_of": "took_part",
+}
 WITH_MAJORITY = (MOTION, "plurality", "approval", "irv")
 """The methods in which a winner has a share of the votes."""
+MOST_VOTES = 9_000_000
+"""The most whole votes that a threshold can name: with nine decimals they must stay below 2^53."""
 _SHARE = re.compile("(>=|>|)([1-9][0-9]{0,3})/([1-9][0-9]{0,3})")
 
 
@@ -77,8 +103,8 @@ class Share(NamedTuple):
 def read_share(rule: str, value: object) -> Share:
     """Raises DefinitionError."""
     found = _SHARE.fullmatch(value) if isinstance(value, str) else None
-    if not found or (rule == "needs" and not found[1]):
-        such = "such as '>1/2' or '>=2/3'" if rule == "needs" else "such as '1/4', or a number from 1"
+    if not found or (rule != "quorum" and not found[1]):
+        such = "such as '>1/2' or '>=2/3'" if rule != "quorum" else "such as '1/4', or a number from 1"
         raise DefinitionError(f"rule {rule!r} must be a share {such}, not {value!r}")
     share = Share(int(found[2]), int(found[3]), found[1] == ">")
     if share.of(share.whole) > share.whole:
@@ -93,16 +119,20 @@ def rule_of(question: Question, rule: str) -> str:
 
 def none_of(question: Question) -> int | None:
     """The number of the option "none of these"."""
-    number = question.rules.get("none_of_these")
-    return None if number is None else int(number)
+    return question.number("none_of_these") if "none_of_these" in question.rules else None
 
 
 def check_conditions(question: Question) -> None:
     """Raises DefinitionError for a rule that makes no sense, or none with this method."""
     rules, is_motion = question.rules, question.method == MOTION
     wholes = ("yes_no" if is_motion else "counted", "took_part", "roll", "members")
-    choices = {"quorum_by": ("heads", "weight"), "quorum_of": ("roll", "members"), "ties": ("lot", "open")}
-    for rule, words in {"of": wholes, "count_by": ("weight", "heads", "both"), **choices}.items():
+    choices = {"quorum_by": ("heads", "weight"), "quorum_of": ("roll", "members"), "ties": ("lot", "open", "decide")}
+    for rule, words in {
+        "of": wholes,
+        "abstentions_of": wholes,
+        "count_by": ("weight", "heads", "both"),
+        **choices,
+    }.items():
         if rule in rules and rules[rule] not in words:
             raise DefinitionError(f"rule {rule!r} must be one of {', '.join(words)}")
     if (quorum := rules.get("quorum")) is not None and not (type(quorum) is int and quorum > 0):
@@ -114,14 +144,39 @@ def check_conditions(question: Question) -> None:
         read_share("needs", rules["needs"])
     elif "of" in rules and not is_motion:
         raise DefinitionError("rule 'of' says what 'needs' is a share of: give that too")
-    if is_motion and (refused := rules.keys() & {"ties", "none_of_these"}):
-        raise DefinitionError(f"motion has no rule {min(refused)!r}: it elects nobody, and a tie fails")
+    if is_motion and "none_of_these" in rules:
+        raise DefinitionError("motion has no rule 'none_of_these': it elects nobody")
+    if is_motion and "ties" in rules:
+        _check_casting_vote(question)
     if "count_by" in rules and not is_motion:
         raise DefinitionError("rule 'count_by' is for motions")
     if (rules.get("count_by"), rules.get("quorum_by")) == ("heads", "weight"):
         raise DefinitionError("a motion that is counted by heads has its quorum by heads too")
     if "none_of_these" in rules:
         _check_none(question)
+    _check_further_thresholds(question)
+
+
+def _check_casting_vote(question: Question) -> None:
+    if question.rules["ties"] != "decide":
+        raise DefinitionError("rule 'ties' of a motion can only be 'decide': otherwise a tie fails")
+    needs = read_share("needs", rule_of(question, "needs"))
+    if 2 * needs.part != needs.whole or rule_of(question, "count_by") == "both":
+        raise DefinitionError("rule 'ties' needs a single, simple majority: no other ends in a tie")
+
+
+def _check_further_thresholds(question: Question) -> None:
+    rules = question.rules
+    if "min_yes" in rules and not (question.method == MOTION and type(rules["min_yes"]) is int):
+        raise DefinitionError("rule 'min_yes' is a number of votes, and is for motions")
+    if not 1 <= question.number("min_yes", 1) <= MOST_VOTES:
+        raise DefinitionError(f"rule 'min_yes' must be from 1 to {MOST_VOTES}")
+    if "abstention_ceiling" in rules:
+        read_share("abstention_ceiling", rules["abstention_ceiling"])
+    elif "abstentions_of" in rules:
+        raise DefinitionError("rule 'abstentions_of' says what 'abstention_ceiling' is a share of: give that too")
+    if "quota_required" in rules and not (question.method == "stv" and isinstance(rules["quota_required"], bool)):
+        raise DefinitionError("rule 'quota_required' is true or false, and is for stv")
 
 
 def _check_none(question: Question) -> None:
@@ -130,12 +185,13 @@ def _check_none(question: Question) -> None:
         raise DefinitionError("rule 'none_of_these' must be the number of an option, from 0: add one that says so")
     if number == question.rules.get("drop_in_round_1"):
         raise DefinitionError("'none of these' is never eliminated, so it cannot be dropped in round 1")
-    if int(question.rules.get("seats", 1)) >= options + len(question.declared):
+    if question.seats >= options + len(question.declared):
         raise DefinitionError("there are more seats than candidates besides 'none of these'")
 
 
 def needs_roll(question: Question) -> bool:
-    return question.rules.get("of") in ("roll", "members") or isinstance(question.rules.get("quorum"), str)
+    is_of_roll = any(question.rules.get(rule) in ("roll", "members") for rule in ("of", "abstentions_of"))
+    return is_of_roll or isinstance(question.rules.get("quorum"), str)
 
 
 def measured(question: Question, people: Electorate) -> int:
@@ -158,7 +214,7 @@ def quorum_of(question: Question, roll: Electorate, decimals: int = 0) -> int | 
     quorum = question.rules.get("quorum")
     if isinstance(quorum, str):
         return read_share("quorum", quorum).of(measured(question, roll))
-    return quorum and in_units(quorum, quorum_decimals(question, decimals))
+    return in_units(quorum, quorum_decimals(question, decimals)) if isinstance(quorum, int) else None
 
 
 def surely_voted(began: Mapping[int, int], unfinished: int) -> Electorate:
@@ -176,7 +232,10 @@ def surely_voted(began: Mapping[int, int], unfinished: int) -> Electorate:
 
 
 def check_quorum(question: Question, roll: Electorate, decimals: int = 0) -> None:
-    """Raises DefinitionError if not even the whole roll would be a quorum."""
+    """Raises DefinitionError if not even the whole roll would be a quorum, or have the yes votes needed."""
+    votes = joined(roll.weight, decimals) if rule_of(question, "count_by") == "weight" else roll.voters
+    if (least := question.number("min_yes")) > votes:
+        raise DefinitionError(f"rule 'min_yes' can never be met: {least} is more than the whole roll, {votes}")
     quorum, most = question.rules.get("quorum"), joined(measured(question, roll), quorum_decimals(question, decimals))
     if isinstance(quorum, int) and quorum > most:
         whole = "the whole roll of its groups" if question.groups else "the whole roll"

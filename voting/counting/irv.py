@@ -33,7 +33,7 @@ from typing import cast
 
 from ..definitions.question import InvalidChoice, Question
 from .lot import Lot
-from .method import NO_NUMBER, Answer, Method, Result, break_tie, result, round_entry, split, tie_entry
+from .method import NO_NUMBER, Answer, Method, Result, RuleKinds, break_tie, result, round_entry, split, tie_entry
 from .result_types import Round, RoundTie
 
 SKIPPED = NO_NUMBER
@@ -46,7 +46,7 @@ Rules = Mapping[str, int | bool]
 
 
 class InstantRunoff(Method):
-    def rules(self, question: Question) -> dict[str, range | type[bool]]:
+    def rules(self, question: Question) -> RuleKinds:
         return {
             "max_skipped_ranks": range(question.max_choices + 1),
             "overvote_skips": bool,

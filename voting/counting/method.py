@@ -41,8 +41,11 @@ from .conditions import Electorate as Electorate
 from .lot import Lot
 from .result_types import Figure, Round, RoundTie
 from .result_types import Result as Result
+from .seat_rules import SEAT_RULES
 
 Answer = tuple[int, ...]
+RuleKinds = dict[str, range | type]
+"""What each rule may be: an integer in a range, `bool`, or `object` for one that the method checks itself."""
 NO_NUMBER = -1
 MOST_POINTS = 100
 """Points that one vote can give at most: the counts of the largest electorates must stay below 2^53."""
@@ -73,8 +76,8 @@ class Method(ABC):
         """The highest max_choices that a question may have."""
         return question.lines
 
-    def rules(self, question: Question) -> dict[str, range | type[bool]]:
-        """The rules that a question may have: each an integer in a range, or a truth value."""
+    def rules(self, question: Question) -> RuleKinds:
+        """The rules that a question may have."""
         return {"seats": range(1, len(question.options) + len(question.declared) + 1)}
 
     def check_question(self, question: Question) -> None:
@@ -128,10 +131,10 @@ class NumberMethod(Method):
         return [longest] * len(question.options)
 
 
-def check_rules(question: Question, known: Mapping[str, range | type[bool]]) -> None:
+def check_rules(question: Question, known: Mapping[str, range | type]) -> None:
     """Raises DefinitionError unless every rule of the method is in `known`, with a value that is allowed there."""
     for rule, value in question.rules.items():
-        if rule in CONDITIONS:
+        if rule in CONDITIONS or rule in SEAT_RULES:
             continue
         allowed = known.get(rule)
         if allowed is None:
@@ -139,12 +142,12 @@ def check_rules(question: Question, known: Mapping[str, range | type[bool]]) -> 
         if isinstance(allowed, range):
             if isinstance(value, bool) or value not in allowed:
                 raise DefinitionError(f"rule {rule!r} must be from {allowed.start} to {allowed.stop - 1}")
-        elif not isinstance(value, bool):
+        elif not isinstance(value, allowed):
             raise DefinitionError(f"rule {rule!r} must be true or false")
 
 
 def seats_of(question: Question) -> int:
-    return int(question.rules.get("seats", 1))
+    return question.seats
 
 
 def is_blank(answer: Answer) -> bool:

@@ -2,7 +2,7 @@
 
 The options are the words for yes, for no and, if wanted, for abstaining, in this order. Its rules are `needs` (by
 default `>1/2`), `of` and a quorum: see `.conditions`. Nothing is carried without a yes. Where half or more is needed, a
-tie fails.
+tie fails, or with `ties` has the verdict `tied` until a casting vote decides it. `min_yes` is a further threshold.
 
 The result has a `verdict`, and the `whole` that `of` names. The round's `threshold` is the yes votes needed. `margin`
 is the fewest votes that would have had to be otherwise for another verdict.
@@ -11,6 +11,7 @@ is the fewest votes that would have had to be otherwise for another verdict.
 from collections.abc import Iterable
 
 from ..definitions.question import DefinitionError, Question
+from ..weight import in_units
 from .conditions import read_share, rule_of
 from .lot import Lot
 from .method import Answer, Method, Result, check_rules, result, round_entry, split
@@ -45,8 +46,11 @@ def carried_or_not(question: Question, counted: Result, whole: int) -> Result:
     needed = max(1, needs.of(whole))
     if 2 * needs.part >= needs.whole and 2 * needed == yes + no:
         needed += 1
+    needed = max(needed, in_units(question.number("min_yes"), counted.get("decimals", 0)))
     verdict: VerdictName = "carried" if yes >= needed else "not_carried"
     margin = yes - needed + 1 if yes >= needed else needed - yes
+    if "ties" in question.rules and 0 < yes == no == needed - 1:
+        verdict, margin = "tied", 0
     winners = [YES] if verdict == "carried" else []
     rounds = [counted["rounds"][0] | {"threshold": needed, "elected": winners}]
     return counted | {"rounds": rounds, "winners": winners, "margin": margin, "verdict": verdict, "whole": whole}

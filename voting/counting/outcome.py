@@ -21,6 +21,7 @@ from msgspec.structs import replace
 from ..definitions.question import Question
 from ..weight import as_number, joined
 from . import METHODS
+from .borda import points_of
 from .conditions import MOTION, rule_of
 from .method import Form, seats_of
 from .motion import yes_and_no
@@ -298,6 +299,8 @@ def _measure(question: Question, result: Result, entry: Round) -> tuple[Unit, in
             return "points", counted * STARS
         case Form.POINTS if question.method == "score":
             return "points", counted * max_score(question)
+        case Form.LIST if question.method == "borda":
+            return "points", counted * points_of(question)[0]
         case Form.RANKS:
             return "options_beaten", max(0, len(entry["votes"]) - 1)
         case _:

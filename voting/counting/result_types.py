@@ -10,8 +10,10 @@ from ..write_in import WriteIns
 Figure = int | str
 """A number of votes: text with decimals where the method divides votes."""
 VerdictName = Literal[
-    "elected", "nobody", "no_majority", "none_of_these", "tied", "carried", "not_carried", "no_quorum"
+    "elected", "nobody", "no_majority", "none_of_these", "tied", "carried", "not_carried", "no_quorum", "undecided"
 ]
+DropReason = Literal["option_quorum", "default_option", "ratio"]
+"""The test against Schulze's default option that an option failed."""
 QuorumBy = Literal["heads", "weight"]
 
 
@@ -52,6 +54,13 @@ class QuorumCount(TypedDict):
     reached: int
 
 
+class AbstentionCount(TypedDict):
+    """The `votes` that abstained or were blank, and the fewest that leave the question undecided."""
+
+    votes: int
+    ceiling: int
+
+
 class GroupTurnout(TypedDict):
     voters: int
     entitled: int
@@ -77,12 +86,14 @@ class Result(TypedDict):
     verdict: NotRequired[VerdictName]
     whole: NotRequired[int]
     quorum: NotRequired[QuorumCount]
+    abstentions: NotRequired[AbstentionCount]
     turnout: NotRequired[GroupTurnout]
     heads: NotRequired["Result"]
     withdrawn: NotRequired[WithdrawnVotes]
     write_ins: NotRequired[WriteIns]
     pairwise: NotRequired[list[list[int]]]
     paths: NotRequired[list[list[list[int]]]]
+    dropped: NotRequired[dict[str, DropReason]]
     grades: NotRequired[list[list[int]]]
     majority: NotRequired[list[MajorityGrade]]
 

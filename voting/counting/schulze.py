@@ -16,16 +16,38 @@ M. Schulze, "The Schulze Method of Voting", arXiv 1804.02973, section 2.
 There is one round. Its `votes` say how many others each option is better than. `margin` is the smallest difference in
 support between a winner's path to a loser and the path back. Without a vote nobody is elected.
 
-Rule: `seats` (default 1).
+Rules, all optional:
+
+- `seats` (default 1).
+- `unranked`: `last` (the default), or `no_opinion`: a ballot then says nothing about a pair unless it ranks both.
+- `default_option`, by name, with `option_quorum` and `ratios`, as in Debian's constitution. Before paths are computed,
+  an option is dropped unless the votes that prefer it to the default reach the quorum, outnumber those that prefer the
+  default, and are at least its ratio times as many. `dropped` says which test each failed; they have no paths.
 """
 
+import re
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from fractions import Fraction
 
 from ..definitions.question import DefinitionError, Question
+from .conditions import MOST_VOTES
 from .lot import Lot
-from .method import NO_NUMBER, Answer, Form, NumberMethod, Result, result, round_entry, seats_of, split, tie_entry
-from .result_types import RoundTie
+from .method import (
+    NO_NUMBER,
+    Answer,
+    Form,
+    NumberMethod,
+    Result,
+    RuleKinds,
+    result,
+    round_entry,
+    seats_of,
+    split,
+    tie_entry,
+)
+from .result_types import DropReason, RoundTie
+from .seat_rules import read_rule
 
 MOST_OPTIONS = 100
 """The result has two tables with a number for each pair of options."""
@@ -34,6 +56,7 @@ Matrix = list[list[int]]
 Link = tuple[int, int]
 """How many votes are for a comparison, and how many against it."""
 
+_RATIO = re.compile("[1-9][0-9]{0,3}(/[1-9][0-9]{0,3})?")
 _FIELD = 64
 """The bits for one sum of votes, which is below 2^53."""
 
@@ -41,28 +64,82 @@ _FIELD = 64
 class Schulze(NumberMethod):
     form = Form.RANKS
 
+    def rules(self, question: Question) -> RuleKinds:
+        own = dict.fromkeys(("unranked", "default_option", "ratios"), object)
+        return super().rules(question) | own | {"option_quorum": range(1, MOST_VOTES + 1)}
+
     def check_question(self, question: Question) -> None:
         super().check_question(question)
         if len(question.options) > MOST_OPTIONS:
             raise DefinitionError(f"schulze compares at most {MOST_OPTIONS} options")
+        if question.rules.get("unranked", "last") not in ("last", "no_opinion"):
+            raise DefinitionError("rule 'unranked' must be one of last, no_opinion")
+        _check_default_option(question)
 
     def numbers(self, question: Question) -> range:
         return range(1, len(question.options) + 1)
 
     def count(self, question: Question, ballots: Iterable[tuple[Answer, int]], lot: Lot) -> Result:
-        comparisons = _Comparisons(len(question.options))
+        comparisons = _Comparisons(len(question.options), question.rules.get("unranked") != "no_opinion")
         filled, total, blank = split(ballots)
         for ranks, weight in filled:
             comparisons.add(ranks, weight)
         pairwise = comparisons.matrix()
-        strength, links = strongest_paths(pairwise)
-        options = range(len(pairwise))
-        better = [{b for b in options if strength[a][b] > strength[b][a]} for a in options]
-        winners, tie = _elect(better, seats_of(question), lot) if total > blank else ([], None)
-        rounds = [round_entry(1, {option: len(better[option]) for option in options}, elected=winners, tie=tie)]
-        paths = [[list(links[strength[a][b]]) for b in options] for a in options]
-        margin = _margin(paths, winners)
-        return result(question, total, blank, rounds, winners, margin) | {"pairwise": pairwise, "paths": paths}
+        options, dropped = range(len(pairwise)), _dropped(question, pairwise)
+        standing = [option for option in options if option not in dropped]
+        paths = _paths_among(pairwise, standing)
+        drawn = [option for option in lot if option not in dropped]
+        winners, tie = _elect(layers(paths, drawn), seats_of(question)) if total > blank else ([], None)
+        beaten = {a: sum(_is_better(paths, a, b) for b in options) for a in options}
+        rounds = [round_entry(1, beaten, elected=winners, eliminated=dropped, tie=tie)]
+        margin = _margin(paths, winners, standing)
+        counted = result(question, total, blank, rounds, winners, margin) | {"pairwise": pairwise, "paths": paths}
+        return counted | {"dropped": {str(option): dropped[option] for option in dropped}} if dropped else counted
+
+
+def _check_default_option(question: Question) -> None:
+    default = question.rules.get("default_option")
+    if default is None:
+        if needing := question.rules.keys() & {"option_quorum", "ratios"}:
+            raise DefinitionError(f"rule {min(needing)!r} compares options with the 'default_option': name that too")
+        return
+    if default not in question.options:
+        raise DefinitionError(f"rule 'default_option' must be the name of an option, not {default!r}")
+    if "none_of_these" in question.rules and question.options.index(str(default)) != question.rules["none_of_these"]:
+        raise DefinitionError("rule 'default_option' and 'none_of_these' must name the same option")
+    for name, ratio in read_rule(question, "ratios", dict[str, int | str], {}).items():
+        if name not in question.options or name == default:
+            raise DefinitionError(f"rule 'ratios' lists {name!r}, which is no option or the default itself")
+        if not _RATIO.fullmatch(str(ratio)) or Fraction(ratio) < 1:
+            raise DefinitionError(f"rule 'ratios': {name!r} needs a ratio from 1, such as 3 or '3/2', not {ratio!r}")
+
+
+def _dropped(question: Question, pairwise: Matrix) -> dict[int, DropReason]:
+    if "default_option" not in question.rules:
+        return {}
+    default = question.options.index(str(question.rules["default_option"]))
+    ratios, dropped = read_rule(question, "ratios", dict[str, int | str], {}), dict[int, DropReason]()
+    for option, name in enumerate(question.options):
+        support, opposition = pairwise[option][default], pairwise[default][option]
+        if option == default:
+            continue
+        if support < question.number("option_quorum"):
+            dropped[option] = "option_quorum"
+        elif support <= opposition:
+            dropped[option] = "default_option"
+        elif support < Fraction(ratios.get(name, 1)) * opposition:
+            dropped[option] = "ratio"
+    return dropped
+
+
+def _paths_among(pairwise: Matrix, standing: Sequence[int]) -> list[Matrix]:
+    """The strongest paths that lead only through these options, as [support, opposition]."""
+    strength, links = strongest_paths([[pairwise[a][b] for b in standing] for a in standing])
+    paths = [[[0, 0] for _ in pairwise] for _ in pairwise]
+    for row, a in zip(strength, standing, strict=True):
+        for place, b in zip(row, standing, strict=True):
+            paths[a][b] = list(links[place])
+    return paths
 
 
 class _Comparisons:
@@ -72,14 +149,15 @@ class _Comparisons:
     for each pair.
     """
 
-    def __init__(self, options: int) -> None:
-        self._rows = [0] * options
+    def __init__(self, options: int, are_unranked_last: bool = True) -> None:
+        self._rows, self._are_unranked_last = [0] * options, are_unranked_last
 
     def add(self, ranks: Answer, weight: int) -> None:
         tiers: dict[int, list[int]] = defaultdict(list)
         for option, rank in enumerate(ranks):
             tiers[rank].append(option)
-        below = sum(weight << _FIELD * option for option in tiers.pop(NO_NUMBER, ()))
+        unranked = tiers.pop(NO_NUMBER, ())
+        below = sum(weight << _FIELD * option for option in unranked) if self._are_unranked_last else 0
         for rank in sorted(tiers, reverse=True):
             for option in tiers[rank]:
                 self._rows[option] += below
@@ -117,22 +195,31 @@ def _strength(link: Link) -> tuple[int, int, int]:
     return (0, 0, 0) if support == opposition else (-1, -opposition, support)
 
 
-def _elect(better: Sequence[set[int]], seats: int, lot: Lot) -> tuple[list[int], RoundTie | None]:
+def _is_better(paths: Sequence[Matrix], a: int, b: int) -> bool:
+    return _strength((paths[a][b][0], paths[a][b][1])) > _strength((paths[b][a][0], paths[b][a][1]))
+
+
+def layers(paths: Sequence[Matrix], options: Sequence[int]) -> Iterator[list[int]]:
+    """The options that nobody is better than, then the best of the rest, and so on. Each layer keeps their order."""
+    beaten_by = {b: {a for a in options if _is_better(paths, a, b)} for b in options}
+    while beaten_by:
+        best = [option for option, rivals in beaten_by.items() if rivals.isdisjoint(beaten_by)]
+        yield best
+        beaten_by = {option: rivals for option, rivals in beaten_by.items() if option not in best}
+
+
+def _elect(tiers: Iterable[list[int]], seats: int) -> tuple[list[int], RoundTie | None]:
     winners: list[int] = []
-    left = set(range(len(better)))
-    while left and len(winners) < seats:
-        beaten = set().union(*(better[option] for option in left))
-        best = sorted(left - beaten, key=lot.index)
+    for best in tiers:
         chosen = best[: seats - len(winners)]
         winners += chosen
-        left -= set(chosen)
-        if len(chosen) < len(best):
-            return winners, tie_entry(best, chosen, "lot")
+        if len(winners) == seats:
+            return winners, tie_entry(best, chosen, "lot") if len(chosen) < len(best) else None
     return winners, None
 
 
-def _margin(paths: Sequence[Sequence[Sequence[int]]], winners: Sequence[int]) -> int:
-    losers = [option for option in range(len(paths)) if option not in winners]
+def _margin(paths: Sequence[Sequence[Sequence[int]]], winners: Sequence[int], standing: Sequence[int]) -> int:
+    losers = [option for option in standing if option not in winners]
     if not winners or not losers:
         return 0
     return min(

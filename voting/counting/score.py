@@ -9,19 +9,19 @@ from collections.abc import Iterable
 
 from ..definitions.question import Question
 from .lot import Lot
-from .method import MOST_POINTS, Answer, Form, NumberMethod, Result, elect_by_votes, result, seats_of, split
+from .method import MOST_POINTS, Answer, Form, NumberMethod, Result, RuleKinds, elect_by_votes, result, seats_of, split
 
 DEFAULT_MAX_SCORE = 10
 
 
 def max_score(question: Question) -> int:
-    return int(question.rules.get("max_score", DEFAULT_MAX_SCORE))
+    return question.number("max_score", DEFAULT_MAX_SCORE)
 
 
 class Score(NumberMethod):
     form = Form.POINTS
 
-    def rules(self, question: Question) -> dict[str, range | type[bool]]:
+    def rules(self, question: Question) -> RuleKinds:
         return super().rules(question) | {"max_score": range(1, MOST_POINTS + 1)}
 
     def numbers(self, question: Question) -> range:

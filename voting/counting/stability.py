@@ -15,6 +15,9 @@ from .result_types import Result, Round
 from .score import max_score
 from .star import STARS
 
+_UNPROVEN = frozenset(("limits", "terms", "abstention_ceiling", "default_option", "quota_required"))
+"""With these rules the outcome depends on more than the tests below look at."""
+
 
 def could_change(question: Question, without: Result, final: Result, extra: int, ballots: int = 0) -> bool:
     """Whether the outcome could be another than the `final` one, if ballots with `extra` votes in all were marked
@@ -23,6 +26,8 @@ def could_change(question: Question, without: Result, final: Result, extra: int,
     """
     if not extra or final.get("verdict") == "no_quorum":
         return False
+    if not _UNPROVEN.isdisjoint(question.rules):
+        return True
     if (without.get("verdict"), set(without["winners"])) != (final.get("verdict"), set(final["winners"])):
         return True
     if question.method == MOTION:

@@ -22,7 +22,8 @@ nobody is elected.
 "None of these" is never excluded and passes nothing on. It keeps a seat open for each quota that it has. The last seats
 go only to options with more votes than it has beyond that.
 
-Rule: `seats` (default 1). A test compares this with a council's official report, every round to the last decimal.
+Rules: `seats` (default 1), and `quota_required`: the last seats too go only to options that reach the quota.
+A test compares this with a council's official report, every round to the last decimal.
 """
 
 from collections.abc import Iterable
@@ -64,6 +65,7 @@ class _Count:
         everybody = range(len(question.candidates))
         self._other, self._seats, self._lot = question.other, seats_of(question), lot
         self._valid, self._none = valid, none_of(question)
+        self._fills_last_seats = bool(valid) and not question.rules.get("quota_required")
         self.quota = valid // (self._seats + 1) + 1
         self.elected: list[int] = []
         self._continuing = set(everybody)
@@ -100,7 +102,8 @@ class _Count:
         left = self._continuing - {self._other, self._none}
         reached = [option for option in left if self._votes[option] >= self.quota * ONE]
         rest = -1 if self._none is None else self._votes[self._none] % (self.quota * ONE)
-        if self._valid and len(left) <= self._vacancies() and all(self._votes[option] > rest for option in left):
+        are_last = self._fills_last_seats and len(left) <= self._vacancies()
+        if are_last and all(self._votes[option] > rest for option in left):
             reached = list(left)
         elected = self._by_votes(reached)
         self.elected += elected

@@ -1,8 +1,9 @@
 """From a count to a verdict: the rules in `.conditions` take away seats that the method gave.
 
 A result to which any of them applies has a `verdict`. That of an election is `elected` or `nobody`, unless a rule
-leaves a seat open. Then it names the last of these that does: `no_majority`, `none_of_these`, `tied`, `no_quorum`.
-`winners` has only those who keep their seats, and `margin` is at most the votes by which a rule was met or missed.
+leaves a seat open. Then it names the last of these that does: `no_majority`, `none_of_these`, `tied`, `undecided` (too
+many abstentions), `no_quorum`. `winners` has only those who keep their seats, and `margin` is at most the votes by
+which a rule was met or missed.
 
 With `needs` the result has the `whole` that `of` names, and with a quorum it has `quorum`.
 """
@@ -50,11 +51,13 @@ def decide(
     members = members or roll
     if is_by_heads(question):
         roll, members = as_heads(roll), as_heads(members)
-    judge = carried_or_not if question.method == MOTION else _election
+    judge = carried_or_not if question.method == MOTION else judge_election
     decided = judge(question, counted, _whole(question, counted, roll, members))
     if heads:
         whole = _whole(question, heads, as_heads(roll), as_heads(members))
         decided = double_majority(decided, carried_or_not(question, heads, whole))
+    if "abstention_ceiling" in question.rules:
+        decided = _with_abstentions(question, decided, _whole(question, counted, roll, members, "abstentions_of"))
     if (needed := quorum_of(question, quorum_whole(question, roll, members), counted.get("decimals", 0))) is None:
         return decided
     reached = measured(question, present)
@@ -65,23 +68,36 @@ def decide(
     return decided | {"margin": min(decided["margin"], reached - needed + 1)}
 
 
-def _whole(question: Question, counted: Result, roll: Electorate, members: Electorate) -> int:
-    if (of := rule_of(question, "of")) == "yes_no":
+def _whole(question: Question, counted: Result, roll: Electorate, members: Electorate, rule: str = "of") -> int:
+    if (of := rule_of(question, rule)) == "yes_no":
         return sum(yes_and_no(counted))
     took_part = counted["ballots"]
     wholes = {"took_part": took_part, "roll": roll.weight, "members": members.weight}
     return took_part - counted["blank"] if of == "counted" else wholes[of]
 
 
-def _election(question: Question, counted: Result, whole: int) -> Result:
+def _with_abstentions(question: Question, decided: Result, whole: int) -> Result:
+    is_motion = question.method == MOTION
+    abstaining = decided["ballots"] - sum(yes_and_no(decided)) if is_motion else decided["blank"]
+    ceiling = max(1, read_share("abstention_ceiling", question.rules["abstention_ceiling"]).of(whole))
+    decided = decided | {"abstentions": {"votes": abstaining, "ceiling": ceiling}}
+    if abstaining >= ceiling:
+        return _only(decided, [], "undecided") | {"margin": abstaining - ceiling + 1}
+    return decided | {"margin": min(decided["margin"], ceiling - abstaining)}
+
+
+def judge_election(question: Question, counted: Result, whole: int) -> Result:
+    """The result by majority, "none of these" and ties. `whole` is what the majority is a share of."""
     decided = counted | {"verdict": "elected" if counted["winners"] else "nobody"}
     if "needs" in question.rules:
         decided = _by_majority(question, decided, whole)
     winners = decided["winners"]
+    if question.rules.get("quota_required") and len(winners) < question.seats and counted["ballots"] > counted["blank"]:
+        decided["verdict"] = "no_majority"
     if (none := none_of(question)) in winners:
         margin = decided["margin"] if seats_of(question) == 1 else 0
         decided = _only(decided, winners[: winners.index(none)], "none_of_these") | {"margin": margin}
-    return _without_lots(decided) if rule_of(question, "ties") == "open" else decided
+    return decided if rule_of(question, "ties") == "lot" else _without_lots(decided)
 
 
 def _by_majority(question: Question, counted: Result, whole: int) -> Result:

@@ -10,14 +10,16 @@ stay part of the whole (docs/counting.md).
 from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from typing import Any, cast
 
+from msgspec import to_builtins
 from msgspec.structs import replace
 
-from ..definitions.question import Question
+from ..definitions.question import Question, Rules
 from .conditions import MOTION
 from .irv import InstantRunoff
 from .lot import Lot
 from .marks import Approval
-from .method import Answer, Form, Method, Result, is_blank, seats_of
+from .method import Answer, Form, Method, Result, is_blank
+from .seat_rules import limits_among, limits_of, read_rule, terms_of
 
 Withdrawn = Mapping[int, Set[int]]
 """The numbers of the candidates who have withdrawn, by the number of their question."""
@@ -26,9 +28,11 @@ _NAMING_AN_OPTION = ("none_of_these", "drop_in_round_1")
 
 
 def can_withdraw(question: Question, option: int) -> bool:
-    """The answers to a motion are no candidates, and neither are "none of these" and all other names together."""
+    """The answers to a motion are no candidates, and nor are "none of these", a default option or all other names."""
     is_listed = 0 <= option < len(question.options) + len(question.declared)
-    return is_listed and question.method != MOTION and option not in map(question.rules.get, _NAMING_AN_OPTION)
+    if not is_listed or question.candidates[option] == question.rules.get("default_option"):
+        return False
+    return question.method != MOTION and option not in map(question.rules.get, _NAMING_AN_OPTION)
 
 
 def without_candidates(question: Question, names: Set[str]) -> Question | None:
@@ -41,13 +45,26 @@ def without_candidates(question: Question, names: Set[str]) -> Question | None:
     candidates = sum(can_withdraw(question, option) for option in standing)
     if not (candidates and remaining.options):
         return None
-    seats = {"seats": candidates} if seats_of(question) > candidates else {}
+    rules = remaining.rules | rules_among(
+        question, {listed[option] for option in standing}, min(question.seats, candidates)
+    )
     return replace(
         remaining,
         max_choices=min(question.max_choices, remaining.lines),
-        rules=remaining.rules | seats,
+        rules={rule: value for rule, value in rules.items() if value not in ([], {})},
         about=[about for option, about in enumerate(question.about) if option in standing],
     )
+
+
+def rules_among(question: Question, standing: set[str], seats: int, seated: Set[str] = frozenset()) -> Rules:
+    """The rules that change when only those `standing` compete for these `seats`. An empty one no longer applies."""
+    ratios = read_rule(question, "ratios", dict[str, int | str], {})
+    return ({"seats": seats} if seats != question.seats else {}) | {
+        "limits": to_builtins(limits_among(limits_of(question), standing, set(seated), seats)),
+        "terms": terms_of(question)[:seats],
+        "ratios": {name: ratio for name, ratio in ratios.items() if name in standing},
+        "points": read_rule(question, "points", list[int], [])[: len(standing)],
+    }
 
 
 def still_standing(questions: Sequence[Question], held: Sequence[Question], withdrawn: Withdrawn) -> list[Question]:
@@ -85,7 +102,7 @@ def _without(method: Method, answer: Answer, places: Mapping[int, int]) -> Answe
 
 
 def _among(question: Question, places: Mapping[int, int]) -> Question:
-    moved = {rule: places[int(question.rules[rule])] for rule in _NAMING_AN_OPTION if rule in question.rules}
+    moved = {rule: places[question.number(rule)] for rule in _NAMING_AN_OPTION if rule in question.rules}
     return replace(
         question,
         options=[name for option, name in enumerate(question.options) if option in places],
@@ -115,7 +132,7 @@ def _renumbered(counted: Result, question: Question, standing: Sequence[int]) ->
 
     fields: dict[str, Callable[[Any], Any]] = {
         **dict.fromkeys(("winners", "elected", "eliminated", "surplus", "finalists", "options", "chosen"), listed),
-        **dict.fromkeys(("votes", "keep"), keyed),
+        **dict.fromkeys(("votes", "keep", "dropped"), keyed),
         "rounds": lambda rounds: list(map(renumbered, rounds)),
         "tie": renumbered,
         "pairwise": lambda rows: square(rows, 0),

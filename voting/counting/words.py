@@ -5,10 +5,12 @@ from decimal import Decimal
 
 from ..definitions.question import Question
 from ..weight import in_units
+from .borda import points_of
 from .conditions import MOTION, read_share, rule_of
 from .heads import is_by_both, is_by_heads
 from .motion import NO, YES
 from .outcome import OptionLine, QuestionOutcome, Tie, WrittenName
+from .seat_rules import limits_of, read_rule, terms_of
 
 BROKEN_BY = {
     "lot": "by lot",
@@ -18,13 +20,20 @@ BROKEN_BY = {
     "points": "by the points",
     "top_marks": "by how often each got five points",
 }
-VERDICTS = {"carried": "Carried", "not_carried": "Not carried", "no_quorum": "No quorum, so not decided"}
+VERDICTS = {
+    "carried": "Carried",
+    "not_carried": "Not carried",
+    "no_quorum": "No quorum, so not decided",
+    "tied": "Tied, so a casting vote decides",
+    "undecided": "Too many abstentions, so not decided",
+}
 OPEN = {
     "nobody": "no candidate has a vote",
     "no_quorum": "there is no quorum",
     "no_majority": "the majority needed was not reached",
     "none_of_these": 'the voters chose "none of these"',
     "tied": "a tie leaves the seat open",
+    "undecided": "too many abstained",
 }
 """Why a seat is not filled."""
 WHOLES = {
@@ -75,10 +84,39 @@ def conditions(question: Question) -> Iterator[str]:
     if quorum := question.rules.get("quorum"):
         unit = "voters" if rule_of(question, "quorum_by") == "heads" else "votes"
         whole = f"the {unit}" + (" among all members" if question.rules.get("quorum_of") == "members" else "")
-        least = f"{_share('quorum', quorum)} of {whole}" if isinstance(quorum, str) else amount(quorum, unit)
+        least = f"{_share('quorum', quorum)} of {whole}" if isinstance(quorum, str) else amount(str(quorum), unit)
         yield f"Quorum: {least}."
     if rule_of(question, "ties") == "open":
         yield "In a tie, the seat stays open."
+    yield from _further_rules(question)
+
+
+def _further_rules(question: Question) -> Iterator[str]:
+    rules = question.rules
+    if rule_of(question, "ties") == "decide":
+        yield "A tie is decided after the count, for example by a casting vote."
+    if least := question.number("min_yes"):
+        yield f"At least {least} must vote yes."
+    if ceiling := rules.get("abstention_ceiling"):
+        share = f"{_share('abstention_ceiling', str(ceiling))} of {WHOLES[rule_of(question, 'abstentions_of')]}"
+        yield f"Nothing is decided if abstentions are {share}."
+    if rules.get("quota_required"):
+        yield "Nobody is elected without a quota."
+    if rules.get("unranked") == "no_opinion":
+        yield "Leaving an option unranked means that you have no opinion of it."
+    if default := rules.get("default_option"):
+        quorum = f", with at least {rules['option_quorum']} votes" if "option_quorum" in rules else ""
+        yield f'An option must beat "{default}"{quorum}.'
+    for name, ratio in read_rule(question, "ratios", dict[str, int | str], {}).items():
+        yield f'"{name}" must do so by {ratio} to 1.'
+    if question.method == "borda":
+        yield f"Points by rank: {', '.join(map(str, points_of(question)))}."
+    for limit in limits_of(question):
+        bounds = (("at least", limit.at_least), ("at most", limit.at_most))
+        seats = " and ".join(f"{bound} {number}" for bound, number in bounds if isinstance(number, int))
+        yield f"Seats for {limit.name} ({', '.join(limit.candidates)}): {seats}."
+    if terms := terms_of(question):
+        yield f"Terms, in the order of election: {', '.join(terms)}."
 
 
 def _counted_by(question: Question) -> Iterator[str]:

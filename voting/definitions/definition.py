@@ -20,6 +20,7 @@ from ..counting import METHODS
 from ..counting.conditions import MOTION, check_conditions
 from ..counting.heads import is_by_heads
 from ..counting.method import MOST_POINTS, Form
+from ..counting.seat_rules import check_seat_rules, limits_of, terms_of
 from ..cryptography.ed25519 import KEY_BYTES, is_sound
 from ..franchise import Franchise
 from ..proxy import MOST_PROXIES
@@ -347,6 +348,10 @@ def _check_question(question: Question) -> None:
         raise DefinitionError("the answers to a motion are not shuffled")
     method.check_question(question)
     check_conditions(question)
+    check_seat_rules(question)
+    _check_names("limit", [limit.name for limit in limits_of(question)])
+    for term in terms_of(question):
+        _check_text("a term", term, MAX_NAME)
     write_in.check_names(question)
 
 

@@ -11,10 +11,10 @@ from ..trustee import MOST_TRUSTEES, threshold
 from . import document
 from .attachment import Attachment
 from .definition import CommonDefinition, DefinitionError, Question, Roll, check_definition, check_questions
+from .entering import as_defined
 from .language import Language
 from .looks import check_looks, check_shown
 from .moment import from_time, offset_of, zone_of
-from .percentages import with_fractions
 from .way import SignedWay, Way
 
 MINUTE_US = 60_000_000
@@ -200,7 +200,7 @@ def amended(draft: ElectionDraft, change: DraftChange) -> ElectionDraft:
         if (value := getattr(change, name)) is not msgspec.UNSET:
             changes[name] = value
     if change.questions is not msgspec.UNSET:
-        changes["questions"] = list(map(with_fractions, change.questions))
+        changes["questions"] = list(map(as_defined, change.questions))
     if change.description is not msgspec.UNSET:
         # Browsers end a line with two characters.
         changes["description"] = change.description.replace("\r\n", "\n").strip()

@@ -1,8 +1,12 @@
 """A question of an election."""
 
+from typing import Any
+
 import msgspec
 
 OTHER = "other names"
+
+Rules = dict[str, int | bool | str | list[Any] | dict[str, Any]]
 
 
 class DefinitionError(ValueError):
@@ -25,7 +29,7 @@ class About(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     photo: str | msgspec.UnsetType = msgspec.UNSET
 
 
-def _no_rules() -> dict[str, int | bool | str]:
+def _no_rules() -> Rules:
     return {}
 
 
@@ -35,7 +39,7 @@ class Question(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_def
     """One question. `method` is a name in `counting.METHODS`.
 
     `max_choices`: the number of ranks or marks on a ballot, 1 for plurality, and the number of options if each gets a
-    number. `rules`: those of the method. `grades`: the scale of a method with grades, the best first. `write_ins`: how
+    number. `rules`: see docs/counting.md. `grades`: the scale of a method with grades, the best first. `write_ins`: how
     many names a voter may write. `declared`: names that are not on the ballot, but count by name if they are written.
     `about`: empty, or a text for each option. `full_text`: the wording that is voted on, a paragraph a line.
     `shuffle`: each voter sees the options in another order. `groups`: only voters of these may answer; none means all.
@@ -47,7 +51,7 @@ class Question(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_def
     method: str
     options: list[str]
     max_choices: int
-    rules: dict[str, int | bool | str] = msgspec.field(default_factory=_no_rules)
+    rules: Rules = msgspec.field(default_factory=_no_rules)
     grades: list[str] = msgspec.field(default_factory=list)
     write_ins: int = 0
     declared: list[str] = msgspec.field(default_factory=list)
@@ -59,6 +63,15 @@ class Question(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_def
     def is_for(self, group: str) -> bool:
         """Whether a voter of this group may answer."""
         return not self.groups or group in self.groups
+
+    def number(self, rule: str, default: int = 0) -> int:
+        """The value of a rule that is a number."""
+        value = self.rules.get(rule)
+        return value if isinstance(value, int) else default
+
+    @property
+    def seats(self) -> int:
+        return self.number("seats", 1)
 
     @property
     def candidates(self) -> list[str]:

@@ -46,13 +46,15 @@ function otherVerdict(question, result, people, inMeeting) {
       fewest(/** @type {Share} */ (readShare(quorum)), result.quorum.by === "heads" ? people.voters : people.weight)
     : hasQuorum;
   if (!wouldHaveQuorum) return hasQuorum ? "no_quorum" : "";
+  if (result.verdict === "undecided") return "";
   const isOfThem = of === "members" || (of === "roll" && !inMeeting);
   if (question.method === "motion") {
     /** @param {Result} counted @param {number} whole */
     const again = (counted, whole) => carriedOrNot(question, counted, isOfThem ? whole : counted.whole);
     const decided = again(result, question.rules.count_by === "heads" ? people.voters : people.weight);
     const { verdict } = result.heads ? doubleMajority(decided, again(result.heads, people.voters)) : decided;
-    return verdict === result.verdict ? "" : verdict;
+    const other = verdict === "carried" ? verdict : "not_carried";
+    return [verdict, other].includes(result.verdict) ? "" : other;
   }
   if (!hasQuorum) return "quorum";
   return isOfThem ? otherMajority(question, result, people.weight) : "";

@@ -1,6 +1,23 @@
 // The rules that any question may have beside those of its method: majority, quorum, ties, "none of these".
 
-export const CONDITIONS = ["quorum", "quorum_by", "quorum_of", "needs", "of", "ties", "none_of_these", "count_by"];
+export const CONDITIONS = [
+  "quorum",
+  "quorum_by",
+  "quorum_of",
+  "needs",
+  "of",
+  "ties",
+  "none_of_these",
+  "count_by",
+  "min_yes",
+  "abstention_ceiling",
+  "abstentions_of",
+  "quota_required",
+];
+/** The rules that leave the count as it is (see `seat-rules.mjs`). */
+export const SEAT_RULES = ["limits", "replacement", "terms", "further_rounds"];
+/** The most whole votes that a threshold can name. */
+export const MOST_VOTES = 9_000_000;
 /** The methods in which a winner has a share of the votes. */
 export const WITH_MAJORITY = ["motion", "plurality", "approval", "irv"];
 
@@ -20,6 +37,12 @@ export const isFor = ({ groups = [] }, group) => !groups.length || groups.includ
 
 const isInt = Number.isSafeInteger;
 
+/** Whether a motion has a single, simple majority. */
+function canTie({ needs = ">1/2", count_by: by }) {
+  const share = readShare(needs);
+  return share && 2 * share.part === share.whole && by !== "both";
+}
+
 /** Which of these rules the question cannot have; "" if none. */
 export function conditionsFlaw({ method, options, declared, rules }) {
   const isMotion = method === "motion";
@@ -32,7 +55,11 @@ export function conditionsFlaw({ method, options, declared, rules }) {
     of: (value) => (isMotion || "needs" in rules) && wholes.includes(value),
     count_by: (value) =>
       isMotion && ["weight", "heads", "both"].includes(value) && !(value === "heads" && rules.quorum_by === "weight"),
-    ties: (value) => !isMotion && ["lot", "open"].includes(value),
+    ties: (value) => (isMotion ? value === "decide" && canTie(rules) : ["lot", "open", "decide"].includes(value)),
+    min_yes: (value) => isMotion && isInt(value) && 1 <= value && value <= MOST_VOTES,
+    abstention_ceiling: (value) => readShare(value) && value.startsWith(">"),
+    abstentions_of: (value) => "abstention_ceiling" in rules && wholes.includes(value),
+    quota_required: (value) => method === "stv" && typeof value === "boolean",
     none_of_these: (value) =>
       !isMotion &&
       isInt(value) &&

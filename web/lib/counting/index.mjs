@@ -3,6 +3,7 @@
 import { resolve } from "../definitions/names.mjs";
 import { compare, u32, xor } from "../format/bytes.mjs";
 import { frameHash } from "../format/frame.mjs";
+import { borda } from "./borda.mjs";
 import { isFor } from "./conditions.mjs";
 import { irv } from "./irv.mjs";
 import { majorityJudgement } from "./majority.mjs";
@@ -29,6 +30,7 @@ export const METHODS = {
   meek,
   star,
   motion,
+  borda,
 };
 
 /** Numbers of candidates in the order drawn, the first preferred. */
@@ -70,7 +72,7 @@ export function countQuestions(questions, votes, seed, roll = null, decimals = 0
     if (by === "both") Object.assign(people, { heads: motion.count(question, heads) });
     const withdrawn = withdrawals.filter((entry) => entry.question === number).map(({ option }) => option);
     const result = countQuestion(question, by === "heads" ? heads : grouped(counted, number), lot, people, withdrawn);
-    return { ...result, ...(decimals && by !== "heads" && { decimals }), ...(turnout && { turnout }) };
+    return { ...result, ...(turnout && { turnout }) };
   });
 }
 
@@ -83,6 +85,16 @@ function entitled(question, roll) {
 }
 
 export function countQuestion(question, given, lot, people = { voters: given.length, roll: null }, withdrawn = []) {
+  const decimals = question.rules.count_by === "heads" ? 0 : people.decimals;
+  const counted = countBallots(question, given, lot, withdrawn, decimals);
+  return decide(question, decimals ? { ...counted, decimals } : counted, people);
+}
+
+/** The method's result, without a verdict. */
+export function countBallots(stated, given, lot, withdrawn = [], decimals = 0) {
+  // The quorum is in whole votes, and the method counts without the point.
+  const { option_quorum: quorum } = stated.rules;
+  const question = quorum ? { ...stated, rules: { ...stated.rules, option_quorum: quorum * 10 ** decimals } } : stated;
   const method = METHODS[question.method];
   const count = withdrawn.length
     ? (asked, ballots, order) => countWithout(method.count, asked, ballots, order, withdrawn)
@@ -90,13 +102,13 @@ export function countQuestion(question, given, lot, people = { voters: given.len
   // A candidate must do better than "none of these".
   const { none_of_these: none } = question.rules;
   const drawn = none === undefined ? lot : [none, ...lot.filter((option) => option !== none)];
-  if (!question.writeIns) return decide(question, count(question, given, drawn), people);
+  if (!question.writeIns) return count(question, given, drawn);
   const { ballots, written } = resolve(question, given);
-  return decide(question, { ...count(question, ballots, drawn), write_ins: written }, people);
+  return { ...count(question, ballots, drawn), write_ins: written };
 }
 
 /** Equal answers are counted together. */
-function grouped(votes, number) {
+export function grouped(votes, number) {
   const given = new Map();
   for (const { answers, weight } of votes) {
     const name = JSON.stringify(answers[number]);

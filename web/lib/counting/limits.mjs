@@ -1,20 +1,24 @@
 // Which rules and answers a method accepts. A voter needs this, and nothing of the count.
 
-import { CONDITIONS } from "./conditions.mjs";
+import { CONDITIONS, SEAT_RULES } from "./conditions.mjs";
 
 export const NO_NUMBER = -1;
 export const MOST_POINTS = 100;
 
 const isInt = Number.isSafeInteger;
 
-/** Why the rules are not the method's: each is known, with an integer in its range [first, last], or a truth value. */
+/** Why the rules are not the method's: each is known, and is in its range [first, last], a truth value or passes its test. */
 export function rulesFlaw(question, known) {
   for (const [rule, value] of Object.entries(question.rules)) {
-    if (CONDITIONS.includes(rule)) continue;
+    if (CONDITIONS.includes(rule) || SEAT_RULES.includes(rule)) continue;
     if (!Object.hasOwn(known, rule)) return `no rule ${rule}`;
     const allowed = known[rule];
     const fits =
-      allowed === "truth" ? typeof value === "boolean" : isInt(value) && allowed[0] <= value && value <= allowed[1];
+      typeof allowed === "function"
+        ? allowed(value, question)
+        : allowed === "truth"
+          ? typeof value === "boolean"
+          : isInt(value) && allowed[0] <= value && value <= allowed[1];
     if (!fits) return `rule ${rule} is out of range`;
   }
   return "";

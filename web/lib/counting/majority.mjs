@@ -68,7 +68,7 @@ function gradeAt(grades, place) {
  * majority grade is that of place n div 2, and taking it away leaves places that go outward from the middle, first to
  * the worse side if n was even. Blocks of votes in which neither option changes its grade are passed at once.
  */
-function compareValues(one, other) {
+export function compareValues(one, other) {
   const votes = sum(one);
   if (!votes) return 0;
   let [low, high] = [Math.floor((votes - 1) / 2), Math.floor(votes / 2)];

@@ -27,8 +27,10 @@ export function carriedOrNot({ rules }, counted, whole) {
   const { 0: yes, 1: no } = entry.votes;
   const share = readShare(rules.needs ?? ">1/2");
   const least = Math.max(1, fewest(share, whole));
-  const threshold = least + Number(2 * share.part >= share.whole && 2 * least === yes + no);
-  const [verdict, winners, margin] =
-    yes < threshold ? ["not_carried", [], threshold - yes] : ["carried", [0], yes - threshold + 1];
+  const majority = least + Number(2 * share.part >= share.whole && 2 * least === yes + no);
+  const threshold = Math.max(majority, (rules.min_yes ?? 0) * 10 ** (counted.decimals ?? 0));
+  const isTied = rules.ties && yes > 0 && yes === no && yes === threshold - 1;
+  const failed = isTied ? ["tied", [], 0] : ["not_carried", [], threshold - yes];
+  const [verdict, winners, margin] = yes < threshold ? failed : ["carried", [0], yes - threshold + 1];
   return { ...counted, rounds: [{ ...entry, threshold, elected: winners }], winners, margin, verdict, whole };
 }

@@ -138,7 +138,9 @@ function standingOrder({ rounds, winners }) {
 }
 
 /** [unit, whole] of a round. */
-function measure({ method, rules }, { ballots, blank, whole = ballots - blank }, { votes, finalists }) {
+function measure(question, { ballots, blank, whole = ballots - blank }, { votes, finalists }) {
+  const { method, rules, maxChoices = question.max_choices } = question;
+  if (method === "borda") return ["points", (ballots - blank) * (rules?.points?.[0] ?? maxChoices)];
   if (finalists) return ["points", (ballots - blank) * 5];
   if (method === "score") return ["points", (ballots - blank) * (rules?.max_score ?? 10)];
   return method === "schulze" ? ["options_beaten", Math.max(0, Object.keys(votes).length - 1)] : ["votes", whole];

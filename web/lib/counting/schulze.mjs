@@ -1,6 +1,6 @@
 // Schulze: winning votes, strongest paths, and among those nobody left is better than the lot decides.
 
-import { FORMS } from "./forms.mjs";
+import { FORMS, readRatio } from "./forms.mjs";
 import { NO_NUMBER, result, roundEntry, seatsOf, sorted, tieEntry } from "./method.mjs";
 
 export const schulze = {
@@ -11,19 +11,38 @@ export const schulze = {
 function count(question, ballots, lot) {
   const given = sorted(ballots);
   const options = question.options.map((_, number) => number);
-  const pairwise = compared(options, given.marked);
-  const paths = strongestPaths(options, pairwise);
-  const better = options.map((a) => new Set(options.filter((b) => stronger(paths[a][b], paths[b][a]))));
-  const { winners, tie } = given.marked.length ? elect(options, better, seatsOf(question), lot) : { winners: [] };
-  const entry = roundEntry(1, new Map(options.map((option) => [option, better[option].size])), { elected: winners });
+  const pairwise = compared(options, given.marked, question.rules.unranked === "no_opinion");
+  const dropped = droppedOptions(question, pairwise);
+  const eliminated = options.filter((option) => option in dropped);
+  const standing = options.filter((option) => !(option in dropped));
+  const paths = strongestPaths(standing, pairwise);
+  const beaten = new Map(options.map((a) => [a, options.filter((b) => stronger(paths[a][b], paths[b][a])).length]));
+  const drawn = lot.filter((option) => standing.includes(option));
+  const { winners, tie } = given.marked.length ? elect(layers(paths, drawn), seatsOf(question)) : { winners: [] };
+  const entry = roundEntry(1, beaten, { elected: winners, eliminated });
   const round = tie === undefined ? entry : { ...entry, tie };
-  const margin = marginOf(options, paths, winners);
-  return { ...result(question, given, [round], [...winners], margin), pairwise, paths };
+  const counted = result(question, given, [round], [...winners], marginOf(standing, paths, winners));
+  return { ...counted, pairwise, paths, ...(eliminated.length > 0 && { dropped }) };
 }
 
-function compared(options, marked) {
+/** The options that fail against the default option, each with the test that it fails. */
+function droppedOptions({ options, rules }, pairwise) {
+  const { default_option: name, option_quorum: quorum = 0, ratios = {} } = rules;
+  const [standard, dropped] = [options.indexOf(name), {}];
+  for (const [option, own] of options.entries()) {
+    if (standard < 0 || option === standard) continue;
+    const [support, opposition] = [pairwise[option][standard], pairwise[standard][option]];
+    const [more, fewer] = readRatio(Object.hasOwn(ratios, own) ? ratios[own] : 1);
+    if (support < quorum) dropped[option] = "option_quorum";
+    else if (support <= opposition) dropped[option] = "default_option";
+    else if (BigInt(support) * fewer < BigInt(opposition) * more) dropped[option] = "ratio";
+  }
+  return dropped;
+}
+
+function compared(options, marked, skipsUnranked) {
   const pairwise = options.map(() => options.map(() => 0));
-  const place = (rank) => (rank === NO_NUMBER ? Infinity : rank);
+  const place = (rank) => (rank !== NO_NUMBER ? rank : skipsUnranked ? NaN : Infinity);
   for (const [ranks, weight] of marked) {
     for (const a of options) {
       for (const b of options) if (place(ranks[a]) < place(ranks[b])) pairwise[a][b] += weight;
@@ -44,6 +63,7 @@ function stronger(one, other) {
   return at >= 0 && a[at] > b[at];
 }
 
+/** Only through these options. The others have no paths. */
 function strongestPaths(options, pairwise) {
   // A draw is written as the draw that was found last in the order of the pairs, and as [0, 0] where none was.
   let draw = [0, 0];
@@ -51,7 +71,8 @@ function strongestPaths(options, pairwise) {
     for (const b of options) if (a !== b && pairwise[a][b] === pairwise[b][a]) draw = [pairwise[a][b], pairwise[a][b]];
   }
   const link = (a, b) => (pairwise[a][b] === pairwise[b][a] ? draw : [pairwise[a][b], pairwise[b][a]]);
-  const paths = options.map((a) => options.map((b) => (a === b ? [0, 0] : link(a, b))));
+  const isLinked = (a, b) => a !== b && options.includes(a) && options.includes(b);
+  const paths = pairwise.map((row, a) => row.map((_, b) => (isLinked(a, b) ? link(a, b) : [0, 0])));
   for (const between of options) {
     for (const a of options) {
       for (const b of options) {
@@ -65,15 +86,22 @@ function strongestPaths(options, pairwise) {
   return paths;
 }
 
-function elect(options, better, seats, lot) {
+/**
+ * The options that nobody is better than, then the best of the rest, and so on. Each layer keeps their order.
+ * @returns {number[][]}
+ */
+export function layers(paths, options) {
+  const best = options.filter((b) => !options.some((a) => stronger(paths[a][b], paths[b][a])));
+  const rest = options.filter((option) => !best.includes(option));
+  return best.length ? [best, ...layers(paths, rest)] : [];
+}
+
+function elect(tiers, seats) {
   const winners = [];
-  const left = new Set(options);
-  while (left.size && winners.length < seats) {
-    const best = [...left].filter((option) => ![...left].some((other) => better[other].has(option)));
-    best.sort((a, b) => lot.indexOf(a) - lot.indexOf(b));
+  for (const best of tiers) {
+    if (winners.length === seats) break;
     const chosen = best.slice(0, seats - winners.length);
     winners.push(...chosen);
-    for (const option of chosen) left.delete(option);
     if (chosen.length < best.length) return { winners, tie: tieEntry(best, chosen, "lot") };
   }
   return { winners };

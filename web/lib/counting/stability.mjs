@@ -16,6 +16,9 @@ import { carriedOrNot, fewest } from "./motion.mjs";
  * @typedef {Map<number, number>} Votes
  */
 
+/** With these rules the outcome depends on more than the tests below look at. */
+const UNPROVEN = ["limits", "terms", "abstention_ceiling", "default_option", "quota_required"];
+
 /**
  * Whether the outcome could be another than the `final` one, if ballots with `extra` votes in all were marked otherwise
  * or were not cast.
@@ -24,6 +27,7 @@ import { carriedOrNot, fewest } from "./motion.mjs";
  */
 export function couldChange(question, without, final, extra, ballots = 0) {
   if (!extra || final.verdict === "no_quorum") return false;
+  if (UNPROVEN.some((rule) => rule in question.rules)) return true;
   const outcome = (/** @type {Result} */ { verdict, winners }) => `${verdict} ${[...winners].sort()}`;
   if (outcome(without) !== outcome(final)) return true;
   if (question.method === "motion") return !motionHolds(question, without, extra, ballots);

@@ -28,6 +28,7 @@ class Count {
     this.seats = seatsOf(question);
     this.lot = lot;
     this.valid = total - blank;
+    this.fillsLastSeats = this.valid > 0 && !question.rules.quota_required;
     this.quota = Math.floor(this.valid / (this.seats + 1)) + 1;
     this.bar = BigInt(this.quota) * ONE;
     this.elected = [];
@@ -72,7 +73,8 @@ class Count {
   elect() {
     const left = this.hopeful;
     const rest = this.none === undefined ? -1n : this.votes.get(this.none) % this.bar;
-    const last = this.valid && left.length <= this.vacancies && left.every((option) => this.votes.get(option) > rest);
+    const last =
+      this.fillsLastSeats && left.length <= this.vacancies && left.every((option) => this.votes.get(option) > rest);
     const reached = last ? left : left.filter((option) => this.votes.get(option) >= this.bar);
     reached.sort((a, b) => this.before(a, b));
     this.elected.push(...reached);

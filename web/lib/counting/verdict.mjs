@@ -13,10 +13,13 @@ export function decide(question, counted, people) {
   const isMotion = question.method === "motion";
   if (!isMotion && !CONDITIONS.some((rule) => rule in question.rules)) return counted;
   const byHeads = { roll: asHeads(people.roll), members: asHeads(people.members) };
-  const whole = wholeOf(question, counted, question.rules.count_by === "heads" ? byHeads : people);
-  let decided = (isMotion ? carriedOrNot : election)(question, counted, whole);
+  const electorate = question.rules.count_by === "heads" ? byHeads : people;
+  const whole = wholeOf(question, counted, electorate);
+  let decided = (isMotion ? carriedOrNot : judgeElection)(question, counted, whole);
   if (people.heads)
     decided = doubleMajority(decided, carriedOrNot(question, people.heads, wholeOf(question, people.heads, byHeads)));
+  const { abstention_ceiling: ceiling, abstentions_of: of = "took_part" } = question.rules;
+  if (ceiling) decided = withAbstentions(question, decided, wholeOf(question, counted, electorate, of));
   const quorum = quorumOf(question.rules, people, counted.ballots);
   if (!quorum) return decided;
   const spare = quorum.reached - quorum.needed;
@@ -24,10 +27,10 @@ export function decide(question, counted, people) {
   return { ...decided, quorum, margin: Math.min(decided.margin, spare + 1) };
 }
 
-function wholeOf({ method, rules }, { ballots, blank, rounds: [{ votes }] }, { roll, members = roll }) {
-  if (rules.of === "roll") return roll.weight;
-  if (rules.of === "members") return members.weight;
-  if (rules.of === "took_part") return ballots;
+function wholeOf({ method, rules }, { ballots, blank, rounds: [{ votes }] }, { roll, members = roll }, of = rules.of) {
+  if (of === "roll") return roll.weight;
+  if (of === "members") return members.weight;
+  if (of === "took_part") return ballots;
   return method === "motion" ? votes[0] + votes[1] : ballots - blank;
 }
 
@@ -41,16 +44,28 @@ function quorumOf({ quorum, quorum_by: by = "heads", quorum_of: of }, people, we
   return { by, needed, reached: by === "heads" ? voters : weight };
 }
 
-function election(question, counted, whole) {
-  const { needs, none_of_these: none, ties } = question.rules;
+function withAbstentions({ method, rules }, decided, whole) {
+  const { ballots, blank, rounds } = decided;
+  const votes = method === "motion" ? ballots - rounds[0].votes[0] - rounds[0].votes[1] : blank;
+  const ceiling = Math.max(1, fewest(readShare(rules.abstention_ceiling), whole));
+  const abstentions = { votes, ceiling };
+  if (votes >= ceiling) return { ...only(decided, [], "undecided"), abstentions, margin: votes - ceiling + 1 };
+  return { ...decided, abstentions, margin: Math.min(decided.margin, ceiling - votes) };
+}
+
+/** The result by majority, "none of these" and ties. `whole` is what the majority is a share of. */
+export function judgeElection(question, counted, whole) {
+  const { needs, none_of_these: none, ties = "lot", quota_required: needsQuota } = question.rules;
   let decided = { ...counted, verdict: counted.winners.length ? "elected" : "nobody" };
   if (needs) decided = byMajority(question, decided, whole);
+  const isShort = decided.winners.length < seatsOf(question) && counted.ballots > counted.blank;
+  if (needsQuota && isShort) decided.verdict = "no_majority";
   const place = decided.winners.indexOf(none);
   if (place >= 0) {
     const margin = seatsOf(question) === 1 ? decided.margin : 0;
     decided = { ...only(decided, decided.winners.slice(0, place), "none_of_these"), margin };
   }
-  return ties === "open" ? withoutLots(decided) : decided;
+  return ties === "lot" ? decided : withoutLots(decided);
 }
 
 /** A runoff has gone on until two were left. It ends with the first round in which the winner has enough. */

@@ -13,16 +13,17 @@ import { isBlank, rising, sum } from "./method.mjs";
 
 const NAMING_AN_OPTION = ["none_of_these", "drop_in_round_1"];
 const MARKS = ["plurality", "approval"];
-const LISTS = [...MARKS, "irv", "stv", "meek"];
+const LISTS = [...MARKS, "irv", "stv", "meek", "borda"];
 
 /**
- * The answers to a motion are no candidates, and neither are "none of these" and all other names together.
+ * The answers to a motion are no candidates, and nor are "none of these", a default option or all other names.
  * @param {{method: string, options: string[], declared?: string[], rules: Record<string, any>}} question
  * @param {number} option
  */
 export const canWithdraw = ({ method, options, declared = [], rules }, option) =>
   option < options.length + declared.length &&
   method !== "motion" &&
+  [...options, ...declared][option] !== rules.default_option &&
   NAMING_AN_OPTION.every((rule) => rules[rule] !== option);
 
 /**
@@ -82,6 +83,7 @@ function renumber(counted, { options, grades }, standing) {
     ...Object.fromEntries(lists.map((name) => [name, listed])),
     votes: keyed,
     keep: keyed,
+    dropped: keyed,
     rounds: (rounds) => rounds.map(renumbered),
     tie: renumbered,
     pairwise: (rows) => square(rows, 0),

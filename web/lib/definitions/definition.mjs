@@ -4,6 +4,7 @@ import { DEFINITIONS } from "../../schemes/definitions.mjs";
 import { conditionsFlaw } from "../counting/conditions.mjs";
 import { FORMS } from "../counting/forms.mjs";
 import { MOST_POINTS } from "../counting/limits.mjs";
+import { seatRulesFlaw } from "../counting/seat-rules.mjs";
 import { isSound } from "../cryptography/ed25519.mjs";
 import { unhex } from "../format/bytes.mjs";
 import { NEWER } from "../format/newer.mjs";
@@ -11,6 +12,7 @@ import { schemeOf } from "../scheme/name.mjs";
 import { DefinitionError, demand, hasExactly, isHex, isInt, isObject, isText, MAX_NAME } from "./checking.mjs";
 import { DocumentError, decode } from "./document.mjs";
 import { isShown, OTHER, textsFit, writeInFlaw } from "./names.mjs";
+import { isOneOffice } from "./one-office.mjs";
 
 export { DefinitionError };
 
@@ -39,6 +41,8 @@ const LATER = [
   "proxies",
   "paper",
   "counts_us",
+  "decision_rules",
+  "one_office",
 ];
 const OPTIONAL = {
   grades: (grades) => grades.length > 0,
@@ -86,6 +90,7 @@ export function readDefinition(data) {
   checkAttachments(value);
   const read = questions.map(readQuestion);
   demand(read.reduce((sum, question) => sum + question.candidates.length ** 2, 0) <= MAX_FIGURES, "too many options");
+  demand(value.one_office === undefined || isOneOffice(value.one_office, read), "one office each");
   demand(isInt(opens) && opens >= 0 && isInt(closes), "a time is no number");
   demand(closes === 0 || opens < closes, "the election closes before it opens");
   const { counts_us: counts = 0 } = value;
@@ -113,6 +118,7 @@ function checkWords({
   late_voters: lateVoters = true,
   attested = true,
   paper = true,
+  decision_rules: hasDecisionRules = true,
   pages,
   first_round: firstRound,
 }) {
@@ -124,6 +130,7 @@ function checkWords({
     demand(name === undefined || (isText(name) && isShown(name, MAX_NAME)), "a name");
   demand(lateVoters === true, "late_voters is written though nobody is added late");
   demand(paper === true, "paper is written though nobody may vote on paper");
+  demand(hasDecisionRules === true, "decision_rules is written though there are none");
   demand(attested === true, "attested is written though the nodes attest nothing");
   demand(pages === undefined || isHex(pages, 32), "the hash of the pages");
   demand(firstRound === undefined || isHex(firstRound, 16), "the id of the first round");
@@ -219,10 +226,7 @@ export function readQuestion(value) {
   demand(isText(text) && isText(method) && isInt(maxChoices) && isInt(writeIns), "a question's fields");
   demand([options, grades, declared].every(isTexts) && Array.isArray(about), "a question's fields");
   checkAbout(about, options);
-  demand(
-    isObject(rules) && Object.values(rules).every((rule) => isInt(rule) || isText(rule) || typeof rule === "boolean"),
-    "the rules",
-  );
+  demand(isObject(rules), "the rules");
   // What is empty is left out, or two documents would say the same.
   demand(
     extra.every((name) => OPTIONAL[name](value[name])),
@@ -265,6 +269,8 @@ function checkQuestion(question) {
   demand(!writeIns || form === "list", "no names can be written in");
   demand(!grades.length || form === "grades", "the method has no grades");
   for (const flaw of [questionFlaw(question), conditionsFlaw(question), writeInFlaw(question)]) demand(!flaw, flaw);
+  const flaw = seatRulesFlaw(question);
+  demand(!flaw, flaw);
 }
 
 /** The answers of a ballot, one list a question; null for anything but a valid choice. */

@@ -1,0 +1,88 @@
+"""One counted question, which can be counted again without some candidates, or with ties that were decided."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from ..definitions.question import Question
+from ..write_in import Marks
+from . import count_question
+from .conditions import rule_of
+from .finishing_order import FinishingOrder, finishing_order
+from .lot import Lot
+from .method import Answer
+from .result_types import Result, Round
+from .verdict import judge_election
+
+Ballots = Mapping[Marks, int] | Mapping[Answer, int]
+"""The answers to one question, each with its votes."""
+
+
+class BallotsNeeded(Exception):
+    """The decision takes a recount, and the ballots were not given."""
+
+
+class Preference(NamedTuple):
+    """A tie that was decided: these options come `ahead` of those `behind`."""
+
+    ahead: frozenset[int]
+    behind: frozenset[int]
+
+
+@dataclass(frozen=True)
+class Contest:
+    """`result` is the signed count, and `lot` the one that it was made with. Recounts need the `ballots`."""
+
+    question: Question
+    result: Result
+    lot: Lot
+    ballots: Ballots | None = None
+    _orders: dict[tuple[frozenset[int], tuple[Preference, ...]], FinishingOrder] = field(default_factory=dict)
+
+    def order(self, without: frozenset[int] = frozenset(), decided: tuple[Preference, ...] = ()) -> FinishingOrder:
+        """The finishing order as if these options had withdrawn. Each is counted once. Raises BallotsNeeded."""
+        if (without, decided) not in self._orders:
+            lot = _rearranged(self.lot, decided)
+            result = self._recount(without, lot, decided) if without or decided else self.result
+            continued = None
+            if self.question.method == "star" and self.ballots is not None:
+                everybody = replace(self.question, rules=self.question.rules | {"seats": len(self.question.options)})
+                continued = self._count(everybody, without, lot)
+            self._orders[without, decided] = finishing_order(self.question, result, lot, continued)
+        return self._orders[without, decided]
+
+    def _recount(self, without: frozenset[int], lot: Lot, decided: Sequence[Preference]) -> Result:
+        counted = self._count(self.question, without, lot)
+        counted["rounds"] = [_settled(entry, decided) for entry in counted["rounds"]]
+        is_of_counted = rule_of(self.question, "of") == "counted"
+        whole = counted["ballots"] - counted["blank"] if is_of_counted else self.result["whole"]
+        return judge_election(self.question, counted, whole)
+
+    def _count(self, question: Question, without: frozenset[int], lot: Lot) -> Result:
+        if self.ballots is None:
+            raise BallotsNeeded
+        withdrawn = without.union(self.result["withdrawn"]["options"] if "withdrawn" in self.result else ())
+        return count_question(question, self.ballots.items(), lot, withdrawn, self.result.get("decimals", 0))
+
+
+def _rearranged(lot: Lot, decided: Sequence[Preference]) -> Lot:
+    """The lot in which the options of each decided tie have changed places as it was decided."""
+    for ahead, behind in decided:
+        tied = iter(sorted((option for option in lot if option in ahead | behind), key=behind.__contains__))
+        lot = tuple(next(tied) if option in ahead | behind else option for option in lot)
+    return lot
+
+
+def _settled(entry: Round, decided: Sequence[Preference]) -> Round:
+    """The round whose tie by lot is only between those whom no decision has parted."""
+    if "tie" not in entry or entry["tie"]["broken_by"] != "lot":
+        return entry
+    tie = entry["tie"]
+    chosen, others = tie["chosen"], [option for option in tie["options"] if option not in tie["chosen"]]
+    first, second = (others, chosen) if set(chosen) <= set(entry["eliminated"]) else (chosen, others)
+    pairs = [(a, b) for a in first for b in second if not any(a in ahead and b in behind for ahead, behind in decided)]
+    if not (tied := sorted({option for pair in pairs for option in pair})):
+        return entry | {"tie": tie | {"broken_by": "ruling"}}
+    return entry | {"tie": tie | {"options": tied, "chosen": [option for option in chosen if option in tied]}}

@@ -1,0 +1,165 @@
+"""The rules that say who gets a seat once the votes are counted. They stand in `rules`, and name candidates by name.
+
+- `limits`: a list of `{"name", "candidates", "at_most", "at_least"}`, with one or both of the numbers.
+- `replacement`: `next` or `recount`, for what follows when somebody is passed over or leaves.
+- `terms`: a name for each seat, in the order of seating.
+- `further_rounds`: a list of `{"field", "best", "needs", "of"}`, one for each round after this one.
+
+None of them changes the count (docs/counting.md).
+"""
+
+from collections.abc import Sequence
+from itertools import permutations
+from typing import Annotated, Literal, TypeVar
+
+import msgspec
+from msgspec.structs import replace
+
+from ..definitions.question import DefinitionError, Question
+from .conditions import MOTION, check_conditions
+
+T = TypeVar("T")
+
+SEAT_RULES = ("limits", "replacement", "terms", "further_rounds")
+RECOUNTED = ("irv", "stv", "meek")
+"""The methods that transfer votes. Their default replacement is a recount."""
+MAX_LIMITS = 200
+MAX_FURTHER_ROUNDS = 20
+
+Number = Annotated[int, msgspec.Meta(ge=0, le=10_000)]
+Field = Literal["all", "best", "all_but_last"]
+
+
+class Limit(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+    """Of these `candidates`, `at_most` may be seated, and seats are reserved for `at_least`."""
+
+    name: str
+    candidates: list[str]
+    at_most: Number | msgspec.UnsetType = msgspec.UNSET
+    at_least: Number | msgspec.UnsetType = msgspec.UNSET
+
+
+class FurtherRound(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+    """Who stands in a further round, and the majority that wins it. Without `needs` the most votes win.
+
+    With the `field` "best", `best` candidates go on: by default two for each open seat.
+    """
+
+    field: Field = "best"
+    best: Annotated[int, msgspec.Meta(ge=2, le=200)] | msgspec.UnsetType = msgspec.UNSET
+    needs: str | msgspec.UnsetType = msgspec.UNSET
+    of: str | msgspec.UnsetType = msgspec.UNSET
+
+    @property
+    def majority(self) -> dict[str, str]:
+        """The rules `needs` and `of`, as far as they are given."""
+        return {rule: value for rule, value in (("needs", self.needs), ("of", self.of)) if value is not msgspec.UNSET}
+
+
+def read_rule(question: Question, rule: str, kind: type[T], default: T) -> T:
+    """The value of a rule as this type. Raises DefinitionError, which names the place that is wrong."""
+    try:
+        return msgspec.convert(question.rules[rule], kind) if rule in question.rules else default
+    except msgspec.ValidationError as error:
+        raise DefinitionError(f"rule {rule!r}: {str(error).replace('`$', f'`{rule}')}") from error
+
+
+def limits_of(question: Question) -> list[Limit]:
+    return read_rule(question, "limits", list[Limit], [])
+
+
+def terms_of(question: Question) -> list[str]:
+    return read_rule(question, "terms", list[str], [])
+
+
+def further_rounds_of(question: Question) -> list[FurtherRound]:
+    return read_rule(question, "further_rounds", list[FurtherRound], [])
+
+
+def is_recounted(question: Question) -> bool:
+    """Whether the ballots are counted again without somebody who is passed over or leaves."""
+    return question.rules.get("replacement", "recount" if question.method in RECOUNTED else "next") == "recount"
+
+
+def candidates_of(question: Question) -> dict[int, str]:
+    """Those who can hold a seat, by number. That leaves out "none of these", and options that stand for many names."""
+    answers = {question.rules.get("none_of_these"), question.rules.get("drop_in_round_1")}
+    listed = [] if question.method == MOTION else question.options + question.declared
+    return {option: name for option, name in enumerate(listed) if option not in answers}
+
+
+def check_seat_rules(question: Question) -> None:
+    """Raises DefinitionError for rules that are malformed, contradict each other or cannot be met."""
+    given = [rule for rule in SEAT_RULES if rule in question.rules]
+    if given and question.method == MOTION:
+        raise DefinitionError(f"rule {given[0]!r} is for elections: a motion fills no seat")
+    if empty := [rule for rule in given if question.rules[rule] == []]:
+        raise DefinitionError(f"rule {empty[0]!r} is empty: leave it out")
+    if question.rules.get("replacement", "next") not in ("next", "recount"):
+        raise DefinitionError("rule 'replacement' must be one of next, recount")
+    seats = question.seats
+    if (terms := terms_of(question)) and len(terms) != seats:
+        raise DefinitionError(f"rule 'terms' must have one term for each seat: {seats}, not {len(terms)}")
+    limits = limits_of(question)
+    if len(limits) > MAX_LIMITS or len({limit.name for limit in limits}) < len(limits):
+        raise DefinitionError(f"rule 'limits' has at most {MAX_LIMITS} limits, each with a name of its own")
+    names = set(candidates_of(question).values())
+    for limit in limits:
+        _check_limit(limit, names)
+    _check_reserved_seats(limits, seats)
+    _check_further_rounds(question)
+
+
+def _check_limit(limit: Limit, names: set[str]) -> None:
+    where = f"rule 'limits': {limit.name!r}"
+    if unknown := [name for name in limit.candidates if name not in names]:
+        raise DefinitionError(f"{where} lists {unknown[0]!r}, who is not a candidate")
+    if not limit.candidates or len(set(limit.candidates)) < len(limit.candidates):
+        raise DefinitionError(f"{where} must list at least one candidate, and each only once")
+    if limit.at_most is msgspec.UNSET and limit.at_least is msgspec.UNSET:
+        raise DefinitionError(f"{where} needs at_most or at_least")
+    if (limit.at_least or 0) > len(limit.candidates):
+        raise DefinitionError(f"{where} reserves more seats ({limit.at_least}) than it has candidates")
+    if limit.at_most is not msgspec.UNSET and (limit.at_least or 0) > limit.at_most:
+        raise DefinitionError(f"{where} reserves more seats ({limit.at_least}) than it allows ({limit.at_most})")
+
+
+def _check_reserved_seats(limits: Sequence[Limit], seats: int) -> None:
+    if (reserved := sum(limit.at_least or 0 for limit in limits)) > seats:
+        raise DefinitionError(f"rule 'limits' reserves more seats ({reserved}) than there are ({seats})")
+    members = {limit.name: set(limit.candidates) for limit in limits}
+    for minimum, other in permutations(limits, 2):
+        if not minimum.at_least:
+            continue
+        own, others = members[minimum.name], members[other.name]
+        if other.at_least and own & others:
+            both = f"{minimum.name!r} and {other.name!r}"
+            raise DefinitionError(f"rule 'limits': {min(own & others)!r} cannot count for the reserved seats of {both}")
+        if other.at_most is not msgspec.UNSET and len(own - others) + other.at_most < minimum.at_least:
+            raise DefinitionError(f"rule 'limits': {other.name!r} leaves too few candidates for {minimum.name!r}")
+
+
+def _check_further_rounds(question: Question) -> None:
+    rounds = further_rounds_of(question)
+    if len(rounds) > MAX_FURTHER_ROUNDS:
+        raise DefinitionError(f"rule 'further_rounds' has at most {MAX_FURTHER_ROUNDS} rounds")
+    for number, further in enumerate(rounds, 2):
+        try:
+            if further.best and further.field != "best":
+                raise DefinitionError("'best' goes only with the field 'best'")
+            check_conditions(replace(question, rules=dict(further.majority)))
+        except DefinitionError as error:
+            raise DefinitionError(f"rule 'further_rounds', round {number}: {error}") from error
+
+
+def limits_among(limits: Sequence[Limit], standing: set[str], seated: set[str], seats: int) -> list[Limit]:
+    """What is left of the limits for a new ballot, on which those `standing` compete for the other `seats`."""
+    remaining: list[Limit] = []
+    for limit in limits:
+        names, taken = [name for name in limit.candidates if name in standing], len(seated & set(limit.candidates))
+        at_most = limit.at_most if limit.at_most is msgspec.UNSET else max(0, limit.at_most - taken)
+        unreserved = seats - sum(other.at_least or 0 for other in remaining)
+        at_least = max(0, min((limit.at_least or 0) - taken, len(names), unreserved))
+        if names and (at_least or at_most is not msgspec.UNSET):
+            remaining.append(Limit(limit.name, names, at_most, at_least or msgspec.UNSET))
+    return remaining

@@ -1,0 +1,45 @@
+"""People and files may state a rule in several ways, and a definition has only one. This converts what they enter."""
+
+from fractions import Fraction
+from typing import Any
+
+from msgspec.structs import replace
+
+from .percentages import as_fraction, with_fractions
+from .question import Question, Rules
+
+_BY_NUMBER = ("none_of_these", "drop_in_round_1")
+_MAY_BE_EMPTY = ("limits", "terms", "further_rounds", "ratios")
+
+
+def as_defined(question: Question) -> Question:
+    """The question with its rules as a definition has them. What is wrong stays, for the checks to name.
+
+    >>> entered = {"none_of_these": "Nobody", "default_option": 1, "ratios": {"Ada": 1.5}, "limits": []}
+    >>> as_defined(Question("Who?", "schulze", ["Ada", "Nobody"], 2, entered)).rules
+    {'none_of_these': 1, 'default_option': 'Nobody', 'ratios': {'Ada': '3/2'}}
+    """
+    options, given = question.options, with_fractions(question).rules
+    rules: Rules = {rule: value for rule, value in given.items() if not (rule in _MAY_BE_EMPTY and value in ([], {}))}
+    for rule in _BY_NUMBER:
+        if isinstance(name := rules.get(rule), str) and name in options:
+            rules[rule] = options.index(name)
+    if type(default := rules.get("default_option")) is int and 0 <= default < len(options):
+        rules["default_option"] = options[default]
+    if isinstance(ratios := rules.get("ratios"), dict):
+        rules["ratios"] = {name: _ratio(ratio) for name, ratio in ratios.items()}
+    if isinstance(rounds := rules.get("further_rounds"), list):
+        rules["further_rounds"] = [_further_round(further) for further in rounds]
+    return replace(question, rules=rules)
+
+
+def _ratio(entered: Any) -> Any:
+    if isinstance(entered, float) and 1 <= entered < 10_000:
+        ratio = Fraction(str(entered))
+        return ratio.numerator if ratio.denominator == 1 else str(ratio)
+    return entered.replace(":", "/") if isinstance(entered, str) else entered
+
+
+def _further_round(entered: Any) -> Any:
+    has_share = isinstance(entered, dict) and "needs" in entered
+    return entered | {"needs": as_fraction(entered["needs"])} if has_share else entered

@@ -1,0 +1,44 @@
+"""One office each: whoever wins a seat in one question is left out of the later ones.
+
+With `true`, candidates of the same name are the same person. A list says exactly who stands more than once: each entry
+has the names of one person. Candidates whom it does not list are then different people, whatever their names.
+"""
+
+from collections.abc import Sequence
+
+from .question import DefinitionError, Question
+
+OneOffice = bool | list[list[str]]
+
+
+def person_of(one_office: OneOffice, name: str) -> str | None:
+    """The same text for all names of one person. None if the rule does not apply to this candidate."""
+    if isinstance(one_office, bool):
+        return name if one_office else None
+    return next((names[0] for names in one_office if name in names), None)
+
+
+def check_one_office(one_office: OneOffice, questions: Sequence[Question]) -> None:
+    """Raises DefinitionError."""
+    if one_office is True:
+        return
+    if not one_office or not all(one_office):
+        raise DefinitionError("one_office is true, or lists the names of each person who stands more than once")
+    listed = [name for names in one_office for name in names]
+    if len(set(listed)) < len(listed):
+        raise DefinitionError("one_office lists a name twice")
+    ballots = [{*question.options, *question.declared} for question in questions if question.method != "motion"]
+    for names in one_office:
+        if unknown := set(names).difference(*ballots):
+            raise DefinitionError(f"one_office lists {min(unknown)!r}, who is not a candidate")
+        if any(len(ballot.intersection(names)) > 1 for ballot in ballots):
+            raise DefinitionError(f"one_office takes two candidates of one question for one person: {names[0]!r}")
+
+
+def among(one_office: OneOffice, questions: Sequence[Question]) -> OneOffice:
+    """The rule for a ballot that has only some of the candidates."""
+    if isinstance(one_office, bool):
+        return one_office
+    standing = {name for question in questions for name in question.options + question.declared}
+    people = ([name for name in names if name in standing] for names in one_office)
+    return [names for names in people if names] or False

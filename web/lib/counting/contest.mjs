@@ -1,0 +1,92 @@
+// @ts-check
+// One counted question, which can be counted again without some candidates, or with ties that were decided.
+
+import { finishingOrder } from "./finishing-order.mjs";
+import { countBallots } from "./index.mjs";
+import { rising } from "./method.mjs";
+import { judgeElection } from "./verdict.mjs";
+
+/**
+ * @import { FinishingOrder, Result, Round } from "./finishing-order.mjs"
+ * @import { Ruled } from "./seat-rules.mjs"
+ * @typedef {Ruled & {text: string, candidates: string[]}} Question As `readQuestion` returns it.
+ * @typedef {[(number | string)[], number][]} Ballots The answers to one question, each with its votes.
+ * @typedef {{ahead: number[], behind: number[]}} Preference A tie that was decided.
+ */
+
+/** The decision takes a recount, and the ballots were not given. */
+export class BallotsNeeded extends Error {}
+
+export class Contest {
+  /** @type {Map<string, FinishingOrder>} */
+  #orders = new Map();
+
+  /**
+   * @param {Question} question @param {Result} result The signed count.
+   * @param {number[]} lot The one that it was made with. @param {Ballots | null} [ballots] For recounts.
+   */
+  constructor(question, result, lot, ballots = null) {
+    this.question = question;
+    this.result = result;
+    this.lot = lot;
+    this.ballots = ballots;
+  }
+
+  /**
+   * The finishing order as if these options had withdrawn. Each is counted once. Throws BallotsNeeded.
+   * @param {number[]} without @param {Preference[]} decided
+   */
+  order(without = [], decided = []) {
+    const key = JSON.stringify([rising(without), decided]);
+    const known = this.#orders.get(key);
+    if (known) return known;
+    const { question } = this;
+    const lot = decided.reduce(rearranged, this.lot);
+    const result = without.length || decided.length ? this.#recount(without, lot, decided) : this.result;
+    const everybody = { ...question, rules: { ...question.rules, seats: question.options.length } };
+    const continued = question.method === "star" && this.ballots ? this.#count(everybody, without, lot) : undefined;
+    const order = finishingOrder(question, result, lot, continued);
+    this.#orders.set(key, order);
+    return order;
+  }
+
+  /** @param {number[]} without @param {number[]} lot @param {Preference[]} decided @returns {Result} */
+  #recount(without, lot, decided) {
+    const counted = this.#count(this.question, without, lot);
+    const rounds = counted.rounds.map((round) => settled(round, decided));
+    const { of = "counted" } = this.question.rules;
+    const whole = of === "counted" ? counted.ballots - counted.blank : this.result.whole;
+    return judgeElection(this.question, { ...counted, rounds }, whole);
+  }
+
+  /** @param {Question} question @param {number[]} without @param {number[]} lot @returns {Result} */
+  #count(question, without, lot) {
+    if (!this.ballots) throw new BallotsNeeded();
+    const withdrawn = [...new Set([...without, ...(this.result.withdrawn?.options ?? [])])];
+    return countBallots(question, this.ballots, lot, withdrawn, this.result.decimals);
+  }
+}
+
+/** The lot in which the tied options have changed places as it was decided. @param {number[]} lot @param {Preference} preference */
+function rearranged(lot, { ahead, behind }) {
+  const tied = [ahead, behind].flatMap((side) => lot.filter((option) => side.includes(option)));
+  let next = 0;
+  return lot.map((option) => (tied.includes(option) ? tied[next++] : option));
+}
+
+/**
+ * The round whose tie by lot is only between those whom no decision has parted.
+ * @param {Round} round @param {Preference[]} decided @returns {Round}
+ */
+function settled(round, decided) {
+  const { tie } = round;
+  if (tie?.broken_by !== "lot") return round;
+  const others = tie.options.filter((option) => !tie.chosen.includes(option));
+  const leaves = tie.chosen.every((option) => round.eliminated.includes(option));
+  const [first, second] = leaves ? [others, tie.chosen] : [tie.chosen, others];
+  /** @param {number} a @param {number} b */
+  const isParted = (a, b) => decided.some(({ ahead, behind }) => ahead.includes(a) && behind.includes(b));
+  const options = rising(new Set(first.flatMap((a) => second.flatMap((b) => (isParted(a, b) ? [] : [a, b])))));
+  if (!options.length) return { ...round, tie: { ...tie, broken_by: "ruling" } };
+  return { ...round, tie: { ...tie, options, chosen: tie.chosen.filter((option) => options.includes(option)) } };
+}

@@ -1,0 +1,91 @@
+// @ts-check
+// The rules that say who gets a seat once the votes are counted: limits, replacement, terms and further rounds.
+
+import { hasExactly, isInt, isObject, isText, MAX_NAME } from "../definitions/checking.mjs";
+import { isShown } from "../definitions/names.mjs";
+import { conditionsFlaw, SEAT_RULES } from "./conditions.mjs";
+
+/**
+ * @typedef {{name: string, candidates: string[], at_most?: number, at_least?: number}} Limit
+ * @typedef {{method: string, options: string[], declared?: string[], rules: Record<string, any>}} Ruled
+ */
+
+/** The methods that transfer votes. Their default replacement is a recount. */
+export const RECOUNTED = ["irv", "stv", "meek"];
+const [MAX_LIMITS, MAX_FURTHER_ROUNDS, MAX_NUMBER, MAX_BEST] = [200, 20, 10_000, 200];
+
+/** Whether the ballots are counted again without somebody who is passed over or leaves. @param {Ruled} question */
+export const isRecounted = ({ method, rules }) =>
+  (rules.replacement ?? (RECOUNTED.includes(method) ? "recount" : "next")) === "recount";
+
+/** Those who can hold a seat, by number. @param {Ruled} question @returns {Map<number, string>} */
+export function candidatesOf({ method, options, declared = [], rules }) {
+  const listed = method === "motion" ? [] : [...options, ...declared];
+  const answers = [rules.none_of_these, rules.drop_in_round_1];
+  return new Map([...listed.entries()].filter(([option]) => !answers.includes(option)));
+}
+
+/** @param {unknown} value */
+const isName = (value) => isText(value) && isShown(value, MAX_NAME);
+/** @param {any} value @param {number} least @param {number} most */
+const isBetween = (value, least, most) => isInt(value) && least <= value && value <= most;
+/** @param {unknown} value @param {number} most */
+const isList = (value, most) => Array.isArray(value) && isBetween(value.length, 1, most);
+/** @param {any} value @param {string[]} fields */
+const hasOnly = (value, fields) => isObject(value) && Object.keys(value).every((name) => fields.includes(name));
+
+/** Which of these rules the question cannot have; "" if none. @param {Required<Ruled>} question */
+export function seatRulesFlaw(question) {
+  const { method, rules } = question;
+  const seats = rules.seats ?? 1;
+  /** @type {Record<string, (value: any) => boolean>} */
+  const fits = {
+    limits: (limits) => isList(limits, MAX_LIMITS) && areLimits(limits, [...candidatesOf(question).values()], seats),
+    replacement: (word) => ["next", "recount"].includes(word),
+    terms: (terms) => Array.isArray(terms) && terms.length === seats && terms.every(isName),
+    further_rounds: (rounds) =>
+      isList(rounds, MAX_FURTHER_ROUNDS) && rounds.every((/** @type {any} */ round) => isFurtherRound(round, question)),
+  };
+  const wrong = SEAT_RULES.find((rule) => rule in rules && (method === "motion" || !fits[rule](rules[rule])));
+  return wrong ? `rule ${wrong}` : "";
+}
+
+/** @param {any} round @param {Required<Ruled>} question */
+function isFurtherRound(round, question) {
+  if (!hasOnly(round, ["field", "best", "needs", "of"])) return false;
+  const { field = "best", best, ...majority } = round;
+  const isField = ["all", "best", "all_but_last"].includes(field);
+  const isBest = best === undefined || (field === "best" && isBetween(best, 2, MAX_BEST));
+  return isField && isBest && !conditionsFlaw({ ...question, rules: majority });
+}
+
+/** @param {any} limit @param {string[]} names */
+function isLimit(limit, names) {
+  const bounds = ["at_most", "at_least"].filter((bound) => isObject(limit) && bound in limit);
+  if (!bounds.length || !hasExactly(limit, ["name", "candidates", ...bounds])) return false;
+  const { name, candidates, at_most: most = MAX_NUMBER, at_least: least = 0 } = limit;
+  return (
+    isName(name) &&
+    isList(candidates, names.length) &&
+    new Set(candidates).size === candidates.length &&
+    candidates.every((/** @type {string} */ candidate) => names.includes(candidate)) &&
+    isBetween(most, 0, MAX_NUMBER) &&
+    isBetween(least, 0, Math.min(most, candidates.length))
+  );
+}
+
+/** @param {Limit[]} limits @param {string[]} names @param {number} seats */
+function areLimits(limits, names, seats) {
+  if (!limits.every((limit) => isLimit(limit, names))) return false;
+  if (new Set(limits.map(({ name }) => name.normalize("NFC"))).size < limits.length) return false;
+  /** @param {Limit} minimum @param {Limit} other */
+  const contradict = ({ candidates, at_least: least = 0 }, other) => {
+    const outside = candidates.filter((name) => !other.candidates.includes(name)).length;
+    return (Boolean(other.at_least) && outside < candidates.length) || outside + (other.at_most ?? least) < least;
+  };
+  const minimums = limits.filter((limit) => limit.at_least);
+  return (
+    minimums.reduce((total, limit) => total + (limit.at_least ?? 0), 0) <= seats &&
+    !minimums.some((minimum) => limits.some((other) => other !== minimum && contradict(minimum, other)))
+  );
+}
