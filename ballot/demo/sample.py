@@ -7,7 +7,7 @@ from pathlib import Path
 
 from ..replay.count.ballot_file import read_ballot_file
 from ..voting.counting.method import Form
-from ..voting.definitions.question import Question
+from ..voting.definitions.question import Question, Rules
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,7 +23,7 @@ def load_minneapolis() -> SampleBallots:
     read = read_ballot_file(Path(__file__).with_name("minneapolis-2017-mayor.csv"), Form.LIST)
     write_ins = read.options.index("UWI")
     read.options[write_ins] = "Undeclared Write-ins"
-    rules: dict[str, int | bool | str] = {"max_skipped_ranks": 1, "overvote_skips": True, "batch_elimination": True}
+    rules: Rules = {"max_skipped_ranks": 1, "overvote_skips": True, "batch_elimination": True}
     rules["drop_in_round_1"] = write_ins
     question = Question("Who shall be mayor of Minneapolis?", "irv", read.options, 3, rules)
     ballots: Counter[tuple[int, ...]] = Counter()

@@ -29,7 +29,8 @@ def in_meeting(meeting: ElectionDraft, vote: ElectionDraft) -> ElectionDraft:
 
     All else is the meeting's, which alone has personal links.
     """
-    words = {name: getattr(vote, name) for name in ("title", "description", "questions", "closes_us", "first_round")}
+    own = ("title", "description", "questions", "closes_us", "first_round", "one_office")
+    words = {name: getattr(vote, name) for name in own}
     if vote.own_scheme is UNSET:
         scheme = named_scheme() if meeting.named_votes else meeting.scheme
     else:

@@ -31,6 +31,7 @@ from ...voting.definitions.draft import (
     shown_epochs,
 )
 from ...voting.definitions.moment import to_time
+from ...voting.definitions.one_office import OneOffice
 from ...voting.definitions.question import Question
 from ...voting.definitions.way import Way
 from ...voting.election.book import definition_of
@@ -122,6 +123,8 @@ class ElectionView(msgspec.Struct, frozen=True):
     contact: str
     late_voters: bool
     personal_links: bool
+    one_office: Annotated[OneOffice, doc("Whoever wins one question is left out of the later ones.")]
+    needs_quorum: Annotated[bool, doc("A vote without its meeting's quorum decides nothing.")]
     paper: bool
     proxies: Annotated[int, doc("How many proxies one member may hold.")]
     time_zone: str | None
@@ -178,6 +181,8 @@ def _drafted(draft: ElectionDraft) -> dict[str, Any]:
         "late_voters": draft.late_voters,
         "personal_links": bool(draft.personal_links),
         "paper": bool(draft.paper),
+        "one_office": draft.one_office or False,
+        "needs_quorum": bool(draft.needs_quorum),
         "proxies": draft.proxies or 0,
         "time_zone": draft.time_zone or None,
         "first_round": B64(bytes.fromhex(draft.first_round)) if draft.first_round else None,

@@ -33,19 +33,27 @@ class Preference(NamedTuple):
 
 @dataclass(frozen=True)
 class Contest:
-    """`result` is the signed count, and `lot` the one that it was made with. Recounts need the `ballots`."""
+    """`result` is the signed count, and `lot` the one that it was made with. Recounts need the `ballots`.
+
+    `lacks_quorum`: its meeting had no quorum, and needs one to decide.
+    """
 
     question: Question
     result: Result
     lot: Lot
     ballots: Ballots | None = None
+    lacks_quorum: bool = False
     _orders: dict[tuple[frozenset[int], tuple[Preference, ...]], FinishingOrder] = field(default_factory=dict)
+
+    @property
+    def binding_result(self) -> Result:
+        return self.result | {"verdict": "no_quorum"} if self.lacks_quorum else self.result
 
     def order(self, without: frozenset[int] = frozenset(), decided: tuple[Preference, ...] = ()) -> FinishingOrder:
         """The finishing order as if these options had withdrawn. Each is counted once. Raises BallotsNeeded."""
         if (without, decided) not in self._orders:
             lot = _rearranged(self.lot, decided)
-            result = self._recount(without, lot, decided) if without or decided else self.result
+            result = self._recount(without, lot, decided) if without or decided else self.binding_result
             continued = None
             if self.question.method == "star" and self.ballots is not None:
                 everybody = replace(self.question, rules=self.question.rules | {"seats": len(self.question.options)})

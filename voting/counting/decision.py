@@ -99,12 +99,13 @@ class _Motion:
     """A motion stands as its latest count says, or as its tie was decided."""
 
     def __init__(self, contest: Contest) -> None:
-        self._number, self._answers, self.verdict = 1, contest.question.options[: NO + 1], contest.result["verdict"]
+        self._number, self._answers = 1, contest.question.options[: NO + 1]
+        self.verdict = contest.binding_result["verdict"]
 
     def add_round(self, contest: Contest) -> None:
         self._number += 1
         if self.verdict not in ("carried", "not_carried"):
-            self._answers, self.verdict = contest.question.options[: NO + 1], contest.result["verdict"]
+            self._answers, self.verdict = contest.question.options[: NO + 1], contest.binding_result["verdict"]
 
     @property
     def tie(self) -> OpenTie | None:

@@ -256,7 +256,8 @@ def _margin(rounds: Sequence[Round], winners: Sequence[int], other: int | None) 
     votes = {number: _whole(value) for number, value in rounds[place]["votes"].items()}
     early = {number for entry in rounds[:place] for number in entry["elected"]}
     lost = [votes[number] for number in votes.keys() - nobody_lost]
-    return max(0, min(votes[str(winner)] for winner in winners if winner not in early) - max(lost, default=0))
+    least = min((votes[str(winner)] for winner in winners if winner not in early), default=0)
+    return max(0, least - max(lost, default=0))
 
 
 def _whole(votes: Figure) -> int:

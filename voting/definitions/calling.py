@@ -9,6 +9,7 @@ from ..scheme import DEFAULT_SCHEME, SchemeName
 from .definition import MAX_TITLE
 from .draft import Audience, DraftBody, DraftChange, ElectionDraft, ProxyCap, Threshold, Time, amended_vote, draft_of
 from .language import Language
+from .one_office import OneOffice
 from .question import Question
 from .way import Way
 
@@ -19,7 +20,7 @@ Detail = Annotated[str, msgspec.Meta(max_length=MAX_TITLE)]
 
 class QuorumBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True):
     """So many members must be present: a number, or a share of all, as `1/4`, `25%` or `>1/2`. It is shown, and stated
-    for each vote. A verdict depends only on the rules of its question.
+    for each vote. It binds the votes only if the meeting has `needs_quorum`.
     """
 
     quorum: int | Annotated[str, msgspec.Meta(max_length=100)] | None = None
@@ -46,6 +47,7 @@ class MeetingBody(QuorumBody, frozen=True, forbid_unknown_fields=True, kw_only=T
     chair: Detail = ""
     minute_taker: Detail = ""
     scheme: SchemeName = DEFAULT_SCHEME
+    needs_quorum: bool = False
 
     @property
     def draft(self) -> ElectionDraft:
@@ -64,11 +66,12 @@ class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     description: str = ""
     scheme: SchemeName | msgspec.UnsetType = msgspec.UNSET
     named: bool | msgspec.UnsetType = msgspec.UNSET
+    one_office: OneOffice = False
 
     @property
     def draft(self) -> ElectionDraft:
         """Without what it takes from its meeting."""
         text = self.questions[0].text
         title = self.title or (text if len(text) <= MAX_TITLE else text[: MAX_TITLE - 1] + "…")
-        words = draft_of(DraftBody(title, self.questions, description=self.description))
+        words = draft_of(DraftBody(title, self.questions, description=self.description, one_office=self.one_office))
         return amended_vote(words, DraftChange(scheme=self.scheme, named=self.named))

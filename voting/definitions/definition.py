@@ -29,6 +29,7 @@ from ..weight import MOST_DECIMALS, in_units, joined
 from . import document
 from .attachment import MAX_ATTACHMENT_BYTES, MAX_ATTACHMENTS, Attachment
 from .meeting import InMeeting
+from .one_office import OneOffice, check_one_office
 from .question import About as About
 from .question import DefinitionError as DefinitionError
 from .question import Question as Question
@@ -80,6 +81,8 @@ class CommonDefinition(msgspec.Struct, frozen=True, forbid_unknown_fields=True, 
     `meeting`: only in a vote of one. `proxies`: how many one member may hold; none if left out.
     `decimals`: the number of decimal places in each weight. `paper`: members may also vote on paper.
     `counts_us`: the count waits until then; with 0, until an organiser starts it.
+    `one_office`: see `.one_office`. `needs_quorum`: without its meeting's quorum, this vote decides nothing.
+    `decision_rules`: see `.decision_rules`.
     """
 
     version: int = VERSION
@@ -105,6 +108,9 @@ class CommonDefinition(msgspec.Struct, frozen=True, forbid_unknown_fields=True, 
     attachments: list[Attachment] | msgspec.UnsetType = msgspec.UNSET
     paper: bool | msgspec.UnsetType = msgspec.UNSET
     counts_us: int | msgspec.UnsetType = msgspec.UNSET
+    one_office: OneOffice | msgspec.UnsetType = msgspec.UNSET
+    needs_quorum: bool | msgspec.UnsetType = msgspec.UNSET
+    decision_rules: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class Definition(CommonDefinition, frozen=True, kw_only=True):
@@ -195,6 +201,8 @@ def check_definition(definition: Definition) -> None:
     _check_words(definition)
     _check_attachments(definition)
     check_questions(definition.questions)
+    if definition.one_office is not msgspec.UNSET:
+        check_one_office(definition.one_office, definition.questions)
     if not 0 <= definition.opens_us <= document.MAX_INTEGER:
         raise DefinitionError("the opening time is out of range")
     if definition.closes_us != 0 and not definition.opens_us < definition.closes_us <= document.MAX_INTEGER:
@@ -229,7 +237,7 @@ def _check_words(definition: Definition) -> None:
         _check_text("who organises the election", definition.organised_by, MAX_NAME)
     if definition.contact is not msgspec.UNSET:
         _check_text("the contact", definition.contact, MAX_NAME)
-    for name in ("late_voters", "attested", "paper"):
+    for name in ("late_voters", "attested", "paper", "needs_quorum", "decision_rules"):
         if getattr(definition, name) is False:
             raise DefinitionError(f"{name} is true or left out")
     if definition.pages is not msgspec.UNSET:

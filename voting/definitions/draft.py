@@ -10,11 +10,13 @@ from ..scheme import DEFAULT_SCHEME, SchemeName, is_named_vote, named_scheme, sc
 from ..trustee import MOST_TRUSTEES, threshold
 from . import document
 from .attachment import Attachment
+from .decision_rules import are_newer
 from .definition import CommonDefinition, DefinitionError, Question, Roll, check_definition, check_questions
 from .entering import as_defined
 from .language import Language
 from .looks import check_looks, check_shown
 from .moment import from_time, offset_of, zone_of
+from .one_office import OneOffice
 from .way import SignedWay, Way
 
 MINUTE_US = 60_000_000
@@ -31,6 +33,7 @@ MOST_DRAFT_BYTES = 1_000_000
 """Every voter loads all of it. It holds two hundred statements of the greatest length, in Ukrainian."""
 CLAIMS_S = 7 * 86_400
 AS_THEY_ARE = ("title", "language", "claims_s", "k", "audience", "organised_by", "contact", "late_voters")
+_LEFT_OUT_IF_EMPTY = ("organiser_key", "proxies", "personal_links", "paper", "one_office", "needs_quorum")
 
 _NAMED = """Whether it is a named vote; for a meeting, whether its votes are by default. Unlike `scheme`, it leaves a
 meeting its ballot scheme for secret votes, and a secret vote follows that."""
@@ -78,6 +81,9 @@ class DraftBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     That time implies `count_waits`.
 
     `paper`: members may also vote on paper. The committee ticks them off, and enters their ballots after the close.
+
+    `one_office`: whoever wins one question is left out of the later ones. With true, equal names are one person; a list
+    has the names of each person who stands more than once. `needs_quorum`: a meeting's quorum binds its votes.
     """
 
     title: str
@@ -102,6 +108,8 @@ class DraftBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     count_waits: bool = False
     counts_at: Time | None = None
     scheme: SchemeName = DEFAULT_SCHEME
+    one_office: OneOffice = False
+    needs_quorum: bool = False
 
 
 class DraftChange(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -130,6 +138,8 @@ class DraftChange(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     counts_at: Time | msgspec.UnsetType | None = msgspec.UNSET
     scheme: SchemeName | msgspec.UnsetType = msgspec.UNSET
     named: Annotated[bool, msgspec.Meta(description=_NAMED)] | msgspec.UnsetType = msgspec.UNSET
+    one_office: OneOffice | msgspec.UnsetType = msgspec.UNSET
+    needs_quorum: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class ElectionDraft(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -162,6 +172,8 @@ class ElectionDraft(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     own_scheme: bool | msgspec.UnsetType = msgspec.UNSET
     private_attachments: list[str] | msgspec.UnsetType = msgspec.UNSET  # By hash: only for the roll and the committee.
     named_votes: bool | msgspec.UnsetType = msgspec.UNSET  # Of a meeting whose `scheme` is only for its secret votes.
+    one_office: OneOffice | msgspec.UnsetType = msgspec.UNSET
+    needs_quorum: bool | msgspec.UnsetType = msgspec.UNSET
 
     @property
     def is_named(self) -> bool:
@@ -212,14 +224,9 @@ def amended(draft: ElectionDraft, change: DraftChange) -> ElectionDraft:
         changes["way"] = msgspec.UNSET if change.way == "mail" else change.way
     if change.scheme is not msgspec.UNSET:
         changes["scheme"] = msgspec.UNSET if change.scheme == DEFAULT_SCHEME else change.scheme
-    if change.organiser_key is not msgspec.UNSET:
-        changes["organiser_key"] = change.organiser_key or msgspec.UNSET
-    if change.proxies is not msgspec.UNSET:
-        changes["proxies"] = change.proxies or msgspec.UNSET
-    if change.personal_links is not msgspec.UNSET:
-        changes["personal_links"] = change.personal_links or msgspec.UNSET
-    if change.paper is not msgspec.UNSET:
-        changes["paper"] = change.paper or msgspec.UNSET
+    for name in _LEFT_OUT_IF_EMPTY:
+        if (value := getattr(change, name)) is not msgspec.UNSET:
+            changes[name] = value or msgspec.UNSET
     if change.epochs is not msgspec.UNSET:
         epochs = change.epochs
         changes["epochs"] = Epochs(epochs.minutes * MINUTE_US, epochs.ballots) if epochs else msgspec.UNSET
@@ -327,4 +334,7 @@ def common_definition(
         attachments=draft.attachments,
         paper=draft.paper,
         counts_us=draft.counts_us,
+        one_office=draft.one_office,
+        needs_quorum=draft.needs_quorum,
+        decision_rules=any(are_newer(question.method, question.rules) for question in draft.questions) or msgspec.UNSET,
     )

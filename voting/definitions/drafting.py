@@ -11,6 +11,8 @@ BOUND = (
     *("description", "organised_by", "contact", "late_voters", "way", "organiser_key", "first_round", "proxies"),
     "paper",
     "counts_us",
+    "one_office",
+    "needs_quorum",
 )
 
 

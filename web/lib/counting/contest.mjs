@@ -24,10 +24,13 @@ export class Contest {
   /**
    * @param {Question} question @param {Result} result The signed count.
    * @param {number[]} lot The one that it was made with. @param {Ballots | null} [ballots] For recounts.
+   * @param {boolean} [lacksQuorum] Its meeting had no quorum, and needs one to decide.
    */
-  constructor(question, result, lot, ballots = null) {
+  constructor(question, result, lot, ballots = null, lacksQuorum = false) {
     this.question = question;
     this.result = result;
+    /** @type {Result} */
+    this.bindingResult = lacksQuorum ? { ...result, verdict: "no_quorum" } : result;
     this.lot = lot;
     this.ballots = ballots;
   }
@@ -42,7 +45,7 @@ export class Contest {
     if (known) return known;
     const { question } = this;
     const lot = decided.reduce(rearranged, this.lot);
-    const result = without.length || decided.length ? this.#recount(without, lot, decided) : this.result;
+    const result = without.length || decided.length ? this.#recount(without, lot, decided) : this.bindingResult;
     const everybody = { ...question, rules: { ...question.rules, seats: question.options.length } };
     const continued = question.method === "star" && this.ballots ? this.#count(everybody, without, lot) : undefined;
     const order = finishingOrder(question, result, lot, continued);

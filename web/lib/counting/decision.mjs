@@ -46,11 +46,11 @@ class Motion {
   }
 
   /** @param {Contest} contest */
-  addRound({ question, result }) {
+  addRound({ question, bindingResult }) {
     this.#number += 1;
     if (["carried", "not_carried"].includes(this.verdict)) return;
     this.#answers = question.options.slice(0, 2);
-    this.verdict = result.verdict;
+    this.verdict = bindingResult.verdict;
   }
 
   /** @param {string[]} tied @param {string[]} chosen */

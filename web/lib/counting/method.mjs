@@ -101,6 +101,7 @@ function marginOf(rounds, winners, other) {
   );
   const early = new Set(rounds.slice(0, place).flatMap((entry) => entry.elected));
   const votes = (number) => Number(String(rounds[place].votes[number]).split(".")[0]);
-  const least = Math.min(...winners.filter((winner) => !early.has(winner)).map(votes));
+  const late = winners.filter((winner) => !early.has(winner));
+  const least = late.length ? Math.min(...late.map(votes)) : 0;
   return Math.max(0, least - Math.max(0, ...losers(rounds[place]).map(votes)));
 }

@@ -43,6 +43,7 @@ const LATER = [
   "counts_us",
   "decision_rules",
   "one_office",
+  "needs_quorum",
 ];
 const OPTIONAL = {
   grades: (grades) => grades.length > 0,
@@ -119,6 +120,7 @@ function checkWords({
   attested = true,
   paper = true,
   decision_rules: hasDecisionRules = true,
+  needs_quorum: needsQuorum = true,
   pages,
   first_round: firstRound,
 }) {
@@ -131,6 +133,7 @@ function checkWords({
   demand(lateVoters === true, "late_voters is written though nobody is added late");
   demand(paper === true, "paper is written though nobody may vote on paper");
   demand(hasDecisionRules === true, "decision_rules is written though there are none");
+  demand(needsQuorum === true, "needs_quorum is written though no quorum is needed");
   demand(attested === true, "attested is written though the nodes attest nothing");
   demand(pages === undefined || isHex(pages, 32), "the hash of the pages");
   demand(firstRound === undefined || isHex(firstRound, 16), "the id of the first round");

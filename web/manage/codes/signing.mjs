@@ -179,8 +179,13 @@ function difference(scheme, definition, draft, roll, members) {
       ],
     ],
     questions: [
-      [definition.questions, definition.attachments ?? []],
-      [draft.questions, draft.attachments ?? []],
+      [
+        definition.questions,
+        definition.attachments ?? [],
+        definition.one_office ?? false,
+        definition.needs_quorum ?? false,
+      ],
+      [draft.questions, draft.attachments ?? [], draft.one_office ?? false, draft.needs_quorum ?? false],
     ],
     times: [
       [

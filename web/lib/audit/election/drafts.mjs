@@ -19,6 +19,8 @@ const BOUND = [
   ...["description", "organised_by", "contact", "late_voters", "first_round", "way", "organiser_key", "proxies"],
   "paper",
   "counts_us",
+  "one_office",
+  "needs_quorum",
 ];
 /** It takes over these too, if its ballot scheme has them. */
 const BOUND_IN_SOME = ["claims_s", "epochs"];

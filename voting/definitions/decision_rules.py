@@ -1,0 +1,40 @@
+"""Recognises the rules that version 0.3 does not know. A definition with any of them says `decision_rules`, so that an
+older program answers "written by a newer version" instead of calling it wrong.
+"""
+
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+
+from ..counting.seat_rules import SEAT_RULES
+
+_NEWER_RULES = frozenset(
+    (*SEAT_RULES, "min_yes", "abstention_ceiling", "quota_required", "unranked", "default_option", "points")
+)
+
+
+class _Question(msgspec.Struct):
+    method: str = ""
+    rules: dict[str, Any] = {}
+
+
+class _Document(msgspec.Struct):
+    questions: list[_Question] = []
+    one_office: Any = False
+    needs_quorum: bool = False
+    decision_rules: bool = False
+
+
+def are_newer(method: str, rules: Mapping[str, object]) -> bool:
+    return method == "borda" or rules.get("ties") == "decide" or not _NEWER_RULES.isdisjoint(rules)
+
+
+def has_decision_rules(document: bytes) -> bool:
+    """Whether a draft or a definition has any. False for what is neither."""
+    try:
+        read = msgspec.json.decode(document, type=_Document)
+    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+        return False
+    is_marked = bool(read.one_office) or read.needs_quorum or read.decision_rules
+    return is_marked or any(are_newer(question.method, question.rules) for question in read.questions)
