@@ -3,6 +3,7 @@
 import secrets
 import time
 from collections.abc import AsyncIterator, Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 from urllib.parse import urlencode
@@ -13,6 +14,7 @@ from msgspec.structs import replace
 from ..ledger.format.base64url import b64, unb64
 from ..lists.members import RollMember
 from ..voting import orders
+from ..voting.counting.decision import Ruling
 from ..voting.cryptography.ed25519 import SigningKey
 from ..voting.definitions.moment import from_time
 from ..voting.definitions.question import Question
@@ -300,6 +302,22 @@ class Organiser:
         """`question` and `name` are as `voting.candidates.find_candidate` finds them. Returns the election."""
         body = {"question": question, "name": name, "undo": undo, "mail": mail}
         return await self._order(election, orders.withdrawing(question, name, undo=undo), "/withdraw", body)
+
+    async def make_ruling(self, election: bytes, ruling: Ruling, reason: str) -> dict[str, Any]:
+        """Decides a tie, or records that a candidate accepts or leaves. Returns the results."""
+        reason = tidy_words(reason)
+        act = orders.ruling(ruling.question, ruling.kind, ruling.candidates, ruling.chosen, ruling.new_vote, reason)
+        return await self._order(election, act, "/rulings", asdict(ruling) | {"reason": reason})
+
+    async def preview_ruling(self, election: bytes, ruling: Ruling) -> dict[str, Any]:
+        """{decision} as it would be after the ruling."""
+        return await self._ask("POST", election, "/rulings/preview", asdict(ruling))
+
+    async def take_ruling_back(self, election: bytes, number: int, reason: str) -> dict[str, Any]:
+        """Returns the results."""
+        reason = tidy_words(reason)
+        body = {"number": number, "reason": reason}
+        return await self._order(election, orders.taking_ruling_back(number, reason), "/rulings/take-back", body)
 
     async def give_up(self, election: bytes, reason: str, *, mail: bool = True) -> dict[str, Any]:
         """Gives up a closed election that cannot be counted. Returns it."""

@@ -80,6 +80,9 @@ class ElectionRow:
     voted_offline: int = 0
     paper_changed_at: int = 0
     paper_final: bool | None = None
+    tally_at: int = 0
+    rulings: int = 0
+    ruled_at: int = 0
     awaited_since_us: int | None = None  # Since when its trustees' part is due, if the scheme says so.
 
     def __post_init__(self) -> None:

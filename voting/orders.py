@@ -10,7 +10,7 @@ A program makes the `Act` from what its user asked for, and signs it. Nodes and 
 """
 
 import struct
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from ..ledger.format.frame import frame, frame_hash, u32, u64
@@ -98,6 +98,17 @@ def confirming_paper(digest: bytes) -> Act:
 
 def annulling(reason: str) -> Act:
     return b"annul", reason.encode()
+
+
+def ruling(
+    question: int, kind: str, candidates: Sequence[str], chosen: Iterable[str], new_vote: bool, reason: str
+) -> Act:
+    names = (name.encode() for name in (*candidates, *chosen))
+    return b"ruling", u32(question), kind.encode(), u32(new_vote), reason.encode(), u32(len(candidates)), *names
+
+
+def taking_ruling_back(number: int, reason: str) -> Act:
+    return b"ruling-back", u32(number), reason.encode()
 
 
 # -- orders

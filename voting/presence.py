@@ -88,6 +88,12 @@ def presence(present: Headcount, members: Headcount, written: str, by: QuorumBy)
     )
 
 
+def lacks_quorum(definition: Definition, roll: Headcount, written: str, by: QuorumBy) -> bool:
+    """Whether too few were present for a vote that needs its meeting's quorum."""
+    found = presence(entitled_members(definition, roll), all_members(definition), written, by)
+    return bool(definition.needs_quorum) and found.has_quorum is False
+
+
 def _needed(quorum: int | str | None, reached: Weight, whole: Weight) -> Weight | None:
     """A share is rounded up to the last decimal that these weights have."""
     if not isinstance(quorum, str):

@@ -186,6 +186,8 @@ class Election(TableRow, frozen=True):
 
     excluded: int = 0  # Of a vote: how many members may not take part.
     annulled_at: int = 0  # Of a vote.
+    rulings: int = 0  # How many were made.
+    ruled_at: int = 0  # The newest entry that made one or took one back.
 
     def is_past_closing_time(self, now_us: int) -> bool:
         return 0 < self.closes_us <= now_us
@@ -232,6 +234,26 @@ class Withdrawal(TableRow, frozen=True):
     option: int
     in_force: bool = False
     casts: int = 0
+
+
+@table("rulings")
+class Ruling(TableRow, frozen=True):
+    """See `election/rulings.py`. `candidates` and `chosen` are lists of names in JSON."""
+
+    election: bytes
+    number: int
+    question: int = 0
+    kind: str = ""
+    candidates: bytes = b""
+    chosen: bytes = b""
+    new_vote: bool = False
+    reason: str = ""
+    made_by: bytes = b""
+    made_at: int = 0
+    made_us: int = 0
+    taken_back_by: bytes = b""
+    taken_back_for: str = ""
+    taken_back_us: int = 0
 
 
 @table("history", Scope.RULES)

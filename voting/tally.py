@@ -35,6 +35,7 @@ from .definitions import document
 from .definitions.definition import Definition
 from .franchise import Franchise
 from .paper import EnteredPaper, PaperBatch, decode_paper
+from .write_in import Marks
 
 TALLY_VERSION = 1
 
@@ -115,6 +116,17 @@ class Count:
             }
         )
 
+    def answers(self, paper: EnteredPaper | None = None) -> list[Counter[Marks]]:
+        """For each question, its answers with their votes."""
+        return self._tally_with(decode_paper(paper.document).batches if paper else ()).ballots()
+
+    def _tally_with(self, batches: Sequence[PaperBatch]) -> Tally:
+        tally = deepcopy(self._tally) if batches else self._tally
+        for batch in batches:
+            for choice in batch.choices():
+                tally.add(choice, batch.weight, batch.group)
+        return tally
+
     def _counted(
         self, tally: Tally, lot: Seed, roll: Electorates | None, withdrawn: Withdrawn | None
     ) -> dict[str, Any]:
@@ -128,11 +140,8 @@ class Count:
         """
         if paper is None or not (batches := decode_paper(paper.document).batches):
             return None
-        tally, lot = deepcopy(self._tally), deepcopy(self._lot)
+        tally, lot = self._tally_with(batches), deepcopy(self._lot)
         lot.add(paper.seed(self._eid))
-        for batch in batches:
-            for choice in batch.choices():
-                tally.add(choice, batch.weight, batch.group)
         counted, online = (self._counted(ballots, lot, roll, withdrawn) for ballots in (tally, self._tally))
         shares = []
         for number, question in enumerate(self._questions):

@@ -1,20 +1,26 @@
 """Makes a new draft from an election, with its voters and its trustees: a copy, or a second round."""
 
 import asyncio
+from collections.abc import Sequence
 from typing import Annotated
 
 from falcon.asgi import Request
-from msgspec import UNSET, Meta
+from msgspec import UNSET, Meta, Struct, UnsetType
 from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
 from ...projections import code_keys, corrections, queries
+from ...projections.decisions import decisions_of
 from ...voting import commands as c
-from ...voting.counting.second_round import second_round, second_title
+from ...voting.counting.seat_rules import Field, FurtherRound
+from ...voting.counting.second_round import further_round, second_round, second_title
 from ...voting.counting.withdrawal import still_standing
 from ...voting.definitions import document
 from ...voting.definitions.definition import MAX_OPTIONS
 from ...voting.definitions.draft import DraftChange, ElectionDraft, amended, amended_vote
+from ...voting.definitions.one_office import OneOffice, among
+from ...voting.definitions.percentages import as_fraction
+from ...voting.definitions.question import Question
 from ...voting.life_cycle import Status
 from ...voting.scheme import has_trustees
 from ...voting.tables import ids_in
@@ -38,10 +44,32 @@ class CopyBody(DraftChange, frozen=True, forbid_unknown_fields=True):
     voters: bool = True
 
 
+class Nomination(Struct, frozen=True, forbid_unknown_fields=True):
+    """A new candidate for the question with this number, from 0."""
+
+    name: str
+    question: int = 0
+
+
 class SecondRoundBody(DraftChange, frozen=True, forbid_unknown_fields=True):
-    """What the second round has otherwise. `best`: so many candidates go on; by default two for each open seat."""
+    """What the second round has otherwise. `field`: who goes on. With "best", so many as `best` says; by default
+    two for each open seat. `needs` and `of`: its majority; without them, the most votes win. If none of these is given,
+    it follows the rule `further_rounds`. `nominated`: new candidates.
+    """
 
     best: Annotated[int, Meta(ge=2, le=MAX_OPTIONS)] | None = None
+    field: Field | None = None
+    needs: str = ""
+    of: str = ""
+    nominated: tuple[Nomination, ...] = ()
+
+    @property
+    def plan(self) -> FurtherRound | None:
+        if not (self.best or self.field or self.needs or self.of):
+            return None
+        return FurtherRound(
+            self.field or "best", self.best or UNSET, as_fraction(self.needs) or UNSET, self.of or UNSET
+        )
 
 
 async def copy_election(services: Services, req: Request, user: bytes, election: bytes, body: CopyBody) -> bytes:
@@ -50,7 +78,10 @@ async def copy_election(services: Services, req: Request, user: bytes, election:
     source = await _source(services, row)
     withdrawn = await services.ask(corrections.withdrawn, election)
     questions = still_standing(source.questions, source.questions, withdrawn)
-    draft = amended(replace(source, questions=questions, own_scheme=UNSET, named_votes=UNSET, first_round=UNSET), body)
+    source = replace(source, own_scheme=UNSET, named_votes=UNSET, first_round=UNSET, needs_quorum=UNSET)
+    draft = amended(replace(source, questions=questions), body)
+    if body.one_office is UNSET:
+        draft = replace(draft, one_office=_one_office(draft, draft.questions))
     return await _copy(services, req, user, row, draft, voters=body.voters)
 
 
@@ -62,16 +93,32 @@ async def draft_second_round(
     first = await _source(services, row)
     if row.status != Status.TALLIED or row.tally is None:
         raise Refused("NoSecondRound", f"there is no result yet: the election is {row.status}")
-    questions = second_round(first.questions, await asyncio.to_thread(document.decode, row.tally), body.best)
+    tally, decided = await asyncio.to_thread(document.decode, row.tally), await services.ask(decisions_of, row) or []
+    nominated: dict[int, list[str]] = {}
+    for nomination in body.nominated:
+        if not (0 <= nomination.question < len(decided) and decided[nomination.question].open_seats):
+            raise Refused("NoSecondRound", f"{nomination.name!r} is nominated for a question without an open seat")
+        nominated.setdefault(nomination.question, []).append(nomination.name)
+    questions = further_round(first.questions, tally, decided, body.plan, nominated)
+    if not (questions or any(decision.by_ruling for decision in decided)):
+        questions = second_round(first.questions, tally, body.best)  # Another round has filled the seats already.
     if not questions:
-        raise Refused("NoSecondRound", "no seat stayed open for want of a majority or after a tie: copy it instead")
+        raise Refused(
+            "NoSecondRound", "no seat stayed open that a candidate is left for: nominate one, or copy it instead"
+        )
     title = second_title(first.title, first.language)
-    draft = replace(first, title=title, questions=questions, first_round=election.hex())
+    draft = replace(
+        first, title=title, questions=questions, first_round=election.hex(), one_office=_one_office(first, questions)
+    )
     if row.meeting is not None:
         second = await add_to_agenda(services, req, user, row.meeting, amended_vote(draft, body))
         await copy_exclusions(services, user, row.meeting, election, second)
         return second
     return await _copy(services, req, user, row, amended(draft, body), voters=True, same_committee=True)
+
+
+def _one_office(source: ElectionDraft, questions: Sequence[Question]) -> OneOffice | UnsetType:
+    return among(source.one_office or False, questions) or UNSET
 
 
 async def _carry_over(services: Services, req: Request, user: bytes, first: queries.ElectionRow, second: bytes) -> None:

@@ -19,9 +19,11 @@ from falcon.asgi import SSEvent
 from ...ledger.errors import Unavailable
 from ...ledger.rpc import size_of
 from ...projections import corrections, history, queries
+from ...projections.decisions import decisions_of
 from ...projections.meetings import MeetingRow
 from ...projections.rows import Connection
 from ...voting.counting.at_opening import OtherVerdict
+from ...voting.counting.decision import Decision
 from ...voting.counting.outcome import QuestionOutcome, outcomes_of
 from ...voting.definitions.draft import Audience, ElectionDraft
 from ...voting.definitions.moment import to_time
@@ -74,7 +76,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     """The vote that was opened last. `began` and `ended` are the times of its opening and its close.
 
     `counts` are the `questions` of the results' `tally`: with them, no phone has to ask for the results.
-    `at_opening` and `annulled` are as in those.
+    `decision`, `at_opening` and `annulled` are as in those.
     `corrected_at` is the entry of its newest notice or withdrawal, or 0. `withdrawn` has the question's and the
     option's number of each candidate who has withdrawn.
     """
@@ -93,6 +95,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     annulled: str | None = None
     corrected_at: int = 0
     withdrawn: list[tuple[int, int]] = []
+    decision: list[Decision] | None = None
 
 
 class CastEvent(msgspec.Struct, frozen=True):
@@ -163,6 +166,7 @@ async def _vote(services: Services, connection: Connection, row: queries.Electio
         outcome=outcomes_of(draft.questions, tally) if tally else None,
         counts=tally["questions"] if tally else None,
         at_opening=await history.other_verdicts(connection, row) if tally else [],
+        decision=await decisions_of(connection, row),
     )
 
 

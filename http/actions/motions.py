@@ -11,6 +11,7 @@ from ...voting import commands as c
 from ...voting.counting.withdrawal import still_standing
 from ...voting.definitions.calling import VoteBody
 from ...voting.definitions.draft import ElectionDraft
+from ...voting.definitions.one_office import among
 from ...voting.election.annulment import repeat_of
 from ...voting.life_cycle import DRAFT, OPEN, Status
 from ..plumbing.problems import Refused
@@ -83,12 +84,13 @@ async def _words_of_repeat(services: Services, vote: queries.ElectionRow, wordin
     if wording:
         new = wording.draft
         words = replace(words, title=new.title, description=new.description, questions=new.questions)
+        words = replace(words, one_office=new.one_office)
         if new.own_scheme is not UNSET:
             words = replace(words, scheme=new.scheme, own_scheme=new.own_scheme)
     withdrawn = await services.ask(corrections.withdrawn, vote.election)
     if not (questions := still_standing(words.questions, held.questions, withdrawn)):
         raise Refused("BadDefinition", "all candidates have withdrawn: add a new vote instead")
-    return replace(words, questions=questions)
+    return replace(words, questions=questions, one_office=among(words.one_office or False, questions) or UNSET)
 
 
 async def _drop_second_round(services: Services, user: bytes, meeting: bytes, annulled: bytes) -> None:

@@ -10,11 +10,13 @@ import msgspec
 from ...ledger.format.frame import parse_frame, read_u64
 from ...projections import corrections, franchises, history, paper, queries
 from ...projections.anonymity import sets_of
+from ...projections.decisions import decisions_of
 from ...projections.rows import Connection
 from ...replay.audit.report import CAVEAT
 from ...schemes.blind.projections import boards
 from ...voting.anonymity import exposed_in_batch, exposure
 from ...voting.counting.at_opening import OtherVerdict
+from ...voting.counting.decision import Decision
 from ...voting.counting.outcome import QuestionOutcome, outcomes_of
 from ...voting.counting.result_types import CountDocument
 from ...voting.definitions.definition import decode_definition
@@ -29,6 +31,7 @@ from ...voting.weight import Weight, as_number, joined
 from ..plumbing.parse import doc
 from ..services import Services
 from .elections import StatusWord
+from .rulings import RulingView, ruling_views
 from .secrecy import SecrecyWarning, warning_views
 
 
@@ -98,6 +101,8 @@ class ResultsView(msgspec.Struct, frozen=True):
     annulled: Annotated[str | None, doc("The reason, if this vote of a meeting was annulled.")] = None
     paper: PaperResult | None = None
     secrecy: list[SecrecyWarning] = []
+    decision: Annotated[list[Decision] | None, doc("What each question has come to, over all its rounds.")] = None
+    rulings: list[RulingView] = []
 
 
 def accounting_of(row: queries.ElectionRow, tally: CountDocument | None, issued: Counter[Franchise]) -> Accounting:
@@ -142,6 +147,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
     # Before the count is published, nobody can agree with it.
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]
     sets = [] if tally is None else await sets_of(connection, row, draft)
+    decided = await decisions_of(connection, row)
     return ResultsView(
         status=row.status.value,
         title=draft.title,
@@ -161,6 +167,8 @@ async def results_of(services: Services, connection: Connection, row: queries.El
         secrecy=warning_views(sets),
         annulled=await corrections.annulment(connection, row.election) if row.meeting else None,
         paper=await _paper_result(connection, row) if tally and "paper" in tally else None,
+        decision=decided,
+        rulings=await ruling_views(connection, row, decided) if decided else [],
     )
 
 

@@ -1,12 +1,14 @@
 """Checks the count, and what the nodes say about it."""
 
 import hashlib
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 
 from ...ledger.format.entry import Entry
 from ...voting import events as e
 from ...voting import tables as t
+from ...voting.counting.contest import Ballots
 from ...voting.counting.outcome import outcome_of
 from ...voting.counting.result_types import Result
 from ...voting.counting.withdrawal import Withdrawn
@@ -14,7 +16,7 @@ from ...voting.counting.words import headline
 from ...voting.definitions import document
 from ...voting.definitions.definition import Definition
 from ...voting.paper import EnteredPaper
-from ...voting.tally import count_document, is_counted_with_roll
+from ...voting.tally import Count, is_counted_with_roll
 from ...voting.weight import as_number, joined
 from .report import AccountingReport, Outcome, PaperReport
 from .state import AuditedElection, AuditState, Progress, checks
@@ -42,6 +44,7 @@ class Recount:
         self._state, self._election, self._reopen = state, election, reopen
         self.document = b""
         self.outcomes: list[Outcome] = []
+        self.answers: Sequence[Ballots] = ()
 
     def run(self, progress: Progress) -> None:
         election, row = self._election, self._election.row
@@ -50,9 +53,11 @@ class Recount:
             return
         definition = election.definition
         roll = election.electorates() if is_counted_with_roll(definition) else None
-        self.document = made = count_document(
-            definition, row.eid, ballots, roll, self._paper(), election.scheme.lot, withdrawn=self._withdrawn()
-        )
+        count = Count(definition, row.eid, election.scheme.lot)
+        for ballot in ballots:
+            count.add(ballot)
+        self.document = made = count.document(roll, self._paper(), self._withdrawn())
+        self.answers = count.answers(self._paper())
         self.outcomes = _outcomes(definition, made)
         election.scheme.counted(made)
         if row.tally_at and made != row.tally:

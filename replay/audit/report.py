@@ -9,8 +9,11 @@ from enum import StrEnum
 from operator import itemgetter
 from typing import Any, NamedTuple
 
+from msgspec import to_builtins
+
 from ...ledger.format.newer import NEWER
 from ...voting import events
+from ...voting.counting.decision import Decision
 from ...voting.franchise import Franchise
 
 # How many findings with the same name are kept. A log without its first entry would otherwise fill the memory.
@@ -160,6 +163,20 @@ class Outcome:
 
 
 @dataclass(frozen=True, slots=True)
+class RulingReport:
+    """The ruling of entry `index`, as in `counting.decision.Ruling`. `taken_back` is the reason, if it was."""
+
+    index: int
+    question: int
+    kind: str
+    candidates: list[str]
+    chosen: list[str]
+    new_vote: bool
+    reason: str
+    taken_back: str
+
+
+@dataclass(frozen=True, slots=True)
 class CorrectionReport:
     """What was corrected with entry `index`, and `by` whom (an id in hex). The others are as in `tables.Correction`
     and `voting.history.Correction`. For an early close, `before_us` is the deadline.
@@ -227,6 +244,8 @@ class ElectionReport:
     `proxies_given` are in force; those of a meeting stand on its list. `proxies_used`: credentials of holders.
 
     In the mix-net, `verified_steps` counts the accepted shuffles and shares whose proofs were checked here.
+
+    `decision`: what each question has come to, derived here from the count, the `rulings` and the further rounds.
     """
 
     election: str
@@ -259,6 +278,8 @@ class ElectionReport:
     verified_steps: int = 0
     named: bool = False
     fingerprints: Sequence[str] = ()  # Of the trustees' key, with their names and how many are needed.
+    rulings: Sequence[RulingReport] = ()
+    decision: Sequence[Decision] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -325,6 +346,7 @@ class Report:
         elections = [asdict(replace(election, series=())) for election in self.elections]
         for election in elections:
             del election["series"], election["verified_steps"], election["named"], election["fingerprints"]
+            election["decision"] = to_builtins(election["decision"])
             if not election["rejected_steps"]:
                 del election["rejected_steps"]
         return {

@@ -14,6 +14,7 @@ can check: all signatures, the trees, the accounting and the recount. A finding 
 - count: the ballots are opened and sealed again, the count is the same to the byte, and the nodes agree with it
 """
 
+import dataclasses
 import os
 from collections.abc import Iterable, Set
 
@@ -30,6 +31,7 @@ from .chain import ChainCheck
 from .codes import check_organisers, with_codes
 from .corrections import corrections_of, other_verdicts
 from .count import Recount, check_attestations
+from .decisions import decisions_in, ruling_reports
 from .meetings import meetings_in
 from .pool import Pool
 from .report import ElectionReport, Findings, Level, Report, reaches
@@ -68,15 +70,17 @@ def audit(
     try:
         reader = _Reader(state, genesis_hash, progress)
         reader.read(records)
-        elections = []
+        elections, recounts = [], {}
         for election in state.elections.values():
             if election.row.meeting == election.election:  # A meeting's list is no election.
                 continue
             election.scheme.log_ended()
-            recount = Recount(state, election, reopen=reopen)
+            recount = recounts[election.election] = Recount(state, election, reopen=reopen)
             if level is Level.COUNT:
                 recount.run(progress)
             elections.append(with_codes(state, election, _report(state, election, recount), organisers))
+        decided = decisions_in(state, recounts)
+        elections = [dataclasses.replace(report, decision=decided.get(report.election)) for report in elections]
         check_organisers(state, elections, organisers)
         return Report(
             findings=findings.sorted(),
@@ -191,5 +195,6 @@ def _report(state: AuditState, election: AuditedElection, recount: Recount) -> E
         series=election.series,
         corrections=corrections_of(state, row.election),
         at_opening=other_verdicts(state, row.election, recount.document),
+        rulings=ruling_reports(state, election),
     )
     return election.scheme.complete(report)

@@ -5,10 +5,12 @@ from collections.abc import Iterator
 from dataclasses import asdict
 
 from ...ledger.format.newer import NEWER
+from ...voting.counting.decision import Decision
+from ...voting.counting.decision_words import decision_details, decision_headline
 from ...voting.definitions.moment import to_time
 from ..corrections import correction_words, other_verdict_words, period, written
 from ..terminal import say
-from .report import CAVEAT, LEVELS, CorrectionReport, ElectionReport, Level, Minting, RejectedStep, Report
+from .report import CAVEAT, LEVELS, CorrectionReport, ElectionReport, Level, Minting, RejectedStep, Report, RulingReport
 from .series import COLUMNS
 
 
@@ -56,6 +58,19 @@ def _reservation(report: Report) -> str:
     return f"; but entries may be missing: the cluster was RECOVERED at {places} (see NOTICE)" if places else ""
 
 
+def _says_more(decision: Decision) -> bool:
+    """Whether the count alone does not tell it."""
+    return decision.differs or bool(decision.passed_over) or any(seat.term for seat in decision.seats)
+
+
+def _ruling_line(ruling: RulingReport) -> str:
+    names = ", ".join(ruling.candidates)
+    what = f"the tie of {names} went to {', '.join(ruling.chosen)}" if ruling.chosen else f"{names}: {ruling.kind}"
+    taken_back = f"; TAKEN BACK: {ruling.taken_back}" if ruling.taken_back else ""
+    line = f"ruling on question {ruling.question + 1} (entry {ruling.index}): {what} ({ruling.reason}){taken_back}"
+    return "  " + line.replace("\n", " ")
+
+
 def election_lines(election: ElectionReport, *, counted: bool = True) -> list[str]:
     """Title, numbers and winners of one election. Not `counted`: nobody tried to count it."""
     numbers = asdict(election.accounting)
@@ -67,8 +82,14 @@ def election_lines(election: ElectionReport, *, counted: bool = True) -> list[st
     for number, outcome in enumerate(election.outcomes):
         count = f"{outcome.method}, rounds: {outcome.rounds}, margin: {outcome.margin}"
         lines.append(f"  {outcome.text} {outcome.headline} ({count})")
+        if election.decision and _says_more(decision := election.decision[number]):
+            lines += [
+                f"    DECISION: {decision_headline(decision)}",
+                *(f"    {line}" for line in decision_details(decision)),
+            ]
         if other := others.get(number):
             lines.append(f"    NOTICE: {other_verdict_words(other.verdict, other.of, other.voters)}")
+    lines += map(_ruling_line, election.rulings)
     lines += _paper_lines(election)
     lines += _code_lines(election)
     if election.proxies_given or election.proxies_used:

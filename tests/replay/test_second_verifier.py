@@ -9,7 +9,7 @@ import pytest
 from tests.replay.test_elections import cancelled, mended_log
 from tests.replay.test_recovery import export, lost, recovered
 from tests.support import node
-from tests.support.attacks import ATTACKS, SILENT, acts, codes, corrections, epochs, named, waiting
+from tests.support.attacks import ATTACKS, SILENT, acts, codes, corrections, epochs, named, rulings, waiting
 from tests.support.attacks.attested import BOARD, attested_log, only
 from tests.support.attacks.base import Export, edit
 from tests.support.attacks.meetings import second_vote
@@ -70,10 +70,11 @@ def told(report: dict[str, Any]) -> dict[str, Any]:
 
 def election_of(election: dict[str, Any]) -> dict[str, Any]:
     accounting = {name: number for name, number in election["accounting"].items() if name not in LEFT_OUT}
-    names = ("election", "eid", "status", "recounted", "disputed", "unheard", "paper", *CODES)
+    names = ("election", "eid", "status", "recounted", "disputed", "unheard", "paper", "decision", *CODES)
     made = {
         "accounting": accounting,
         "corrections": list(election["corrections"]),
+        "rulings": list(election["rulings"]),
         "at_opening": list(election["at_opening"]),
         "rejected_steps": list(election.get("rejected_steps", ())),
     }
@@ -111,6 +112,7 @@ def test_it_passes_what_the_audit_passes(log: ElectionLog, tmp_path: Path) -> No
         **codes.honest(),
         **acts.honest(),
         **named.honest(),
+        **rulings.honest(),
         "a recovered log": export(recovered()),
         "a recovered log, with evidence": export(recovered(proof=lost().note())),
     }

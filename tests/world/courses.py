@@ -60,7 +60,7 @@ def everything() -> list[c.Command]:
         *(dropped := Life("dropped", opens_us=CLOSES_US - 1)).drafting(),
         *(dropped.open(), dropped.take_back(), dropped.lose_key(1)),
         *in_committee(Life("committee")),
-        *NamedLife().whole(),
+        *ruled(NamedLife()),
         *on_paper(PaperLife("paper")),
         *waiting(WaitingLife()),
         *(
@@ -107,6 +107,16 @@ def in_committee(life: Life) -> list[c.Command]:
         *(c.GrantRole(life.command("deputy", role), deputy, role, b"") for role in ("admin", "organiser")),
         c.HandOver(life.command("hand over"), election, deputy, deputy),
         c.AskErasure(life.command("ask"), life.organiser, VOTING_US + YEAR_US),
+    ]
+
+
+def ruled(life: NamedLife) -> list[c.Command]:
+    """After the count a winner declines, and that is taken back."""
+    named = life.election, life.organiser
+    return [
+        *life.whole(),
+        c.MakeRuling(life.command("ruling"), *named, 0, 0, "declined", ["Yes"], [], False, "By letter."),
+        c.TakeRulingBack(life.command("ruling back"), *named, 1, "It was a misunderstanding."),
     ]
 
 

@@ -15,6 +15,7 @@ from .lot import Lot
 from .method import Answer
 from .result_types import Result, Round
 from .verdict import judge_election
+from .withdrawal import can_withdraw
 
 Ballots = Mapping[Marks, int] | Mapping[Answer, int]
 """The answers to one question, each with its votes."""
@@ -71,7 +72,8 @@ class Contest:
     def _count(self, question: Question, without: frozenset[int], lot: Lot) -> Result:
         if self.ballots is None:
             raise BallotsNeeded
-        withdrawn = without.union(self.result["withdrawn"]["options"] if "withdrawn" in self.result else ())
+        withdrawn = {option for option in without if can_withdraw(question, option)}
+        withdrawn.update(self.result["withdrawn"]["options"] if "withdrawn" in self.result else ())
         return count_question(question, self.ballots.items(), lot, withdrawn, self.result.get("decimals", 0))
 
 

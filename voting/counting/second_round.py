@@ -1,25 +1,33 @@
-"""The questions of a second round: for the seats that stayed open for want of a majority, or after a tie.
+"""The questions of a further round: for seats that stayed open, and for motions that were not decided.
 
-It is between the best: two for each open seat, and whoever is level with the last of them. After a tie it is between
-those who were tied. The most votes then win, so it has no `needs`. Nobody new can be written in.
+By default it is between the best: two for each open seat, and whoever is level with the last of them. After a tie it is
+between those who were tied. The most votes then win, so it has no `needs`. A `FurtherRound` gives it another field and
+a majority of its own. Nobody new can be written in.
 """
 
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
+from msgspec import UNSET, UnsetType, to_builtins
 from msgspec.structs import replace
 
-from ..definitions.definition import MAX_TITLE
+from ..definitions.definition import MAX_TITLE, Definition
 from ..definitions.language import Language
 from ..definitions.question import About, Question
 from . import METHODS
-from .conditions import none_of
+from .conditions import MOTION, none_of
+from .decision import Decision
 from .method import Form, seats_of
 from .result_types import CountDocument, Result
+from .seat_rules import FurtherRound, candidates_of, further_rounds_of, terms_of
+from .withdrawal import rules_among
 
 UNDECIDED = ("no_majority", "tied")
-_NOT_AGAIN = ("needs", "of", "seats", "none_of_these", "drop_in_round_1", "max_skipped_ranks")
+_NOT_AGAIN = ("needs", "of", "seats", "none_of_these", "drop_in_round_1", "max_skipped_ranks", "further_rounds")
+_HELD_AGAIN = (*UNDECIDED, "new_vote", "undecided")
+_OUT = ("declined", "ineligible", "resigned", "other_office")
 NAME: dict[Language, str] = {
     "en": "second round",
     "de": "zweiter Wahlgang",
@@ -36,16 +44,70 @@ NAME: dict[Language, str] = {
 }
 
 
+@dataclass(frozen=True)
+class _Vacancy:
+    """So many `seats` of a question are open. Those `seated` are elected, and those who are `out` stand no more."""
+
+    verdict: str
+    seats: int
+    seated: set[str]
+    out: set[str]
+    tied: set[str]
+    terms: list[str]
+
+
 def second_round(questions: Sequence[Question], tally: CountDocument, best: int | None = None) -> list[Question]:
-    """Empty if there is nothing left to decide. `best`: so many go on, but more than there are open seats."""
+    """By the count alone. Empty if there is nothing left to decide. `best`: so many go on, but more than there are
+    open seats.
+    """
     counted = zip(questions, tally["questions"], strict=True)
-    again = [_again(question, result, best) for question, result in counted if result.get("verdict") in UNDECIDED]
-    return [question for question in again if len(question.options) > ("none_of_these" in question.rules)]
+    again = (
+        _again(question, result, _vacancy_in_count(question, result), FurtherRound(best=best or UNSET), ())
+        for question, result in counted
+        if result.get("verdict") in UNDECIDED and question.method != MOTION
+    )
+    return [question for question in again if candidates_of(question)]
+
+
+def further_round(
+    questions: Sequence[Question],
+    tally: CountDocument,
+    decisions: Sequence[Decision],
+    plan: FurtherRound | None = None,
+    nominated: Mapping[int, Sequence[str]] | None = None,
+) -> list[Question]:
+    """By the decision. `plan` replaces the rules' next round. `nominated` has new candidates, by question."""
+    again: list[Question] = []
+    for number, (question, result, decision) in enumerate(zip(questions, tally["questions"], decisions, strict=True)):
+        new = (nominated or {}).get(number, ())
+        if decision.verdict not in _HELD_AGAIN and not (new and decision.open_seats):
+            continue
+        if question.method == MOTION:
+            again.append(question)
+            continue
+        planned = further_rounds_of(question)
+        if decision.verdict not in UNDECIDED:
+            planned.insert(0, FurtherRound("all", UNSET, *(_text(question, rule) for rule in ("needs", "of"))))
+        chosen = plan or next(iter(planned), FurtherRound())
+        asked = _again(question, result, _vacancy_in(decision, question, result), chosen, new)
+        rules = asked.rules | ({"further_rounds": to_builtins(planned[1:])} if planned[1:] else {})
+        again += [replace(asked, rules=rules)] if candidates_of(asked) else []
+    return again
+
+
+def _text(question: Question, rule: str) -> str | UnsetType:
+    return str(question.rules[rule]) if rule in question.rules else UNSET
 
 
 def leaves_seat_open(tally: bytes) -> bool:
     """A count is a document, which has one spelling, and no bare quote in a text. So it need not be decoded."""
     return any(f'"verdict":"{verdict}"'.encode() in tally for verdict in UNDECIDED)
+
+
+def may_have_further_round(definition: Definition, tally: bytes, rulings: int) -> bool:
+    """Rules and rulings can keep a seat open that the count has filled."""
+    has_rules = definition.decision_rules or definition.one_office or definition.needs_quorum
+    return bool(has_rules or rulings) or leaves_seat_open(tally)
 
 
 def second_title(title: str, language: Language) -> str:
@@ -60,34 +122,68 @@ def second_title(title: str, language: Language) -> str:
     return title if title.endswith(ending) or len(title + ending) > MAX_TITLE else title + ending
 
 
-def _again(question: Question, result: Result, best: int | None) -> Question:
-    seats, none = seats_of(question) - len(result["winners"]), none_of(question)
-    others = set(range(len(question.candidates))) - {*result["winners"], none, question.other}
-    others.discard(question.rules.get("drop_in_round_1"))
-    going = _tied(result) & others if result["verdict"] == "tied" else set()
-    if len(going) <= seats:
-        going = _best(result, others, max(best or 2 * seats, seats + 1))
-    options = sorted(going) + ([] if none is None else [none])
-    rules = {name: value for name, value in question.rules.items() if name not in _NOT_AGAIN}
-    if min(seats, len(going)) > 1:
-        rules["seats"] = min(seats, len(going))
-    if none is not None:
-        rules["none_of_these"] = len(going)
-    about = question.about + [About()] * len(question.declared)
-    return replace(
-        question,
-        options=[question.candidates[option] for option in options],
-        max_choices=_choices(question, seats, len(options)),
-        rules=rules,
-        write_ins=0,
-        declared=[],
-        about=[about[option] for option in options] if question.about else [],
+def _tied_in_count(question: Question, result: Result) -> set[str]:
+    ties = [entry["tie"] for entry in result["rounds"] if "tie" in entry and entry["tie"]["broken_by"] == "open"]
+    return {question.candidates[option] for tie in ties for option in tie["options"]}
+
+
+def _vacancy_in_count(question: Question, result: Result) -> _Vacancy:
+    seated, tied = {question.candidates[winner] for winner in result["winners"]}, _tied_in_count(question, result)
+    return _Vacancy(
+        result["verdict"], question.seats - len(seated), seated, seated, tied, terms_of(question)[len(seated) :]
     )
 
 
-def _tied(result: Result) -> set[int]:
-    ties = [entry["tie"] for entry in result["rounds"] if "tie" in entry]
-    return {option for tie in ties if tie["broken_by"] == "open" for option in tie["options"]}
+def _vacancy_in(decision: Decision, question: Question, result: Result) -> _Vacancy:
+    holders = {seat.name for seat in decision.seats}
+    out = holders | {passed.name for passed in decision.passed_over if passed.reason in _OUT}
+    terms = terms_of(question)
+    for seat in decision.seats:
+        if seat.name in question.candidates and seat.term in terms:
+            terms.remove(seat.term)
+    tied = set(decision.tie.candidates if decision.tie else ())
+    if tied and not decision.by_ruling:
+        tied |= _tied_in_count(question, result)
+    return _Vacancy(decision.verdict, decision.open_seats, holders, out, tied, terms)
+
+
+def _again(question: Question, result: Result, vacancy: _Vacancy, plan: FurtherRound, new: Sequence[str]) -> Question:
+    going, none = _field(question, result, vacancy, plan), none_of(question)
+    about = question.about + [About()] * len(question.declared)
+    listed = {question.candidates[option]: about[option] if question.about else About() for option in sorted(going)}
+    listed |= {name: About() for name in new if name not in listed}
+    seats = min(vacancy.seats, len(listed))
+    rules = {name: value for name, value in question.rules.items() if name not in _NOT_AGAIN} | plan.majority
+    if none is not None:
+        rules["none_of_these"] = len(listed)
+        listed[question.options[none]] = about[none] if question.about else About()
+    rules |= rules_among(question, set(listed), seats, vacancy.seated)
+    rules |= {"seats": seats, "terms": vacancy.terms[:seats] if len(vacancy.terms) >= seats else []}
+    if seats <= 1:
+        del rules["seats"]
+    return replace(
+        question,
+        options=list(listed),
+        max_choices=_choices(question, vacancy.seats, len(listed)),
+        rules={rule: value for rule, value in rules.items() if value not in ([], {})},
+        write_ins=0,
+        declared=[],
+        about=list(listed.values()) if question.about else [],
+    )
+
+
+def _field(question: Question, result: Result, vacancy: _Vacancy, plan: FurtherRound) -> set[int]:
+    """The candidates who go on. Schulze's default option always does."""
+    gone = result["withdrawn"]["options"] if "withdrawn" in result else ()
+    names = {option: name for option, name in candidates_of(question).items() if option not in gone}
+    others = {option for option, name in names.items() if name not in vacancy.out}
+    going = {option for option in others if names[option] in vacancy.tied}
+    if plan.field == "all":
+        going = others
+    elif len(going) <= vacancy.seats:
+        places = len(others) - 1 if plan.field == "all_but_last" else plan.best or 2 * vacancy.seats
+        going = _best(result, others, max(places, vacancy.seats + 1))
+    return going | {option for option, name in names.items() if name == question.rules.get("default_option")}
 
 
 def _best(result: Result, options: set[int], places: int) -> set[int]:

@@ -8,7 +8,7 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import Entry, private_digest
 from .. import orders
 from .. import tables as t
-from ..counting.second_round import leaves_seat_open
+from ..counting.second_round import may_have_further_round
 from ..definitions.definition import election_id
 from ..definitions.drafting import differences
 from ..definitions.moment import to_time
@@ -230,7 +230,9 @@ def a_second_round_follows_a_count_that_left_a_seat_open(view: View, event: Elec
     if (named := definition_of(event.definition).first_round) is UNSET:
         return
     first = view.get(t.Election, bytes.fromhex(named))
-    if first is None or not leaves_seat_open(first.tally):
+    if not (
+        first and first.tally and may_have_further_round(definition_of(first.definition), first.tally, first.rulings)
+    ):
         detail = "the first round is no election of this log whose count left a seat open"
         raise Violation("FirstRoundWrongly", detail, refusal="BadDefinition")
     if first.meeting != election_of(view, event.election).meeting:

@@ -65,7 +65,11 @@ async function check(data, only = "") {
   const records = counted(readExport(data), data.length);
   const { report, state: read } = await auditAll(records, "", tell, runOnAll, [], only, workFor);
   for (const pool of Object.values(pools)) pool.close();
-  if (only && !read.elections.has(only)) return check(data);
+  // A decision may rest on another round, which was skipped.
+  const isIncomplete = report.elections.some(
+    ({ status, recounted, decision }) => status === "tallied" && recounted && !decision,
+  );
+  if (only && (isIncomplete || !read.elections.has(only))) return check(data);
   state = read;
   return {
     report,
@@ -103,6 +107,7 @@ function shown(held, audited, isRight) {
     questions,
     tally,
     outcome: tally && outcomesOf(questions, tally),
+    decision: tally && audited.decision,
     unheard: unheard(held),
     scheme: definition?.scheme,
     k: definition?.k,

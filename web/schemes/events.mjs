@@ -77,6 +77,8 @@ export const KINDS = {
   VoterChanged: { order: optional(bytes(112)), election: id, voter: id, weight: uint32, step: range(-1, 2), decimals: optional(range(0, 10)), group: optional(label) },
   VotersAdded: { order: optional(bytes(112)), election: id, voters: list(pair(id, positive)), decimals: optional(list(range(0, 10))), groups: optional(list(label)), keys: optional(list(blob)) },
   RollCalled: { election: id, meeting: id, members: list(id, 10000), census: blob, entitled: optional(blob) },
+  RulingMade: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, question: uint32, kind: oneOf(["accepted", "declined", "ineligible", "resigned", "tie"]), candidates: list(statement, 200), chosen: list(statement, 200), new_vote: truth, reason: statement },
+  RulingTakenBack: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, reason: statement },
   TrusteeInvited: { election: id, user: id, name: label },
   TrusteeWithdrawn: { election: id, user: id, enrolled: truth },
   CodesGiven: { order: optional(bytes(112)), election: id, eid: bytesUpTo(32), keys: list(pair(id, hash)), replaced: count, meeting_key: optional(hash), meeting_order: optional(bytes(112)) },
@@ -157,6 +159,8 @@ export const LIFE_CYCLE = {
   VoterChanged: when(["draft", "scheduled", "open"], "ballots", "ChangedAfterFreeze"),
   VotersAdded: when(["draft", "scheduled", "open"], "ballots", "ChangedAfterFreeze"),
   RollCalled: when(["frozen"], "ballots", "OpenedWrongly"),
+  RulingMade: when(["tallied"], "count", "RuledTooEarly"),
+  RulingTakenBack: when(["tallied"], "count", "RuledTooEarly"),
   TrusteeInvited: when(["draft"], "ballots", "ChangedAfterFreeze"),
   TrusteeWithdrawn: when(["draft"], "ballots", "ChangedAfterFreeze"),
   CodesGiven: when(["draft", "scheduled", "open"], "ballots", "ChangedAfterFreeze"),
@@ -238,4 +242,4 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperVotersTicked", "PaperVotersUnticked", "ProxyGiven", "ProxyTakenBack", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperVotersTicked", "PaperVotersUnticked", "ProxyGiven", "ProxyTakenBack", "RulingMade", "RulingTakenBack", "CandidateReinstated", "CandidateWithdrawn"];

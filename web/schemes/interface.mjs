@@ -32,6 +32,9 @@
  * @property {number} [counts_us] The count waits until then; with 0, until an organiser starts it.
  * @property {number} [claimsS] How long after the close voters may claim that they cast nothing, if the scheme has claims.
  * @property {string} [first_round]
+ * @property {boolean | string[][]} [one_office]
+ * @property {boolean} [needs_quorum]
+ * @property {boolean} [decision_rules]
  * @property {"code" | "both"} [way]
  * @property {string} [organiser_key]
  * @property {{id: string, members: object[], entitled?: object[], guests?: {id: string, key: string}[],

@@ -7,7 +7,8 @@ from ....mail.letter import Kind
 from ....projections.jobs.mail_due import RELEASE, REMIND_TRUSTEES_US, MailRound
 from ....projections.queries import election as read_election
 from ....projections.rows import Connection, column, fetch, select
-from ....voting.counting.second_round import leaves_seat_open
+from ....voting.counting.second_round import may_have_further_round
+from ....voting.definitions.definition import decode_definition
 from .progress import attempt_of
 from .state import turns_of
 
@@ -47,7 +48,8 @@ where status in ('tallied', 'cancelled') and (meeting is null or meeting = elect
   and not exists (select {_ROUNDS} = elections.election
                   and (other.opened_at > elections.opened_at or other.status not in ('tallied', 'cancelled')))"""
 _LATEST_RESULT = f"""
-select other.tally, (select started_us from mix_counts where election = other.election) {_ROUNDS} = %b
+select other.definition, other.tally, coalesce(other.rulings, 0),
+       (select started_us from mix_counts where election = other.election) {_ROUNDS} = %b
   and other.status = 'tallied' order by other.tally_at desc limit 1"""
 _MAILED = f"""
 select invited.user_id, invited.name, coalesce(mail.round, 0) as round,
@@ -121,7 +123,11 @@ async def _calls(connection: Connection, now_us: int) -> AsyncIterator[_Call]:
 
 async def _awaits_second_round(connection: Connection, election: bytes, now_us: int) -> bool:
     latest = await select(connection, _LATEST_RESULT, (election,))
-    return any(now_us < (started_us or 0) + SECOND_ROUND_US and leaves_seat_open(tally) for tally, started_us in latest)
+    return any(
+        now_us < (started_us or 0) + SECOND_ROUND_US
+        and may_have_further_round(decode_definition(definition), tally, rulings)
+        for definition, tally, rulings, started_us in latest
+    )
 
 
 async def _mails(connection: Connection, call: _Call, now_us: int) -> list[tuple[MailRound, list[bytes]]]:

@@ -1,5 +1,6 @@
 """The long work of a count. It runs in the processes of a `CountPool`, which read the log for themselves."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
@@ -12,7 +13,7 @@ from ..voting import tables as own
 from ..voting.ballots import MixInput
 from ..voting.casting import MixBallotCast
 from ..voting.counting import MixPartSent, kind_of
-from ..voting.definition import mixnet_election
+from ..voting.definition import MixnetElection, mixnet_election
 from ..voting.errors import MixnetError
 from ..voting.mix import Mix, step_bytes
 from ..voting.parts import MixStep, StepKind, part_count
@@ -22,9 +23,9 @@ from ..voting.steps import finish
 E = TypeVar("E", MixBallotCast, MixPartSent)
 
 # Both tables have rows only for entries that are not void.
-_BALLOTS = """
+BALLOTS = """
 select public from participation join ledger_entry on index = voted_at where eid = %b and online order by voted_at"""
-_PARTS = """
+PARTS = """
 select public from ledger_entry where index in (
     select at from mix_parts where election = %b and author = %b and at <= %b order by at desc limit %b)
 order by index"""
@@ -70,20 +71,33 @@ def count_ballots(count: CountSoFar) -> bytes:
 
 def _follow(connection: psycopg.Connection[Any], count: CountSoFar) -> Mix:
     opened = mixnet_election(count.election, count.definition)
-    ballots = MixInput(opened.context, len(opened.classes))
-    for (public,) in connection.cursor().stream(_BALLOTS, (opened.context.eid,), binary=True):
-        cast = _event(public, MixBallotCast)
-        ballots.add(cast.voter, cast.weight_class, cast.ballot)
-    mix = Mix.begin(opened.keys, ballots)
+    rows = connection.cursor().stream(BALLOTS, (opened.context.eid,), binary=True)
+    mix = begin_mix(opened, (public for (public,) in rows))
     for step in count.accepted:
         mix = finish(mix.accept_verified(_read_step(connection, mix, step)))
     return mix
 
 
 def _read_step(connection: psycopg.Connection[Any], mix: Mix, step: own.MixStep) -> MixStep:
-    parts = part_count(step_bytes(kind_of(step), mix.context.width, mix.sizes))
-    rows = connection.cursor().stream(_PARTS, (step.election, step.author, step.step, parts), binary=True)
-    return joined_step([_event(public, MixPartSent) for (public,) in rows])
+    return step_in(public for (public,) in connection.cursor().stream(PARTS, parts_of(mix, step), binary=True))
+
+
+def begin_mix(opened: MixnetElection, casts: Iterable[bytes]) -> Mix:
+    """The count before its first step, from what `BALLOTS` finds."""
+    ballots = MixInput(opened.context, len(opened.classes))
+    for public in casts:
+        cast = _event(public, MixBallotCast)
+        ballots.add(cast.voter, cast.weight_class, cast.ballot)
+    return Mix.begin(opened.keys, ballots)
+
+
+def parts_of(mix: Mix, step: own.MixStep) -> tuple[object, ...]:
+    """The parameters with which `PARTS` finds this step."""
+    return step.election, step.author, step.step, part_count(step_bytes(kind_of(step), mix.context.width, mix.sizes))
+
+
+def step_in(parts: Iterable[bytes]) -> MixStep:
+    return joined_step([_event(public, MixPartSent) for public in parts])
 
 
 def _event(public: bytes, kind: type[E]) -> E:

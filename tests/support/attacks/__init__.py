@@ -23,6 +23,7 @@ from tests.support.attacks.named import NAMED_ATTACKS
 from tests.support.attacks.outside import OUTSIDE as OUTSIDE
 from tests.support.attacks.paper import PAPER_ATTACKS
 from tests.support.attacks.proxies import PROXY_ATTACKS
+from tests.support.attacks.rulings import RULING_ATTACKS
 from tests.support.attacks.shares import SHARE_ATTACKS
 from tests.support.attacks.signed import SIGNED_ATTACKS
 from tests.support.attacks.silent import SILENT as SILENT
@@ -40,4 +41,5 @@ INSIDER |= PAPER_ATTACKS
 INSIDER |= MIXNET_ATTACKS
 INSIDER |= WAITING_ATTACKS
 INSIDER |= NAMED_ATTACKS
+INSIDER |= RULING_ATTACKS
 ATTACKS: dict[str, Attack] = FILE | INSIDER

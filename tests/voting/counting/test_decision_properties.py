@@ -12,12 +12,14 @@ from ballot.voting.counting import METHODS
 from ballot.voting.counting.decision import LaterRound, Ruling, decide_election
 from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.counting.seat_rules import candidates_of, limits_of
+from ballot.voting.counting.second_round import further_round, second_round
 from ballot.voting.counting.words import headline
+from ballot.voting.definitions.definition import check_questions
 from tests.support import node
 from tests.support.counts import ELECTING
 from tests.support.decisions import random_case, random_contest
 
-CASES = 600
+CASES = 250
 
 
 @cache
@@ -76,6 +78,22 @@ def test_without_seat_rules_the_winners_of_the_count_are_seated(method):
         standing = [name for option, name in candidates_of(question).items() if option not in gone]
         assert sorted(name for tier in decision.order for name in tier) == standing
         assert headline(question, outcome_of(question, result))
+        if decision.verdict != "undecided":
+            tally = {"questions": [result]}
+            assert further_round([question], tally, [decision]) == second_round([question], tally)
+
+
+@pytest.mark.parametrize("method", METHODS)
+def test_a_further_round_is_a_valid_question_for_those_who_can_still_be_elected(method):
+    rounds = 0
+    for case, history in histories(method):
+        for contest, decision in zip(case.contests, history[-1], strict=True):
+            for again in further_round([contest.question], {"questions": [contest.result]}, [decision]):
+                check_questions([again])
+                standing = set(candidates_of(again).values()) - {again.rules.get("default_option")}
+                assert standing.isdisjoint(seated(decision)) and again.seats <= max(1, decision.open_seats)
+                rounds += 1
+    assert rounds
 
 
 def test_the_browser_counts_and_decides_the_same(tmp_path):

@@ -2,7 +2,7 @@
 // The count made again, and held against the published one and against what the nodes found.
 
 import { isFor } from "../counting/conditions.mjs";
-import { countQuestions } from "../counting/index.mjs";
+import { countQuestions, grouped } from "../counting/index.mjs";
 import { couldChange } from "../counting/stability.mjs";
 import { sha256 } from "../cryptography/sha256.mjs";
 import { encode } from "../definitions/document.mjs";
@@ -47,7 +47,9 @@ export function countVotes(definition, eid, votes, published, lot, roll, electio
       allMembers(definition),
       election?.withdrawals,
     );
-  const questions = results(votes.concat(batches.flatMap(votesOf)));
+  const all = votes.concat(batches.flatMap(votesOf));
+  const questions = results(all);
+  if (election) election.count.again = { tally: { lot: hex(seed), questions }, ballots: answersOf(definition, all) };
   return {
     version: 1,
     election: hex(eid),
@@ -58,6 +60,15 @@ export function countVotes(definition, eid, votes, published, lot, roll, electio
     ...(batches.length > 0 && { paper: paperShares(definition, batches, results(votes), questions) }),
   };
 }
+
+/** For each question, its answers with their votes. @param {Definition} definition @param {Vote[]} votes */
+const answersOf = ({ questions }, votes) =>
+  questions.map((question, number) =>
+    grouped(
+      votes.filter(({ group }) => isFor(question, group)),
+      number,
+    ),
+  );
 
 /**
  * The count with the valid ballots of every class, also of those that have none.

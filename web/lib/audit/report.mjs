@@ -54,6 +54,8 @@ export async function reportOn(state, election, run, tell) {
     corrections: correctionsOf(election),
     at_opening: otherVerdicts(election, count),
     paper: paperReport(election, count),
+    rulings: election.rulings,
+    decision: /** @type {import("../counting/decision.mjs").Decision[] | null} */ (null),
   };
 }
 

@@ -6,6 +6,7 @@ import { hex } from "../format/bytes.mjs";
 import { ExportError } from "../format/export.mjs";
 import { ChainCheck } from "./chain.mjs";
 import { runHere } from "./checks.mjs";
+import { decisionsIn } from "./decisions.mjs";
 import { EventError, readEvent, UnknownKind } from "./events.mjs";
 import { Lookahead } from "./lookahead.mjs";
 import { meetingsOf, reportOn, summary } from "./report.mjs";
@@ -62,7 +63,9 @@ export async function auditAll(
     counted += sizes[at];
   }
   const unsigned = new Set(meetingsOf(state).flatMap((meeting) => meeting.unsigned));
+  const decisions = decisionsIn(state);
   for (const election of elections) {
+    election.decision = decisions.get(election.election) ?? null;
     election.confirmed = organisers.includes(election.fingerprint) && !unsigned.has(election.election);
   }
   for (const known of new Set(organisers)) {

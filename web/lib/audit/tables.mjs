@@ -48,6 +48,8 @@ export class Election {
   withdrawals = [];
   /** @type {{at: number, question: number, option: number}[]} Each entry in which a candidate withdrew or returned. */
   candidacies = [];
+  /** @type {(import("../counting/decision.mjs").Ruling & {index: number, reason: string, taken_back: string})[]} */
+  rulings = [];
   listing = new Listing();
   codes = new Codes();
   trustees = new Trustees();
@@ -151,6 +153,9 @@ export class Meeting {
   came = new Set();
   /** @type {Election | null} The vote that was opened last. */
   newestVote = null;
+  /** A number or a share, as the log has it. Empty for none. */
+  quorum = "";
+  quorumBy = "heads";
 
   /** @param {Election} list Its members. The meeting has ended once this is no draft. */
   constructor(list) {
@@ -238,4 +243,6 @@ export class Count {
   judges = [];
   /** @type {Map<number, {digest: Uint8Array, index: number}>} The count that each node found. */
   attestations = new Map();
+  /** @type {{tally: any, ballots: import("../counting/contest.mjs").Ballots[]} | null} As the audit has counted it. */
+  again = null;
 }

@@ -31,6 +31,7 @@ import { PROXIES } from "./election/proxies.mjs";
 import { RETENTION } from "./election/retention.mjs";
 import { ROLL } from "./election/roll.mjs";
 import { ROLL_CALL } from "./election/roll-call.mjs";
+import { RULINGS } from "./election/rulings.mjs";
 import { TRUSTEES } from "./election/trustees.mjs";
 import { VOTING_CODES } from "./election/voting-codes.mjs";
 import { WITHDRAWALS } from "./election/withdrawals.mjs";
@@ -52,6 +53,7 @@ export const BEFORE_SCHEME = [
   API_KEYS,
   COMMITTEE,
   RETENTION,
+  RULINGS,
   // The course of an election
   ROLL,
   OPENING,

@@ -5,6 +5,7 @@ import { finishingOrder } from "./finishing-order.mjs";
 import { countBallots } from "./index.mjs";
 import { rising } from "./method.mjs";
 import { judgeElection } from "./verdict.mjs";
+import { canWithdraw } from "./withdrawal.mjs";
 
 /**
  * @import { FinishingOrder, Result, Round } from "./finishing-order.mjs"
@@ -65,7 +66,8 @@ export class Contest {
   /** @param {Question} question @param {number[]} without @param {number[]} lot @returns {Result} */
   #count(question, without, lot) {
     if (!this.ballots) throw new BallotsNeeded();
-    const withdrawn = [...new Set([...without, ...(this.result.withdrawn?.options ?? [])])];
+    const leaving = without.filter((option) => canWithdraw(question, option));
+    const withdrawn = [...new Set([...leaving, ...(this.result.withdrawn?.options ?? [])])];
     return countBallots(question, this.ballots, lot, withdrawn, this.result.decimals);
   }
 }

@@ -39,6 +39,18 @@ export const withdrawing = (question, name, undo = false) =>
 export const givingUp = (reason) => act("give-up", [utf8(reason)]);
 export const annulling = (reason) => act("annul", [utf8(reason)]);
 
+/** @param {{question: number, kind: string, candidates: string[], chosen: string[], new_vote: boolean, reason: string}} made */
+export const ruling = ({ question, kind, candidates, chosen, new_vote: newVote, reason }) =>
+  act("ruling", [
+    u32(question),
+    utf8(kind),
+    u32(Number(newVote)),
+    utf8(reason),
+    u32(candidates.length),
+    ...[...candidates, ...chosen].map((name) => utf8(name)),
+  ]);
+export const takingRulingBack = (number, reason) => act("ruling-back", [u32(number), utf8(reason)]);
+
 /** These voted on paper or by hand; with `undo`, they did not after all. */
 export const ticking = (voters, undo = false) => act(undo ? "paper-untick" : "paper-tick", voters);
 /** `digest` is that of the document with the paper ballots. */

@@ -79,8 +79,10 @@ function theMeetingHasNotEnded({ election: { meeting } }) {
 }
 
 /** @param {Step<"MeetingCalled">} step */
-function meetingCalled({ election }) {
+function meetingCalled({ event, election }) {
   election.meeting ??= new Meeting(election);
+  election.meeting.quorum = event.quorum;
+  election.meeting.quorumBy = event.quorum_by;
 }
 
 /** @param {Step<"VoteAdded">} step */

@@ -40,12 +40,19 @@ function theDefinitionHasItsEidAndTheFrozenRoll({ event, election }) {
 export const leftASeatOpen = ({ count }) =>
   /"verdict":"(no_majority|tied)"/.test(new TextDecoder().decode(count.document));
 
+/** Rules and rulings can keep a seat open that the count has filled. @param {import("../tables.mjs").Election} election */
+function mayHaveFurtherRound(election) {
+  const { count, rulings, definition } = election;
+  const hasRules = definition?.decision_rules || definition?.one_office || definition?.needs_quorum;
+  return leftASeatOpen(election) || (count.at > 0 && (rulings.length > 0 || Boolean(hasRules)));
+}
+
 /** @param {Step<"ElectionOpened">} step */
 function aSecondRoundFollowsACountThatLeftASeatOpen({ state, event, election }) {
   const named = definitionIn(event).first_round;
   if (named === undefined) return;
   const first = state.elections.get(named);
-  const isRight = first && leftASeatOpen(first) && first.meeting === election.meeting;
+  const isRight = first && mayHaveFurtherRound(first) && first.meeting === election.meeting;
   ensure(isRight, "ballots", "FirstRoundWrongly", "it left no seat open, or is not of the same meeting");
 }
 

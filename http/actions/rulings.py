@@ -1,0 +1,121 @@
+"""Makes a ruling after the count or takes one back, and shows beforehand what that would do."""
+
+from typing import Annotated
+
+import msgspec
+from falcon.asgi import Request
+
+from ...ledger.format.entry import decode_map
+from ...projections import decisions, queries
+from ...projections.rows import Connection, column
+from ...voting import commands as c
+from ...voting.counting.decision import Decision, Ruling
+from ...voting.counting.seat_rules import candidates_of
+from ...voting.definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, decode_definition
+from ...voting.election.corrections import MOST_LETTERS
+from ...voting.election.rulings import MAX_RULINGS, Kind
+from ...voting.rulings import misfit
+from ..plumbing.parse import Input
+from ..plumbing.problems import Refused
+from ..services import Services, derive_id
+from ..signin.permissions import own_election
+from .texts import tidy_text
+
+Words = Annotated[str, msgspec.Meta(max_length=MOST_LETTERS)]
+Names = Annotated[list[Words], msgspec.Meta(max_length=MAX_OPTIONS)]
+RulingNumber = Annotated[int, msgspec.Meta(ge=1, le=MAX_RULINGS)]
+
+_IS_DONE = "select 1 from commands where command = %b"
+
+
+class RulingBody(Input, frozen=True):
+    """For a `tie`, `candidates` are all who are tied, and those `chosen` come first; a motion's are its yes and no.
+    Any other kind names one candidate. With `new_vote`, the seat waits for a further round instead of being filled by
+    the rules. `question` counts from 0. The `reason` is public for good; a preview needs none.
+    """
+
+    kind: Kind
+    candidates: Names
+    question: Annotated[int, msgspec.Meta(ge=0, lt=MAX_QUESTIONS)] = 0
+    chosen: Names = msgspec.field(default_factory=list)
+    new_vote: bool = False
+    reason: Words = ""
+
+    @property
+    def ruling(self) -> Ruling:
+        return Ruling(self.question, self.kind, self.candidates, self.chosen, self.new_vote)
+
+
+class TakeBackBody(Input, frozen=True):
+    """The `number` of a ruling of this election. The `reason` is public for good; a preview needs none."""
+
+    number: RulingNumber
+    reason: Words = ""
+
+
+class DecisionPreview(msgspec.Struct, frozen=True):
+    """The `decision` of each question as it would then be."""
+
+    decision: list[Decision]
+
+
+async def preview_ruling(services: Services, user: bytes, election: bytes, body: RulingBody) -> DecisionPreview:
+    async with services.reading() as connection:
+        row = await own_election(connection, election, user)
+        await _require_fit(connection, row, body.ruling)
+        return DecisionPreview(await decisions.decisions_of(connection, row, adding=body.ruling) or [])
+
+
+async def preview_taking_back(services: Services, user: bytes, election: bytes, body: TakeBackBody) -> DecisionPreview:
+    async with services.reading() as connection:
+        row = await own_election(connection, election, user)
+        rulings = await decisions.rulings_of(connection, election)
+        if not any(ruling.number == body.number and not ruling.taken_back_us for ruling in rulings):
+            raise Refused("NoSuchRuling", "no such ruling is in force")
+        return DecisionPreview(await decisions.decisions_of(connection, row, without=body.number) or [])
+
+
+async def make_ruling(
+    services: Services, req: Request, user: bytes, election: bytes, body: RulingBody, order: bytes | None
+) -> None:
+    """The leader refuses it if another ruling has changed the decision that it was held against."""
+    command, ruling, reason = derive_id(req, user), body.ruling, _reason(body.reason)
+    async with services.reading() as connection:
+        row = await own_election(connection, election, user)
+        if not await column(connection, _IS_DONE, (command,)):  # A repeated request no longer fits, and must succeed.
+            await _require_fit(connection, row, ruling)
+    fields = ruling.question, ruling.kind, body.candidates, body.chosen, ruling.new_vote, reason
+    entry = await services.record(c.MakeRuling(command, election, user, row.ruled_at, *fields, order))
+    _require_same(entry.public, question=body.question, kind=body.kind, candidates=body.candidates, chosen=body.chosen)
+
+
+async def take_ruling_back(
+    services: Services, req: Request, user: bytes, election: bytes, body: TakeBackBody, order: bytes | None
+) -> None:
+    await services.ask(own_election, election, user)
+    command = c.TakeRulingBack(derive_id(req, user), election, user, body.number, _reason(body.reason), order)
+    _require_same((await services.record(command)).public, number=body.number)
+
+
+def _reason(text: str) -> str:
+    if not (reason := tidy_text(text, "the reason")):
+        raise Refused("BadRuling", "the reason is empty: say who decided this, or why")
+    return reason
+
+
+async def _require_fit(connection: Connection, row: queries.ElectionRow, ruling: Ruling) -> None:
+    if (decided := await decisions.decisions_of(connection, row)) is None:
+        raise Refused("NotCounted", f"there is no result yet: the election is {row.status}")
+    if ruling.question >= len(decided):
+        raise Refused("BadRuling", f"there is no such question: the election has {len(decided)}, numbered from 0")
+    if problem := misfit(ruling, decided[ruling.question]):
+        raise Refused("BadRuling", problem)
+    names = candidates_of(decode_definition(row.definition or b"").questions[ruling.question]).values()
+    if ruling.kind != "tie" and ruling.candidates[0] not in names:
+        raise Refused("BadRuling", f"{ruling.candidates[0]!r} is none of the candidates: {', '.join(names)}")
+
+
+def _require_same(public: bytes, **wanted: object) -> None:
+    recorded = decode_map(public)
+    if any(recorded.get(name) != value for name, value in wanted.items()):
+        raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used for another ruling")

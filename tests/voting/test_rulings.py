@@ -1,0 +1,70 @@
+"""Rulings as the leader decides them, and the decision that an audit derives from the log."""
+
+import pytest
+from msgspec.structs import replace
+
+from ballot.replay.audit.show import election_lines
+from ballot.voting import commands as c
+from ballot.voting.decide import decide
+from ballot.voting.definitions.draft import DraftBody, draft_of, encode_draft
+from ballot.voting.definitions.question import Question
+from ballot.voting.versions import version_needed
+from tests.support.auditing import audited
+from tests.support.exporting import as_bytes
+from tests.world.log import START_US
+from tests.world.rulings import coded_ruled_log, just_counted, ruled_log, ruled_meeting_log, ruling, taking_back
+
+
+def refusal(log, command):
+    return decide(log.state, command, START_US + 10**9).name
+
+
+def audited_election(log):
+    report = audited(as_bytes(log.records()))
+    assert report.passed
+    return report.elections[0]
+
+
+@pytest.mark.parametrize("log", [ruled_log, coded_ruled_log, ruled_meeting_log])
+def test_an_audit_derives_the_decision_from_the_rulings_in_force(log):
+    election = audited_election(log())
+    chair, treasurer, dues, board = election.decision
+    assert [[seat.name for seat in office.seats] for office in (chair, treasurer)] == [["Bo"], ["Cy"]]
+    assert (dues.verdict, dues.by_ruling, treasurer.by_ruling, board.by_ruling) == ("carried", True, True, False)
+    assert (board.seats[1].name, board.seats[1].term, board.passed_over[0].detail) == ("Flo", "short", "Acme")
+    lines = "\n".join(election_lines(election))
+    assert "DECISION: Elected: Cy. A ruling changed this." in lines and "TAKEN BACK: A mistake." in lines
+
+
+def test_a_meeting_that_needs_its_quorum_decides_nothing_without_it():
+    election = audited_election(ruled_meeting_log(">5/8"))
+    assert [(decision.verdict, decision.seats) for decision in election.decision] == [("no_quorum", [])] * 4
+
+
+def test_a_ruling_that_was_held_against_an_older_decision_is_refused():
+    log = just_counted()
+    stale = replace(ruling(log, 0, "tie", ["Ada", "Bo"], ["Ada"]), command=b"another command.")
+    log.carry_out(ruling(log, 0, "tie", ["Ada", "Bo"], ["Bo"]))
+    assert refusal(log, stale) == "DecisionChanged"
+
+
+def test_the_leader_refuses_what_the_rules_forbid():
+    log = just_counted()
+    assert refusal(log, ruling(log, 0, "tie", ["Ada", "Cy"], ["Cy"])) == "BadRuling"
+    assert refusal(log, ruling(log, 2, "declined", ["Yes"])) == "BadRuling"
+    assert refusal(log, ruling(log, 1, "accepted", ["Bo"], new_vote=True)) == "BadRuling"
+    assert refusal(log, taking_back(log, 1)) == "NoSuchRuling"
+
+
+@pytest.mark.parametrize(
+    ("rules", "options", "is_new"),
+    [
+        ({"ties": "open"}, {}, False),
+        ({"ties": "decide"}, {}, True),
+        ({"terms": ["2 years"]}, {}, True),
+        ({}, {"one_office": True}, True),
+    ],
+)
+def test_new_rules_wait_until_every_node_knows_them(rules, options, is_new):
+    draft = draft_of(DraftBody("Board", [Question("Who?", "plurality", ["Ada", "Bo"], 1, rules)], **options))
+    assert (version_needed(c.DraftElection(bytes(16), bytes(16), encode_draft(draft))) == 5) is is_new

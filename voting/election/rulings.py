@@ -1,0 +1,281 @@
+"""Rulings after the count: a tie is decided, or a candidate accepts, declines, is ineligible or resigns.
+
+A ruling changes no count. `counting/decision.py` derives the decision from the count and the rulings in force, and
+gives a ruling no effect where it does not fit. So nobody can name a winner freely, even where the rules here cannot
+tell who is tied, because that takes a recount.
+"""
+
+from typing import Annotated, Literal
+
+import msgspec
+from msgspec import UNSET, Meta
+
+from ...ledger.format.entry import Entry
+from .. import orders
+from .. import tables as t
+from ..counting.conditions import MOTION, rule_of
+from ..counting.finishing_order import IN_ROUNDS, finishing_order
+from ..counting.motion import NO
+from ..counting.result_types import Result
+from ..counting.seat_rules import candidates_of, is_recounted
+from ..definitions.decision_rules import has_decision_rules
+from ..definitions.definition import MAX_OPTIONS
+from ..life_cycle import TALLIED, When
+from ..state import Place, View, put
+from ..versions import needs_version
+from .book import (
+    Changes,
+    Decided,
+    Denied,
+    Violation,
+    change,
+    decision,
+    definition_of,
+    election_of,
+    happens,
+    organised_by,
+    rule,
+)
+from .corrections import Statement
+from .drafts import AmendElection, DraftElection
+from .messages import Cause, Command, Hash, Id, Number, OrderBytes, OrderedEvent
+from .opening import OpenElection
+from .topic import Topic
+from .vote_opening import OpenMeetingVote
+from .withdrawals import Position
+
+TOPIC = Topic(
+    findings={"count": "RuledTooEarly RuledWrongly TieDecidedWrongly RulingTakenBackWrongly"},
+    refusals={
+        "NotCounted": (409, "The election has no result yet"),
+        "BadRuling": (422, "The ruling does not fit the decision"),
+        "DecisionChanged": (409, "Another ruling was made meanwhile"),
+        "NoSuchRuling": (409, "There is no such ruling in force"),
+    },
+)
+AFTER_COUNT = When({TALLIED}, "RuledTooEarly", "NotCounted")
+MAX_RULINGS = 1000
+
+Kind = Literal["tie", "accepted", "declined", "ineligible", "resigned"]
+Names = Annotated[list[Statement], Meta(max_length=MAX_OPTIONS)]
+
+
+@needs_version(5)
+def draft_has_decision_rules(message: DraftElection | AmendElection) -> bool:
+    return has_decision_rules(message.draft)
+
+
+@needs_version(5)
+def definition_has_decision_rules(message: OpenElection | OpenMeetingVote) -> bool:
+    return has_decision_rules(message.definition)
+
+
+# -- making a ruling
+
+
+class MakeRuling(Command, frozen=True):
+    """`ruled_at` is the election's, as it was when the ruling was held against the decision."""
+
+    command: bytes
+    election: bytes
+    organiser: bytes
+    ruled_at: Number
+    question: Position
+    kind: Kind
+    candidates: Names
+    chosen: Names
+    new_vote: bool
+    reason: Statement
+    order: OrderBytes | None = None
+
+
+@TOPIC.event(Cause.ORGANISER, AFTER_COUNT, correction=None, since=5)
+class RulingMade(OrderedEvent, frozen=True, kw_only=True):
+    """An election's rulings are numbered from 1. See `counting.decision.Ruling` for the other fields."""
+
+    election: Id
+    eid: Hash
+    by: bytes
+    number: Position
+    question: Position
+    kind: Kind
+    candidates: Names
+    chosen: Names
+    new_vote: bool
+    reason: Statement
+
+    def act(self, view: View) -> orders.Act:
+        return orders.ruling(self.question, self.kind, self.candidates, self.chosen, self.new_vote, self.reason)
+
+
+@decision()
+def make_ruling(view: View, cmd: MakeRuling, now_us: int) -> Decided:
+    election = organised_by(view, cmd.election, cmd.organiser)
+    if election.ruled_at != cmd.ruled_at:
+        raise Denied("DecisionChanged", "another ruling was made meanwhile: read the decision again")
+    return happens(
+        RulingMade(
+            command=cmd.command,
+            election=cmd.election,
+            eid=election.eid,
+            by=cmd.organiser,
+            number=election.rulings + 1,
+            question=cmd.question,
+            kind=cmd.kind,
+            candidates=cmd.candidates,
+            chosen=cmd.chosen,
+            new_vote=cmd.new_vote,
+            reason=cmd.reason,
+            order=cmd.order or UNSET,
+        )
+    )
+
+
+def _wrong(detail: str, finding: str = "RuledWrongly") -> Violation:
+    return Violation(finding, detail, refusal="BadRuling")
+
+
+@rule()
+def an_organiser_rules_with_a_reason(view: View, event: RulingMade, now_us: int) -> None:
+    election = election_of(view, event.election)
+    if not event.reason or not election.is_organised_by(event.by):
+        raise _wrong("a ruling needs an organiser and a reason")
+    if election.annulled_at:
+        raise _wrong("the vote was annulled")
+    if event.number != election.rulings + 1 or event.number > MAX_RULINGS:
+        raise _wrong(f"rulings are numbered in order, up to {MAX_RULINGS}")
+    if event.question >= len(definition_of(election.definition).questions):
+        raise _wrong("there is no such question")
+
+
+@rule()
+def a_candidate_accepts_or_leaves(view: View, event: RulingMade, now_us: int) -> None:
+    if event.kind == "tie":
+        return
+    question = definition_of(election_of(view, event.election).definition).questions[event.question]
+    if len(event.candidates) != 1 or event.candidates[0] not in candidates_of(question).values():
+        raise _wrong("it must name one candidate of the question")
+    if event.chosen or (event.new_vote and event.kind == "accepted"):
+        raise _wrong("the rules say who moves up, and only a vacancy leads to a new vote")
+
+
+@rule()
+def a_tie_is_decided_among_the_tied(view: View, event: RulingMade, now_us: int) -> None:
+    if event.kind != "tie":
+        return
+    election = election_of(view, event.election)
+    if rule_of(definition_of(election.definition).questions[event.question], "ties") != "decide":
+        raise _wrong("the question's rules let no ruling decide a tie", "TieDecidedWrongly")
+    tied, chosen = set(event.candidates), set(event.chosen)
+    is_choice = set() < chosen < tied and len(tied) + len(chosen) == len(event.candidates + event.chosen)
+    if event.new_vote or not is_choice or not any(tied <= level for level in _possible_ties(election, event.question)):
+        raise _wrong("it must choose some of those who are tied", "TieDecidedWrongly")
+
+
+class _Counted(msgspec.Struct):
+    questions: list[msgspec.Raw]
+
+
+def _possible_ties(election: t.Election, number: int) -> list[set[str]]:
+    """The names that are tied in the count. All of them where a recount may have found other ties."""
+    definition = definition_of(election.definition)
+    question = definition.questions[number]
+    try:
+        result = msgspec.json.decode(msgspec.json.decode(election.tally, type=_Counted).questions[number], type=Result)
+        if question.method == MOTION:
+            return [set(question.options[: NO + 1])] if result.get("verdict") == "tied" else []
+        order = finishing_order(question, result, tuple(range(len(question.candidates))))
+    except (msgspec.DecodeError, LookupError, ValueError, ArithmeticError):  # Only a false count is malformed.
+        return []
+    names = candidates_of(question)
+    leaves_out = election.rulings or "limits" in question.rules or definition.one_office or definition.first_round
+    if leaves_out and (is_recounted(question) or question.method in IN_ROUNDS):
+        return [set(names.values())]
+    return [{names.get(option, "") for option in tier} for tier in (*order.qualified, order.open_tie)]
+
+
+@change
+def ruling_made(event: RulingMade, entry: Entry) -> Changes:
+    yield put(t.Election, event.election, rulings=event.number, ruled_at=entry.index)
+    yield put(
+        t.Ruling,
+        event.election,
+        event.number,
+        question=event.question,
+        kind=event.kind,
+        candidates=msgspec.json.encode(event.candidates),
+        chosen=msgspec.json.encode(event.chosen),
+        new_vote=event.new_vote,
+        reason=event.reason,
+        made_by=event.by,
+        made_at=entry.index,
+        made_us=entry.time_us,
+    )
+
+
+# -- taking it back
+
+
+class TakeRulingBack(Command, frozen=True):
+    command: bytes
+    election: bytes
+    organiser: bytes
+    number: Position
+    reason: Statement
+    order: OrderBytes | None = None
+
+
+@TOPIC.event(Cause.ORGANISER, AFTER_COUNT, correction=None, since=5)
+class RulingTakenBack(OrderedEvent, frozen=True, kw_only=True):
+    """The decision is then derived as if the ruling with this `number` had never been made."""
+
+    election: Id
+    eid: Hash
+    by: bytes
+    number: Position
+    reason: Statement
+
+    def act(self, view: View) -> orders.Act:
+        return orders.taking_ruling_back(self.number, self.reason)
+
+
+def _ruling_rows(message: TakeRulingBack | RulingTakenBack) -> list[Place]:
+    return [t.Ruling.place(message.election, message.number)]
+
+
+@decision(_ruling_rows)
+def take_ruling_back(view: View, cmd: TakeRulingBack, now_us: int) -> Decided:
+    eid, order = organised_by(view, cmd.election, cmd.organiser).eid, cmd.order or UNSET
+    return happens(
+        RulingTakenBack(
+            command=cmd.command,
+            election=cmd.election,
+            eid=eid,
+            by=cmd.organiser,
+            number=cmd.number,
+            reason=cmd.reason,
+            order=order,
+        )
+    )
+
+
+@rule(_ruling_rows)
+def a_ruling_in_force_is_taken_back_with_a_reason(view: View, event: RulingTakenBack, now_us: int) -> None:
+    ruling = view.get(t.Ruling, event.election, event.number)
+    if ruling is None or ruling.taken_back_us:
+        raise Violation("RulingTakenBackWrongly", "no such ruling is in force", refusal="NoSuchRuling")
+    if not event.reason or not election_of(view, event.election).is_organised_by(event.by):
+        raise _wrong("taking a ruling back needs an organiser and a reason", "RulingTakenBackWrongly")
+
+
+@change
+def ruling_taken_back(event: RulingTakenBack, entry: Entry) -> Changes:
+    yield put(t.Election, event.election, ruled_at=entry.index)
+    yield put(
+        t.Ruling,
+        event.election,
+        event.number,
+        taken_back_by=event.by,
+        taken_back_for=event.reason,
+        taken_back_us=entry.time_us,
+    )

@@ -1,0 +1,49 @@
+"""The rows of rulings as the input of a decision, and whether a new ruling fits the decision as it stands."""
+
+from collections.abc import Iterable
+
+import msgspec
+
+from . import tables as t
+from .counting.decision import Decision, Ruling
+
+
+def ruling_of(row: t.Ruling) -> Ruling:
+    fields = {"question": row.question, "kind": row.kind, "new_vote": row.new_vote}
+    names = {"candidates": msgspec.json.decode(row.candidates), "chosen": msgspec.json.decode(row.chosen)}
+    return msgspec.convert(fields | names, Ruling)
+
+
+def in_force(rows: Iterable[t.Ruling]) -> list[tuple[int, Ruling]]:
+    """Each with the index of its entry."""
+    return [(row.made_at, ruling_of(row)) for row in rows if not row.taken_back_us]
+
+
+def misfit(ruling: Ruling, decision: Decision) -> str:
+    """Why the ruling would have no effect. Empty if it fits."""
+    if ruling.kind == "tie":
+        return _tie_misfit(ruling, decision)
+    if not decision.order or len(ruling.candidates) != 1 or ruling.chosen:
+        return "it must name one candidate of an election, and choose nobody"
+    [name] = ruling.candidates
+    seat = next((seat for seat in decision.seats if seat.name == name), None)
+    if any(
+        gone.name == name and gone.reason in ("declined", "ineligible", "resigned") for gone in decision.passed_over
+    ):
+        return f"{name} is out already: take that ruling back first"
+    if seat is None and (ruling.kind in ("accepted", "resigned") or ruling.new_vote):
+        return f"{name} holds no seat"
+    if seat and seat.accepted and ruling.kind in ("accepted", "declined"):
+        return f"{name} has accepted already, and can only resign"
+    return ""
+
+
+def _tie_misfit(ruling: Ruling, decision: Decision) -> str:
+    if decision.tie is None:
+        return "there is no tie to decide"
+    if not decision.tie.decidable:
+        return "the question's rules let no ruling decide a tie: hold a further round"
+    tied = decision.tie.candidates
+    if sorted(ruling.candidates) != sorted(tied) or not set() < set(ruling.chosen) < set(tied):
+        return f"it must name all who are tied, and choose some of them: {', '.join(tied)}"
+    return ""

@@ -1,0 +1,98 @@
+// @ts-check
+// Rulings after the count: a tie is decided, or a candidate accepts, declines, is ineligible or resigns (section 7).
+
+import { finishingOrder } from "../../counting/finishing-order.mjs";
+import { candidatesOf, isRecounted, RECOUNTED } from "../../counting/seat-rules.mjs";
+import { fromUtf8 } from "../../format/bytes.mjs";
+import { ensure } from "../book.mjs";
+import { definitionOf } from "../tables.mjs";
+import { isAnnulled } from "./motions.mjs";
+
+/**
+ * @import { Step, Topic } from "../book.mjs"
+ * @import { Election } from "../tables.mjs"
+ */
+
+const MAX_RULINGS = 1000;
+
+/** @param {Step<"RulingMade">} step */
+function anOrganiserRulesWithAReason({ event, election }) {
+  const isOwn = event.reason && election.isOrganisedBy(event.by);
+  ensure(isOwn, "count", "RuledWrongly", "a ruling needs an organiser and a reason");
+  ensure(!isAnnulled(election), "count", "RuledWrongly", "the vote was annulled");
+  const isNext = event.number === election.rulings.length + 1 && event.number <= MAX_RULINGS;
+  ensure(isNext, "count", "RuledWrongly", "rulings are numbered in order");
+  ensure(definitionOf(election).questions[event.question], "count", "RuledWrongly", "there is no such question");
+}
+
+/** @param {Step<"RulingMade">} step */
+function aCandidateAcceptsOrLeaves({ event, election }) {
+  if (event.kind === "tie") return;
+  const names = [...candidatesOf(definitionOf(election).questions[event.question]).values()];
+  const isCandidate = event.candidates.length === 1 && names.includes(event.candidates[0]);
+  ensure(isCandidate, "count", "RuledWrongly", "it must name one candidate of the question");
+  const saysMore = event.chosen.length > 0 || (event.new_vote && event.kind === "accepted");
+  ensure(!saysMore, "count", "RuledWrongly", "the rules say who moves up");
+}
+
+/** @param {Step<"RulingMade">} step */
+function aTieIsDecidedAmongTheTied({ event, election }) {
+  if (event.kind !== "tie") return;
+  const { candidates: tied, chosen } = event;
+  const isAllowed = definitionOf(election).questions[event.question].rules.ties === "decide";
+  ensure(isAllowed, "count", "TieDecidedWrongly", "the question's rules let no ruling decide a tie");
+  const areDistinct = [tied, chosen].every((names) => new Set(names).size === names.length);
+  const isChoice = chosen.length > 0 && chosen.length < tied.length && chosen.every((name) => tied.includes(name));
+  const areTied = possibleTies(election, event.question).some((level) => tied.every((name) => level.includes(name)));
+  const isRight = !event.new_vote && areDistinct && isChoice && areTied;
+  ensure(isRight, "count", "TieDecidedWrongly", "it must choose some of those who are tied");
+}
+
+/**
+ * The names that are tied in the count. All of them where a recount may have found other ties.
+ * @param {Election} election @param {number} number @returns {string[][]}
+ */
+function possibleTies(election, number) {
+  const { questions, one_office: oneOffice, first_round: firstRound } = definitionOf(election);
+  const question = questions[number];
+  const names = candidatesOf(question);
+  try {
+    const result = JSON.parse(fromUtf8(election.count.document)).questions[number];
+    if (question.method === "motion") return result.verdict === "tied" ? [question.options.slice(0, 2)] : [];
+    const { qualified, openTie = [] } = finishingOrder(question, result, [...question.candidates.keys()]);
+    const leavesOut = election.rulings.length > 0 || question.rules.limits || oneOffice || firstRound;
+    if (leavesOut && (isRecounted(question) || [...RECOUNTED, "star"].includes(question.method)))
+      return [[...names.values()]];
+    return [...qualified, openTie].map((tier) => tier.flatMap((option) => names.get(option) ?? []));
+  } catch {
+    return []; // Only a false count is malformed, and the recount reports that.
+  }
+}
+
+/** @param {Step<"RulingMade">} step */
+function rulingMade({ index, event, election }) {
+  const { question, kind, candidates, chosen, new_vote, reason } = event;
+  election.rulings.push({ index, question, kind, candidates, chosen, new_vote, reason, taken_back: "" });
+}
+
+/** @param {Step<"RulingTakenBack">} step */
+function aRulingInForceIsTakenBackWithAReason({ event, election }) {
+  const isInForce = election.rulings[event.number - 1]?.taken_back === "";
+  ensure(isInForce, "count", "RulingTakenBackWrongly", "no such ruling is in force");
+  const isOwn = event.reason && election.isOrganisedBy(event.by);
+  ensure(isOwn, "count", "RulingTakenBackWrongly", "taking a ruling back needs an organiser and a reason");
+}
+
+/** @param {Step<"RulingTakenBack">} step */
+function rulingTakenBack({ event, election }) {
+  election.rulings[event.number - 1].taken_back = event.reason;
+}
+
+/** @type {Topic} */
+export const RULINGS = {
+  RulingMade: {
+    rules: [anOrganiserRulesWithAReason, aCandidateAcceptsOrLeaves, aTieIsDecidedAmongTheTied],
+    changes: [rulingMade],
+  },
+  RulingTakenBack: { rules: [aRulingInForceIsTakenBackWithAReason], changes: [rulingTakenBack] },
+};
