@@ -129,7 +129,7 @@ def test_an_encoding_can_be_stated() -> None:
         (("--method", "stv", "--rule", "seats"), 2, "--rule 'seats' is not NAME=VALUE"),
         (("--method", "stv", "--rule", "seats=many"), 2, "neither a number, true, false, nor an option"),
         (("--method", "stv", "--lot", "12"), 2, "--lot is not 64 hex digits"),
-        (("--method", "borda"), 2, "'borda' is not one of"),
+        (("--method", "coombs"), 2, "'coombs' is not one of"),
     ],
 )
 def test_what_cannot_be_counted_is_refused(arguments: tuple[str, ...], status: int, message: str) -> None:

@@ -170,7 +170,7 @@ def test_stv_can_require_a_quota_which_a_last_transfer_may_still_bring():
 
 def test_an_option_must_pass_its_tests_against_the_default():
     rules = {"default_option": "F", "option_quorum": 3, "ratios": {"A": 3}}
-    decision = decided(lettered("schulze", "ABCDF", "5 ABF 2 DBFA 3 BCF", **rules))
+    decision = decided(lettered("schulze", "ABCDF", "5 ABF 2 DBFA 1 BCF 2 BCAF", **rules))
     assert holders(decision) == "B"
     assert [(passed.name, passed.reason) for passed in decision.passed_over] == [
         ("A", "ratio"),
