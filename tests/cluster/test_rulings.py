@@ -5,7 +5,6 @@ from dataclasses import asdict
 import msgspec
 import pytest
 
-from ballot.client.chair import Chair
 from ballot.client.member import Attendee
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.counting.decision import Ruling
@@ -95,6 +94,39 @@ async def test_a_tie_goes_to_a_second_round_whose_winner_makes_way_for_a_new_vot
     path, account = f"/api/elections/{b64(first)}/rulings", town.organiser_account
     body = asdict(Ruling(0, "resigned", ["Ada"])) | {"reason": "Illness."}
     once, again = [await town.ask("POST", path, account, body, Idempotency_Key="resigns") for _ in range(2)]
-    assert seated(once.json) == seated(again.json) == ["Bo", "Di"] and len(again.json["rulings"]) == 2
+    assert seated(once.json) == seated(again.json) == ["Di"] and len(again.json["rulings"]) == 2
     for wrong in (Ruling(0, "resigned", ["Ada"]), Ruling(0, "accepted", ["Cy"]), Ruling(1, "declined", ["Bo"])):
         assert await refusal(organiser.make_ruling(first, wrong, "Wrong.")) == "BadRuling"
+
+
+async def test_in_a_meeting_a_casting_vote_decides_and_a_lost_quorum_decides_nothing(town):
+    chair = await town.organiser.call_meeting("Assembly", scheme="open", quorum=">1/2", needs_quorum=True)
+    members = [await town.voter() for _ in range(3)]
+    await town.organiser.upload_roll(chair.meeting, [member.account.email for member in members])
+    motion = {
+        "text": "Dues?",
+        "method": "motion",
+        "options": ["Yes", "No"],
+        "max_choices": 1,
+        "rules": {"ties": "decide"},
+    }
+    early, tied = [await chair.add_vote({"questions": [motion]}) for _ in range(2)]
+    await chair.begin()
+
+    async def hold(election, present):
+        await town.caught_up()
+        await Attendee(present[-1], chair.meeting).arrive()
+        await town.caught_up(present[-1].account)
+        await town.organiser.open(election)
+        await town.caught_up()
+        await vote(town, election, present, [[0], [1]][: len(present)])
+        await town.counted(election)
+        results = await town.organiser.results(election)
+        return results["outcome"][0]["verdict"], results["decision"][0]["verdict"]
+
+    assert await hold(early, members[:1]) == ("carried", "no_quorum")
+    assert await hold(tied, members[:2]) == ("tied", "tied")
+    await chair.end()
+    results = await town.organiser.make_ruling(tied, Ruling(0, "tie", ["Yes", "No"], ["Yes"]), "The casting vote.")
+    assert results["decision"][0]["verdict"] == "carried"
+    await assert_the_audit_agrees(town, tied, results)

@@ -19,7 +19,7 @@ from tests.support.exporting import as_bytes
 CHANGES = {
     "version": lambda fields: fields | {"version": 2},
     "field": lambda fields: fields | {"delegation": True},
-    "method": lambda fields: fields | {"questions": [fields["questions"][0] | {"method": "borda"}]},
+    "method": lambda fields: fields | {"questions": [fields["questions"][0] | {"method": "coombs"}]},
 }
 
 

@@ -60,7 +60,7 @@ def test_an_unacceptable_definition_is_refused_by_both_directions(changes: dict[
     ("question", "reason"),
     [
         (Question("", "irv", ["A"], 1), "the text is empty"),
-        (Question("?", "borda", ["A"], 1), "method 'borda' is not one of plurality, approval, irv"),
+        (Question("?", "coombs", ["A"], 1), "method 'coombs' is not one of plurality, approval, irv"),
         (ranked(201), "1 to 200 options, not 201"),
         (Question("?", "irv", ["\u00e9", "e\u0301"], 1), "two options have the same name"),
         (Question("?", "irv", ["A", ""], 1), "an option is empty"),

@@ -25,7 +25,7 @@ from .conditions import MOTION
 from .contest import Contest
 from .motion import NO, YES
 from .result_types import VerdictName
-from .seating import Departure, Office, OpenTie, OtherOffice, PassedOver, Seat
+from .seating import Departure, OpenTie, OtherOffice, PassedOver, Seat, Seating
 from .verdict import favoured
 
 RulingKind = Literal["tie", "accepted"] | Departure
@@ -121,7 +121,7 @@ class _Election:
         self._contests, self._one_office = contests, one_office
         numbered = list(enumerate(contests))
         self._motions = {at: _Motion(contest) for at, contest in numbered if contest.question.method == MOTION}
-        self._offices = {at: Office(contest) for at, contest in numbered if at not in self._motions}
+        self._offices = {at: Seating(contest) for at, contest in numbered if at not in self._motions}
         self._has_taken_office = False
         self._ruled: set[int] = set()
         self._settle()
@@ -139,7 +139,7 @@ class _Election:
         if isinstance(step, Ruling):
             self._ruled |= {number for number, now in self._standing().items() if now != before[number]}
 
-    def _change(self, office: Office, step: Step) -> None:
+    def _change(self, office: Seating, step: Step) -> None:
         if isinstance(step, LaterRound):
             office.add_round(step.contest)
         elif step.kind == "tie":

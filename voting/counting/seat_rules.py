@@ -30,7 +30,7 @@ Number = Annotated[int, msgspec.Meta(ge=0, le=10_000)]
 Field = Literal["all", "best", "all_but_last"]
 
 
-class Limit(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+class SeatLimit(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
     """Of these `candidates`, `at_most` may be seated, and seats are reserved for `at_least`."""
 
     name: str
@@ -64,8 +64,8 @@ def read_rule(question: Question, rule: str, kind: type[T], default: T) -> T:
         raise DefinitionError(f"rule {rule!r}: {str(error).replace('`$', f'`{rule}')}") from error
 
 
-def limits_of(question: Question) -> list[Limit]:
-    return read_rule(question, "limits", list[Limit], [])
+def limits_of(question: Question) -> list[SeatLimit]:
+    return read_rule(question, "limits", list[SeatLimit], [])
 
 
 def terms_of(question: Question) -> list[str]:
@@ -110,7 +110,7 @@ def check_seat_rules(question: Question) -> None:
     _check_further_rounds(question)
 
 
-def _check_limit(limit: Limit, names: set[str]) -> None:
+def _check_limit(limit: SeatLimit, names: set[str]) -> None:
     where = f"rule 'limits': {limit.name!r}"
     if unknown := [name for name in limit.candidates if name not in names]:
         raise DefinitionError(f"{where} lists {unknown[0]!r}, who is not a candidate")
@@ -124,7 +124,7 @@ def _check_limit(limit: Limit, names: set[str]) -> None:
         raise DefinitionError(f"{where} reserves more seats ({limit.at_least}) than it allows ({limit.at_most})")
 
 
-def _check_reserved_seats(limits: Sequence[Limit], seats: int) -> None:
+def _check_reserved_seats(limits: Sequence[SeatLimit], seats: int) -> None:
     if (reserved := sum(limit.at_least or 0 for limit in limits)) > seats:
         raise DefinitionError(f"rule 'limits' reserves more seats ({reserved}) than there are ({seats})")
     members = {limit.name: set(limit.candidates) for limit in limits}
@@ -152,14 +152,14 @@ def _check_further_rounds(question: Question) -> None:
             raise DefinitionError(f"rule 'further_rounds', round {number}: {error}") from error
 
 
-def limits_among(limits: Sequence[Limit], standing: set[str], seated: set[str], seats: int) -> list[Limit]:
+def limits_among(limits: Sequence[SeatLimit], standing: set[str], seated: set[str], seats: int) -> list[SeatLimit]:
     """What is left of the limits for a new ballot, on which those `standing` compete for the other `seats`."""
-    remaining: list[Limit] = []
+    remaining: list[SeatLimit] = []
     for limit in limits:
         names, taken = [name for name in limit.candidates if name in standing], len(seated & set(limit.candidates))
         at_most = limit.at_most if limit.at_most is msgspec.UNSET else max(0, limit.at_most - taken)
         unreserved = seats - sum(other.at_least or 0 for other in remaining)
         at_least = max(0, min((limit.at_least or 0) - taken, len(names), unreserved))
         if names and (at_least or at_most is not msgspec.UNSET):
-            remaining.append(Limit(limit.name, names, at_most, at_least or msgspec.UNSET))
+            remaining.append(SeatLimit(limit.name, names, at_most, at_least or msgspec.UNSET))
     return remaining

@@ -15,7 +15,7 @@ from .conditions import rule_of
 from .contest import BallotsNeeded, Contest, Preference
 from .finishing_order import VOID, FinishingOrder, Tiers
 from .result_types import DropReason, VerdictName
-from .seat_rules import Limit, candidates_of, is_recounted, limits_of, terms_of
+from .seat_rules import SeatLimit, candidates_of, is_recounted, limits_of, terms_of
 
 Departure = Literal["declined", "ineligible", "resigned"]
 OtherOffice = Callable[[str], str | None]
@@ -84,7 +84,7 @@ class _Round:
         return [[self.names[option] for option in tier] for tier in tiers]
 
 
-class Office:
+class Seating:
     """The seats of one question, through all its rounds and rulings. Call `fill` after every change."""
 
     def __init__(self, contest: Contest) -> None:
@@ -294,7 +294,7 @@ class Office:
         return None
 
 
-def _held(limit: Limit, seated: set[str]) -> int:
+def _held(limit: SeatLimit, seated: set[str]) -> int:
     return len(seated.intersection(limit.candidates))
 
 

@@ -7,6 +7,7 @@ although no such ballots exist. The outcome is the verdict and the set of winner
 from collections.abc import Callable, Mapping, Sequence
 
 from ..definitions.question import Question
+from .borda import points_of
 from .conditions import MOTION, none_of, read_share, rule_of
 from .heads import double_majority, is_by_heads
 from .method import seats_of
@@ -85,7 +86,14 @@ def _seats_stay_open(question: Question, result: Result, extra: int) -> bool:
 
 
 def _sums_hold(question: Question, result: Result, extra: int) -> bool:
-    votes, most = _votes(result["rounds"][0]), extra * (max_score(question) if question.method == "score" else 1)
+    worth = (
+        points_of(question)[0]
+        if question.method == "borda"
+        else max_score(question)
+        if question.method == "score"
+        else 1
+    )
+    votes, most = _votes(result["rounds"][0]), extra * worth
     least = min(votes[winner] for winner in result["winners"])
     stay_behind = all(votes[loser] + most < least for loser in _losers(question, result))
     return stay_behind and least >= _needed(question, result, extra)
@@ -158,6 +166,7 @@ _HOLDS: dict[str, Callable[[Question, Result, int], bool]] = {
     "plurality": _sums_hold,
     "approval": _sums_hold,
     "score": _sums_hold,
+    "borda": _sums_hold,
     "irv": _runoff_holds,
     "stv": _quotas_hold,
     "meek": _quotas_hold,

@@ -86,7 +86,7 @@ def question_changes() -> Iterator[tuple[str, Change]]:
     yield "said of an option that is not there", lambda one: one.update(about=_about(one) + _about(one))
     yield "nothing said of the options, but written", lambda one: one.update(about=[])
     yield "said without a link's field", lambda one: one.update(about=[{"text": "x"} for _ in one["options"]])
-    yield "no such method", lambda one: one.update(method="borda")
+    yield "no such method", lambda one: one.update(method="coombs")
     yield "a method that is a property of every object", lambda one: one.update(method="toString")
     yield "no option", lambda one: one.update(options=[])
     yield "one option twice", lambda one: one.update(options=["Ada", "Bo", "Ada"])
@@ -166,6 +166,7 @@ QUESTIONS = {
     "schulze": Question("?", "schulze", OPTIONS, 3),
     "majority_judgement": Question("?", "majority_judgement", OPTIONS, 3, {}, GRADES),
     "score": Question("?", "score", OPTIONS, 3),
+    "borda": Question("?", "borda", OPTIONS, 2),
     "meek": Question("?", "meek", OPTIONS, 2, write_ins=1),
     "star": Question("?", "star", OPTIONS, 3),
     "motion": Question("?", "motion", ["Yes", "No", "Abstain"], 1),

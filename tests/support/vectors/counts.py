@@ -30,9 +30,12 @@ def lots() -> dict[str, Any]:
 
 def counts(of_each: int = OF_EACH, seed: int = 1) -> dict[str, Any]:
     random = Random(seed)
-    cases = [_case(method, random) for method in METHODS for _ in range(of_each)]
-    cases += [_case(method, random, conditions=True) for method in ELECTING for _ in range(of_each)]
-    cases += [_with_withdrawals(method, random) for method in ELECTING for _ in range(of_each)]
+    first = [method for method in METHODS if method != "borda"]  # It came later, and must not change their cases.
+    electing = [method for method in first if method in ELECTING]
+    cases = [_case(method, random) for method in first for _ in range(of_each)]
+    cases += [_case(method, random, conditions=True) for method in electing for _ in range(of_each)]
+    cases += [_with_withdrawals(method, random) for method in electing for _ in range(of_each)]
+    cases += [_case("borda", random, conditions=bool(number % 2)) for number in range(of_each)]
     about = (
         "`result` of one question, from its `ballots` as [answer, weight]; the lot is that of question 0 under `seed`"
         "; `roll` is there for verdicts, and `withdrawn` has the candidates who have withdrawn"
@@ -101,7 +104,7 @@ def _with_conditions(asked: Question, random: Random) -> Question:
 def _question(method: str, random: Random) -> Question:
     form, options = METHODS[method].form, random.randint(1, 6)
     lists = form is Form.LIST
-    write_ins = random.choice([0, 0, 1, 2]) if lists and method != "plurality" and options > 1 else 0
+    write_ins = random.choice([0, 0, 1, 2]) if lists and method not in ("plurality", "borda") and options > 1 else 0
     most = 1 if method == "plurality" else options + write_ins if lists else options
     return Question(
         "?",

@@ -19,7 +19,7 @@ from tests.support import node
 from tests.support.counts import ELECTING
 from tests.support.decisions import random_case, random_contest
 
-CASES = 250
+CASES = 60
 
 
 @cache

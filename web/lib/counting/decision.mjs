@@ -3,7 +3,7 @@
 
 import { personOf } from "../definitions/one-office.mjs";
 import { favoured, seatsOf } from "./method.mjs";
-import { isChoiceAmong, Office } from "./seating.mjs";
+import { isChoiceAmong, Seating } from "./seating.mjs";
 
 /**
  * @import { OneOffice } from "../definitions/one-office.mjs"
@@ -69,7 +69,7 @@ class Election {
 
   /** @param {Contest[]} contests @param {OneOffice} oneOffice */
   constructor(contests, oneOffice) {
-    this.#matters = contests.map((contest) => new (contest.question.method === "motion" ? Motion : Office)(contest));
+    this.#matters = contests.map((contest) => new (contest.question.method === "motion" ? Motion : Seating)(contest));
     this.#oneOffice = oneOffice;
     this.#settle();
   }
@@ -79,24 +79,24 @@ class Election {
     const [matter, before] = [this.#matters[step.question], this.#standing()];
     if ("contest" in step) matter.addRound(step.contest);
     else if (step.kind === "tie") matter.decideTie(step.candidates, step.chosen);
-    else if (matter instanceof Office && step.kind === "accepted") matter.accept(step.candidates[0]);
-    else if (matter instanceof Office) {
+    else if (matter instanceof Seating && step.kind === "accepted") matter.accept(step.candidates[0]);
+    else if (matter instanceof Seating) {
       this.#hasTakenOffice ||= step.kind === "resigned";
       matter.depart(step.candidates[0], step.kind, step.new_vote);
     }
-    if (matter instanceof Office) this.#settle();
+    if (matter instanceof Seating) this.#settle();
     if ("contest" in step) return;
     for (const [number, now] of this.#standing().entries()) if (now !== before[number]) this.#ruled.add(number);
   }
 
   #standing() {
-    return this.#matters.map((matter) => (matter instanceof Office ? JSON.stringify(matter.holders) : matter.verdict));
+    return this.#matters.map((matter) => (matter instanceof Seating ? JSON.stringify(matter.holders) : matter.verdict));
   }
 
   /** In ballot order. Somebody who has just won an earlier office gives up the later one. */
   #settle() {
     for (const [number, office] of this.#matters.entries()) {
-      if (!(office instanceof Office)) continue;
+      if (!(office instanceof Seating)) continue;
       for (const name of office.holders) {
         const earlier = this.#otherOffice(number, true)(name);
         if (earlier) office.vacate({ name, reason: "other_office", detail: earlier });
@@ -114,7 +114,7 @@ class Election {
       const person = personOf(this.#oneOffice, name);
       if (person === undefined) return undefined;
       for (const [other, office] of this.#matters.entries()) {
-        if (other === number || !(office instanceof Office)) continue;
+        if (other === number || !(office instanceof Seating)) continue;
         const seat = office.seats.find((held) => personOf(this.#oneOffice, held.name) === person);
         if (seat && (other < number || (!onlyEarlier && (seat.accepted || this.#hasTakenOffice))))
           return office.question.text;

@@ -6,7 +6,7 @@ import { isShown } from "../definitions/names.mjs";
 import { conditionsFlaw, SEAT_RULES } from "./conditions.mjs";
 
 /**
- * @typedef {{name: string, candidates: string[], at_most?: number, at_least?: number}} Limit
+ * @typedef {{name: string, candidates: string[], at_most?: number, at_least?: number}} SeatLimit
  * @typedef {{method: string, options: string[], declared?: string[], rules: Record<string, any>}} Ruled
  */
 
@@ -74,11 +74,11 @@ function isLimit(limit, names) {
   );
 }
 
-/** @param {Limit[]} limits @param {string[]} names @param {number} seats */
+/** @param {SeatLimit[]} limits @param {string[]} names @param {number} seats */
 function areLimits(limits, names, seats) {
   if (!limits.every((limit) => isLimit(limit, names))) return false;
   if (new Set(limits.map(({ name }) => name.normalize("NFC"))).size < limits.length) return false;
-  /** @param {Limit} minimum @param {Limit} other */
+  /** @param {SeatLimit} minimum @param {SeatLimit} other */
   const contradict = ({ candidates, at_least: least = 0 }, other) => {
     const outside = candidates.filter((name) => !other.candidates.includes(name)).length;
     return (Boolean(other.at_least) && outside < candidates.length) || outside + (other.at_most ?? least) < least;

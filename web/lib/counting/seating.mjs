@@ -10,7 +10,7 @@ import { candidatesOf, isRecounted } from "./seat-rules.mjs";
 /**
  * @import { Contest, Preference } from "./contest.mjs"
  * @import { FinishingOrder, Tiers } from "./finishing-order.mjs"
- * @import { Limit } from "./seat-rules.mjs"
+ * @import { SeatLimit } from "./seat-rules.mjs"
  * @typedef {{name: string, term: string | null, round: number, accepted: boolean, replaces: string | null}} Seat
  * @typedef {{name: string, reason: string, detail: string}} PassedOver
  * @typedef {{candidates: string[], seats: number, decidable: boolean, round: number}} OpenTie
@@ -51,13 +51,13 @@ class Round {
 }
 
 /** The seats of one question, through all its rounds and rulings. Call `fill` after every change. */
-export class Office {
+export class Seating {
   /** @type {Map<string, PassedOver>} */
   passedOver = new Map();
   byLot = false;
   /** The latest first. @type {Round[]} */
   #rounds = [];
-  /** @type {Map<string, Limit>} */
+  /** @type {Map<string, SeatLimit>} */
   #limits = new Map();
   /** @type {(Seat | typeof VACANT | typeof AWAITS_VOTE)[]} */
   #slots;
@@ -277,11 +277,11 @@ export class Office {
   /** The limit that keeps a candidate from joining those seated. @param {string} name @param {string[]} seated */
   #obstacle(name, seated) {
     const limits = [...this.#limits.values()];
-    /** @param {Limit} limit */
+    /** @param {SeatLimit} limit */
     const held = ({ candidates }) => [...seated, name].filter((holder) => candidates.includes(holder)).length;
     const full = limits.find((limit) => limit.candidates.includes(name) && held(limit) > (limit.at_most ?? Infinity));
     if (full) return { name, reason: "limit", detail: full.name };
-    /** @param {Limit} limit */
+    /** @param {SeatLimit} limit */
     const missing = (limit) => (limit.at_least ?? 0) - held(limit);
     const unmet = limits.filter((limit) => missing(limit) > 0);
     if (sum(unmet.map(missing)) < this.#slots.length - seated.length) return null;

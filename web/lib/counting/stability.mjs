@@ -9,7 +9,8 @@ import { seatsOf, sum } from "./method.mjs";
 import { carriedOrNot, fewest } from "./motion.mjs";
 
 /**
- * @typedef {{method: string, rules: Record<string, any>, other: number | null}} Question
+ * @typedef {{method: string, rules: Record<string, any>, other: number | null, maxChoices?: number,
+ *   max_choices?: number}} Question
  * @typedef {{votes: Record<string, number | string>, elected: number[], finalists?: number[]}} Round
  * @typedef {{rounds: Round[], winners: number[], ballots: number, blank: number} & Record<string, any>} Result
  * @typedef {(question: Question, result: Result, extra: number) => boolean} Proof
@@ -82,7 +83,9 @@ function seatsStayOpen(question, result, extra) {
 /** @type {Proof} */
 function sumsHold(question, result, extra) {
   const votes = votesIn(result.rounds[0]);
-  const most = extra * (question.method === "score" ? (question.rules.max_score ?? 10) : 1);
+  const { method, rules, maxChoices = question.max_choices } = question;
+  const most =
+    extra * (method === "borda" ? (rules.points?.[0] ?? maxChoices) : method === "score" ? (rules.max_score ?? 10) : 1);
   const least = Math.min(...votesFor(votes, result.winners));
   const stayBehind = votesFor(votes, losersOf(question, result)).every((count) => count + most < least);
   return stayBehind && least >= needed(question, result, extra);
@@ -160,6 +163,7 @@ const HOLDS = {
   plurality: sumsHold,
   approval: sumsHold,
   score: sumsHold,
+  borda: sumsHold,
   irv: runoffHolds,
   stv: quotasHold,
   meek: quotasHold,
