@@ -54,7 +54,7 @@ function lacksQuorum(election) {
   const definition = definitionOf(election);
   if (!definition.needs_quorum || !definition.meeting || !election.meeting) return false;
   const { quorum, quorumBy } = election.meeting;
-  /** @param {(Weighted & {voters: number})[]} census @returns {Weighted[]} */
+  /** @param {any[]} census @returns {Weighted[]} */
   const people = (census) => census.flatMap((line) => Array(line.voters).fill(line));
   const one = 10n ** 9n;
   /** @param {Weighted} person */

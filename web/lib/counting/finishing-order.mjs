@@ -110,6 +110,7 @@ function transferOrder({ rules }, { rounds, winners }, standing) {
   const history = (option) =>
     rounds.filter(({ votes }) => option in votes).map(({ votes }) => BigInt(String(votes[option]).replace(".", "")));
   const options = [...(none === undefined ? [] : [none]), ...standing];
+  /** @type {Record<number, bigint[]>} */
   const votes = Object.fromEntries(options.map((option) => [option, history(option)]));
   const eliminated = rounds.flatMap((round) => round.eliminated);
   /** @param {number} a @param {number} b */
