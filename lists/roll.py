@@ -21,8 +21,7 @@ from .upload import Upload as Upload
 MOST_WEIGHTS = MAX_WEIGHT_CLASSES
 """Each weight in each group has its own key, and so a ballot shows both."""
 MAX_LINES = 1_100_000
-"""Of a text: as many as a roll has voters, and some that name nobody."""
-MAX_WORKBOOK_ROWS = 500_000
+"""Of one file: as many as a roll has voters, and some that name nobody."""
 OLD_ENCODING = "windows-1252"
 _NOTHING_CHOSEN = Chosen()
 
@@ -30,7 +29,7 @@ _NOTHING_CHOSEN = Chosen()
 def read_roll(data: bytes, charset: str = "", chosen: Chosen = _NOTHING_CHOSEN) -> Upload:
     """Reads a CSV file or a workbook. Raises SheetError, and UnclearColumns."""
     if data.startswith(workbook.MARK):
-        sheets = sheet.worksheets(data, MAX_WORKBOOK_ROWS)
+        sheets = sheet.worksheets(data, MAX_LINES)
         longest = max((len(one.rows) for one in sheets.values() if _names_voters(one.rows)), default=MAX_LINES)
         return _read(sheet.choose(sheets, chosen.sheet, lambda rows: _may_be_the_list(rows, longest)), chosen)
     try:

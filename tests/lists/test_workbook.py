@@ -67,8 +67,8 @@ def test_a_list_of_too_many_lines_is_refused_with_the_limit():
 
 
 def test_more_rows_than_a_spreadsheet_has_are_refused_before_any_is_parsed():
-    with pytest.raises(SheetError, match="more than 500000 rows"):
-        roll.read_roll(with_sheet("<row></row>" * 1_100_000))
+    with pytest.raises(SheetError, match="more than 1100000 rows"):
+        roll.read_roll(with_sheet("<row></row>" * 1_200_000))
 
 
 def test_the_limit_of_rows_holds_while_they_are_read():

@@ -43,6 +43,17 @@ async def test_an_organiser_votes_without_the_password_and_sets_a_new_one_at_the
         assert await page.evaluate("JSON.parse(sessionStorage.login).user.roles") == ["organiser"]
 
 
+async def test_the_page_says_that_mail_is_delayed_while_the_provider_takes_none(pages: Pages) -> None:
+    async with pages.at("/manage/", "phone") as page:
+        await page.route("**/api/mail/delay", lambda route: route.fulfill(json={"delayed": True}))
+        await page.clock.install()
+        await page.locator("#email").fill(f"waiting{next(pages.town.numbers)}@example.org")
+        await page.get_by_role("button", name="Send me a code").click()
+        await page.wait_for_selector("#code")
+        await page.clock.fast_forward(10_000)
+        await expect(page.get_by_text("Email is delayed")).to_be_visible()
+
+
 async def test_an_admin_gives_a_role_by_address_and_takes_it_away(pages: Pages) -> None:
     town = pages.town
     admin, secretary = await town.admin(), f"secretary{next(town.numbers)}@example.org"

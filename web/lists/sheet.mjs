@@ -13,7 +13,6 @@ import { trimmed } from "./cells.mjs";
 
 /** Of a text: as many as a roll has voters, and some that name nobody. */
 const MAX_LINES = 1_100_000;
-const MAX_WORKBOOK_ROWS = 500_000;
 
 const SEPARATORS = [",", ";", "\t", "|"];
 const MOST_LINES_OF_A_ROW = 50;
@@ -65,9 +64,9 @@ export function decode(bytes, encoding = "") {
 export async function worksheets(bytes) {
   const { readSheets } = await import("./workbook.mjs");
   try {
-    return readSheets(bytes, MAX_WORKBOOK_ROWS);
+    return readSheets(bytes, MAX_LINES);
   } catch (error) {
-    throw new Unclear(error.name === "TooLarge" ? "size" : "file", [MAX_WORKBOOK_ROWS]);
+    throw new Unclear(error.name === "TooLarge" ? "size" : "file", [MAX_LINES]);
   }
 }
 

@@ -8,6 +8,8 @@ import { ProviderSignIn } from "./provider.mjs";
 import { Work } from "./work.mjs";
 
 const AGAIN_MS = 30_000;
+/** By then a node has tried to send the code, and knows if the mail provider refuses it. */
+const DELAY_CHECK_MS = 10_000;
 /** Where `ballot up` runs, which sends no mail but shows it. */
 const isThisComputer = ["127.0.0.1", "localhost", "[::1]"].includes(location.hostname);
 
@@ -23,6 +25,7 @@ export class SignIn extends Work {
   #maySendAgain = false;
   #said = "";
   #sentAt = "";
+  #isMailDelayed = false;
   /** Who gave the right code. A code works once, also when the network is lost just after it. */
   #user = null;
   #provider;
@@ -101,6 +104,7 @@ export class SignIn extends Work {
     const email = html`<strong><bdi translate="no">${this.email.trim()}</bdi></strong>`;
     return html`
       <p>${this.#first ? parts("signin.reset", { email }) : parts("signin.sent", { email })}</p>
+      ${this.#isMailDelayed ? notice({ kind: "warn", text: t("signin.delayed") }) : nothing}
       ${api.onlyMembers ? notice({ text: t("signin.crowded") }) : nothing}
       <p class="soft">${parts("signin.from", { time: this.#sentAt, sender: html`<bdi>${api.sender}</bdi>` })}
         ${isThisComputer ? mailbox() : t("signin.spam")}</p>
@@ -135,6 +139,7 @@ export class SignIn extends Work {
   /** Asks for the code of this challenge. */
   #await(challenge) {
     [this.#challenge, this.#code, this.#said] = [challenge, "", ""];
+    this.#isMailDelayed = false;
     this.#allowAgain();
     this.page.turn();
     document.getElementById("code")?.focus();
@@ -192,6 +197,15 @@ export class SignIn extends Work {
       this.#maySendAgain = true;
       this.page.update();
     }, AGAIN_MS);
+    setTimeout(() => this.#checkMail(), DELAY_CHECK_MS);
+  }
+
+  /** Only while the code is still awaited. Without an answer, the page says no more than before. */
+  async #checkMail() {
+    if (!this.isWaiting || this.#code) return;
+    const answer = await api.get("/api/mail/delay").catch(() => null);
+    this.#isMailDelayed = answer?.delayed ?? false;
+    this.page.update();
   }
 
   explain(error) {
