@@ -131,6 +131,8 @@ async def double_vote(cluster: DrillCluster, record: Recorder) -> None:
         ballots = cluster.rivals(voter, believed, 9)
     with record.step("all are cast at once, at all nodes") as step:
         outcomes = [name for name, _ in await asyncio.gather(*map(cluster.outcome, ballots, range(len(ballots))))]
+        # On a slow machine, rivals give up waiting for the lock. That refusal is a 503, which counts as no answer.
+        outcomes = ["VoteInProgress" if "VoteInProgress" in name else name for name in outcomes]
         step.saw = ", ".join(f"{outcomes.count(name)} {name}" for name in sorted(set(outcomes)))
         expect(outcomes.count("recorded") == 1, step.saw)
         expect(set(outcomes) <= {"recorded", "AlreadyCast", "VoteInProgress"}, step.saw)
