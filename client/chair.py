@@ -65,6 +65,13 @@ class Chair:
     async def begin(self) -> dict[str, Any]:
         return await self._ask("POST", "/begin", {})
 
+    async def adjourn(self) -> dict[str, Any]:
+        """Everybody is marked as gone, and nobody can arrive until `resume`."""
+        return await self._ask("POST", "/adjourn", {})
+
+    async def resume(self) -> dict[str, Any]:
+        return await self._ask("POST", "/resume", {})
+
     async def end(self) -> dict[str, Any]:
         return await self._ask("POST", "/end", {})
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from html import escape
 from string import Template
 from typing import NamedTuple
+from urllib.parse import urlsplit
 
 from ..voting.definitions.language import Language
 from ..voting.election.branding import NO_BRANDING, Branding
@@ -64,11 +65,11 @@ def _paragraph(paragraph: Paragraph, colour: str) -> str:
     lines, values = paragraph
     names = {name for line in lines for name in line.get_identifiers()}
     if "link" in names:
-        # The address stands under the button, so that people see where it leads.
+        # The site stands under the button, so that people see where it leads.
         label = escape(lines[0].substitute(link="").rstrip(" :\N{FULLWIDTH COLON}"))
-        link = escape(values["link"])
+        link, site = escape(values["link"]), escape(urlsplit(values["link"]).netloc)
         style = _BUTTON.format(colour=colour)
-        return f'<p><a href="{link}" style="{style}">{label}</a><br><small dir="ltr">{link}</small></p>'
+        return f'<p><a href="{link}" style="{style}">{label}</a><br><small dir="ltr">{site}</small></p>'
     shown = {name: _value(name, values[name]) for name in names}
     text = "<br>".join(Template(escape(line.template)).substitute(shown) for line in lines)
     return (

@@ -17,7 +17,9 @@ select found.voter, found.named_at, roll.key
 from (select election, voter, case when tag is distinct from mailbox then address_at end as named_at, null::bytea as key
       from roll_tags where election = elections.election and mailbox = {TAG}
       union all
-      select election, voter, null, key from code_keys where election = elections.election and login = %(user)b
+      select election, voter, (select address_at from roll_tags where election = code_keys.election
+                               and voter = code_keys.voter and tag is distinct from mailbox), key
+      from code_keys where election = elections.election and login = %(user)b
       union all
       select election, voter, case when tag is distinct from mailbox then address_at end, null from roll_tags
       where election = elections.election and voter = substring(%(user)b::bytea from 17)

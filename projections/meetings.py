@@ -34,6 +34,7 @@ class MeetingRow:
     agenda_at: int
     code_file_lost_us: int = 0
     written_at: int = 0  # The entry that has its `Agenda`.
+    adjourned_us: int = 0
     annulled: str | None = None  # Why `vote` was annulled.
 
     @property
@@ -63,6 +64,7 @@ select meetings.election, coalesce(title, '') as title, list.status <> 'draft' a
        (select coalesce(max(at), 0) from elections
         where meeting = list.election and election <> meeting and opened_at is null) as agenda_at,
        coalesce(list.code_file_lost_us, 0) as code_file_lost_us, coalesce(written_at, 0) as written_at,
+       coalesce(adjourned_us, 0) as adjourned_us,
        (select text from corrections where election = newest.election and kind = 'annulled') as annulled
 from meetings join elections as list using (election)
 left join lateral (select election, status from elections where meeting = list.election and opened_at is not null
@@ -148,9 +150,14 @@ async def marked_at(connection: Connection, election: bytes, voter: bytes, prese
     return next(iter(await column(connection, query, (election, voter, present))), None)
 
 
-async def headcount(connection: Connection, election: bytes) -> tuple[Headcount, Headcount]:
-    """Those who are present or represented, and all members. Of a vote: nobody, and its roll."""
-    query = f"""select present or roll.voter = any(%b::bytea[]), count(*), sum(weight)::bigint, decimals
+async def headcount(connection: Connection, election: bytes, *, ever: bool = False) -> tuple[Headcount, Headcount]:
+    """Those who are present or represented, and all members. Of a vote: nobody, and its roll. With `ever`, those who
+    have left count as present, and so do the members whom they represent.
+    """
+    came = """since_us > 0 or (select since_us > 0 from attendance where election = roll.election and voter =
+                               (select holder from proxies where election = roll.election and voter = roll.voter))"""
+    query = f"""select {came if ever else "present"} or roll.voter = any(%b::bytea[]),
+                       count(*), sum(weight)::bigint, decimals
                 from {_MEMBERS} and guest is not true group by 1, decimals"""
     represented = await proxies.represented(connection, election)
     present = everybody = Headcount(0, 0)

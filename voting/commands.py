@@ -10,6 +10,7 @@ import msgspec
 
 from . import events  # It loads every topic.
 from .election.accounts import ChangePassword, GrantRole, RegisterUser, WithdrawRole
+from .election.adjournment import AdjournMeeting
 from .election.agenda import WriteAgenda
 from .election.annulment import AbandonCount, AnnulVote
 from .election.attachments import RemoveAttachment, StoreAttachment

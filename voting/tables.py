@@ -371,6 +371,7 @@ class Meeting(TableRow, frozen=True):
     began_us: int = 0
     ended_us: int = 0
     written_at: int = 0  # The entry whose private part has its `Agenda`.
+    adjourned_us: int = 0  # 0 again once it is resumed.
 
 
 @table("meeting_progress", Scope.RULES)

@@ -1,5 +1,6 @@
 """Records that a member has come to a meeting or left it. Only the chair, or whoever could vote for them, may."""
 
+import asyncio
 import secrets
 
 from falcon.asgi import Request
@@ -18,6 +19,8 @@ from ..signin.tokens import Bearer
 from ..views.attendance import MarkedView
 from ..views.meetings import settings_of
 from .member_lookup import chosen_elector
+
+MARKS_AT_ONCE = 50
 
 
 def require_whole_sign_in(
@@ -67,6 +70,30 @@ async def mark_member(services: Services, user: bytes, election: bytes, voter: b
     """The chair says that a member has arrived or left."""
     await services.ask(own_meeting, election, user)
     return await _mark(services, c.MarkAttendance(secrets.token_bytes(16), election, user, voter, present))
+
+
+async def adjourn_meeting(services: Services, user: bytes, election: bytes) -> None:
+    """Everybody is marked as gone. If that breaks off, asking again finishes it, and so does resuming."""
+    await services.ask(own_meeting, election, user)
+    await services.record(c.AdjournMeeting(secrets.token_bytes(16), election, user, True))
+    await _clear_the_room(services, user, election)
+
+
+async def resume_meeting(services: Services, user: bytes, election: bytes) -> None:
+    await services.ask(own_meeting, election, user)
+    await services.position.ask_majority()
+    if (await services.ask(meeting_row, election)).adjourned_us:
+        await _clear_the_room(services, user, election)
+    await services.record(c.AdjournMeeting(secrets.token_bytes(16), election, user, False))
+
+
+async def _clear_the_room(services: Services, user: bytes, election: bytes) -> None:
+    await services.position.ask_majority()
+    present = [row.voter for row in await services.ask(meetings.attendance, election) if row.present]
+    for start in range(0, len(present), MARKS_AT_ONCE):
+        voters = present[start : start + MARKS_AT_ONCE]
+        commands = [c.MarkAttendance(secrets.token_bytes(16), election, user, voter, False) for voter in voters]
+        await asyncio.gather(*map(services.record, commands))
 
 
 async def retract_attendance(services: Services, user: bytes, election: bytes, voter: bytes) -> None:

@@ -12,13 +12,15 @@ from datetime import datetime
 from secrets import SystemRandom
 from time import monotonic, time, time_ns
 from typing import Any
+from zlib import crc32
 
 import msgspec
 from falcon.asgi import SSEvent
 
 from ...ledger.errors import Unavailable
 from ...ledger.rpc import size_of
-from ...projections import corrections, history, queries
+from ...projections import corrections, history, meetings, queries
+from ...projections.agenda import agenda_at
 from ...projections.decisions import decisions_of
 from ...projections.meetings import MeetingRow
 from ...projections.rows import Connection
@@ -27,7 +29,7 @@ from ...voting.counting.decision import Decision
 from ...voting.counting.outcome import QuestionOutcome, outcomes_of
 from ...voting.definitions.draft import Audience, ElectionDraft
 from ...voting.definitions.moment import to_time
-from ...voting.presence import Presence
+from ...voting.presence import Presence, presence
 from ..plumbing.parse import B64, encode
 from ..plumbing.position import FRESH_S
 from ..plumbing.problems import refusal_of
@@ -42,6 +44,7 @@ from ..views.meetings import MeetingStatus, presence_at, settings_of, status_of
 from ..views.results import time_of_entry
 from ..views.trustees import keys_of
 from .confirmations import Confirmations, ConfirmedOpening
+from .own_events import MemberStates, OwnEvent, OwnListener
 
 log = logging.getLogger("ballot.events")
 
@@ -78,7 +81,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     `counts` are the `questions` of the results' `tally`: with them, no phone has to ask for the results.
     `decision`, `at_opening` and `annulled` are as in those.
     `corrected_at` is the entry of its newest notice or withdrawal, or 0. `withdrawn` has the question's and the
-    option's number of each candidate who has withdrawn.
+    option's number of each candidate who has withdrawn. `number` counts the meeting's opened votes, from 1.
     """
 
     id: B64
@@ -96,6 +99,16 @@ class VoteEvent(msgspec.Struct, frozen=True):
     corrected_at: int = 0
     withdrawn: list[tuple[int, int]] = []
     decision: list[Decision] | None = None
+    number: int = 0
+
+
+class PresenceEvent(Presence, frozen=True):
+    """`lost_quorum`: there is no quorum, but there would be with the members who have left. `changed_at` is the newest
+    entry that changed the list, a proxy or somebody's attendance.
+    """
+
+    lost_quorum: bool = False
+    changed_at: int = 0
 
 
 class CastEvent(msgspec.Struct, frozen=True):
@@ -110,9 +123,13 @@ class CastEvent(msgspec.Struct, frozen=True):
 
 
 class AgendaEvent(msgspec.Struct, frozen=True):
-    """The newest entry that changed a vote which is not opened: its words, its place, or a trustee's key."""
+    """The newest entry that changed a vote which is not opened: its words, its place, or a trustee's key.
+    `items` changes with the place and the items' titles, and `settings` with the attachments and the rule on proxies.
+    """
 
     changed_at: int
+    items: int = 0
+    settings: int = 0
 
 
 class TimeEvent(msgspec.Struct, frozen=True):
@@ -124,27 +141,33 @@ MEETING_EVENTS: Mapping[str, type[msgspec.Struct]] = {
     "opening": OpeningEvent,
     "vote": VoteEvent,
     "turnout": CastEvent,
-    "presence": Presence,
+    "presence": PresenceEvent,
     "agenda": AgendaEvent,
     "debate": DebateEvent,
     "meeting": MeetingStatus,
+    "own": OwnEvent,
 }
 """In the order in which they are sent."""
 States = dict[str, msgspec.Struct]
 
 
 async def _states(services: Services, connection: Connection, meeting: MeetingRow, draft: ElectionDraft) -> States:
-    states: States = {
-        "meeting": status_of(meeting, draft),
-        "agenda": AgendaEvent(meeting.agenda_at),
-        "presence": await presence_at(connection, meeting),
-    }
+    states: States = {"meeting": status_of(meeting, draft)}
     if meeting.vote and (row := await queries.election(connection, meeting.vote)):
+        vote, opened = await _vote(services, connection, row), await meetings.opened_votes(connection, meeting.election)
         states |= {
-            "vote": msgspec.structs.replace(await _vote(services, connection, row), annulled=meeting.annulled),
+            "vote": msgspec.structs.replace(vote, annulled=meeting.annulled, number=len(opened)),
             "turnout": CastEvent(B64(row.election), row.cast_count, row.issued, row.voted_offline),
         }
     return states
+
+
+async def _presence(connection: Connection, meeting: MeetingRow, changed_at: int) -> PresenceEvent:
+    now, is_lost = await presence_at(connection, meeting), False
+    if now.has_quorum is False:
+        came = await meetings.headcount(connection, meeting.election, ever=True)
+        is_lost = bool(presence(*came, meeting.quorum, meeting.quorum_by).has_quorum)
+    return PresenceEvent(**msgspec.structs.asdict(now), lost_quorum=is_lost, changed_at=changed_at)
 
 
 async def _vote(services: Services, connection: Connection, row: queries.ElectionRow) -> VoteEvent:
@@ -189,7 +212,11 @@ class Watch:
         self._services, self._election = services, election
         self._confirmations = Confirmations(services)
         self._events: dict[str, SSEvent] = {}
-        self._changed, self._news = asyncio.Event(), asyncio.Event()  # News is more than a change of `NUMBERS`.
+        self._changed = asyncio.Event()
+        self._wakers: dict[asyncio.Event, bool] = {}  # One for each stream, and whether it wants `NUMBERS` seldom.
+        self._members = MemberStates(services, election)
+        self._allows_proxies = False
+        self._items = 0
         self._failure: Exception | None = None
         self._opening: OpeningEvent | None = None
         self._debated: MeetingRow | None = None  # As it was when the debate was read.
@@ -204,12 +231,11 @@ class Watch:
             log.info("a meeting's streams end", extra={"reason": refusal_of(error).detail})
         finally:
             self.is_over = True
-            self._changed.set()
-            self._news.set()
+            self._wake(is_news=True)
 
     async def _follow(self, stopping: asyncio.Event) -> None:
         """What the hall waits for is told at once, and numbers at every full second."""
-        position, known, read_at, second, beat = self._services.position, None, -1, 0, 0
+        position, known, read_at, second, beat, offers_second = self._services.position, None, -1, 0, 0, 0
         while self.listeners and not stopping.is_set():
             if beat < int(time()) // BEAT_S or position.is_ledger_gone:
                 beat = int(time()) // BEAT_S
@@ -221,17 +247,26 @@ class Watch:
                 if meeting != known or second < int(time()):
                     known, read_at, second = meeting, index, int(time())
                     await self._read(meeting)
+            if self._allows_proxies and offers_second < int(time()):  # Offers are not in the log.
+                offers_second = int(time())
+                await self._members.read_offers()
             await asyncio.sleep(FRESH_S)
 
     async def _read(self, meeting: MeetingRow) -> None:
         async with self._services.reading() as connection:
             draft = await settings_of(self._services, connection, meeting)
             states = await _states(self._services, connection, meeting, draft)
+            await self._members.read(connection, meeting)
+            states["presence"] = await _presence(connection, meeting, self._members.read_at)
             if meeting.written_at and meeting != self._debated:
                 states["debate"], self._debated = await debate_event(self._services, connection, meeting), meeting
+                agenda = await agenda_at(connection, self._services.private, meeting.written_at)
+                self._items = _checksum([agenda.place, [(item.id, item.title) for item in agenda.items]])
+        settings = _checksum([draft.attachments or [], draft.proxies or 0])
+        states["agenda"] = AgendaEvent(meeting.agenda_at, self._items, settings)
         if meeting.vote and (self._opening is None or self._opening.id != meeting.vote):
             self._opening = await self._opened(meeting.vote)
-        self.audience = draft.audience
+        self.audience, self._allows_proxies = draft.audience, bool(draft.proxies)
         self._tell(states if self._opening is None else {"opening": self._opening, **states})
 
     async def _opened(self, vote: bytes) -> OpeningEvent:
@@ -246,9 +281,14 @@ class Watch:
         for name, state in states.items():
             if name not in self._events or self._events[name].data != encode(state):
                 self._events[name] = _event(name, state, self._services.position.index)
-                self._changed = _renewed(self._changed)
-                if name not in NUMBERS:
-                    self._news = _renewed(self._news)
+                self._wake(is_news=name not in NUMBERS)
+
+    def _wake(self, *, is_news: bool) -> None:
+        self._changed.set()
+        self._changed = asyncio.Event()
+        for waker, seldom in self._wakers.items():
+            if is_news or not (seldom and self.listeners > CROWD):
+                waker.set()
 
     async def ready(self) -> None:
         """Returns once the meeting is read. Raises what went wrong with that."""
@@ -257,24 +297,39 @@ class Watch:
                 raise self._failure or Unavailable("this worker is about to end")
             await self._changed.wait()
 
-    async def events(self, *, seldom: bool) -> AsyncIterator[SSEvent]:
+    async def events(self, *, seldom: bool, user: bytes = b"") -> AsyncIterator[SSEvent]:
+        """With a `user`, also the event `own`."""
+        waker = asyncio.Event()
+        own = OwnListener(self._services, self._members, user, waker) if user else None
+        self._wakers[waker] = seldom
+        try:
+            async for event in self._stream(waker, own):
+                yield event
+        finally:
+            del self._wakers[waker]
+            if own:
+                own.close()
+
+    async def _stream(self, waker: asyncio.Event, own: OwnListener | None) -> AsyncIterator[SSEvent]:
         """Streams end at different times, so that a hall does not connect again all at once."""
         ends = monotonic() + SystemRandom().uniform(LASTS_S / 2, LASTS_S)
-        told = {"time": self._events["time"]}
+        told, told_own = {"time": self._events["time"]}, None
         yield _event("time", _now(), self._services.position.index)
         while not self.is_over and monotonic() < ends:
-            changed, events = self._news if seldom and self.listeners > CROWD else self._changed, dict(self._events)
+            waker.clear()
+            events = dict(self._events)
             for name in MEETING_EVENTS:
                 if (event := events.get(name)) and event is not told.get(name):
                     told[name] = event
                     yield event
-            await changed.wait()
+            if own and (state := await own.event()) != told_own:
+                told_own = state
+                yield _event("own", state, self._services.position.index)
+            await waker.wait()
 
 
-def _renewed(signal: asyncio.Event) -> asyncio.Event:
-    """Wakes all who wait for it, and returns the next one."""
-    signal.set()
-    return asyncio.Event()
+def _checksum(value: object) -> int:
+    return crc32(msgspec.msgpack.encode(value))
 
 
 def _now() -> TimeEvent:

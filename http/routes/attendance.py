@@ -8,7 +8,7 @@ from ..plumbing.parse import B64, Input
 from ..services import Routes
 from ..views.attendance import AttendanceView, MarkedView, PeriodList, attendance_view, period_list
 
-REFUSALS = "MeetingNotBegun MeetingEnded NotOnRoll"
+REFUSALS = "MeetingAdjourned MeetingNotBegun MeetingEnded NotOnRoll"
 
 
 class PresentBody(Input, frozen=True):

@@ -29,7 +29,13 @@ class Live(Routes):
         limited=True,
     )
     async def meeting_events(
-        self, req: Request, resp: Response, user: bytes, election: bytes, seldom: Literal[0, 1] = 0
+        self,
+        req: Request,
+        resp: Response,
+        user: bytes,
+        election: bytes,
+        seldom: Literal[0, 1] = 0,
+        own: Literal[0, 1] = 0,
     ) -> None:
         """A meeting as it goes on.
 
@@ -37,10 +43,11 @@ class Live(Routes):
         connect again. Without a token only if the meeting's audience is everyone.
 
         Members ask with `seldom`: in a large hall, `turnout` and `presence` then come only together with other events.
+        With `own` and a token, the event `own` tells what happens to the login's own members.
         """
         hold(req, self._listeners.place(user))
         watch = hold(req, self._watches.watching(election, stopping_of(req)))
         await watch.ready()
         require_audience(user, watch.audience)
         await note_listener(self._services, user, election)
-        send_events(resp, watch.events(seldom=bool(seldom)))
+        send_events(resp, watch.events(seldom=bool(seldom), user=user if own else b""))

@@ -11,6 +11,7 @@ from ...voting.definitions.calling import MeetingBody, QuorumBody, VoteBody
 from ...voting.election.meetings import MOST_VOTES
 from ..actions.agenda import put_next
 from ..actions.amending import Version
+from ..actions.attending import adjourn_meeting, resume_meeting
 from ..actions.meetings import (
     add_to_agenda,
     begin_meeting,
@@ -158,6 +159,21 @@ class Meetings(Routes):
         can no longer change.
         """
         await declare_code_file_lost(self._services, req, user, election)
+        return await meeting_view(self._services, req, election, user)
+
+    @route(f"POST {MEETING}/adjourn", "organiser", "MeetingNotBegun MeetingEnded VoteRunning", appends=True)
+    async def adjourn_meeting(self, req: Request, user: bytes, election: bytes, body: Nothing) -> MeetingView:
+        """Adjourn the meeting.
+
+        Everybody is marked as gone, and nobody can arrive until it is resumed. The agenda and the proxies stay.
+        """
+        await adjourn_meeting(self._services, user, election)
+        return await meeting_view(self._services, req, election, user)
+
+    @route(f"POST {MEETING}/resume", "organiser", "MeetingNotBegun MeetingEnded", appends=True)
+    async def resume_meeting(self, req: Request, user: bytes, election: bytes, body: Nothing) -> MeetingView:
+        """Resume an adjourned meeting: members can arrive again."""
+        await resume_meeting(self._services, user, election)
         return await meeting_view(self._services, req, election, user)
 
     @route(f"POST {MEETING}/end", "organiser", "VoteRunning", appends=True)

@@ -32,7 +32,7 @@ from .electors import elector_views
 
 class MeetingStatus(msgspec.Struct, frozen=True):
     """What whoever has the link may know. `opens_at` is the announced beginning. From `code_file_lost_at` on, votes
-    need no order.
+    need no order. `adjourned_at` is null unless the meeting is adjourned now; its `state` stays `running`.
     """
 
     id: B64
@@ -47,6 +47,7 @@ class MeetingStatus(msgspec.Struct, frozen=True):
     began_at: datetime | None
     ended_at: datetime | None
     code_file_lost_at: datetime | None
+    adjourned_at: datetime | None
 
 
 class MeetingView(MeetingStatus, frozen=True):
@@ -81,7 +82,8 @@ async def settings_of(services: Services, connection: Connection, meeting: Meeti
 def status_of(meeting: MeetingRow, draft: ElectionDraft) -> MeetingStatus:
     title = draft.title or meeting.title  # The draft is erased with its organiser.
     words = draft.organised_by, draft.contact, draft.language, draft.way or "mail"
-    times = map(to_time, (draft.opens_us, meeting.began_us, meeting.ended_us, meeting.code_file_lost_us))
+    adjourned_us = 0 if meeting.is_over else meeting.adjourned_us
+    times = map(to_time, (draft.opens_us, meeting.began_us, meeting.ended_us, meeting.code_file_lost_us, adjourned_us))
     return MeetingStatus(
         B64(meeting.election), title, meeting.state, *words, fingerprint_in(draft).hex() or None, *times
     )

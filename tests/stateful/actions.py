@@ -238,6 +238,14 @@ async def instruct(club: Club, by, itself):
     await api.ask("PUT", path, {"text": f"Instructions of {giver.key.upper()[::-1]} to {holder.key.upper()[::-1]}."})
 
 
+@action(by=turns, resume=st.sampled_from([True, True, True, False]), may_race=False)
+async def adjourn(club: Club, by, resume):
+    shown = await club.organiser(by).api.ask("POST", f"{club.meeting_path}/adjourn", {})
+    assert shown.json()["presence"]["present"] == 0
+    if resume:
+        await club.organiser(by).api.ask("POST", f"{club.meeting_path}/resume", {})
+
+
 # -- the agenda
 
 

@@ -18,6 +18,7 @@ from ballot.schemes.mixnet.client.trustee import MixTrustee
 from ballot.voting import codes
 from tests.stateful.links import Inbox
 from tests.stateful.members import STAFF, Member, members_at
+from tests.stateful.pages import Pages
 from tests.support.links import link_login
 from tests.support.town import Town
 
@@ -86,8 +87,8 @@ class Club:
     `barred` has, by vote, the ids of guests and excluded members. `annulled` has the reasons, by vote.
     """
 
-    def __init__(self, town: Town, office: Office, *, is_meeting: bool, scheme: str = "blind"):
-        self.town, self.office, self.is_meeting = town, office, is_meeting
+    def __init__(self, town: Town, office: Office, pages: Pages, *, is_meeting: bool, scheme: str = "blind"):
+        self.town, self.office, self.pages, self.is_meeting = town, office, pages, is_meeting
         self.members = members_at(f"club{next(town.numbers)}.example")
         self.seed = secrets.token_bytes(codes.SEED_BYTES)
         self.key = codes.organiser_key(self.seed)
@@ -166,6 +167,10 @@ class Club:
     async def ask(self, turn: int, method: str, what: str, fields: Any = None) -> Any:
         reply = await self.organiser(turn).api.ask(method, self.path + what, fields)
         return reply.json() if reply.body else None
+
+    @property
+    def site(self) -> str:
+        return self.town.cluster.nodes[0].url
 
     @property
     def path(self) -> str:

@@ -1,6 +1,7 @@
 """Organisers and members do random things through the real routes, and the invariants hold after every step.
 
-Clubs use the ballot schemes in turn. `actions.py` has what they do, and `invariants.py` what must hold. CI always
+Clubs use the ballot schemes in turn. `actions.py` has what they do, and `invariants.py` what must hold. A phone and
+the chair's desk stay open meanwhile: see `page_actions.py`. CI always
 draws the same steps; `make search` draws others, for longer. A failure prints the steps that led to it.
 They are not shrunk, because races do not repeat.
 """
@@ -17,9 +18,30 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_sta
 
 from ballot.client.api import Public, Refused
 from ballot.local.cluster import Cluster
-from tests.stateful.actions import ACTIONS, Step, close_vote, come_or_go, open_vote, vote
+from tests.stateful.actions import (
+    ACTIONS,
+    Step,
+    annul,
+    close_vote,
+    come_or_go,
+    mark,
+    open_vote,
+    record_proxy,
+    take_proxy_back,
+    tick_off,
+    vote,
+    withdraw_candidate,
+)
 from tests.stateful.club import Club, Office, Skipped
 from tests.stateful.invariants import INVARIANTS, no_answer_gave_anything_away
+from tests.stateful.page_actions import (
+    change_connection,
+    check_pages,
+    take_the_phone,
+    tap_on_the_phone,
+    vote_on_the_phone,
+)
+from tests.stateful.pages import Browser, Pages
 from tests.stateful.recording import RecordingConnections, RunningAudit
 from tests.support.postgres import prepare_databases
 from tests.support.shortcuts import shortcuts
@@ -45,6 +67,8 @@ RACING = steps([action for action in ACTIONS if action.may_race])
 
 
 class RecordedTown(Town):
+    browser: Browser
+
     async def _organiser(self):
         urls = [node.url for node in self.cluster.nodes]
         line = RecordingConnections(urls, timeout_s=PATIENCE_S, patience_s=PATIENCE_S)
@@ -58,20 +82,26 @@ class ClubLife(RuleBasedStateMachine):
         self.scheme = scheme
         self.town, self.audit, self.is_meeting, self.club = town, audit, is_meeting, None
         self.story, self.last_member = [], "ann"
-        self.checked_at = 0
+        self.checked_at, self.has_failed = 0, False
 
     @initialize()
     def found(self):
         office = self.town.run(Office.hire(self.town, ["tess"] if self.scheme == "mixnet" else []))
-        self.club = Club(self.town, office, is_meeting=self.is_meeting, scheme=self.scheme)
+        self.club = Club(self.town, office, Pages(self.town.browser), is_meeting=self.is_meeting, scheme=self.scheme)
         self.town.run(self.club.found())
+        self.town.run(until(lambda: len(self.club.inbox.links(self.club.election)) == 5))
         self.town.run(self.check())
+        self.town.run(take_the_phone(self.club, "ann"))
+        if self.is_meeting:
+            self.town.run(self.club.pages.open_desk(self.club.site, self.club.election, office.clerk))
 
     @rule(step=steps(ACTIONS), other=st.none() | st.none() | RACING)
     def act(self, step, other):
         """Now and then somebody else does something at the same moment."""
         may_race = any(action.function is step.function and action.may_race for action in ACTIONS)
+        self.has_failed = True
         self.town.run(self.take([step, other] if other and may_race else [step]))
+        self.has_failed = False
 
     async def take(self, together):
         together = [self.with_member(step) for step in together]
@@ -120,7 +150,12 @@ class ClubLife(RuleBasedStateMachine):
     def teardown(self):
         if self.club is not None and self.club.election:
             print("", "A new club:", *self.story, sep="\n")
-            self.town.run(self.club.disband())
+            try:
+                if not self.has_failed:
+                    self.town.run(check_pages(self.club))
+            finally:
+                self.town.run(self.club.pages.close())
+                self.town.run(self.club.disband())
 
 
 def hold_a_vote(life: ClubLife) -> bytes:
@@ -138,13 +173,43 @@ def hold_a_vote(life: ClubLife) -> bytes:
         life.teardown()
 
 
+def step(function, **arguments):
+    return Step(function, arguments)
+
+
+OPEN = step(open_vote, by=0)
+MISHAPS = {
+    "meeting": [
+        [step(tap_on_the_phone, label="I am here"), step(mark, by=0, age=0, who="ann", present=False)],
+        [step(tap_on_the_phone, label="I am here"), step(record_proxy, by=0, who="petra", holder="ann"), OPEN, OPEN],
+        [step(vote_on_the_phone), step(change_connection, quality="slow"), step(come_or_go, who="petra", present=True)],
+        [step(change_connection, quality="lossy"), step(come_or_go, who="petra", present=False)],
+        [step(change_connection, quality="broken"), step(take_proxy_back, who="petra"), step(vote_on_the_phone)],
+        [step(take_the_phone, who="petra"), step(tick_off, by=0, age=0, who="petra", undo=False)],
+        [step(tick_off, by=0, age=0, who="petra", undo=True)],
+        [step(change_connection, quality="broken"), step(close_vote, by=0), OPEN, OPEN, step(annul, by=0), OPEN],
+    ],
+    "election": [
+        [OPEN],
+        [step(change_connection, quality="slow"), step(withdraw_candidate, by=0, age=0, name="Ada")],
+        [step(tick_off, by=0, age=0, who="ann", undo=False)],
+        [step(tick_off, by=0, age=0, who="ann", undo=True)],
+        [step(change_connection, quality="lossy"), step(vote_on_the_phone)],
+        [step(take_the_phone, who="petra"), step(record_proxy, by=0, who="petra", holder="bob")],
+        [step(close_vote, by=0)],
+    ],
+}
+"""What drawn steps seldom reach. The pages are checked after each line."""
+
+
 @pytest.fixture(scope="module")
 def own_town():
     town = RecordedTown(Cluster.temporary(nodes=1, settings=shortcuts() | {"BALLOT_AUTH_PER_CLIENT": "0"}))
     try:
         prepare_databases(town.cluster.folder, 1)
         town.start()
-        yield town
+        with closing(Browser()) as town.browser:
+            yield town
     finally:
         town.stop()
 
@@ -177,3 +242,19 @@ def test_the_invariants_hold_in_named_votes_too(own_town, audit):
     run_state_machine_as_test(life, settings=search)
     report = own_town.run(own_town.audit())
     assert report.passed, report.findings
+
+
+@pytest.mark.parametrize(("kind", "scheme"), [("meeting", "blind"), ("election", "open")])
+def test_an_open_page_equals_a_reloaded_one_after_every_mishap(own_town, audit, kind, scheme):
+    life = ClubLife(own_town, audit, kind == "meeting", scheme)
+    try:
+        life.found()
+        for line in MISHAPS[kind]:
+            for mishap in line:
+                life.act(mishap, None)
+            own_town.run(check_pages(life.club))
+        assert len(life.story) == sum(map(len, MISHAPS[kind])) and all(told.endswith(": done") for told in life.story)
+        assert life.club.ballots.total() == 1
+    finally:
+        life.has_failed = True
+        life.teardown()

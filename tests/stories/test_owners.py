@@ -129,15 +129,13 @@ class House:
 
     async def the_report_is_heard(self) -> None:
         desk = self.desk
-        await desk.get_by_text("Agenda and notes for the minutes").click()
+        await desk.get_by_label(f"Notes for the minutes · {REPORT}").click()
         await press(desk, f"Show it to the room: {REPORT}")
         for page in (self.wall, self.concerned):
             await says(page, "Under discussion", REPORT)
         await desk.get_by_label(f"Notes: {REPORT}").fill(NOTES)
-        await press(desk, "Save the notes")
         await says(desk, "The notes are saved.")
         await look(desk, "owners-notes")
-        await desk.get_by_text("Agenda and notes for the minutes").click()
 
     async def is_debated_and_opened(self, text: str) -> None:
         await expect(self.desk.locator(".now h2").last).to_have_text(text)

@@ -197,3 +197,13 @@ def test_a_vote_is_handed_over_only_after_its_meeting() -> None:
     for early in (alone, following := replace(alone, meeting=LIST.election)):
         refused(made, early, "InAMeeting")
     made.record_all([c.HandOver(LIST.command("list"), LIST.election, admin, heir), following])
+
+
+def test_nobody_arrives_between_the_adjournment_and_the_resumption() -> None:
+    made = Ledger(*VOTE.gathering(), VOTE.open())
+    refused(made, VOTE.adjourn(), "VoteRunning")
+    made.record_all([VOTE.close(), VOTE.adjourn(), VOTE.mark(ANN, present=False, by=LIST.organiser)])
+    assert isinstance(made.submit(replace(VOTE.adjourn(), command=LIST.command("again"))), Known)
+    refused(made, VOTE.mark(CY), "MeetingAdjourned")
+    refused(made, replace(VOTE.adjourn(False), organiser=LIST.user("stranger")), "NotOrganiser")
+    made.record_all([VOTE.adjourn(False), VOTE.mark(CY)])

@@ -112,15 +112,12 @@ async def prepare(page, voters):
 
 
 async def end_and_print_the_minutes(page, tmp_path):
-    await page.click("#notes summary")
-    await page.locator("#notes textarea").first.fill("A long debate")
+    await page.locator("#items summary").first.click()
+    await page.locator("#items textarea").first.fill("A long debate")
     await page.click("button:visible:text('End the meeting')")
     await page.click("dialog[open] button.danger")
     await page.wait_for_selector("text=Print the minutes")
     await page.wait_for_selector("text=These minutes are not complete", state="detached")
-    await page.wait_for_selector("text=Some notes are not saved")
-    await page.click("#notes summary")
-    await page.click("text=Save the notes")
     await page.wait_for_selector("text=Some notes are not saved", state="detached")
     assert await page.eval_on_selector(".field > .choice", "(box) => getComputedStyle(box).display") == "flex"
     await look(page, "minutes")

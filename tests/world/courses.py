@@ -72,6 +72,8 @@ def everything() -> list[c.Command]:
             c.AnnulVote(vote.election, vote.organiser, vote.meeting.election, "The sum was wrong."),
             *(c.AbandonCount(vote.election), c.EraseNodeKeys(vote.election, 1, 1)),
             vote.retract(vote.voters[0]),
+            vote.adjourn(),
+            vote.adjourn(False),
             vote.lose_code_file(),
             vote.end(),
         ),

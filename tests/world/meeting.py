@@ -60,6 +60,9 @@ class Vote(Life):
             self.command("mark", who, present, by), self.meeting.election, by, self.listed(who), present
         )
 
+    def adjourn(self, adjourned: bool = True) -> c.AdjournMeeting:
+        return c.AdjournMeeting(self.command("adjourn", adjourned), self.meeting.election, self.organiser, adjourned)
+
     def retract(self, who: str) -> c.RetractAttendance:
         votes = [(self.election, self.eid)]
         return c.RetractAttendance(

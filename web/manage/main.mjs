@@ -54,7 +54,7 @@ const SIMPLE = {
   sent: ({ status }) => status === "open",
 };
 
-/** `isAlone`: it is shown without the election's menu. @type {{view: () => unknown, end?: () => void, isAlone?: boolean} | null} */
+/** `isAlone`: it is shown without the election's menu. @type {{view: () => unknown, end?: () => void, isAlone?: boolean, announcements?: () => unknown[]} | null} */
 let shown = null;
 let turns = 0;
 const welcome = new WelcomeLink();
@@ -86,6 +86,7 @@ const page = await openPage({
   languages: ["en", "de", "fr"],
   wide: true,
   view,
+  announcements: () => shown?.announcements?.() ?? [],
   links,
   onSignOut,
 });

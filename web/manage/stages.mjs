@@ -50,9 +50,10 @@ export function stages(desk) {
   if (election.meeting) return ofMeeting(desk, now);
   const isDraft = election.status === "draft";
   const own = [...(isDraft ? BEFORE : AFTER), ...(election.organiser_key ? ["letters"] : [])];
+  const hasOnlyServers = !isDraft && election.trustees.every(({ node }) => node);
   const names = isObserver
     ? observed(election.eid)
-    : own.filter((name) => name !== "trustees" || !skipsTrustees(election));
+    : own.filter((name) => name !== "trustees" || !(skipsTrustees(election) || hasOnlyServers));
   const asides = election.id === NEW ? [] : [...sides(desk), ...(isObserver || !mayDraft() ? [] : ["copy"])];
   const at = names.indexOf(now);
   const list = html`<ol>${names.map((name) => stage(election, draft, name, name === now))}</ol>

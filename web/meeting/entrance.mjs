@@ -6,7 +6,7 @@ import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { signInProblem } from "../vote/screens.mjs";
-import { stateNotice } from "./state.mjs";
+import { phaseOf, stateNotice } from "./state.mjs";
 
 /** All that a member needs after the sign-in: it comes while they type. */
 const loadSeat = () => import("./seat.mjs");
@@ -77,6 +77,7 @@ export class Entrance {
   /** Throws what `explain` has words for. */
   async #signedIn() {
     this.problem = "";
+    const readAt = api.seenIndex;
     const meeting = await api.get(`/api/meetings/${this.id}`).catch((error) => {
       if (error.refusal !== "NotOnRoll") throw error;
     });
@@ -90,7 +91,7 @@ export class Entrance {
     const { user } = api;
     const choices = user.id === this.#left.user ? this.#left.choices : new Map();
     const onEnded = (seat, problem) => seat === this.#seat && this.#signedOut(user, problem);
-    this.#seat = await Seat.take(this.page, meeting, this.letter, onEnded, choices);
+    this.#seat = await Seat.take(this.page, { meeting, readAt }, this.letter, onEnded, choices);
     this.#left = { user: "", choices: new Map() };
     this.page.turn();
   }
@@ -126,13 +127,17 @@ export class Entrance {
     this.page.update();
   }
 
+  announcements() {
+    return this.#seat?.announcements() ?? [];
+  }
+
   view() {
     const unsent = this.#seat?.round?.slip?.definition.title;
     this.page.title = unsent ? `${t("vote.unsent")} · ${unsent}` : "";
     if (this.#seat) return this.#seat.view();
     const { title = t("meeting.title"), organised_by: name } = this.shown ?? {};
     const again = button(t("vote.stopped.again"), { kind: "main", onClick: () => this.start(this.#given) });
-    const isWelcome = this.shown?.state === "running" && !this.problem && !api.hasLinkEnded;
+    const isWelcome = phaseOf(this.shown) === "running" && !this.problem && !api.hasLinkEnded;
     const facts = html`
       ${name ? html`<p class="soft">${parts("vote.by", { name: asWritten(name) })}</p>` : nothing}
       ${isWelcome ? notice({ text: t("meeting.once") }) : stateNotice(this.shown)}`;

@@ -17,6 +17,7 @@ let shown = null;
 const page = await openPage({
   areas: ["vote", "meeting", "charts"],
   view: () => shown?.view() ?? html`<h1>${t("meeting.title")}</h1>`,
+  announcements: () => (shown instanceof Entrance ? shown.announcements() : []),
   onSignOut: () => shown instanceof Entrance && shown.letter?.putAway(),
 });
 

@@ -7,7 +7,8 @@ import { hex, unbase64url } from "../lib/format/bytes.mjs";
 import { frameHash } from "../lib/format/frame.mjs";
 import { loadVoting } from "../lib/scheme/voter.mjs";
 import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
-import { pauseMs } from "../ui/live.mjs";
+import { t } from "../ui/i18n.mjs";
+import { oneAtATime, pauseMs } from "../ui/live.mjs";
 import { mayPass, online } from "../vote/paper.mjs";
 import { Slip } from "./slip.mjs";
 
@@ -19,6 +20,7 @@ const APART_MS = 2;
 export class Round {
   /** @type {Slip[]} */
   slips = [];
+  /** @type {any} */
   definition = null;
   /** @type {SchemeVoting | null} */
   scheme = null;
@@ -29,6 +31,10 @@ export class Round {
   chosen = null;
   /** The own members who may not take part. @type {{member: any, reason: string}[]} */
   exclusions = [];
+  /** The members whose ballots this page had by proxy, and who now have them again. */
+  lostProxies = [];
+  /** Who had voted when `shown` was asked for. */
+  #voted = [];
 
   /**
    * @param {import("./seat.mjs").Seat} seat
@@ -112,26 +118,53 @@ export class Round {
       await this.#deal(seat.members.filter((member) => this.#isExpected(member)));
       await new Promise((go) => setTimeout(go, Math.random() * APART_MS * this.vote.entitled));
     }
-    const shown = await this.#persist(async () => {
-      const found = await api.get(`/api/elections/${this.id}`).catch((error) => {
-        if (error.refusal !== "UnknownElection") throw error;
-      });
-      if (!found?.eid) throw new NoAnswer("the node has not heard of the opening yet");
-      return found;
+    await this.#persist(this.#read);
+  }
+
+  /** After something has happened to the login's members. Throws NoAnswer, Refused. */
+  async readAgain() {
+    await this.ready;
+    if (!this.problem && this.seat.round === this) await this.#read();
+  }
+
+  /** Whether a vote was cast or taken back elsewhere since this was read. @param {string[]} voted As the stream tells it. */
+  isOutdatedBy(voted) {
+    const isCastHere = (id) =>
+      this.slips.some((slip) => slip.member === id && ["sending", "recorded"].includes(slip.screen));
+    const hasChanged = (id) => voted.includes(id) !== this.#voted.includes(id) && !isCastHere(id);
+    return Boolean(this.shown) && [...voted, ...this.#voted].some(hasChanged);
+  }
+
+  #read = oneAtATime(async () => {
+    const { seat } = this;
+    const voted = seat.known.own?.voted ?? [];
+    const shown = await api.get(`/api/elections/${this.id}`).catch((error) => {
+      if (error.refusal !== "UnknownElection") throw error;
     });
+    if (!shown?.eid) throw new NoAnswer("the node has not heard of the opening yet");
     const voters = seat.own(shown.voters);
-    if (voters.some((one) => one.as_proxy)) await this.#persist(() => seat.readProxies());
-    const isSurprise = seat.members.some(
-      (member) => this.#isExpected(member) !== voters.some(({ id }) => id === member.id),
-    );
-    if (isSurprise && this.isOpen) await seat.refresh().catch(() => {});
+    if (!this.shown && voters.some((voter) => voter.as_proxy)) await seat.readProxies();
     if (seat.members.some((member) => this.#isExcluded(member))) {
-      const { exclusions } = await this.#persist(() => api.get(`/api/meetings/${seat.id}/exclusions/own`));
+      const { exclusions } = await api.get(`/api/meetings/${seat.id}/exclusions/own`);
       this.exclusions = exclusions.filter(({ vote }) => vote === this.id);
     }
-    this.shown = shown;
+    [this.shown, this.#voted] = [shown, voted];
     await this.#deal(voters);
     this.slip?.prepare();
+    // The stream may have told of more while this answer was on its way.
+    if (seat.round === this && this.isOutdatedBy(seat.known.own?.voted ?? [])) seat.catchUp();
+  });
+
+  /** The own members whose ballot is with their holder, or was cast by the holder. */
+  get represented() {
+    const isOwn = (voter) => this.seat.members.some(({ id }) => id === voter.id);
+    return (this.shown?.voters ?? []).filter((voter) => voter.represented && isOwn(voter));
+  }
+
+  /** Why this member's ballot has left the page, in words. */
+  lostProxy({ id, name, number, email }) {
+    const key = this.seat.proxies?.givenBy(id) ? "proxy.lost.present" : "proxy.lost.back";
+    return t(key, { name: name || number || email || id });
   }
 
   /** A slip for each of these members. What was marked on one stays. */
@@ -140,7 +173,12 @@ export class Round {
     const slipOf = (member) => this.slips.find((slip) => slip.member === member.id) ?? new Slip(this, member, members);
     const slips = members.map(slipOf);
     for (const slip of slips) await slip.take(members);
+    const gone = this.slips.filter((slip) => !slips.includes(slip));
+    for (const slip of gone) slip.withdraw();
+    const lost = [...this.lostProxies, ...gone.map(({ own }) => own).filter((member) => member.as_proxy)];
+    this.lostProxies = lost.filter((member) => !members.some(({ id }) => id === member.id));
     this.slips = slips;
+    if (!slips.includes(this.chosen)) this.chosen = null;
     if (this.slip === before) this.seat.page.update();
     else this.seat.page.turn();
   }

@@ -8,8 +8,11 @@ import { isNamed } from "../lib/scheme/name.mjs";
 import { loadVoting } from "../lib/scheme/voter.mjs";
 import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { ask } from "../ui/components.mjs";
-import { follow } from "../ui/live.mjs";
+import { t } from "../ui/i18n.mjs";
+import { follow, oneAtATime, pauseMs } from "../ui/live.mjs";
 import { Work } from "../ui/work.mjs";
+import { mayPass, online } from "../vote/paper.mjs";
+import { announcements } from "./announcements.mjs";
 import { HallReader } from "./reader.mjs";
 import { Round } from "./round.mjs";
 import { seatView } from "./views.mjs";
@@ -22,7 +25,7 @@ import { seatView } from "./views.mjs";
  */
 
 export class Seat extends Work {
-  /** The newest event of each name. @type {{meeting?: Schemas["MeetingStatus"]} & Record<string, any>} */
+  /** The newest event of each name. @type {{meeting?: Schemas["MeetingStatus"], own?: Schemas["OwnEvent"]} & Record<string, any>} */
   known = {};
   /** The votes that were opened, by id, in that order. @type {Map<string, Vote>} */
   held = new Map();
@@ -32,6 +35,14 @@ export class Seat extends Work {
   members = [];
   /** By member: whether they are present. Nothing for who never came. @type {Record<string, boolean>} */
   present = {};
+  /** By member: the entry that `present` goes by. @type {Record<string, number>} */
+  #markedAt = {};
+  /** What was read of the meeting reflects at least this entry. */
+  #readAt = 0;
+  /** Whether the page knows that something has changed, and has yet to read it. */
+  isStale = false;
+  isAgendaShown = false;
+  #hasEnded = false;
   isLive = true;
   /** @type {import("../vote/proxy.mjs").Proxies | null} Only in a meeting that allows them. */
   proxies = null;
@@ -46,8 +57,7 @@ export class Seat extends Work {
   reader = new HallReader(api.nodes, api);
   /** @type {Schemas["MeetingView"]["agenda"]} */
   agenda = null;
-  /** Stops listening. */
-  end = () => {};
+  #unfollow = () => {};
   /** @type {string | null | undefined} */
   #key = null;
   /** What was marked before the last sign-in, by vote and member. @type {Map<string, Choice>} */
@@ -56,21 +66,21 @@ export class Seat extends Work {
   /**
    * Throws NoAnswer, Refused.
    * @param {Work["page"]} page
-   * @param {Schemas["MeetingView"]} meeting
+   * @param {{meeting: Schemas["MeetingView"], readAt: number}} read The meeting, as of that entry or a later one.
    * @param {Letter | null} letter
    * @param {(seat: Seat, problem: string) => void} onEnded Asks anew who is there.
    * @param {Map<string, Choice>} choices Those of the seat that this member had before.
    */
-  static async take(page, meeting, letter, onEnded, choices) {
+  static async take(page, { meeting, readAt }, letter, onEnded, choices) {
     const seat = new Seat(page, meeting.id, letter, (problem) => onEnded(seat, problem));
     seat.earlierChoices = choices;
     (await loadVoting({ scheme: meeting.list.scheme })).prepare(); // Most votes will have the meeting's scheme.
     seat.device = await bestStore("ballots");
     seat.log = await Log.open(api.nodes, null, seat.device, api);
     seat.log.reader = seat.reader;
-    seat.#take(meeting);
+    seat.#take(meeting, readAt);
     if (meeting.list.proxies) await seat.readProxies();
-    seat.end = follow(meeting.id, seat.#hear.bind(seat), seat.#link.bind(seat), true);
+    seat.#unfollow = follow(meeting.id, seat.#hear.bind(seat), seat.#link.bind(seat), true);
     return seat;
   }
 
@@ -85,6 +95,13 @@ export class Seat extends Work {
     this.startOver = startOver;
   }
 
+  /** Stops listening. */
+  end() {
+    this.#hasEnded = true;
+    this.#unfollow();
+    this.proxies?.end();
+  }
+
   /** Who voted how. Its module is loaded only for a named vote. @param {Required<Vote>} vote */
   namesIn({ id, scheme, questions }) {
     if (!isNamed({ scheme })) return "";
@@ -95,12 +112,13 @@ export class Seat extends Work {
     return this.#namedVotes?.view(id, questions) ?? "";
   }
 
-  /** @param {Schemas["MeetingView"]} meeting */
-  #take({ list, votes, present, agenda, ...status }) {
+  /** @param {Schemas["MeetingView"]} meeting @param {number} readAt */
+  #take({ list, votes, present, agenda, ...status }, readAt) {
     const voters = /** @type {Schemas["ElectorView"][]} */ (list.voters);
     this.agenda = agenda;
     this.#key = voters.find(({ id }) => id === this.letter?.voter)?.key;
-    [this.members, this.present] = [this.own(voters), present];
+    [this.members, this.#readAt] = [this.own(voters), readAt];
+    for (const { id } of this.members) if (!(id in this.#markedAt)) this.#mark(id, present[id] ?? null, -1);
     this.known.meeting ??= status;
     this.attachments = list.attachments;
     /** @type {[string, Vote][]} */
@@ -108,6 +126,23 @@ export class Seat extends Work {
       .filter(({ eid }) => eid)
       .map(({ id, title, scheme }) => [id, this.held.get(id) ?? { id, title, scheme }]);
     this.held = new Map([...opened, ...this.held]);
+  }
+
+  /** The stream and the answer to a tap may come in either order. @param {string} member @param {boolean | null} isPresent @param {number} at */
+  #mark(member, isPresent, at) {
+    if (at < this.#markedAt[member]) return;
+    this.#markedAt[member] = at;
+    if (isPresent === null) delete this.present[member];
+    else this.present[member] = isPresent;
+  }
+
+  get isHere() {
+    return this.members.some(({ id }) => this.present[id]);
+  }
+
+  /** @param {string} member */
+  isMarkedGoneByChair(member) {
+    return !this.present[member] && Boolean(this.known.own?.members.find(({ id }) => id === member)?.by_committee);
   }
 
   /**
@@ -120,9 +155,8 @@ export class Seat extends Work {
 
   /** Throws NoAnswer, Refused. */
   async readProxies() {
-    this.proxies ??= await (await import("../vote/proxy.mjs")).Proxies.open(this.page, this.id, this, async () =>
-      this.#askToLeave(),
-    );
+    const onChange = async () => this.#askToLeave();
+    this.proxies ??= await (await import("../vote/proxy.mjs")).Proxies.open(this.page, this.id, this, onChange);
     await this.proxies.load();
   }
 
@@ -155,16 +189,43 @@ export class Seat extends Work {
     ]);
   }
 
-  /** The stream tells neither what the chair marks, nor the votes that a phone slept through. */
-  async refresh() {
-    this.#take(await api.get(`/api/meetings/${this.id}`));
-    await this.proxies?.load();
-    this.page.update();
+  /** Reads all that a reload would, and keeps trying until it has. Never throws. */
+  catchUp() {
+    const asked = ++this.#catchUps;
+    this.isStale = true;
+    return this.#readUntilAnswered().then(() => {
+      this.isStale &&= asked !== this.#catchUps;
+      this.page.update();
+    });
+  }
+
+  #catchUps = 0;
+
+  #readUntilAnswered = oneAtATime(async () => {
+    for (let failures = 0; !this.#hasEnded; failures++) {
+      try {
+        return await this.#read();
+      } catch (error) {
+        if (!mayPass(error)) return this.startOver(explain(error).text);
+        recoverFrom(error);
+        await online(Math.max(error.waitS ?? 0, pauseMs(failures) / 1000));
+      }
+    }
+  });
+
+  async #read() {
+    const readAt = api.seenIndex;
+    const meeting = await api.get(`/api/meetings/${this.id}`);
+    this.#take(meeting, readAt);
+    if (!this.members.length) return this.startOver(`${t("meeting.stranger")}. ${t("meeting.stranger.text")}`);
+    if (meeting.list.proxies || this.proxies) await this.readProxies();
+    await this.round?.readAgain();
   }
 
   /** @param {boolean} isLive @param {unknown} [refusal] */
   #link(isLive, refusal) {
     if (refusal) return this.startOver(explain(refusal).text);
+    if (isLive) this.dismiss(t("error.offline"));
     if (isLive && !this.isLive) api.confirm(); // A server that was away may have lost the login.
     this.isLive = isLive;
     this.page.update();
@@ -172,7 +233,10 @@ export class Seat extends Work {
 
   /** @param {string} name @param {any} fields */
   #hear(name, fields) {
+    const before = this.known[name];
     this.known[name] = fields;
+    if (name === "own") this.#hearOfOwn(fields, before);
+    if (name === "agenda" && before) this.#hearOfAgenda(fields, before);
     if (name === "opening") this.reader.hear(fields.entry);
     if (name === "vote") this.#hearOf(fields);
     this.page.update();
@@ -181,13 +245,27 @@ export class Seat extends Work {
   /** @param {Schemas["VoteEvent"]} vote */
   #hearOf(vote) {
     const [before, isNew] = [this.held.get(vote.id), this.round?.id !== vote.id];
-    const sleptThrough = isNew && (vote.status !== "open" || this.round?.isUndecided);
     if (isNew) this.round = new Round(this, this.known.opening, vote, !before);
     else this.round?.hear(vote);
     /** @type {Partial<Vote>} */
     const { questions, scheme } = this.round?.definition ?? {};
     this.held.set(vote.id, { ...vote, questions, scheme });
-    if (sleptThrough && !before) this.refresh().catch(() => {}); // A reload shows them too.
+    if (this.held.size < (vote.number ?? 0)) this.catchUp(); // The phone slept through a vote.
+  }
+
+  /** @param {Schemas["OwnEvent"]} own @param {Schemas["OwnEvent"] | undefined} before */
+  #hearOfOwn(own, before) {
+    for (const { id, present, marked_at: at } of own.members) this.#mark(id, present, at);
+    const isOffList = this.members.some((member) => !own.members.some(({ id }) => id === member.id));
+    const hasOtherOffers = `${own.offers}` !== `${before?.offers ?? this.proxies?.offerIds ?? []}`;
+    if (own.changed_at > this.#readAt || isOffList || hasOtherOffers || this.round?.isOutdatedBy(own.voted))
+      this.catchUp();
+  }
+
+  /** @param {Schemas["AgendaEvent"]} agenda @param {Schemas["AgendaEvent"]} before */
+  #hearOfAgenda(agenda, before) {
+    // Not the whole hall at once.
+    if (this.isAgendaShown || agenda.settings !== before.settings) setTimeout(() => this.catchUp(), pauseMs(0));
   }
 
   /** Only on a tap: a program that scans mail opens links too. @param {string} member @param {boolean} present */
@@ -197,15 +275,14 @@ export class Seat extends Work {
       const signed = hasCode
         ? { signature: await signAttendance(/** @type {Letter} */ (this.letter).code, this.id, member, present) }
         : {};
-      await api.post(`/api/meetings/${this.id}/attendance`, { present, voter: member, ...signed });
-      this.present[member] = present;
+      const { index } = await api.post(`/api/meetings/${this.id}/attendance`, { present, voter: member, ...signed });
+      this.#mark(member, present, index);
     });
   }
 
-  /** Fetches the verdict of an earlier vote, unless the stream brought it. @param {string} id */
+  /** Fetches the verdict of an earlier vote, which may have been annulled since. @param {string} id */
   async recall(id) {
-    const { status, questions, scheme } = /** @type {Required<Vote>} */ (this.held.get(id));
-    if (questions && ["tallied", "cancelled"].includes(status)) return;
+    const { scheme } = /** @type {Required<Vote>} */ (this.held.get(id));
     await this.try(async () => {
       const results = await api.get(`/api/elections/${id}/results`);
       this.held.set(id, { ...results, id, scheme, counts: results.tally?.questions });
@@ -216,6 +293,10 @@ export class Seat extends Work {
   explain(error) {
     if (isSignedOut(error)) this.startOver(explain(error).text);
     return super.explain(error);
+  }
+
+  announcements() {
+    return announcements(this);
   }
 
   view() {

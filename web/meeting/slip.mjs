@@ -4,14 +4,19 @@ import { NoAnswer } from "../lib/client/nodes.mjs";
 import { demand } from "../lib/client/reader.mjs";
 import { partOf } from "../lib/client/store.mjs";
 import { equal } from "../lib/format/bytes.mjs";
+import { isNamed } from "../lib/scheme/name.mjs";
 import { api, casting, isSignedOut } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
+import { worded } from "../ui/rules.mjs";
+import { nameOf } from "../vote/answers.mjs";
 import { newestCorrection, Paper } from "../vote/paper.mjs";
 import * as kit from "../vote/protocol.mjs";
 import { hasBegun } from "../vote/screens.mjs";
 
 export class Slip extends Paper {
   kit = kit;
+  /** What this page has cast in a named vote, in words. A secret vote is never shown again. */
+  namedAnswer = "";
   #voter;
   #believed = null;
   #isReviewed = false;
@@ -55,12 +60,28 @@ export class Slip extends Paper {
     this.shown = { voters, roll_size: this.round.vote.entitled };
     this.read(this.definition, this.own.group);
     const kept = await this.store.load(this.id);
-    if (!["loading", "choose", "review"].includes(this.screen)) return;
+    if (["sending", "recorded"].includes(this.screen)) return;
+    const isUntried = this.screen === "loading" || this.isMarking;
+    this.isOnPaper = this.own.on_paper;
     if (kept?.body || kept?.isCast) this.forgetChoices();
     if (kept?.recorded || kept?.isCast) [this.screen, this.recorded] = ["recorded", kept.recorded ?? null];
-    else if (kept?.body) this.send();
-    else if (hasBegun(this.own) && !kept) this.screen = this.canHandOver ? "elsewhere" : "voted";
-    else if (this.screen === "loading") this.screen = this.#isReviewed ? "review" : "choose";
+    else if (this.isOnPaper) this.screen = "voted";
+    else if (kept?.body && isUntried) this.send();
+    else if (kept?.body) return;
+    else if (hasBegun(this.own) && !this.#mayFinish(kept)) this.screen = this.canHandOver ? "elsewhere" : "voted";
+    else if (!this.isMarking && (isUntried || !hasBegun(this.own)))
+      this.screen = this.#isReviewed ? "review" : "choose";
+  }
+
+  /** Whether it may have been this device that began the vote. */
+  #mayFinish(kept) {
+    return this.canHandOver && Boolean(kept?.wasRequested || this.scheme.isReserved(kept));
+  }
+
+  /** The ballot is no longer this login's, so nothing more is sent. */
+  withdraw() {
+    this.forgetChoices();
+    this.screen = "stopped";
   }
 
   /** Begins what the cast needs, and shows a new notice or withdrawal. Nothing is used up. */
@@ -123,6 +144,7 @@ export class Slip extends Paper {
       if (!election) return this.show("stopped");
       // A withdrawal of a marked candidate has led back to the ballot.
       if (this.screen !== "sending" || this.stopsForNotice(this.#noticeSeen)) return;
+      if (this.canHandOver) await this.#voter.keep(this.id, { wasRequested: true });
       if (!(await this.#voter.reserve(election))) return this.show("elsewhere");
       await this.seal(this.#voter);
     }
@@ -130,8 +152,18 @@ export class Slip extends Paper {
     this.round.slip?.prepare();
   }
 
+  isRecorded(recorded) {
+    const [question, ...others] = this.asked.map((number) => worded(this.definition.questions[number]));
+    const chosen = this.marks[this.asked[0]]?.chosen ?? [];
+    if (isNamed(this.definition) && !others.length && !this.wasSealed)
+      this.namedAnswer = chosen.map((mark) => nameOf(question, mark)).join(", ");
+    super.isRecorded(recorded);
+  }
+
   stop(error) {
-    if (isSignedOut(error)) this.startOver();
+    if (isSignedOut(error)) return this.startOver();
+    // The proxy was taken back just now. The page will say so as soon as it has read that.
+    if (error.refusal === "NotOnRoll" && this.own.as_proxy) this.round.seat.catchUp().then(() => super.stop(error));
     else super.stop(error);
   }
 }

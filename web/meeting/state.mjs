@@ -4,10 +4,13 @@ import { notice } from "../ui/components.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { nothing } from "../ui/page.mjs";
 
+/** "planned", "running", "adjourned" or "ended". @param {any} meeting Its status. */
+export const phaseOf = (meeting) => (meeting?.adjourned_at ? "adjourned" : meeting?.state);
+
 /** Nothing while it runs. @param {any} meeting Its status. */
 export function stateNotice(meeting) {
-  if (!meeting || meeting.state === "running") return nothing;
-  const { state, opens_at: opens } = meeting;
+  const [state, opens] = [phaseOf(meeting), meeting?.opens_at];
+  if (!meeting || state === "running") return nothing;
   return notice({ title: t(`meeting.${state}`), text: state === "planned" && opens ? moment(opens) : "" });
 }
 

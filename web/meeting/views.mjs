@@ -8,7 +8,7 @@ import { html, nothing } from "../ui/page.mjs";
 import { nameOf, SCREENS, voteOf } from "../vote/protocol.mjs";
 import { way } from "../vote/screens.mjs";
 import { debateView } from "./debate.mjs";
-import { progressOf, stateNotice } from "./state.mjs";
+import { phaseOf, progressOf, stateNotice } from "./state.mjs";
 import { verdictView } from "./verdict.mjs";
 
 /** @typedef {import("./seat.mjs").Seat} Seat @typedef {import("./round.mjs").Round} Round @typedef {import("./slip.mjs").Slip} Slip */
@@ -20,19 +20,20 @@ export function seatView(seat) {
   const isOffline = !seat.isLive || (slip?.screen === "sending" && slip.isOffline);
   const offline = isOffline ? notice({ kind: "warn", text: t("meeting.offline") }) : nothing;
   const unsigned = seat.isUnsigned ? notice({ kind: "warn", text: t("meeting.unsigned") }) : nothing;
+  const lost = round?.isOpen ? round.lostProxies.map((member) => notice({ text: round.lostProxy(member) })) : nothing;
   // Below a ballot, so that no choice moves under a finger.
   if (slip)
-    return html`${ballot(slip)} <div class="below">${sameForAll(round)} ${offline} ${unsigned} ${others(round)}</div>`;
-  const isWaiting = known.meeting.state === "running" && !round?.isUndecided;
-  const isHere = Object.values(seat.present).includes(true);
-  const presence = known.meeting.state === "running" ? attendance(seat) : nothing;
+    return html`${ballot(slip)} <div class="below">${sameForAll(round)} ${offline} ${unsigned} ${lost} ${others(round)}</div>`;
+  const isWaiting = phaseOf(known.meeting) === "running" && !round?.isUndecided;
+  const { isHere } = seat;
+  const presence = phaseOf(known.meeting) === "running" ? attendance(seat) : nothing;
   const wait = isWaiting ? html`<p>${t("meeting.wait")}</p>` : nothing;
   const debate = known.debate?.id ? html`<section class="card debate">${debateView(known.debate)}</section>` : nothing;
-  const vote = html`${debate} ${round ? lastVote(round) : nothing}`;
+  const vote = html`${debate} ${lost} ${round ? lastVote(round) : nothing}`;
   return html`
     <h1><bdi>${known.meeting.title}</bdi></h1>
-    ${offline} ${known.meeting.state === "running" ? unsigned : stateNotice(known.meeting)} ${seat.problems()}
-    ${isHere ? html`${vote} ${wait} ${presence}` : html`${presence} ${vote}`}
+    ${offline} ${phaseOf(known.meeting) === "running" ? unsigned : stateNotice(known.meeting)} ${seat.problems()}
+    ${isHere ? html`${vote} ${wait}` : nothing} ${presence} ${isHere ? nothing : vote}
     ${known.meeting.state === "ended" ? nothing : seat.members.map((one) => seat.proxies?.view(one, { inMeeting: true }))}
     ${agenda(seat)} ${earlier(seat)}
   `;
@@ -46,14 +47,14 @@ function ballot(slip) {
   const { round, screen } = slip;
   const saysWhose = round.slips.length > 1 || round.seat.members.length > 1 || slip.own.as_proxy;
   const place = `${round.slips.indexOf(slip) + 1} / ${round.slips.length}`;
+  const instructions = slip.own.as_proxy ? round.seat.proxies?.instructionsOf(slip.member) : nothing;
   const sending = html`${way(2)}<h1>${t("vote.sending")}</h1><div class="waiting" aria-hidden="true"></div>
     <p>${t("vote.sending.text")}</p>`;
   return html`
     ${saysWhose ? html`<p class="member whose" role="status"><strong>${whose(slip)}</strong><bdi>${place}</bdi></p>` : nothing}
-    ${slip.own.as_proxy && screen !== "sending" ? round.seat.proxies?.instructionsOf(slip.member) : nothing}
-    <div>
-      ${screen === "sending" ? sending : SCREENS[screen](slip, { stays: true })}
-    </div>`;
+    ${screen === "review" ? instructions : nothing}
+    <div>${screen === "sending" ? sending : SCREENS[screen](slip, { stays: true })}</div>
+    ${screen === "choose" ? html`<div class="below">${instructions}</div>` : nothing}`;
 }
 
 /** One step for a holder who votes alike for everybody. @param {Round} round */
@@ -67,7 +68,11 @@ function sameForAll(round) {
 function agenda(seat) {
   const { place = "", items = [] } = seat.agenda ?? {};
   if (!items.length && !place) return nothing;
-  return html`<details @toggle=${({ target }) => target.open && seat.try(() => seat.refresh())}>
+  const onToggle = ({ target }) => {
+    seat.isAgendaShown = target.open;
+    if (target.open) seat.catchUp();
+  };
+  return html`<details .open=${seat.isAgendaShown} @toggle=${onToggle}>
     <summary>${t("meeting.agenda")}</summary>${place ? html`<p>${asWritten(place)}</p>` : nothing}
     <ol>${items.map(({ title }) => html`<li>${asWritten(title)}</li>`)}</ol></details>`;
 }
@@ -90,7 +95,11 @@ function others(round) {
 }
 
 /** No server knows whose a ballot is. But if all who began have voted, so has this member. @param {Slip} slip */
-const hasSurelyVoted = ({ own, round: { shown } }) => own.credential_issued && shown && shown.issued === shown.cast;
+function hasSurelyVoted({ own, round: { id, shown, seat } }) {
+  const { turnout } = seat.known;
+  const newest = turnout?.id === id && turnout.issued + turnout.cast > shown?.issued + shown?.cast ? turnout : shown;
+  return own.credential_issued && shown && newest.issued === newest.cast;
+}
 
 /** What became of a ballot. "Recorded" is said only after the receipt was verified. @param {Slip} slip */
 function fate(slip) {
@@ -99,7 +108,8 @@ function fate(slip) {
   if (!slip.asked.length) return notice({ text: html`${name}${t("vote.unasked")}` });
   if (slip.screen === "recorded") {
     const earlier = slip.wasSealed ? t("vote.earlier") : "";
-    return said("good", "vote.recorded", earlier || (slip.round.isOpen ? t("vote.signed") : ""));
+    const answer = slip.namedAnswer && t("meeting.answer", { answer: slip.namedAnswer });
+    return said("good", "vote.recorded", earlier || answer || (slip.round.isOpen ? t("vote.signed") : ""));
   }
   if (slip.screen === "stopped") return said("bad", "vote.stopped.refused", slip.problem);
   if (slip.isOnPaper || slip.own.on_paper) return said("info", "vote.onpaper", t("vote.onpaper.text"));
@@ -115,12 +125,13 @@ function lastVote(round) {
   const { seat, vote, slips } = round;
   // A new code looks like a late arrival: the vote's roll has neither.
   const late = seat.letter ? "meeting.late.code" : "meeting.late";
-  const why = Object.values(seat.present).includes(true) ? late : "meeting.absent.text";
+  const why = seat.isHere ? late : "meeting.absent.text";
   const isLeftOut =
     round.isOpen &&
     round.shown &&
     !slips.length &&
     !round.exclusions.length &&
+    !round.represented.length &&
     !seat.members.every(({ guest }) => guest);
   const excluded = ({ member, reason }) => {
     const name =
@@ -135,9 +146,25 @@ function lastVote(round) {
       : html`<section class="card"><h2><bdi>${vote.title}</bdi></h2><p>${progressOf(vote, seat.known.turnout)}</p></section>`;
   const own = html`
     ${round.problem ? notice({ kind: "bad", text: round.problem }) : slips.map(fate)}
-    ${round.exclusions.map(excluded)}
+    ${round.exclusions.map(excluded)} ${round.isOpen ? round.represented.map((member) => withHolder(seat, member)) : nothing}
     ${isLeftOut ? notice({ kind: "warn", text: t(why) }) : nothing}`;
   return html`${round.isOpen ? [own, state] : [state, own]} ${receipts(round)}`;
+}
+
+/** @param {Seat} seat @param {any} member An own one, whose ballot in this vote is the holder's. */
+function withHolder(seat, member) {
+  const holder = seat.proxies?.holderOf(member.id);
+  const key = member.credential_issued ? "proxy.ballot.cast" : "proxy.ballot.held";
+  const name =
+    seat.members.length > 1
+      ? html`<span class="whose-line">${asWritten(member.name ?? member.number)}</span>`
+      : nothing;
+  return seat.proxies
+    ? notice({
+        title: holder && t("proxy.holder.is", { name: holder }),
+        text: html`${name}${t(key, { button: t("meeting.arrive") })}`,
+      })
+    : nothing;
 }
 
 /** @param {Seat} seat @param {any} vote */
@@ -173,12 +200,13 @@ function attendance(seat) {
       onClick: () => seat.attend(member.id, !isHere),
     });
     return html`<li class="member"><span>${name ? html`<strong>${asWritten(name)}</strong>` : nothing}
-      <span class="tag ${isHere ? "good" : "warn"}" role="status">${t(isHere ? "meeting.present" : "meeting.absent")}</span></span>
+      <span class="tag ${isHere ? "good" : "warn"}">${t(isHere ? "meeting.present" : "meeting.absent")}</span></span>
       ${change}</li>`;
   };
   const isExpected = members.length === 1 && !(members[0].id in present) && !seat.proxies?.givenBy(members[0].id);
   return html`${members.length > 1 ? html`<p>${t("meeting.who")}</p>` : nothing}
     ${isExpected ? notice({ kind: "warn", text: t("meeting.tap", { button: t("meeting.arrive") }) }) : nothing}
+    ${members.some(({ id }) => seat.isMarkedGoneByChair(id)) ? notice({ kind: "warn", title: t("meeting.gone"), text: t("meeting.tap", { button: t("meeting.arrive") }) }) : nothing}
     ${members.every(({ guest }) => guest) ? html`<p>${t("meeting.guest")}</p>` : nothing}
     ${seat.lingering.map((member) => leaving(seat, member))}
     <ul class="card attendance">${members.map(line)}</ul>
@@ -191,7 +219,10 @@ function leaving(seat, member) {
   const title = t("meeting.leaving");
   const text = html`${name ? html`<span class="whose-line">${asWritten(name)}</span>` : nothing}${t("meeting.leaving.text")}`;
   const answers = { yes: t("meeting.leave"), no: t("meeting.stay"), onYes: () => seat.attend(member.id, false) };
-  return html`${notice({ kind: "warn", title, text })} ${dialog({ id: `leaving-${member.id}`, title, text, ...answers })}`;
+  // The question is for the moment of giving the proxy. A member who arrives later is not leaving.
+  const holder = seat.proxies.holderOf(member.id);
+  const held = notice({ kind: "warn", title: holder && t("proxy.holder.is", { name: holder }), text });
+  return html`${held} ${dialog({ id: `leaving-${member.id}`, title, text, ...answers })}`;
 }
 
 /** @param {Seat} seat */

@@ -11,6 +11,8 @@ export const KINDS = {
   RoleGranted: { user: id, role: label, by: blob },
   RoleWithdrawn: { user: id, role: label, by: blob },
   UserRegistered: { user: id },
+  MeetingAdjourned: { election: id, by: blob },
+  MeetingResumed: { election: id, by: blob },
   AgendaWritten: { election: id },
   CountAbandoned: { election: id, eid: hash },
   VoteAnnulled: { order: optional(bytes(112)), election: id, eid: hash, meeting: id, by: blob, reason: statement },
@@ -115,6 +117,8 @@ export const KINDS = {
 
 /** The states of its election in which an event may come. */
 export const LIFE_CYCLE = {
+  MeetingAdjourned: when(["draft"], "ballots", "OutsideMeeting"),
+  MeetingResumed: when(["draft"], "ballots", "OutsideMeeting"),
   AgendaWritten: when(["draft", "cancelled"], "ballots", "UnknownMeeting"),
   CountAbandoned: when(["closed", "published"], "ballots", "AnnulledWrongly"),
   VoteAnnulled: when(["closed", "published", "tallied", "cancelled"], "ballots", "AnnulledWrongly"),
@@ -242,4 +246,4 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperVotersTicked", "PaperVotersUnticked", "ProxyGiven", "ProxyTakenBack", "RulingMade", "RulingTakenBack", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperVotersTicked", "PaperVotersUnticked", "ProxyGiven", "ProxyTakenBack", "RulingMade", "RulingTakenBack", "CandidateReinstated", "CandidateWithdrawn"];

@@ -16,10 +16,10 @@ export const pauseMs = (failures) => Math.random() * WAITS_MS[Math.min(failures,
  * @param {string} meeting
  * @param {(name: string, fields: any) => void} onEvent
  * @param {(isLive: boolean, refusal?: Refused) => void} [onLink] Not live: it has failed twice. A refusal ends it.
- * @param {boolean} [seldom] For members: the numbers of a large hall can wait.
+ * @param {boolean} [isMember] The numbers of a large hall can wait, and the event `own` comes too.
  */
-export function follow(meeting, onEvent, onLink = () => {}, seldom = false) {
-  const path = `/api/meetings/${meeting}/events${seldom ? "?seldom=1" : ""}`;
+export function follow(meeting, onEvent, onLink = () => {}, isMember = false) {
+  const path = `/api/meetings/${meeting}/events${isMember ? "?seldom=1&own=1" : ""}`;
   const [told, ended] = [new Map(), new AbortController()];
   let [stream, heardAt, failures, isLive, hurry] = [new AbortController(), 0, 0, false, () => {}];
 
@@ -82,8 +82,25 @@ async function listen(node, path, signal, hear) {
     rest = blocks.pop();
     for (const lines of blocks.map((block) => block.split("\n"))) {
       const field = (name) => lines.find((line) => line.startsWith(`${name}: `))?.slice(name.length + 2);
+      api.noteIndex(Number(field("id"))); // What the page reads because of an event must not be older.
       // Apart from this loop, so that a fault of the page is not taken for one of the network.
       if (field("event")) queueMicrotask(() => hear(field("event"), field("data")));
     }
   }
+}
+
+/**
+ * Makes a function that has `read` run once more. Readings do not overlap, so an older answer never replaces a newer one.
+ * @template T @param {() => Promise<T>} read @returns {() => Promise<T>}
+ */
+export function oneAtATime(read) {
+  let [running, queued] = [Promise.resolve(), null];
+  return () => {
+    queued ??= running.then(() => {
+      queued = null;
+      return read();
+    });
+    running = queued.catch(() => {});
+    return queued;
+  };
 }

@@ -28,6 +28,7 @@ const IS_TOO_OLD = !(Object.hasOwn && [].at && [].findLast && (!isSecureContext 
  * @property {boolean} [wide] For tables and consoles.
  * @property {boolean} [readsOnly] It signs nobody in and verifies nothing, and so works without https.
  * @property {() => unknown} [links] What stands in the header beside the language.
+ * @property {() => unknown[]} [announcements] Screen readers read each of these out whenever it changes.
  * @property {false | (() => void)} [onSignOut] What else is to be forgotten then; `false` for a page without that button.
  */
 
@@ -128,13 +129,14 @@ class Page {
   }
 
   #shell() {
-    const { wide, links, readsOnly } = this.options;
+    const { wide, links, readsOnly, announcements } = this.options;
     const view = IS_TOO_OLD ? needsNewerBrowser : isSecureContext || readsOnly ? this.options.view : needsHttps;
+    const name = branding.name || (isForVoting() && this.help.name);
     return html`
       <a class="skip" href="#main" @click=${skip}>${t("skip")}</a>
       <header class="top">
         <div class="top-row">
-          <a class="brand ${branding.name ? "own" : ""}" href="/">${branding.logo ? logo() : MARK}<span>${branding.name ? asWritten(branding.name) : t("site")}</span></a>
+          <a class="brand ${name ? "own" : ""}" href="/">${branding.logo ? logo() : MARK}<span>${name ? asWritten(name) : t("site")}</span></a>
           <nav aria-label=${t("menu")}>${links?.() ?? nothing}${this.#signOut()}${this.#languages()}</nav>
         </div>
       </header>
@@ -144,6 +146,7 @@ class Page {
         ${this.#tookDetour ? html`<p role="status">${t("detour")}</p>` : nothing}
         ${this.#help()}${checkLink()}
       </div></footer>
+      ${announcements ? html`<aside class="unseen" aria-live="polite">${announcements().map((text) => html`<p>${text}</p>`)}</aside>` : nothing}
     `;
   }
 
@@ -185,11 +188,12 @@ function needsHttps() {
     <div class="actions"><a class="button main" href=${secure}>${t("https.open")}</a></div>`;
 }
 
+const isForVoting = () => !isSingleFile && ["/vote/", "/meeting/"].includes(location.pathname);
+
 /** In a tab of its own, so that nobody loses a ballot by it. */
 function checkLink() {
   const { election } = api.occasion();
-  const isForVoting = !isSingleFile && ["/vote/", "/meeting/"].includes(location.pathname);
-  return election && isForVoting
+  return election && isForVoting()
     ? html`<p><a href="/check/#${election}" target="_blank">${t("verify")}</a></p>`
     : nothing;
 }

@@ -71,6 +71,11 @@ export class Work {
     this.#showProblem();
   }
 
+  /** Stops showing this problem, if it is the one that is shown. @param {string} text */
+  dismiss(text) {
+    if (this.problem?.text === text) this.problem = null;
+  }
+
   #showProblem() {
     if (!this.problem) return;
     const field = document.getElementById(this.problem.field);

@@ -126,7 +126,7 @@ function answer(asked, marks, voter = "", withdrawn = []) {
   const question = worded(asked);
   const name = (mark) => asWritten(answers.nameOf(question, mark));
   const form = answers.formOf(question);
-  if (marks.nobody) return html`<p class="soft">${t("vote.blank")}</p>`;
+  if (marks.nobody) return html`<p class="soft">${t(question.method === "motion" ? "vote.abstain" : "vote.blank")}</p>`;
   if (form === "one" || form === "some") {
     return html`<ul class="chosen">${marks.chosen.map((mark) => html`<li>${name(mark)}</li>`)}</ul>`;
   }

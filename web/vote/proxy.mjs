@@ -40,6 +40,9 @@ export class Proxies extends Work {
   #words = "proxy.refused";
   /** Ends the wait for a holder's answer. @type {(() => void) | null} */
   #unwatch = null;
+  #loads = 0;
+  #takenLoad = 0;
+  #hasEnded = false;
 
   /**
    * @param {Page} page
@@ -68,12 +71,25 @@ export class Proxies extends Work {
 
   /** Throws Refused, NoAnswer. */
   async load() {
-    this.#take(await api.get(this.path));
+    const load = ++this.#loads;
+    const shown = await api.get(this.path);
+    if (load < this.#takenLoad) return; // A later request was answered first.
+    this.#takenLoad = load;
+    this.#take(shown);
+  }
+
+  end() {
+    this.#hasEnded = true;
+    this.#unwatch?.();
+  }
+
+  get offerIds() {
+    return this.#shown.offers.map(({ id }) => id);
   }
 
   /** A phone that is taken out again shows what was offered meanwhile. */
   async #lookAgain() {
-    if (document.hidden || this.busy || !this.#shown.election || !api.user) return;
+    if (document.hidden || this.#hasEnded || this.busy || !this.#shown.election || !api.user) return;
     await this.load().catch(() => {}); // What is shown stays.
     this.page.update();
   }
@@ -97,6 +113,12 @@ export class Proxies extends Work {
   /** The proxy that this member gave, if any. @param {string} member */
   givenBy(member) {
     return this.#shown.proxies.find((proxy) => proxy.member.id === member);
+  }
+
+  /** Who holds this member's proxy, in words; "" if nobody does. @param {string} member */
+  holderOf(member) {
+    const given = this.givenBy(member);
+    return given ? labelOf(given.holder) : "";
   }
 
   /** The proxy that this member offered, while its holder has not accepted it. @param {string} member */

@@ -170,9 +170,15 @@ function grading(asked) {
 }
 
 /** A blank answer is said, not left. */
-function nobody({ number, marks, onChange }, type) {
+function nobody({ question, number, marks, onChange }, type) {
   return choice({
-    ...{ name: `q${number}`, value: "nobody", type, label: t("vote.nobody"), checked: marks.nobody },
+    ...{
+      name: `q${number}`,
+      value: "nobody",
+      type,
+      label: t(question.method === "motion" ? "vote.abstain" : "vote.nobody"),
+      checked: marks.nobody,
+    },
     onChange: (checked) => onChange({ ...answers.unmarked(), nobody: checked }),
   });
 }

@@ -35,6 +35,8 @@ FEWER = [Census("", 1, 0, 5), *CENSUS[1:]]
 ENDED = Draft("MeetingEnded", {"election": MEETING})
 LOST = Draft("CodeFileLost", {"election": MEETING})
 RETRACTED = Draft("AttendanceRetracted", {"election": MEETING, "voter": PRESENT[0].voter})
+ADJOURNED = Draft("MeetingAdjourned", {"election": MEETING, "by": b"o" * 16})
+RESUMED = Draft("MeetingResumed", {"election": MEETING, "by": b"o" * 16})
 SMUGGLED = Draft("VotersAdded", {"election": MEETING, "voters": [(b"x" * 16, 1)]})
 
 
@@ -115,6 +117,15 @@ MEETING_ATTACKS: dict[str, Attack] = {
     ),
     "the attendance of a member who never came is retracted": on_meeting(
         "RetractedWrongly", insert("MeetingBegan", RETRACTED), "AttendanceRetracted"
+    ),
+    "a meeting is adjourned during a vote": on_meeting(
+        "VoteRunning", insert("ElectionOpened", ADJOURNED), "MeetingAdjourned"
+    ),
+    "a meeting is resumed that was not adjourned": on_meeting(
+        "InvalidAdjournment", insert("MeetingBegan", RESUMED), "MeetingResumed"
+    ),
+    "a member arrives at an adjourned meeting": on_meeting(
+        "InvalidAdjournment", insert("MeetingBegan", ADJOURNED), "AttendanceChanged"
     ),
     "a code file is lost before the meeting": on_meeting("OutsideMeeting", insert("VoteAdded", LOST), "CodeFileLost"),
     "the loss of a code file leaves out the open vote": on_meeting(

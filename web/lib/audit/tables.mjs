@@ -151,6 +151,7 @@ export class Meeting {
   title = null;
   /** @type {Set<string>} The members whose attendance was ever recorded. */
   came = new Set();
+  isAdjourned = false;
   /** @type {Election | null} The vote that was opened last. */
   newestVote = null;
   /** A number or a share, as the log has it. Empty for none. */

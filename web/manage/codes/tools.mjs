@@ -6,3 +6,4 @@ export { organiserKey } from "../../lib/format/codes.mjs";
 export { NewPassphrase, Opener } from "./file-prompts.mjs";
 export { correctInFile, giveCodes, withCodes } from "./giving.mjs";
 export { orderFor } from "./orders.mjs";
+export { Replacement } from "./replacing.mjs";

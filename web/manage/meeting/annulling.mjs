@@ -11,7 +11,7 @@ import { titleOf } from "./editor.mjs";
 /** @typedef {import("#api").Schemas["ElectionView"]} Vote */
 
 export class Annulling {
-  #typed = { vote: "", reason: "", wording: "" };
+  #typed = { vote: "", reason: "", wording: "", full: "" };
 
   /**
    * @param {import("../desk.mjs").Desk} desk
@@ -26,12 +26,14 @@ export class Annulling {
   view(vote) {
     const { desk } = this;
     if (desk.isObserver || annulment(vote)) return nothing;
-    if (this.#typed.vote !== vote.id) this.#typed = { vote: vote.id, reason: "", wording: vote.questions[0].text };
-    /** @param {"reason" | "wording"} name @param {number} maxlength */
+    const [first, ...others] = vote.questions;
+    if (this.#typed.vote !== vote.id)
+      this.#typed = { vote: vote.id, reason: "", wording: first.text, full: first.full_text ?? "" };
+    /** @param {"reason" | "wording" | "full"} name @param {number} maxlength */
     const input = (name, maxlength) =>
       field({
         ...{ name: `annul-${name}`, label: t(`agenda.annul.${name}`), hint: t(`agenda.annul.${name}.hint`), maxlength },
-        ...{ value: this.#typed[name], error: desk.errorAt(`annul-${name}`) },
+        ...{ lines: name === "full", value: this.#typed[name], error: desk.errorAt(`annul-${name}`) },
         onInput: (value) => {
           this.#typed[name] = value;
           desk.page.update();
@@ -40,7 +42,8 @@ export class Annulling {
     return html`<details class="rare" id="annul"><summary>${t("agenda.annul")}</summary>
       <form novalidate @submit=${(/** @type {Event} */ event) => this.#annul(event, vote)}>
         <p>${t("agenda.annul.text", { title: vote.title })}</p>
-        ${input("reason", 1000)} ${vote.questions.length === 1 ? input("wording", 2000) : nothing}
+        ${input("reason", 1000)} ${others.length ? nothing : input("wording", 2000)}
+        ${!others.length && (first.method === "motion" || first.full_text) ? input("full", 20_000) : nothing}
         <p>${button(t("agenda.annul.yes"), { kind: "danger", type: "submit", busy: desk.busy })}</p>
       </form>
     </details>`;
@@ -56,8 +59,10 @@ export class Annulling {
     if (!text) return desk.refuse("annul-wording", t("chair.floor.missing"));
     const [first] = vote.questions;
     const title = vote.title === titleOf(/** @type {any} */ (vote.questions)) ? "" : vote.title;
-    const repeat =
-      text === first.text ? null : { title, description: vote.description, questions: [{ ...first, text }] };
+    const fullText = this.#typed.full.trim();
+    const isSame = text === first.text && fullText === (first.full_text ?? "");
+    const questions = [{ ...first, text, full_text: fullText || undefined }];
+    const repeat = isSame ? null : { title, description: vote.description, questions };
     await this.run(async () => {
       if (vote.status === "open" && vote.way !== "mail") await act(desk, "cancel", {}, vote);
       await act(desk, "annul", { reason, repeat }, vote);

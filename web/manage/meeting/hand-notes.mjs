@@ -1,7 +1,7 @@
 // @ts-check
 // Shares the answers of raised hands with the committee's other devices, until they are recorded.
 
-import { api } from "../../ui/api.mjs";
+import { api, NoAnswer } from "../../ui/api.mjs";
 import { cellOf, marksOf, typedFor } from "../paper/typing.mjs";
 
 /**
@@ -14,17 +14,23 @@ import { cellOf, marksOf, typedFor } from "../paper/typing.mjs";
 const pathOf = ({ votes }) => `/api/elections/${votes.election.id}/paper/hands`;
 
 /** @param {PaperForm} form @param {Member} member @returns {Part} */
-const partOf = (form, member) => form.partsOf({ key: member.id, voters: [member] })[0];
+export const partOf = (form, member) => form.partsOf({ key: member.id, voters: [member] })[0];
 
-/** Never throws: this device keeps the answer in any case. @param {PaperForm} form @param {Member} member */
+/**
+ * Never throws: this device keeps the answer in any case. False if it is worth trying again.
+ * @param {PaperForm} form @param {Member} member
+ */
 export async function shareHand(form, member) {
   const part = partOf(form, member);
   const { question, typed } = part;
   const answer = marksOf(question, typed).filter((mark) => typed.cells[cellOf(mark)]);
-  await api
-    .put(`${pathOf(form)}/${member.id}`, { answer })
-    .then(() => form.change(part, { noted: JSON.stringify(typed.cells) }))
-    .catch(() => {});
+  try {
+    await api.put(`${pathOf(form)}/${member.id}`, { answer });
+  } catch (error) {
+    return !(error instanceof NoAnswer);
+  }
+  form.change(part, { noted: JSON.stringify(typed.cells) });
+  return true;
 }
 
 /**

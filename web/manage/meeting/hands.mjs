@@ -2,22 +2,26 @@
 // Raised hands in the room. One tap ticks a member off and notes the answer, and closing the vote records all of them.
 
 import { searchFor } from "../../lists/members.mjs";
-import { api } from "../../ui/api.mjs";
+import { api, NoAnswer } from "../../ui/api.mjs";
 import { ask, asWritten, button, choice, dialog, field, notice, progress } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
+import { forget, keep, kept } from "../keep.mjs";
 import { PaperForm } from "../paper/form.mjs";
 import { memberName } from "../paper/summary.mjs";
 import { isSingleChoice } from "../paper/typing.mjs";
 import { PaperVotes } from "../paper/votes.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
-import { adoptHands, shareHand } from "./hand-notes.mjs";
+import { adoptHands, partOf, shareHand } from "./hand-notes.mjs";
 
 /** @import { Schemas } from "#api" */
 
 /** So many members are listed at a time. */
 const SHOWN = 30;
+
+/** @param {PaperForm} form */
+const unsentName = (form) => `unsent:${form.votes.election.id}`;
 
 export class Hands {
   /** Those of the vote that is open, or waits for its hands. @type {PaperForm | null} */
@@ -34,6 +38,10 @@ export class Hands {
   /** So many of them are under way. */
   #taps = 0;
   #isClosing = false;
+  /** By member: a tap that no node has yet. This browser keeps them. @type {Record<string, "hand" | "undo">} */
+  #unsent = {};
+  /** By member: the answer that was last tapped on this device. @type {Map<string, string>} */
+  #tapped = new Map();
 
   /**
    * @param {import("../desk.mjs").Desk} desk
@@ -51,19 +59,33 @@ export class Hands {
     const known = vote?.id === this.#form?.votes.election.id ? this.#form : null;
     const form = isAtHand ? (known ?? new PaperForm(new PaperVotes(desk, vote))) : null;
     const [{ members }] = await Promise.all([api.get(`${desk.meetingPath}/without-phone`), form?.votes.load()]);
+    if (form !== this.#form) this.#turnTo(form);
     if (form) await this.#follow(form);
     const hasFile = Boolean(desk.codes.file);
     if (form && (form !== this.#form || hasFile !== this.#hadFile)) this.#roll = await this.#rollOf(vote);
     this.#hadFile = hasFile;
     [this.#form, this.#withoutPhone] = [form, new Set(members)];
+    if (!this.#taps) this.#sendUnsent();
+  }
+
+  /** Taps for a vote that is over can no longer be sent, and the teller must know. @param {PaperForm | null} form */
+  #turnTo(form) {
+    const names = this.#roll.filter(({ id }) => this.#unsent[id]).map(memberName);
+    if (this.#form && names.length) {
+      this.desk.refuse("", t("hands.too_late", { names: names.join(", ") }));
+      forget(unsentName(this.#form));
+    }
+    this.#unsent = (form && kept(unsentName(form))) || {};
+    this.#tapped.clear();
   }
 
   /** Shows what other devices did, but not while a tap on this one is under way. @param {PaperForm} form */
   async #follow(form) {
     if (this.#taps) return;
     for (const member of this.#roll) {
-      const [part] = form.partsOf({ key: member.id, voters: [member] });
-      if (part.typed.noted && !form.votes.isTicked(member)) form.change(part, { cells: {}, noted: "" });
+      const part = partOf(form, member);
+      if (part.typed.noted && !form.votes.isTicked(member) && !this.#unsent[member.id])
+        form.change(part, { cells: {}, noted: "" });
     }
     await adoptHands(form);
   }
@@ -96,7 +118,10 @@ export class Hands {
     const form = this.#form;
     if (!form || desk.isObserver || desk.meeting?.code_file_lost_at) return nothing;
     const isDue = (/** @type {Schemas["VoterView"]} */ member) =>
-      this.#withoutPhone.has(member.id) || form.votes.isTicked(member);
+      this.#withoutPhone.has(member.id) ||
+      form.votes.isTicked(member) ||
+      this.#tapped.has(member.id) ||
+      member.id in this.#unsent;
     const due = this.#roll.filter(isDue).slice(0, SHOWN);
     const others = this.#roll.filter((member) => !due.includes(member));
     /** @param {string} value */
@@ -127,18 +152,10 @@ export class Hands {
   #line(form, member) {
     const { votes } = form;
     const [part, ...more] = form.partsOf({ key: member.id, voters: [member] });
-    const isTicked = votes.isTicked(member);
+    const unsent = this.#unsent[member.id];
+    const isTicked = unsent ? unsent === "hand" : votes.isTicked(member);
     /** @param {boolean} undo */
-    const tick = (undo) => {
-      const send = async () => {
-        // A refusal is not shown in the row, which is folded away once its member has voted online.
-        if (votes.isTicked(member) === undo) await this.desk.try(() => votes.tick([member.id], undo));
-        if (!votes.isTicked(member)) form.change(part, { cells: {}, noted: "" });
-        else if (form.hasAnswer(member)) await shareHand(form, member);
-      };
-      this.#taps += 1;
-      this.#ticking = this.#ticking.then(send).finally(() => (this.#taps -= 1));
-    };
+    const tick = (undo) => this.#tap(form, member, undo ? "undo" : "hand");
     const isOneTap = !more.length && isSingleChoice(part.question);
     const label = t("hands.later");
     const answers = isOneTap
@@ -152,7 +169,65 @@ export class Hands {
           onChange: (isOn) => tick(!isOn),
         });
     return html`<fieldset class="hand"><legend>${asWritten(memberName(member))}</legend>${answers}
-      ${isOneTap && isTicked ? button(t("paper.untick"), { kind: "quiet", onClick: () => tick(true) }) : nothing}</fieldset>`;
+      ${isOneTap && isTicked ? button(t("paper.untick"), { kind: "quiet", onClick: () => tick(true) }) : nothing}
+      <p role="status">${this.#doubt(form, member)}</p></fieldset>`;
+  }
+
+  /** @param {PaperForm} form @param {Schemas["VoterView"]} member */
+  #doubt(form, member) {
+    if (this.#taps) return nothing;
+    if (this.#unsent[member.id]) return html`<span class="tag warn">${t("hands.unsent")}</span>`;
+    const shown = JSON.stringify(partOf(form, member).typed.cells);
+    const isChanged = (this.#tapped.get(member.id) ?? shown) !== shown;
+    return isChanged ? html`<span class="tag warn">${t("hands.changed")}</span>` : nothing;
+  }
+
+  /** Whether an unsent tap would change who is ticked off. An answer alone can be entered from this device. */
+  get #hasUnticked() {
+    return Object.entries(this.#unsent).some(([id, tap]) => this.#form?.votes.isTicked({ id }) === (tap === "undo"));
+  }
+
+  /** @param {PaperForm} form @param {Schemas["VoterView"]} member @param {"hand" | "undo"} tap */
+  #tap(form, member, tap) {
+    if (tap === "undo") form.change(partOf(form, member), { cells: {}, noted: "" });
+    this.#tapped.set(member.id, JSON.stringify(partOf(form, member).typed.cells));
+    this.#unsent[member.id] = tap;
+    keep(unsentName(form), this.#unsent);
+    this.desk.problem = null;
+    this.#sendUnsent();
+  }
+
+  #sendUnsent() {
+    const form = this.#form;
+    if (!form || !Object.keys(this.#unsent).length) return;
+    const sendAll = async () => {
+      for (const member of this.#roll)
+        if (form === this.#form && this.#unsent[member.id]) await this.#send(form, member);
+    };
+    this.#taps += 1;
+    this.#ticking = this.#ticking.then(sendAll).finally(() => {
+      this.#taps -= 1;
+      this.desk.page.update();
+    });
+  }
+
+  /** Without an answer the tap stays unsent. @param {PaperForm} form @param {Schemas["VoterView"]} member */
+  async #send(form, member) {
+    const state = () => this.#unsent[member.id] + JSON.stringify(partOf(form, member).typed.cells);
+    const [before, undo] = [state(), this.#unsent[member.id] === "undo"];
+    try {
+      if (form.votes.isTicked(member) === undo) await form.votes.tick([member.id], undo);
+      if (!undo && form.hasAnswer(member) && !(await shareHand(form, member))) return;
+      if (state() !== before) return; // Tapped again meanwhile.
+    } catch (error) {
+      if (error instanceof NoAnswer) return;
+      this.desk.refuse("", `${memberName(member)}: ${this.desk.explain(error).text}`);
+      if (!form.votes.isTicked(member)) form.change(partOf(form, member), { cells: {}, noted: "" });
+      this.#tapped.delete(member.id);
+    }
+    delete this.#unsent[member.id];
+    if (Object.keys(this.#unsent).length) keep(unsentName(form), this.#unsent);
+    else forget(unsentName(form));
   }
 
   /** Everybody who has not voted yet does so by hand. @param {PaperForm} form */
@@ -165,7 +240,11 @@ export class Hands {
     });
   }
 
-  settled = () => this.#ticking;
+  /** Resolves when every tap has been sent, or has failed once more. */
+  settled() {
+    this.#sendUnsent();
+    return this.#ticking;
+  }
 
   /** As `run`, for work that closes the vote. It may record the hands, so their form waits. @param {() => Promise<unknown>} work */
   async whileClosing(work) {
@@ -180,6 +259,7 @@ export class Hands {
    * @param {Schemas["ElectionView"]} vote
    */
   async close(vote) {
+    if (this.#hasUnticked) throw new NoAnswer("a raised hand is not saved yet");
     const closed = await act(this.desk, "close", {}, vote);
     const form = this.#form;
     if (!closed.awaits_paper || !form || form.votes.election.id !== vote.id) return;
@@ -205,7 +285,7 @@ export class Hands {
       if (batches) this.run(() => this.#enter(form, batches));
     };
     return html`<div id="hands"><p>${t("hands.enter.lead")}</p> ${this.#forAllOthers(form)} ${form.view()}
-      <div class="actions">${button(t("hands.enter"), { kind: "main", busy: desk.busy, onClick })}</div></div>`;
+      <div class="actions next-action">${button(t("hands.enter"), { kind: "main", busy: desk.busy, onClick })}</div></div>`;
   }
 
   /** Where hands are entered by name, the chair taps the few, and then one button for all others. @param {PaperForm} form */

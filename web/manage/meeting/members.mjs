@@ -5,7 +5,9 @@ import { api } from "../../ui/api.mjs";
 import { asWritten, button, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { loadCodeTools } from "../codes/loading.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
+import { nameIn } from "../proxy-list.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
 
 /** So many are shown until the chair asks for all. */
@@ -24,7 +26,13 @@ export class Members {
   #roll = [];
   /** Whether the code file, which may have the names, was open when the roll was read. */
   #hadFile = false;
+  /** The version of the list that was read. */
+  #version = -1;
   #came = new Map();
+  /** Those in force, as the API shows them. */
+  proxies = [];
+  /** @type {import("../codes/replacing.mjs").Replacement | null} */
+  #replacement = null;
   #find = "";
   #wanted = "all";
   #showsAll = false;
@@ -39,15 +47,11 @@ export class Members {
 
   async load() {
     const { desk } = this;
-    this.#came = await attendanceOf(desk);
-    const known = new Set(this.#roll.map(({ id }) => id));
-    const [{ list, presence }, members] = [desk.meeting, this.#roll.filter(({ guest }) => !guest).length];
-    const isSame =
-      known.size === list.roll_size &&
-      members === presence.members &&
-      [...this.#came.keys()].every((id) => known.has(id));
+    const [came, { version }] = await Promise.all([attendanceOf(desk), api.get(`${desk.path}/roll?limit=1`)]);
     const hasFile = Boolean(desk.codes.file);
-    if (!isSame || hasFile !== this.#hadFile) [this.#roll, this.#hadFile] = [await wholeRoll(desk), hasFile];
+    if (version !== this.#version || hasFile !== this.#hadFile) this.#roll = await wholeRoll(desk);
+    [this.#came, this.#version, this.#hadFile] = [came, version, hasFile];
+    if (desk.election.organiser_key) this.#replacement ??= new (await loadCodeTools()).Replacement(desk);
   }
 
   get roll() {
@@ -60,7 +64,7 @@ export class Members {
     const { desk } = this;
     const isWaiting = lacksNames(desk) && !desk.meeting.code_file_lost_at;
     return html`<section class="roll"><h2>${t("chair.who")}</h2>
-      ${isWaiting ? openFirst(desk, this.refresh) : this.#list()}</section>`;
+      ${isWaiting ? openFirst(desk, this.refresh) : this.#list()} ${this.#replacement?.view() ?? nothing}</section>`;
   }
 
   /** Those who gave a proxy and still count as present. If they have walked out, nobody gets their ballot. */
@@ -104,11 +108,21 @@ export class Members {
     const tag = html`<span class="tag ${isPresent ? "good" : ""}">${t(isPresent ? "chair.present" : "chair.gone")}</span>`;
     const marks = [isPresent ? "gone" : "present", ...(came ? ["never"] : [])];
     const guest = member.guest ? html`<span class="tag">${t("agenda.guest")}</span>` : nothing;
-    return html`<li><div>${asWritten(nameOf(member))}</div>${guest}${came ? tag : nothing}${this.#tools(member, marks)}</li>`;
+    const { desk } = this;
+    const { members, members_weight: whole } = desk.meeting.presence;
+    const hasWeight = !member.guest && (whole !== members || member.weight !== 1);
+    const weight = hasWeight ? html`<span class="soft small">${t("chair.weight", member)}</span>` : nothing;
+    const proxy = this.proxies.find((given) => given.represented && given.member.id === member.id);
+    const represented =
+      proxy &&
+      html`<span class="tag good">${t("chair.represented", { name: nameIn(desk.codes.file, proxy.holder) })}</span>`;
+    const mayReplace = member.key && this.#replacement && !desk.meeting.code_file_lost_at;
+    return html`<li><div>${asWritten(nameOf(member))}</div>${weight}${guest}${represented || (came ? tag : nothing)}
+      ${this.#tools(member, marks, mayReplace)}</li>`;
   }
 
   /** @param {any} member @param {string[]} marks What the member can be marked as. */
-  #tools(member, marks) {
+  #tools(member, marks, mayReplace = false) {
     const { desk } = this;
     const path = `${desk.meetingPath}/attendance/${member.id}`;
     const tool = (mark) => {
@@ -119,6 +133,10 @@ export class Members {
       const label = t(`chair.mark.${mark}`);
       return html`<button type="button" class="button quiet" aria-label="${label}: ${nameOf(member)}" @click=${onClick}>${label}</button>`;
     };
-    return desk.isObserver ? nothing : html`<span class="tools">${marks.map(tool)}</span>`;
+    const replace = html`<button type="button" class="button quiet" aria-label="${t("chair.code")}: ${nameOf(member)}"
+      @click=${() => this.#replacement.offer(member.id, nameOf(member))}>${t("chair.code")}</button>`;
+    return desk.isObserver
+      ? nothing
+      : html`<span class="tools">${marks.map(tool)}${mayReplace ? replace : nothing}</span>`;
   }
 }

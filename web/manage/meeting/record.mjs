@@ -11,7 +11,7 @@ import { meetingMinutes } from "../minutes.mjs";
 import { namedVotesOf, namesIn, whoVotedHow } from "../naming.mjs";
 import { proxyLines, readProxies } from "../proxy-list.mjs";
 import { Exclusions } from "./exclusions.mjs";
-import { Notes } from "./items.mjs";
+import { Notes } from "./notes.mjs";
 import { periodTable, readPeriods } from "./present.mjs";
 import { held, heldList } from "./votes.mjs";
 
@@ -93,7 +93,7 @@ export class Screen {
           ${button(t("results.print"), { kind: "main", onClick: () => print() })}
           <a class="button" href="/check/#${meeting.id}">${t("chair.check")}</a>
         </p>
-        <div class="field">${listing}</div> ${this.notes.view(false)} ${desk.problems()}
+        <div class="field">${listing}</div> ${this.notes.view()} ${desk.problems()}
         ${this.#isWhole ? destroyNote(desk) : nothing} ${votes.map(verdicts)} ${heldList(held(meeting))}
       </div>
       ${meetingMinutes({ ...this.#minutes, ...more }, proxyLines(desk.codes.file, this.#minutes.proxies))}

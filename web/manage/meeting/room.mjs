@@ -1,27 +1,36 @@
 // The chair's one screen during a meeting. All that it shows is read from the nodes, so any browser can take over.
 
-import { api } from "../../ui/api.mjs";
+import { voteAnnouncement } from "../../meeting/announcements.mjs";
+import { api, NoAnswer } from "../../ui/api.mjs";
 import { ask, asWritten, button, dialog, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
-import { follow } from "../../ui/live.mjs";
+import { follow, oneAtATime, pauseMs } from "../../ui/live.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { blankQuestion } from "../methods.mjs";
 import { prepareOpening } from "../opening.mjs";
 import { nameIn, readProxies } from "../proxy-list.mjs";
 import { address } from "../route.mjs";
 import { WeightClasses } from "../weight-classes.mjs";
+import { Editor, typedVote } from "./editor.mjs";
 import { Floor } from "./floor.mjs";
-import { Notes } from "./items.mjs";
 import { Members } from "./members.mjs";
-import { held, heldList, waiting } from "./votes.mjs";
+import { Notes } from "./notes.mjs";
+import { Obstacles } from "./obstacles.mjs";
+import { runningOrder } from "./running-order.mjs";
+import { putFirst, waiting } from "./votes.mjs";
 import { Voting } from "./voting.mjs";
 
 export class Screen {
   #isLive = true;
   #isLeft = false;
-  /** @type {Promise<unknown>} */
-  #reading = Promise.resolve();
-  /** The reading that waits for the one under way. @type {Promise<unknown> | null} */
-  #queued = null;
+  /** Whether the newest reading failed. */
+  #isBehind = false;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #retry;
+  /** The newest vote, as the stream tells it. */
+  #vote = null;
+  /** While a vote is amended, or an election is taken from the floor. @type {Editor | null} */
+  #editor = null;
   #unfollow = () => {};
   /** The proxies that their holders have not accepted yet. @type {{member: any, holder: any}[]} */
   #offers = [];
@@ -29,8 +38,9 @@ export class Screen {
   /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk) {
     this.desk = desk;
-    this.voting = new Voting(desk, this.#refresh);
+    this.voting = new Voting(desk, this.#refresh, (vote) => this.#amend(vote));
     this.members = new Members(desk, this.#refresh);
+    this.obstacles = new Obstacles(desk);
     this.floor = new Floor(desk);
     this.notes = new Notes(desk);
     this.classes = new WeightClasses(desk);
@@ -45,37 +55,45 @@ export class Screen {
       desk.page.update();
     };
     this.#unfollow = follow(desk.election.id, (name, fields) => this.#hear(name, fields), onLink);
+    document.addEventListener("visibilitychange", this.#lookAgain);
   }
 
+  #lookAgain = () => document.hidden || this.#catchUp();
+
   end() {
+    document.removeEventListener("visibilitychange", this.#lookAgain);
     this.#isLeft = true;
     this.#unfollow();
   }
 
-  /** The beat of the clock, too, has all read again: that mends a reading that failed. */
+  /** The beat of the clock, too, has all read again: offers and noted hands are not in the log. */
   #hear(name, fields) {
+    if (name === "vote") this.#vote = fields;
     const hasOtherHands = name === "turnout" && fields.on_paper !== this.voting.hands.count;
-    if (name !== "turnout" || this.voting.quorums || hasOtherHands) this.#refresh().catch(() => {});
+    if (name !== "turnout" || this.voting.quorums || hasOtherHands) this.#catchUp();
     if (name !== "turnout") return;
     this.voting.turnout = fields;
     this.desk.page.update();
   }
 
-  /** One reading at a time, so that an older answer never replaces a newer one. Throws Refused, NoAnswer. */
-  #refresh = () => {
-    this.#queued ??= this.#reading.then(() => {
-      this.#queued = null;
-      return this.#read();
-    });
-    this.#reading = this.#queued.catch(() => {});
-    return this.#queued;
-  };
+  /** Throws Refused, NoAnswer. */
+  #refresh = oneAtATime(() => this.#read());
+
+  async #catchUp() {
+    const failure = await this.#refresh().catch((error) => error);
+    const [wasBehind, isBehind] = [this.#isBehind, failure instanceof NoAnswer];
+    this.#isBehind = isBehind;
+    clearTimeout(this.#retry);
+    if (isBehind && !this.#isLeft) this.#retry = setTimeout(() => this.#catchUp(), pauseMs(1));
+    if (isBehind !== wasBehind) this.desk.page.update();
+  }
 
   async #read() {
     const { desk } = this;
     const meeting = this.#isLeft ? null : await api.get(desk.meetingPath);
     if (this.#isLeft) return;
     desk.meeting = meeting;
+    desk.take(meeting.list);
     if (meeting.state === "ended") return desk.go("minutes");
     await this.#loadParts();
     desk.page.update();
@@ -84,22 +102,62 @@ export class Screen {
   #loadParts() {
     const { meeting } = this.desk;
     const [next] = meeting.state === "running" ? waiting(meeting) : [];
-    const forNextVote = this.voting.isOpen ? [] : [this.classes.load(next), this.#loadOffers()];
+    const forNextVote = this.voting.isOpen
+      ? []
+      : [this.classes.load(next), meeting.state === "planned" && this.obstacles.load()];
     const opening = prepareOpening(this.desk, next ?? this.desk.election);
-    return Promise.all([this.voting.load(), this.members.load(), opening, ...forNextVote]);
+    return Promise.all([
+      this.voting.load(),
+      this.members.load(),
+      this.#loadProxies(),
+      this.notes.load(),
+      opening,
+      ...forNextVote,
+    ]);
   }
 
-  async #loadOffers() {
-    this.#offers = (await readProxies(this.desk))?.offers ?? [];
+  async #loadProxies() {
+    const { offers = [], proxies = [] } = (await readProxies(this.desk)) ?? {};
+    [this.#offers, this.members.proxies] = [offers, proxies];
+  }
+
+  announcements() {
+    const questions = this.desk.meeting.votes.find(({ id }) => id === this.#vote?.id)?.questions;
+    return [voteAnnouncement(this.#vote, questions)];
+  }
+
+  /** Also adds a candidate from the floor. */
+  #amend(vote) {
+    this.#edit(typedVote(this.desk.meeting, vote));
+  }
+
+  #electFromFloor() {
+    const before = new Set(this.desk.meeting.votes.map(({ id }) => id));
+    const typed = { ...typedVote(this.desk.meeting), questions: [blankQuestion()] };
+    this.#edit(typed, async () => {
+      const added = waiting(this.desk.meeting).filter(({ id }) => !before.has(id));
+      if (added.length) await putFirst(this.desk, added.slice(-1));
+    });
+  }
+
+  #edit(typed, afterwards = async () => {}) {
+    const { desk } = this;
+    this.#editor = new Editor(desk, typed, async () => {
+      await desk.try(() => this.#refresh().then(afterwards));
+      this.#editor = null;
+      desk.page.turn();
+    });
+    desk.page.turn();
   }
 
   view() {
     const { desk } = this;
-    return html`
-      <h1>${asWritten(desk.meeting.title)}</h1>
-      ${this.#isLive ? nothing : notice({ kind: "warn", text: t("chair.offline") })}
-      ${desk.meeting.state === "planned" ? this.#planned() : this.#running()}
-    `;
+    if (this.#editor) return this.#editor.view();
+    const title = html`<h1>${asWritten(desk.meeting.title)}</h1>`;
+    const offline = this.#isLive && !this.#isBehind ? nothing : notice({ kind: "warn", text: t("chair.offline") });
+    return desk.meeting.state === "planned"
+      ? html`${title} ${offline} ${this.#planned()}`
+      : this.#running(title, offline);
   }
 
   #planned() {
@@ -110,22 +168,31 @@ export class Screen {
     return html`
       <p class="lead">${opens ? html`${moment(opens)}<br />` : nothing}${t("chair.planned", figures)}</p>
       ${presence.members ? nothing : notice({ kind: "warn", text: html`<a href=${address(desk.election.id, "voters")}>${t("next.voters")}</a>` })}
-      ${this.classes.secrecy()} ${this.#addresses()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
+      ${this.obstacles.view()} ${this.classes.secrecy()} ${this.#addresses()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
       ${desk.isObserver ? nothing : html`<div class="actions">${button(t("chair.begin"), { kind: "main", busy: desk.busy, onClick: begin })}</div>`}
     `;
   }
 
-  #running() {
+  #running(title, offline) {
     const { desk } = this;
-    const earlier = held(desk.meeting).filter(({ status }) => status !== "open");
     const [vote] = waiting(desk.meeting);
     const exposed = vote && desk.meeting.presence.present ? this.classes.secrecy({ present: true, vote }) : nothing;
-    return html`
-      ${this.#presence()} ${this.voting.view(html`${this.voting.hands.withoutPhone(this.members.roll)} ${this.members.lingering()} ${this.#unaccepted()} ${exposed}`)} ${desk.problems()} ${desk.isObserver ? nothing : this.floor.view()}
-      ${this.notes.view(!this.voting.isOpen)}
-      ${this.#addresses()} ${this.#lostFile()} ${desk.isObserver || this.voting.isOpen || this.voting.hands.count ? nothing : this.#ending()}
-      ${this.members.view()} ${heldList(earlier)}
-    `;
+    const warnings = html`${this.voting.hands.withoutPhone(this.members.roll)} ${this.members.lingering()} ${this.#unaccepted()} ${exposed}`;
+    const election = button(t("chair.floor.election"), { onClick: () => this.#electFromFloor() });
+    return html`<div class="room">
+      <div class="room-head">${title} ${this.#presence()}</div>
+      <section class="room-vote" aria-label=${t("chair.vote")}><div class="scrolls" tabindex="0">
+        ${offline} ${desk.problems()} ${desk.meeting.adjourned_at ? this.#adjourned() : this.voting.view(warnings)}
+      </div></section>
+      <section class="room-people scrolls" tabindex="0" aria-label=${t("chair.who")}>
+        ${this.voting.isOpen ? this.voting.hands.view() : nothing} ${this.members.view()}
+      </section>
+      <section class="room-agenda scrolls" tabindex="0" aria-label=${t("stage.agenda")}>
+        ${runningOrder(desk, this.notes, this.voting.isOpen)}
+        ${desk.isObserver ? nothing : html`${this.floor.view()} <p>${election}</p>`}
+        ${this.#addresses()} ${this.#lostFile()} ${desk.isObserver || this.voting.isOpen || this.voting.hands.count ? nothing : this.#ending()}
+      </section>
+    </div>`;
   }
 
   /** A member who offered a proxy and went home has no ballot until it is accepted. */
@@ -175,12 +242,29 @@ export class Screen {
       ${dialog({ id: "lost", title, text, kind: "danger", yes: t("chair.lost.yes"), no: t("chair.back"), onYes })}`;
   }
 
+  #adjourned() {
+    const { desk } = this;
+    const onClick = () => desk.try(() => api.post(`${desk.meetingPath}/resume`, {}).then(this.#refresh));
+    const resume = button(t("chair.resume"), { kind: "main", busy: desk.busy, onClick });
+    return html`${notice({ text: t("chair.adjourned", { time: moment(desk.meeting.adjourned_at) }) })}
+      ${desk.isObserver ? nothing : html`<div class="actions next-action">${resume}</div>`}`;
+  }
+
+  #adjourning() {
+    const { desk } = this;
+    if (desk.meeting.adjourned_at) return nothing;
+    const title = t("chair.adjourn");
+    const onYes = () => desk.try(() => api.post(`${desk.meetingPath}/adjourn`, {}).then(this.#refresh));
+    return html`${button(title, { busy: desk.busy, onClick: () => ask("adjourn") })}
+      ${dialog({ id: "adjourn", title, text: t("chair.adjourn.text"), yes: title, no: t("chair.back"), onYes })}`;
+  }
+
   #ending() {
     const { desk } = this;
     const [title, count] = [t("chair.end"), waiting(desk.meeting).length];
     const text = `${t("chair.end.text")} ${count ? t("chair.end.left", { count }) : ""}`;
     const onYes = () => desk.try(() => api.post(`${desk.meetingPath}/end`, {}).then(this.#refresh));
-    return html`<div class="actions">${button(title, { busy: desk.busy, onClick: () => ask("end") })}</div>
+    return html`<div class="actions">${this.#adjourning()}${button(title, { busy: desk.busy, onClick: () => ask("end") })}</div>
       ${dialog({ id: "end", title, text, kind: "danger", yes: title, no: t("chair.back"), onYes })}`;
   }
 }

@@ -31,8 +31,9 @@ export class Voting {
   /** Of the open vote, if it has any of its own. @type {Quorums | null} */
   quorums = null;
 
-  /** @param {import("../desk.mjs").Desk} desk @param {() => Promise<unknown>} refresh */
-  constructor(desk, refresh) {
+  /** @param {import("../desk.mjs").Desk} desk @param {() => Promise<unknown>} refresh @param {(vote: any) => void} amend */
+  constructor(desk, refresh, amend) {
+    this.amend = amend;
     this.desk = desk;
     this.refresh = refresh;
     this.exclusions = new Exclusions(desk);
@@ -75,7 +76,7 @@ export class Voting {
   view(warnings) {
     const [last, [next]] = [this.#last, waiting(this.desk.meeting)];
     if (this.isOpen)
-      return html`${this.#open(last)} ${this.hands.view()} ${this.quorums?.view()}
+      return html`${this.#open(last)} ${this.quorums?.view()}
         ${this.desk.meeting.code_file_lost_at ? nothing : this.withdrawals.view()} ${this.annulling.view(last)}`;
     if (last?.awaits_paper) return this.#card("chair.last", last, this.hands.entering());
     const empty = html`<p>${t("chair.agenda.empty")}</p>`;
@@ -106,11 +107,19 @@ export class Voting {
       ${keyless.length ? notice({ kind: "warn", title: t("chair.keys.make", { names: names(keyless) }), text: t("chair.keys.make.text") }) : nothing}
       ${desk.trusteeKeys.waiting(vote)} ${desk.isObserver || desk.trusteeKeys.isCompared(vote) ? nothing : desk.trusteeKeys.comparison(vote)}
     `;
+    const isElection = vote.questions.some(({ method }) => method !== "motion");
+    const amending = button(t(isElection ? "chair.amend.candidates" : "chair.amend"), {
+      kind: "quiet",
+      onClick: () => this.amend(vote),
+    });
+    const amend = desk.isObserver ? nothing : html`<p>${amending}</p>`;
+    // Where the buttons stay in sight while the card scrolls, they say what they are for.
+    const reminder = html`<p class="reminder" aria-hidden="true" data-title=${vote.title}><span class="tag warn">${t("chair.warnings")}</span></p>`;
     const mayOpen = present && !desk.isObserver;
     return this.#card(
       "chair.next",
       vote,
-      html`${wording(vote)} ${this.exclusions.view(vote)} ${doubts} ${warnings} ${mayOpen ? html`<div class="actions">${go}</div>` : nothing}`,
+      html`${wording(vote)} ${amend} ${this.exclusions.view(vote)} ${doubts} ${warnings} ${mayOpen ? html`<div class="actions next-action">${reminder}${go}</div>` : nothing}`,
     );
   }
 
@@ -142,7 +151,7 @@ export class Voting {
     const onYes = () => this.#do(() => act(desk, "cancel", {}, this.#cancelled));
     const title = t("chair.void");
     return html`
-      <div class="actions">
+      <div class="actions next-action">
         ${button(t("chair.close"), { kind: "main", busy: desk.busy, onClick: close })} ${button(title, { kind: "quiet", onClick: doubt })}
       </div>
       ${dialog({ id: "void", title, text: t("chair.void.text"), kind: "danger", yes: title, no: t("chair.back"), onYes })}

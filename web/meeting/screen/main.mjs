@@ -8,7 +8,9 @@ import { follow } from "../../ui/live.mjs";
 import { html, nothing, openPage } from "../../ui/page.mjs";
 import { SignIn } from "../../ui/signin.mjs";
 import { fit } from "./fit.mjs";
-import { wallView } from "./wall.mjs";
+import { wallAnnouncements, wallView } from "./wall.mjs";
+
+const HEADER_MS = 3000;
 
 const id = location.hash.slice(1);
 /** @type {import("./wall.mjs").Wall} */
@@ -16,10 +18,17 @@ const wall = { id, known: {}, isLive: true, aheadMs: 0 };
 /** @type {SignIn | null} */
 let signIn = null;
 let problem = "";
-const page = await openPage({ areas: ["vote", "meeting", "charts"], view });
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let fading;
+const page = await openPage({
+  areas: ["vote", "meeting", "charts"],
+  view,
+  announcements: () => wallAnnouncements(wall),
+});
 
 addEventListener("hashchange", () => location.reload());
 addEventListener("resize", show);
+for (const name of ["pointermove", "keydown"]) addEventListener(name, showHeaderBriefly);
 document.addEventListener("visibilitychange", stayAwake);
 setInterval(() => wall.known.vote?.status === "open" && show(), 1000);
 stayAwake();
@@ -70,6 +79,13 @@ function show() {
   const stage = document.getElementById("stage");
   document.body.classList.toggle("projected", stage !== null);
   if (stage) fit(stage);
+}
+
+/** A pointer that is left lying at the top edge must not keep the header over the title. */
+function showHeaderBriefly() {
+  document.body.classList.add("in-use");
+  clearTimeout(fading);
+  fading = setTimeout(() => document.body.classList.remove("in-use"), HEADER_MS);
 }
 
 function stayAwake() {

@@ -8,6 +8,7 @@ import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { qrCode } from "../../ui/qr.mjs";
+import { debateAnnouncement, voteAnnouncement } from "../announcements.mjs";
 import { askedView, debateView, isTitledByQuestion } from "../debate.mjs";
 import { progressOf, stateNotice, votedIn } from "../state.mjs";
 import { verdictView } from "../verdict.mjs";
@@ -26,12 +27,18 @@ export function wallView(wall) {
     <div class="wall ${hasVote || debate ? "" : "lobby"}">
       <h1>${logo()}<span>${branding.name ? html`<span class="organisation">${asWritten(branding.name)}</span> ` : nothing}<bdi>${meeting.title}</bdi></span></h1>
       <div id="stage" tabindex="0" role="region" aria-label=${t("meeting.title")}>
-        ${meeting.state === "running" ? nothing : stateNotice(meeting)} ${hasVote ? stage(wall) : nothing} ${debate ? debateView(debate) : nothing}
+        ${stateNotice(meeting)} ${hasVote ? stage(wall) : nothing} ${debate ? debateView(debate) : nothing}
         ${hasVote || debate || meeting.state === "ended" ? nothing : html`<p class="invited">${t("meeting.once")}</p>`}
       </div>
       <div class="door">${meeting.state === "ended" ? nothing : joining(wall)} ${presence ? quorum(presence) : nothing}</div>
       <div class="foot">${wall.isLive ? (hasVote && foot(wall)) || nothing : html`<p class="lost" role="alert">${t("meeting.offline")}</p>`}</div>
     </div>`;
+}
+
+/** @param {Wall} wall */
+export function wallAnnouncements({ known: { vote, opening, debate } }) {
+  const questions = vote && vote.id === opening?.id ? definitionOf(opening.definition).questions : undefined;
+  return [debateAnnouncement(debate), voteAnnouncement(vote, questions)];
 }
 
 /** The same argument gives the same answer without the work. */
@@ -58,7 +65,8 @@ function quorum(presence) {
   // The stream does not say what the quorum counts. It is shares where the number needed cannot be of people.
   const fitsPeople = Number.isInteger(needed) && needed <= members && present >= needed === hasQuorum;
   const isOfShares = whole !== members && !fitsPeople;
-  const text = t(`meeting.quorum${hasQuorum ? "" : ".not"}${isOfShares ? ".weight" : ""}`, { weight, whole });
+  const state = hasQuorum ? "" : presence.lost_quorum ? ".lost" : ".not";
+  const text = t(`meeting.quorum${state}${isOfShares ? ".weight" : ""}`, { weight, whole });
   const line = html`<p class="quorum ${hasQuorum ? "good" : "warn"}">${text}</p>`;
   return html`<p class="presence">${t("meeting.presence", { present, members })}</p>${needed === null ? nothing : line}`;
 }

@@ -63,6 +63,28 @@ function onlyMembersAttend({ event, election }) {
   ensure(election.hasVoter(hex(event.voter)), "ballots", "NotOnRoll", "no member of the meeting");
 }
 
+/** @param {Step<"AttendanceChanged">} step */
+function nobodyArrivesWhileAdjourned(step) {
+  ensure(
+    !(step.event.present && meetingOf(step).isAdjourned),
+    "ballots",
+    "InvalidAdjournment",
+    "the meeting is adjourned",
+  );
+}
+
+/** @param {Step<"MeetingAdjourned" | "MeetingResumed">} step */
+function adjourningAndResumingAlternate(step) {
+  const { isAdjourned } = meetingOf(step);
+  const why = isAdjourned ? "the meeting is already adjourned" : "the meeting is not adjourned";
+  ensure(isAdjourned === (step.kind === "MeetingResumed"), "ballots", "InvalidAdjournment", why);
+}
+
+/** @param {Step<"MeetingAdjourned" | "MeetingResumed">} step */
+function adjournedOrResumed(step) {
+  meetingOf(step).isAdjourned = step.kind === "MeetingAdjourned";
+}
+
 /** @param {Step<"AttendanceRetracted">} step */
 function onlyRecordedAttendanceIsRetracted(step) {
   ensure(meetingOf(step).came.has(hex(step.event.voter)), "ballots", "RetractedWrongly", "the member has not come");
@@ -118,9 +140,14 @@ export const MEETINGS = {
   AgendaWritten: { rules: [meetingOf] },
   MeetingBegan: { rules: [aMeetingBeginsOnce], changes: [meetingBegan] },
   AttendanceChanged: {
-    rules: [theMeetingHasBegun, onlyMembersAttend],
+    rules: [theMeetingHasBegun, onlyMembersAttend, nobodyArrivesWhileAdjourned],
     changes: [(step) => meetingOf(step).came.add(hex(step.event.voter))],
   },
+  MeetingAdjourned: {
+    rules: [theMeetingHasBegun, noVoteIsOpen, adjourningAndResumingAlternate],
+    changes: [adjournedOrResumed],
+  },
+  MeetingResumed: { rules: [adjourningAndResumingAlternate], changes: [adjournedOrResumed] },
   AttendanceRetracted: {
     rules: [theMeetingHasBegun, noVoteIsOpen, onlyRecordedAttendanceIsRetracted],
     changes: [(step) => meetingOf(step).came.delete(hex(step.event.voter))],

@@ -1,0 +1,231 @@
+"""What one person does in a meeting reaches everybody else's open page, and the chair has one desk for all of it."""
+
+import os
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.client.member import Attendee
+from ballot.client.voter import Voter
+from ballot.client.wallet import MemoryStore
+from ballot.ledger.format.base64url import b64, unb64
+from ballot.lists.members import RollMember
+from tests.support.waiting import until
+from tests.web.shots import flaws
+from tests.web.test_console import club as club
+from tests.web.test_console_codes import go, make_file, saved
+from tests.web.test_meeting import RECORDED, WALL, arrive, called, look, motion, sign_in, vote
+from tests.web.test_voting_with_a_letter import typed
+from tests.world.keys import quick_ballot_key
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+LAPTOP = {"viewport": {"width": 1280, "height": 720}}
+FRANCE, POLAND = "france@congress.example", "poland@congress.example"
+
+
+async def hears(page, words):
+    await expect(page.locator("aside[aria-live]")).to_contain_text(words)
+
+
+async def ids_of(town, chair):
+    return {member["name"]: unb64(member["id"]) async for member in town.organiser.voters(chair.meeting)}
+
+
+async def the_chair_marks_france_as_gone(chair, france, phone, wall):
+    await wall.wait_for_selector("text=Quorum reached")
+    await chair.mark(france, present=False)
+    await expect(phone.locator(".notice")).to_contain_text("The chair marked you as gone")
+    await hears(phone, "The chair marked you as gone")
+    await wall.wait_for_selector("text=No longer a quorum")
+    await look(phone, "marked-as-gone")
+    await phone.get_by_role("button", name="I am here").press("Enter")
+    await expect(phone.get_by_role("button", name="I am leaving")).to_be_focused()
+
+
+async def the_ballot_moves_from_the_holder_to_the_giver(holder, giver):
+    await vote(holder, "Yes")
+    await holder.wait_for_selector(".whose:has-text('As proxy for Poland')")
+    await look(holder, "named-proxy-ballot")
+    await expect(holder.locator("#question-0 label").first).to_be_in_viewport()
+    await hears(holder, "Your vote is recorded (1 / 2)")
+    await expect(giver.locator("main")).to_contain_text("France holds your proxy")
+    await look(giver, "giver-arrives")
+    await giver.click("button:has-text('I am here')")
+    await giver.wait_for_selector("#question-0")
+    await expect(holder.locator("main")).to_contain_text("Poland is here and votes in person")
+    await vote(giver, "No")
+    await expect(giver.locator(RECORDED)).to_contain_text("Your answer: No")
+    await expect(giver.locator(".notice.warn")).to_contain_text("France holds your proxy")
+    assert not await giver.get_by_text("Are you leaving?").is_visible()
+    await giver.click("text=Take the proxy back")
+    await expect(holder.locator("main")).to_contain_text("Poland has taken the proxy back")
+    await expect(holder.get_by_text("You vote as proxy for")).to_have_count(0)
+    await look(holder, "proxy-taken-back")
+
+
+async def the_header_of_the_wall_fades(wall):
+    await wall.mouse.move(400, 10)
+    await expect(wall.locator(".top")).to_have_css("opacity", "0")
+    await wall.evaluate("document.body.classList.add('in-use')")
+    await expect(wall.locator(".top")).to_have_css("opacity", "1")
+    await wall.mouse.move(410, 10)
+    await expect(wall.locator(".top")).to_have_css("opacity", "0")
+
+
+async def test_open_phones_follow_marks_and_proxies_and_a_screen_reader_hears_it(pages):
+    town = pages.town
+    roll = f"{FRANCE},France;{POLAND},Poland"
+    chair, meeting = await called(town, roll, proxies=1, quorum=2, audience="everyone", scheme="open")
+    election = await chair.add_vote(motion("Is the budget approved?"))
+    await town.organiser.proxies(chair.meeting).record(POLAND, FRANCE)
+    await chair.begin()
+    await town.caught_up()
+    async with (
+        pages.at(f"/meeting/#{meeting}", "phone") as holder,
+        pages.at(f"/meeting/#{meeting}", "phone") as giver,
+        pages.at(f"/meeting/screen/#{meeting}", **WALL) as wall,
+    ):
+        await sign_in(town, holder, FRANCE)
+        await arrive(holder)
+        await sign_in(town, giver, POLAND)
+        await the_chair_marks_france_as_gone(chair, (await ids_of(town, chair))["France"], holder, wall)
+        await town.organiser.open(election)
+        await the_ballot_moves_from_the_holder_to_the_giver(holder, giver)
+        await town.organiser.close(election)
+        for page in (holder, wall):
+            await hears(page, "Is the budget approved? Not carried")
+        await look(wall, "wall-verdict")
+        await the_header_of_the_wall_fades(wall)
+        await chair.annul(election, "The text was wrong.")
+        await hears(giver, "The text was wrong.")
+    await chair.end()
+
+
+async def fits_the_laptop(page, action, name):
+    await expect(page.get_by_role("button", name=action)).to_be_in_viewport(ratio=1)
+    for heading in ("Agenda", "Who is present"):
+        await expect(page.get_by_role("region", name=heading, exact=True)).to_be_in_viewport(ratio=0.95)
+    if folder := os.environ.get("SHOTS"):
+        await page.screenshot(path=f"{folder}/desk-{name}.png")
+    assert await flaws(page) == []
+
+
+async def a_hand_is_tapped_offline_and_changed_by_another_teller(town, page, election, otto):
+    hands, row = f"/api/elections/{b64(election)}/paper/hands", page.get_by_role("group", name="Otto")
+
+    async def is_noted():
+        return (await town.organiser_account.api.ask("GET", hands)).json()["answers"] == {b64(otto): [1]}
+
+    await row.wait_for()
+    await page.context.set_offline(True)
+    await row.get_by_label("No").check()
+    await expect(row).to_contain_text("Not saved yet")
+    await page.context.set_offline(False)
+    await until(is_noted)
+    await expect(row).not_to_contain_text("Not saved yet")
+    await expect(page.get_by_text("No connection")).to_have_count(0)
+    await town.organiser_account.api.ask("PUT", f"{hands}/{b64(otto)}", {"answer": [0]})
+    await expect(row).to_contain_text("Changed on another device")
+    await expect(row.get_by_label("Yes")).to_be_checked()
+
+
+async def the_notes_save_themselves(town, chair, page):
+    async def are_saved():
+        notes = await town.organiser_account.api.ask("GET", f"/api/meetings/{b64(chair.meeting)}/notes")
+        return list(notes.json()["notes"].values()) == ["Otto asks about the roof."]
+
+    await page.locator("#items summary").first.click()
+    await page.locator("#items textarea").first.fill("Otto asks about the roof.")
+    await until(are_saved)
+    await page.wait_for_selector("text=The notes are saved.")
+
+
+async def the_vote_is_repeated_with_its_full_text_corrected(page):
+    await page.click("#annul summary")
+    await page.fill("#annul-reason", "The sum was wrong.")
+    await expect(page.locator("#annul-full")).to_have_value("It costs 54.")
+    await page.fill("#annul-full", "It costs 45.")
+    await page.click("#annul [type=submit]")
+    await expect(page.locator(".now", has_text="Next vote")).to_contain_text("It costs 45.")
+
+
+async def an_election_and_a_name_come_from_the_floor(page):
+    await page.click("text=An election from the floor")
+    await page.fill("#text-0", "Who shall audit?")
+    for number, name in enumerate(("Ada", "Bo")):
+        await page.fill(f"#option-0-{number}", name)
+    await page.click("main form button.main")
+    await page.wait_for_selector(".now h2:has-text('Who shall audit?')")
+    await page.click("text=Add a candidate, or amend")
+    await page.fill("#option-0-1", "Cy")
+    await page.click("main form button.main")
+    await page.wait_for_selector(".now:has-text('Ada · Cy')")
+
+
+async def test_the_chair_runs_a_meeting_from_one_desk_on_a_laptop(club):
+    town = club.town
+    chair, meeting = await called(town, "ann@desk.example,Ann", proxies=1, quorum=2)
+    others = [RollMember(name=name, weight=2) for name in ("Otto", *(f"Member {number}" for number in range(18)))]
+    await town.organiser.upload_roll(chair.meeting, others)
+    election = await chair.add_vote(motion("Is the roof mended?", full_text="It costs 54."))
+    await chair.add_vote(motion("Are dogs allowed?"))
+    ids = await ids_of(town, chair)
+    await town.organiser.proxies(chair.meeting).record(b64(ids["Member 0"]), b64(ids["Ann"]))
+    await chair.begin()
+    await chair.mark(ids["Otto"], present=True)
+    await town.caught_up()
+    ann = Voter(await town.account("ann@desk.example"), town.log(), MemoryStore(), quick_ballot_key)
+    await Attendee(ann, chair.meeting).arrive()
+    async with club.hands(f"/manage/#{meeting}", **LAPTOP) as sue:
+        page = sue.page
+        await expect(page.locator(".people li", has_text="Member 0")).to_contain_text("Votes: 2Represented by Ann")
+        await fits_the_laptop(page, "Open the vote", "next")
+        await page.click("text=Open the vote for 3 members")
+        await a_hand_is_tapped_offline_and_changed_by_another_teller(town, page, election, ids["Otto"])
+        await fits_the_laptop(page, "Close the vote", "open")
+        await the_notes_save_themselves(town, chair, page)
+        await page.click("text=Close the vote")
+        await page.click("text=Close it now")
+        await page.wait_for_selector(".winner")
+        await hears(page, "Is the roof mended? Carried")
+        await fits_the_laptop(page, "Open the vote", "verdict")
+        await the_vote_is_repeated_with_its_full_text_corrected(page)
+        await an_election_and_a_name_come_from_the_floor(page)
+    await chair.end()
+
+
+async def the_meeting_is_adjourned_and_resumed(page, phone):
+    await page.get_by_role("button", name="Adjourn the meeting").click()
+    await page.click("dialog[open] button.main")
+    await expect(phone.locator("main")).to_contain_text("The meeting is adjourned")
+    await expect(phone.get_by_role("button", name="I am here")).to_have_count(0)
+    await page.wait_for_selector("text=Present: 0 of 2")
+    await fits_the_laptop(page, "Resume the meeting", "adjourned")
+    await page.click("text=Resume the meeting")
+    await arrive(phone)
+    await page.wait_for_selector("text=Present: 1 of 2")
+
+
+async def test_a_forgotten_letter_is_replaced_by_a_code_on_the_screen_and_the_phone_names_its_member(club):
+    chair, meeting = await called(club.town, "ann@letters.example,Ann")
+    await club.town.organiser.upload_roll(chair.meeting, [RollMember(name="Otto Alt")])
+    await chair.begin()
+    await club.town.caught_up()
+    async with club.hands(f"/manage/#{meeting}/voters", **LAPTOP) as sue, club.at("/vote/", "phone") as phone:
+        page = sue.page
+        await page.click("#codeless button")
+        await make_file(page)
+        await page.wait_for_selector("#codeless", state="detached")
+        await go(page, "room")
+        await page.click("[aria-label^='New code:']")
+        await saved(page, page.click("dialog[open] button.danger"))
+        await expect(page.locator("#new-code .qr")).to_be_in_viewport(ratio=1)
+        await look(page, "desk-new-code")
+        await typed(phone, await page.inner_text("#new-code code"))
+        await expect(phone.locator(".attendance")).to_contain_text("Otto Alt")
+        await arrive(phone)
+        await page.click("text=Hide the code")
+        await expect(page.locator("#new-code")).to_have_count(0)
+        await the_meeting_is_adjourned_and_resumed(page, phone)
+    await chair.end()

@@ -1,0 +1,47 @@
+// @ts-check
+// The agenda on the chair's desk: where the meeting stands, what the room is shown, and the notes on each item.
+
+import { asWritten } from "../../ui/components.mjs";
+import { annulment } from "../../ui/corrections.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { address } from "../route.mjs";
+import { itemsOf, showForDebate } from "./items.mjs";
+import { putFirst, waiting } from "./votes.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @import { Desk } from "../desk.mjs"
+ * @import { Notes } from "./notes.mjs"
+ */
+
+/** @param {Desk} desk @param {Notes} notes @param {boolean} isVoteOpen */
+export function runningOrder(desk, notes, isVoteOpen) {
+  const meeting = /** @type {Schemas["MeetingView"]} */ (desk.meeting);
+  /** @param {Schemas["ItemView"]} item */
+  const line = (item) => {
+    const vote = meeting.votes.find(({ id }) => id === item.id);
+    const isShown = meeting.agenda?.debated === item.id;
+    const isToCome = !vote || waiting(meeting).includes(vote);
+    const title = asWritten(item.title);
+    return html`<li aria-current=${isShown || vote?.status === "open" ? "step" : nothing}>
+      <p><strong>${vote?.eid ? html`<a href=${address(vote.id, "results")}>${title}</a>` : title}</strong>
+        ${vote && !isToCome ? html`<span class="tag">${t(annulment(vote) ? "agenda.annulled" : `status.${vote.status}`)}</span>` : nothing}
+        ${isShown ? html`<span class="tag">${t("agenda.shown")}</span>` : nothing}</p>
+      ${isToCome && !isVoteOpen && !desk.isObserver ? showButton(desk, item, isShown) : nothing}
+      <details class="rare"><summary aria-label="${t("agenda.notes.short")} · ${item.title}">${t("agenda.notes.short")}</summary>${notes.field(item)}</details>
+    </li>`;
+  };
+  return html`<h2>${t("stage.agenda")}</h2><ol class="items" id="items">${itemsOf(desk).map(line)}</ol>`;
+}
+
+/** @param {Desk} desk @param {Schemas["ItemView"]} item @param {boolean} isShown */
+function showButton(desk, item, isShown) {
+  const toggle = () =>
+    desk.try(async () => {
+      if (item.is_vote && !isShown) await putFirst(desk, [item]);
+      await showForDebate(desk, isShown ? null : item.id);
+    });
+  const label = t(isShown ? "agenda.hide" : "agenda.show");
+  return html`<button type="button" class="button quiet" aria-label="${label}: ${item.title}" @click=${toggle}>${label}</button>`;
+}

@@ -1,0 +1,45 @@
+// @ts-check
+// What a screen reader says in a meeting without being asked. Each topic keeps its place, so only what changed is read.
+
+import { storiesOf } from "../ui/charts/card.mjs";
+import { headline } from "../ui/charts/words.mjs";
+import { t } from "../ui/i18n.mjs";
+import { phaseOf, progressOf } from "./state.mjs";
+
+/** @import { Seat } from "./seat.mjs" */
+
+/**
+ * How the newest vote stands, without the turnout, which changes too often.
+ * @param {any} vote Its event. @param {any[] | undefined} questions
+ * @returns {unknown}
+ */
+export function voteAnnouncement(vote, questions) {
+  if (!vote) return "";
+  if (vote.status === "open") return `${vote.title}: ${t("meeting.open")}`;
+  if (vote.status !== "tallied" || vote.annulled || !questions) return `${vote.title}: ${progressOf(vote, null)}`;
+  const stories = storiesOf({ ...vote, questions, tally: { questions: vote.counts } });
+  return stories.map((story) => [story.question.text, " ", headline(story), " "]);
+}
+
+/** @param {{id?: string | null, title?: string} | undefined} debate */
+export const debateAnnouncement = (debate) => (debate?.id ? `${t("meeting.debate")}: ${debate.title}` : "");
+
+/** @param {Seat} seat */
+export function announcements(seat) {
+  const { known, round, members } = seat;
+  const state = phaseOf(known.meeting);
+  /** @param {{id: string, name: string | null}} member */
+  const attendance = ({ id, name }) => {
+    const key = seat.isMarkedGoneByChair(id) ? "meeting.gone" : seat.present[id] ? "meeting.present" : "meeting.absent";
+    return [members.length > 1 && name, t(key)].filter(Boolean).join(": ");
+  };
+  const recorded = round?.slips.filter(({ screen }) => screen === "recorded").length;
+  const ballots = round && round.slips.length > 1 ? ` (${recorded} / ${round.slips.length})` : "";
+  return [
+    state === "running" ? members.map(attendance).join(". ") : t(`meeting.${state}`),
+    debateAnnouncement(known.debate),
+    voteAnnouncement(round?.vote, round?.definition?.questions),
+    recorded ? t("vote.recorded") + ballots : "",
+    round?.lostProxies.map((member) => round.lostProxy(member)).join(" ") ?? "",
+  ];
+}
