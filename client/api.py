@@ -190,6 +190,7 @@ class Api:
         media: str = "application/json",
         long_s: float = 0.0,
         only_at: int | None = None,
+        idempotency_key: str = "",
     ) -> Reply:
         """Sends `fields` as JSON, or `body` as it is. A repeated POST is carried out once. Raises Refused, NoAnswer.
 
@@ -198,7 +199,7 @@ class Api:
         content = body if fields is None else json.dumps(fields, ensure_ascii=False).encode(errors="backslashreplace")
         headers = {} if content is None else {"Content-Type": media}
         if method == "POST":
-            headers["Idempotency-Key"] = secrets.token_hex(16)
+            headers["Idempotency-Key"] = idempotency_key or secrets.token_hex(16)
         if self.bearer:
             headers["Authorization"] = f"Bearer {self.bearer}"
         if self.index:

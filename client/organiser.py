@@ -55,11 +55,27 @@ class Organiser:
     def __init__(self, api: Api, key: SigningKey | None = None) -> None:
         self._api, self.key = api, key
 
-    async def draft(self, title: str, questions: Sequence[Question], **more: Any) -> bytes:
-        """Makes a draft and returns its id. `more`: other fields, such as closes_at (RFC 3339)."""
+    async def draft(
+        self, title: str, questions: Sequence[Question], *, idempotency_key: str = "", **more: Any
+    ) -> bytes:
+        """Makes a draft and returns its id. `more`: other fields, such as closes_at (RFC 3339).
+
+        A second call with the same `idempotency_key` returns the same draft.
+        """
         fields = {"title": title, "questions": msgspec.to_builtins(list(questions)), **more}
-        reply = await self._api.ask("POST", "/api/elections", fields)
+        reply = await self._api.ask("POST", "/api/elections", fields, idempotency_key=idempotency_key)
         return unb64(reply.json()["id"])
+
+    async def elections(self, status: str | None = None) -> AsyncIterator[dict[str, Any]]:
+        """Those that the user organises or observes, newest first."""
+        query = {"role": "organiser"} | ({"status": status} if status else {})
+        while True:
+            page = (await self._api.ask("GET", f"/api/elections?{urlencode(query)}")).json()
+            for election in page["elections"]:
+                yield election
+            if not page["next"]:
+                return
+            query["cursor"] = page["next"]
 
     async def amend(self, election: bytes, fields: Mapping[str, Any]) -> dict[str, Any]:
         """Changes the given fields of a draft. Returns the election."""

@@ -16,7 +16,7 @@ from falcon.asgi import App, Request, Response
 
 from ..voting.scheme import SCHEME_NAMES, import_from_scheme
 from .deps import Deps
-from .pages import static
+from .pages import reference, static
 from .plumbing import metrics, middleware, openapi, problems
 from .plumbing.describe import Operation, media_of
 from .plumbing.limits import HELD, hold
@@ -172,4 +172,5 @@ def create_app(deps: Deps) -> Application:
     app.add(services, *(kind(services) for kind in ROUTES), openapi.OpenApi(services, app.described))
     asked = [*deps.settings.public_urls.values(), deps.settings.casts_url]
     app.add_sink(static.Pages(asked).answer, static.ROUTE)
+    app.add_sink(reference.answer, reference.ROUTE)
     return app

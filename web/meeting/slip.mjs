@@ -145,8 +145,7 @@ export class Slip extends Paper {
       // A withdrawal of a marked candidate has led back to the ballot.
       if (this.screen !== "sending" || this.stopsForNotice(this.#noticeSeen)) return;
       if (this.canHandOver) await this.#voter.keep(this.id, { wasRequested: true });
-      if (!(await this.#voter.reserve(election))) return this.show("elsewhere");
-      await this.seal(this.#voter);
+      if (!(await this.seal(this.#voter, election))) return this.show("elsewhere");
     }
     await super.deliver();
     this.round.slip?.prepare();
