@@ -206,6 +206,8 @@ bench: $(STAMP) ## measure the ledger beside etcd, casts over HTTP, audit, tally
 	$(BIN)/python -m bench.api --check --clients 64
 	$(BIN)/python -m bench.api --check --clients 256
 	$(BIN)/python -m bench.audit --check
+	$(BIN)/python -m bench.compare --check
+	$(BIN)/python -m bench.rebuild --check
 	$(BIN)/python -m bench.tally
 	$(BIN)/python -m bench.mail
 	$(BIN)/python -m bench.meeting --check

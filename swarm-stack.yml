@@ -94,7 +94,7 @@ x-postgres: &postgres
   # The first four are what the ledger insists on.
   command: [-c, fsync=on, -c, synchronous_commit=on, -c, full_page_writes=on, -c, autovacuum=on, -c,
     listen_addresses=*, -c, max_connections=60, -c, "shared_buffers=${BALLOT_SHARED_BUFFERS:-256MB}", -c,
-    max_wal_size=2GB, -c, timezone=UTC]
+    max_wal_size=2GB, -c, wal_recycle=off, -c, timezone=UTC]
   environment:
     POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password
     POSTGRES_INITDB_ARGS: --data-checksums --encoding=UTF8 --locale=C
@@ -340,7 +340,7 @@ volumes:
 
 # Docker never changes a config, so each name ends with the start of its file's SHA-256. deploy/roll.sh works that out anew.
 configs:
-  postgres_sh: {name: "ballot_postgres_sh_${SUM_POSTGRES:-23f2f6b6df3c}", file: ./deploy/postgres.sh}
+  postgres_sh: {name: "ballot_postgres_sh_${SUM_POSTGRES:-de6c387b64aa}", file: ./deploy/postgres.sh}
   redis_sh: {name: "ballot_redis_sh_${SUM_REDIS:-68859153a41a}", file: ./deploy/redis.sh}
   haproxy_cfg: {name: "ballot_haproxy_cfg_${SUM_HAPROXY:-595eb9932937}", file: ./deploy/haproxy.cfg}
 

@@ -12,6 +12,8 @@ set log_min_error_statement = 'panic';
 select 'create role ballot login' where not exists (select from pg_roles where rolname = 'ballot') \gexec
 alter role ballot password :'password';
 select 'create database ballot owner ballot' where not exists (select from pg_database where datname = 'ballot') \gexec
+-- To purge erased data from the write-ahead log.
+grant pg_checkpoint to ballot; grant execute on function pg_switch_wal(), pg_ls_waldir() to ballot;
 alter role postgres password null;
 SQL
 }

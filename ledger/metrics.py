@@ -2,7 +2,7 @@
 
 import shutil
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Protocol
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
@@ -34,6 +34,7 @@ class Measured(Protocol):
     transport: Transport
     queue: CommandQueue
     version: ClusterVersion
+    alerts: dict[str, Callable[[], str]]
 
 
 class NodeMetrics(Collector):
@@ -145,6 +146,10 @@ class NodeMetrics(Collector):
         for name, count in self._node.queue.refusals.items():
             refusals.add_metric([name], count)
         yield refusals
+        alerts = _gauge("alert", "1 while something needs the operator. The node's status says what.", labels=["of"])
+        for name, alert in self._node.alerts.items():
+            alerts.add_metric([name], bool(alert()))
+        yield alerts
         usage = shutil.disk_usage(self._node.settings.state_file.parent)
         yield _gauge("disk_free_bytes", "Free where this node keeps its state file.", usage.free)
         yield _gauge("disk_size_bytes", "The size of that file system.", usage.total)

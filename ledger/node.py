@@ -80,6 +80,8 @@ class Node:
         )
         self.metrics = NodeMetrics(self)
         self.watchers: list[Callable[[Sequence[Entry]], None]] = []  # They hear of entries that are in the tables.
+        self.damage = ""  # Why the tables cannot be trusted. Then the node only replicates and signs the log.
+        self.alerts: dict[str, Callable[[], str]] = {"tables": lambda: self.damage}  # Empty while all is well.
         self.core: RaftCore
         self.parts: PrivateParts
         self.cosigner: Cosigner
@@ -109,6 +111,7 @@ class Node:
         self.reads = SafeReads(self.core, self.wake)
         confirm, every_s = self.reads.confirm_leading, self.settings.batch_ms / 1000
         self.queue = CommandQueue(self.core, decider, self.clock, self.wake, self.cosigner.want, confirm, every_s)
+        self.queue.is_halted = bool(self.damage)
         alarm = self.metrics.disputes.labels("leader").inc
         self.office = Office(self.core, self.clock, self.queue, lambda: self.transport, self.wake, alarm)
         self.forwarder = Forwarder(self.core, self.queue, self.applier, lambda: self.transport, gate)
@@ -167,6 +170,10 @@ class Node:
         for part in (self.table, self.applier, self.notes, self.machine):
             await part.close()
         self.state_file.close()
+
+    def distrust_tables(self, damage: str) -> None:
+        """From now on this node decides nothing, and lets another one lead."""
+        self.damage, self.queue.is_halted = damage, True
 
     def spawn(self, work: Awaitable[None]) -> None:
         """Starts a task. If it fails, the node ends."""

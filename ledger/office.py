@@ -67,6 +67,8 @@ class Office:
         """Why another node should lead, or empty if it need not or cannot."""
         if len(self._core.log.conf.voters) == 1:
             return ""
+        if self._queue.is_halted:
+            return "the own tables contradict the log"
         if self._clock.out_of_bound:
             return "the own clock is out of bound"
         return "the own database hangs" if self._queue.waits_s > HANGS_S else ""

@@ -32,6 +32,7 @@ from .raft.messages import NotLeader
 log = logging.getLogger("ballot.rpc")
 
 PEER_TIMEOUT_S = 2.0
+ANSWER_FIRST_S = 0.05
 TABLES_FOLLOW_S = 0.25
 CHECKPOINT_TIMEOUT_S = 8.0
 
@@ -39,7 +40,10 @@ Method = Callable[[Any], Awaitable[Any]]
 
 
 class RpcServer:
-    def __init__(self, node: Node) -> None:
+    """`restart()` ends the ledger process in order, and starts it again."""
+
+    def __init__(self, node: Node, restart: Callable[[], None] = lambda: None) -> None:
+        self._start_again = restart
         self._node = node
         self._server: asyncio.AbstractServer | None = None
         self._tasks: set[asyncio.Task[None]] = set()
@@ -56,6 +60,7 @@ class RpcServer:
             "checkpoint_over": self._checkpoint_over,
             "witness": self._witness,
             "at": self._at,
+            "restart": self._restart,
             "accept_clock": lambda _: node.accept_clock(),
         }
         # Other nodes may ask for these too.
@@ -158,6 +163,8 @@ class RpcServer:
             "node": core.node,
             "origin": node.membership.origin,
             "member": node.members.is_member(core.log, node.applier.applied, core.leader),
+            "damage": node.damage,
+            "alerts": {name: found for name, alert in node.alerts.items() if (found := alert())},
             "role": core.role,
             "leader": core.leader,
             "term": core.term,
@@ -207,7 +214,7 @@ class RpcServer:
         log.warning("a drill", extra={"action": action, "argument": number})
         if action == "end":
             # Ends like in a crash, but a moment later, so that the answer is still sent.
-            asyncio.get_running_loop().call_later(0.05, os.kill, os.getpid(), signal.SIGKILL)
+            asyncio.get_running_loop().call_later(ANSWER_FIRST_S, os.kill, os.getpid(), signal.SIGKILL)
         elif action == "hand-over":
             node.office.hand_over()
         elif action == "skew":
@@ -215,6 +222,9 @@ class RpcServer:
         else:
             raise ValueError(f"there is no such action: {action}")
         return os.getpid()
+
+    async def _restart(self, _: Any) -> None:
+        asyncio.get_running_loop().call_later(ANSWER_FIRST_S, self._start_again)
 
     async def _metrics(self, _: Any) -> bytes:
         return self._node.metrics.text()

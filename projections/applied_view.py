@@ -8,48 +8,73 @@ from psycopg import AsyncRawCursor
 
 from ..ledger.format.entry import Entry
 from ..voting import tables as t
-from ..voting.election.messages import without_private
-from ..voting.election.ownership import AddressTag, Claim, claims, without_others
+from ..voting.election.messages import KINDS, without_private
+from ..voting.election.ownership import AddressTag, Claim, claims, rows_for_restoring, with_restored, without_others
 from ..voting.fold import fold
 from ..voting.rules import asks, check
-from ..voting.state import Change, Put
+from ..voting.state import Change, Place, Put
 from .member_index import search_tags
 from .row_cache import RowCache, query
-from .rows import BytesArray, Connection
+from .rows import BytesArray, Connection, select
 from .scheme import node_schemes
 
 log = logging.getLogger("ballot.rules")
 
 KEEP_ROWS = 2000
+UNKNOWN_KIND = "UnknownKind"
+
+_TAGGED = "select election, voter from roll_tags where voter = any(%b::bytea[])"
 
 
 class AppliedView(RowCache):
-    """`void` counts the entries that broke a rule. Private parts can be judged only with an `address_tag`."""
+    """`void` counts the entries that broke a rule. Private parts can be judged only with an `address_tag`.
+
+    `skipped` has (index, kind, reason) of the entries since `load` that were not applied in full.
+    """
 
     def __init__(self, address_tag: AddressTag | None = None) -> None:
         super().__init__(KEEP_ROWS)
         self._address_tag = address_tag
         self._claims: dict[int, list[Claim]] = {}
+        self._tagged: set[tuple[bytes, bytes]] | None = None
         self.void = 0
+        self.skipped: list[tuple[int, str, str]] = []
         self.signature_checks = [check for scheme in node_schemes() for check in scheme.signature_checks()]
 
     async def load(self, connection: Connection, entries: Sequence[Entry]) -> None:
         """Loads what the next `entries` need. `connection` must see everything before them."""
         self.trim()
+        self.skipped = []
         places = [place for entry in entries for place in asks(entry)]
         if self._address_tag is not None:
             self._claims = {entry.index: claims(entry) for entry in entries}
             places += [claim.place for said in self._claims.values() for claim in said]
+            places += await self._load_for_restoring(connection)
         for name, keys in self.missing(places).items():
             cursor = AsyncRawCursor(connection)
             columns = [_parameter(column) for column in zip(*keys, strict=True)]
             await cursor.execute(query(name).encode(), columns, binary=True)
             self.keep(name, keys, await cursor.fetchall())
 
+    async def _load_for_restoring(self, connection: Connection) -> list[Place]:
+        """Finds who has an address already, if the batch writes some again. Returns the further rows to load."""
+        moved = [claim for said in self._claims.values() for claim in said if claim.is_moved]
+        voters = BytesArray([claim.person for claim in moved])
+        self._tagged = set(await select(connection, _TAGGED, (voters,))) if moved else None
+        return [place for claim in moved for place in rows_for_restoring(claim)]
+
+    def _skip(self, entry: Entry, reason: str) -> None:
+        self.void += reason != UNKNOWN_KIND
+        self.skipped.append((entry.index, entry.kind, reason))
+
     def fold(self, entry: Entry) -> list[Change]:
         """The changes of an entry. None if it is void."""
+        if entry.kind not in KINDS:
+            self._skip(entry, UNKNOWN_KIND)
+            log.error("an entry of an unknown kind is skipped", extra={"index": entry.index, "kind": entry.kind})
+            return []
         if problem := check(self, entry):
-            self.void += 1
+            self._skip(entry, problem)
             log.error("an entry breaks a rule", extra={"index": entry.index, "kind": entry.kind, "rule": problem})
             return []
         changes = self._with_name_tags(entry, fold(self._without_others(self._without_unsigned(entry))))
@@ -71,16 +96,20 @@ class AppliedView(RowCache):
     def _without_others(self, entry: Entry) -> Entry:
         if self._address_tag is None:
             return entry
-        left = without_others(self, entry, self._claims[entry.index], self._address_tag)
+        said = self._claims[entry.index]
+        if self._tagged is not None:
+            said = with_restored(self, said, self._tagged)
+            self._tagged.update((claim.key[0], claim.person) for claim in said if claim.listed)
+        left = without_others(self, entry, said, self._address_tag)
         if left is not entry:
-            self.void += 1
+            self._skip(entry, "OthersAddress")
             log.error("an entry takes somebody's address away", extra={"index": entry.index, "kind": entry.kind})
         return left
 
     def _without_unsigned(self, entry: Entry) -> Entry:
         if all(check.accepts(self, entry) for check in self.signature_checks):
             return entry
-        self.void += 1
+        self._skip(entry, "UnsignedBallot")
         log.error("a ballot in the log is not signed", extra={"index": entry.index})
         return without_private(entry)
 

@@ -2,7 +2,7 @@
 
 import logging
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from msgspec.structs import replace
@@ -11,7 +11,8 @@ from psycopg import AsyncConnection
 from ..ledger.decision import Decision, Known, NewEvent, Refusal
 from ..ledger.format.entry import Entry
 from ..ledger.machine import Erased
-from ..ledger.store.lane import Lane, Statement
+from ..ledger.store.applier import note_cleared
+from ..ledger.store.lane import Lane, Statement, with_options
 from ..ledger.store.vault import Vault
 from ..ledger.turns import in_turns, take_turn
 from ..voting import commands as c
@@ -19,7 +20,7 @@ from ..voting.commands import CommandError, decode_command
 from ..voting.decide import decide, is_leaders_duty, reads
 from ..voting.election.book import Happening
 from ..voting.election.lookalikes import has_voting_begun, match_rows, voting_rows
-from ..voting.state import Change, Place, Put
+from ..voting.state import Change, Clear, Place, Put
 from ..voting.versions import version_needed
 from .applied_view import AppliedView
 from .backfill import backfill_history
@@ -35,13 +36,14 @@ log = logging.getLogger("ballot.projections")
 # All rows are found by their keys. PostgreSQL may plan these queries while a table is nearly empty, and would later
 # read the whole table each time.
 BY_KEY = "-c enable_seqscan=off -c enable_hashjoin=off -c enable_mergejoin=off -c jit=off"
+_NOTE_SKIPPED = "insert into skipped_entries values ($1, $2, $3) on conflict do nothing"
 
 
 class ElectionMachine:
     """Implements `ledger.machine.StateMachine`."""
 
     def __init__(self, dsn: str, vault: Vault) -> None:
-        self._dsn, self._vault = dsn, vault
+        self._dsn, self._vault = with_options(dsn, BY_KEY), vault
         self._applied, self._erasures = AppliedView(vault.address_tag), Erasures(vault)
         self._reader: Connection | None = None
         self._lane: Lane | None = None
@@ -55,10 +57,10 @@ class ElectionMachine:
         return self._applied.void
 
     async def open(self) -> None:
-        self._reader = await AsyncConnection.connect(self._dsn, autocommit=True, options=BY_KEY)
+        self._reader = await AsyncConnection.connect(self._dsn, autocommit=True)
         await self._reader.execute("call fill_opening_tables()")
         await fill_name_tags(self._reader, PrivateReader(self._vault), self._vault.address_tag)
-        self._lane = Lane(await AsyncConnection.connect(self._dsn, autocommit=True, options=BY_KEY))
+        self._lane = Lane(await AsyncConnection.connect(self._dsn, autocommit=True))
         await backfill_history(self._reader, self._lane)
 
     async def close(self) -> None:
@@ -161,7 +163,15 @@ class ElectionMachine:
         await self._erasures.look(self._reader, entries)
         self._folded = await in_turns(lambda entry: (entry.index, self._fold(entry)), entries)
         await take_turn()
-        return statements(self._folded)
+        return [*statements(self._folded), *self._bookkeeping()]
+
+    def _bookkeeping(self) -> Iterator[Statement]:
+        """Why a row that an entry wrote may be missing (`consistency.py`), and which tables need a purge."""
+        for skipped in self._applied.skipped:
+            yield _NOTE_SKIPPED, skipped
+        cleared = {change.table: at for at, changes in self._folded for change in changes if isinstance(change, Clear)}
+        if cleared:
+            yield note_cleared(cleared)
 
     def _fold(self, entry: Entry) -> list[Change]:
         changes = self._applied.fold(entry)

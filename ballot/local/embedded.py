@@ -21,6 +21,7 @@ import psycopg
 from psycopg.conninfo import make_conninfo
 
 from ..client.files import sync_folder
+from ..ledger.store.maintenance import GRANTS
 from .guard import CHILDREN
 from .programs import (
     WHEEL_POSTGRES,
@@ -49,6 +50,7 @@ SETTINGS: Mapping[str, str] = {
     "shared_buffers": "64MB",
     "max_wal_size": "512MB",
     "min_wal_size": "80MB",
+    "wal_recycle": "off",  # A recycled segment keeps its old content, which a purge would have to overwrite.
     "timezone": "UTC",
     "log_timezone": "UTC",
     "log_line_prefix": "%m [%p] ",
@@ -230,6 +232,7 @@ class EmbeddedPostgres(ChildServer):
                 connection.execute("CREATE ROLE ballot LOGIN")
             if not connection.execute("SELECT 1 FROM pg_database WHERE datname = 'ballot'").fetchone():
                 connection.execute("CREATE DATABASE ballot OWNER ballot")
+            connection.execute(GRANTS)
 
 
 class EmbeddedRedis(ChildServer):

@@ -32,7 +32,7 @@ def migrate() -> None:
 @click.group(invoke_without_command=True)
 @click.pass_context
 def node(context: click.Context) -> None:
-    """Run a node's ledger process, or change which nodes the cluster has.
+    """Run a node's ledger process, rebuild its tables, or change which nodes the cluster has.
 
     \b
     Set these environment variables (docs/settings.md has all of them):
@@ -105,6 +105,22 @@ def node_remove(number: int) -> None:
     with in_one_line():
         index = asyncio.run(remove_node(settings_or_exit(), number))
     click.echo(f"node {number} is no longer a member, entry {index}; stop it")
+
+
+@node.command("rebuild")
+def node_rebuild() -> None:
+    """Recreate this node's tables from its own log.
+
+    Run it with the node's environment, for example when the node says that its tables contradict its log. The node may
+    be running: it then pauses for a few seconds at the end. If the command is interrupted, run it again, and it
+    continues. No mail is sent again, and nothing that was erased comes back.
+    """
+    import psycopg
+
+    from .rebuild import rebuild_node
+
+    with in_one_line(psycopg.Error, TimeoutError):
+        click.echo(rebuild_node(settings_or_exit()))
 
 
 @node.command("recover")

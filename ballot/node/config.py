@@ -80,6 +80,7 @@ class Settings:
     provider: OpenIdProvider | None = None
     logins_redis_url: str = field(default="", repr=False)
     trusted_proxies: tuple[Network, ...] = ()
+    purge_s: int = 300
 
     @property
     def socket(self) -> Path:
@@ -336,6 +337,7 @@ def read_settings(environment: Mapping[str, str] | None = None) -> Settings:
         spare_keys=number("SPARE_KEYS", 8, least=1),
         batch_ms=number("BATCH_MS", 0, least=0),
         election_ms=number("ELECTION_MS", 180, least=100),
+        purge_s=number("PURGE_S", Settings.purge_s, least=1),
         witnesses=_witnesses(env.get("BALLOT_WITNESSES", "")),
         provider=_provider(
             env, secrets, only=number("OIDC_ONLY", 0, least=0) > 0, max_age_s=number("OIDC_MAX_AGE", 0, least=0)

@@ -2,9 +2,12 @@
 
 import asyncio
 import logging
+import os
 import signal
+import sys
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any
+from typing import Any, Protocol
 
 import uvloop
 
@@ -13,6 +16,7 @@ from ..ledger.raft.core import LEADER
 from ..ledger.raft.messages import ConfRefused, NotLeader
 from ..ledger.rpc import RpcServer
 from ..ledger.store.migrate import migrate, require_migrated
+from ..ledger.store.purge import Purger
 from ..ledger.store.table import install_genesis
 from ..loop_watch import LoopWatch
 from ..mail.saved_usage import SavedUsage
@@ -25,6 +29,9 @@ from ..projections.jobs.reminding import Reminding
 from ..projections.jobs.waiting_erasures import WaitingErasures
 from ..projections.machine import ElectionMachine
 from ..projections.scheme import node_schemes
+from ..projections.upkeep import TableWatch, prepare_tables
+from ..voting.state import Scope
+from ..voting.tables import TABLES
 from .collector import collect_often, relax_collector
 from .config import Settings
 from .mail_sender import make_post
@@ -32,6 +39,10 @@ from .mail_sender import make_post
 log = logging.getLogger("ballot.node.run")
 
 HANDOVER_S = 1.0
+
+
+class _Job(Protocol):
+    async def run(self) -> None: ...
 
 
 def prepare_database(settings: Settings) -> None:
@@ -43,39 +54,46 @@ def prepare_database(settings: Settings) -> None:
 def run_node(settings: Settings) -> None:
     """Runs until SIGTERM or SIGINT. Raises the error if the node fails."""
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-        runner.run(_run(settings))
+        runner.run(prepare_tables(settings.dsn, settings.vault()))
+        starts_again = runner.run(_run(settings))
+    if starts_again:
+        logging.shutdown()
+        os.execv(sys.executable, sys.orig_argv)
 
 
-async def _run(settings: Settings) -> None:
+async def _run(settings: Settings) -> bool:
+    """Returns whether the process is to start again."""
     loop = asyncio.get_running_loop()
-    asked_to_end = asyncio.Event()
+    asked_to_end, asked_to_restart = asyncio.Event(), asyncio.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, asked_to_end.set)
     node_settings = settings.node_settings()
     node = Node(node_settings, ElectionMachine(settings.dsn, node_settings.vault))
-    rpc = RpcServer(node)
+    rpc = RpcServer(node, asked_to_restart.set)
+    watch = TableWatch(settings.dsn, node_settings.vault, node.machine)
+    node.damage = await watch.damage()
     await Confirming.start(node, settings.dsn)
     await node.start()
     post = make_post(settings)
     mailing, notifying = Mailing(node, settings.dsn, post), Notifying(node, settings.dsn, post)
     common = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding, WaitingErasures)]
     of_schemes = [duty for scheme in node_schemes() for duty in scheme.jobs(node, settings.dsn, settings.spare_keys)]
-    for duty in (*common, *of_schemes):
-        node.watchers.append(duty.notice)
-        node.spawn(duty.run())
-    node.spawn(mailing.run())
     saved_usage = SavedUsage(post.provider, settings.state / "mail-usage.json")
     node.spawn(saved_usage.run())
-    node.watchers.append(notifying.notice)
-    node.spawn(notifying.run())
+    private_tables = [name for name, table in TABLES.items() if table.scope is Scope.NODES]
+    purger = Purger(settings.dsn, private_tables, settings.state, settings.purge_s)
+    node.watchers += [watch.notice, purger.notice, notifying.notice, *(duty.notice for duty in (*common, *of_schemes))]
+    node.alerts |= {"skipped": watch.skipped, "purge": lambda: purger.overdue}
+    node.spawn(_work_while_sound(node, watch, [*common, *of_schemes, mailing, notifying]))
+    node.spawn(purger.run())
     await rpc.start()
     relax_collector()
     node.spawn(collect_often())
     if settings.held_ms:
         LoopWatch(settings.held_ms / 1000, threads=True).start()
     log.info("node is up", extra={"socket": str(settings.socket)})
-    ending = asyncio.ensure_future(asked_to_end.wait())
-    waited: set[asyncio.Future[Any]] = {ending, node.failed}
+    endings = [asyncio.ensure_future(asked.wait()) for asked in (asked_to_end, asked_to_restart)]
+    waited: set[asyncio.Future[Any]] = {*endings, node.failed}
     await asyncio.wait(waited, return_when=asyncio.FIRST_COMPLETED)
     if node.failed.done():
         node.failed.result()
@@ -85,6 +103,18 @@ async def _run(settings: Settings) -> None:
     await rpc.stop()
     await node.stop()
     log.info("node has ended")
+    return not asked_to_end.is_set()
+
+
+async def _work_while_sound(node: Node, watch: TableWatch, jobs: Sequence[_Job]) -> None:
+    """Jobs act on what the tables say. With wrong tables they would fill the log with nonsense."""
+    if not node.damage:
+        async with asyncio.TaskGroup() as group:
+            running = [group.create_task(job.run()) for job in jobs]
+            node.distrust_tables(await watch.until_damaged())
+            for task in running:
+                task.cancel()
+    log.critical("the node does not serve, and its jobs are stopped", extra={"reason": node.damage})
 
 
 async def _hand_over(node: Node) -> None:

@@ -37,7 +37,7 @@ def main(lengths: list[int], workers: int, folder: Path | None, as_json: bool, c
         rows = []
         for entries in lengths:
             path = place / f"{entries}.ballots"
-            rows.append(measure(path, _made(path, entries, workers), workers))
+            rows.append(measure(path, made_export(path, entries, workers), workers))
     show({f"audit and rebuild, {workers} processes": rows}, as_json)
     if check:
         names = [f"audit, of the bare loop's rate, entries: {entries}" for entries in lengths]
@@ -68,7 +68,7 @@ def measure(path: Path, counts: Mapping[str, int], workers: int) -> Row:
     }
 
 
-def _made(path: Path, entries: int, workers: int) -> dict[str, int]:
+def made_export(path: Path, entries: int, workers: int) -> dict[str, int]:
     """Makes the log unless it is there; how many verifications it needs."""
     beside = path.with_suffix(".json")
     if not (path.exists() and beside.exists()):

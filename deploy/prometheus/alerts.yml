@@ -142,3 +142,24 @@ groups:
         annotations:
           summary: "a duty ({{ $labels.duty }}) fails for an election again and again"
           runbook: docs/operations.md#ballotdutyfails
+      - alert: BallotTablesDamaged
+        expr: 'ballot_ledger_alert{of="tables"} == 1'
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "the tables of {{ $labels.instance }} contradict its log, so it does not serve"
+          runbook: docs/operations.md#ballottablesdamaged
+      - alert: BallotEntriesSkipped
+        expr: 'ballot_ledger_alert{of="skipped"} == 1'
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} skipped entries that its version does not know"
+          runbook: docs/operations.md#ballotentriesskipped
+      - alert: BallotPurgeOverdue
+        expr: 'ballot_ledger_alert{of="purge"} == 1'
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "erased data has been on the disk of {{ $labels.instance }} for more than an hour"
+          runbook: docs/operations.md#ballotpurgeoverdue

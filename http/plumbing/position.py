@@ -34,6 +34,7 @@ class Position:
         self._asked = float("-inf")
         self.index = 0
         self.member = True
+        self._damage = ""
         self.is_ledger_gone = False
 
     async def process_request(self, req: Request, resp: Response) -> None:
@@ -67,12 +68,15 @@ class Position:
                 status = await self._ledger.status()
             self.note(status["applied"])
             self.member, self.is_ledger_gone = status["member"], False
+            self._damage = status.get("damage", "")
         except (Unavailable, TimeoutError) as error:
             self.is_ledger_gone = isinstance(error, Unavailable)
             log.debug("no status from the ledger process", extra={"reason": str(error)})
 
     def require_member(self) -> None:
-        """Raises Refused(NotAMember) if this node was removed: its data is old."""
+        """Raises Refused(NotAMember) if this node was removed: its data is old. Raises Unavailable if it is wrong."""
+        if self._damage:
+            raise Unavailable(self._damage)
         if not self.member:
             raise Refused("NotAMember", f"this node is no member of the cluster: it knows entries up to {self.index}")
 

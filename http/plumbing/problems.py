@@ -104,6 +104,7 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "RollChanged": (409, "The roll changed"),
     "NoSecondRound": (409, "There is nothing for a second round to decide"),
     "TooLate": (409, "It is too late for this"),
+    "UpgradeNeeded": (409, "Not every node supports this feature yet"),
     "UnknownCheckpoint": (409, "This node does not have this checkpoint"),
     "WrongElection": (409, "The request is for another election"),
     "UpdateNeeded": (410, "This program is too old: update it"),

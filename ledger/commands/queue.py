@@ -89,7 +89,7 @@ class CommandQueue:
     seconds after the one before, unless its first command is large.
 
     `now_us` is the time of the last decision. Its entries get the same time: a second clock reading could fall after
-    the close of an election.
+    the close of an election. While `is_halted`, nothing is decided.
     """
 
     def __init__(
@@ -106,6 +106,7 @@ class CommandQueue:
         self._wake, self._want, self._confirm = wake, want, confirm
         self._every_s = every_s
         self.now_us = 0
+        self.is_halted = False
         self.refusals: Counter[str] = Counter()
         self._waiting: list[tuple[_Batch, Request]] = []
         self._batch: deque[tuple[_Batch, Request]] = deque()
@@ -160,7 +161,7 @@ class CommandQueue:
         """A leader may decide when the first entry of its term is applied, and a majority agrees with its clock."""
         core = self._core
         leading = core.leadership is not None and core.applied >= core.leadership.first_index
-        return leading and self._clock.synchronised
+        return leading and self._clock.synchronised and not self.is_halted
 
     async def run(self) -> None:
         while True:

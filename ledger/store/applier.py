@@ -7,7 +7,7 @@ stored tree, the tables and the position always change together (rule R4 in docs
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from hashlib import sha256
 from typing import Any
 
@@ -17,13 +17,14 @@ from ..format.entry import ZERO_HASH, Entry, EntryError, prev_hash_of
 from ..format.members import CONF_KINDS
 from ..format.merkle import TILE_WIDTH, TileId, Tree, edge_tiles, leaf_hash
 from ..machine import StateMachine
-from .lane import Lane, Statement, array
+from .lane import Lane, Statement, array, with_options
 from .takeover import APPLIER_LOCK, take_over
 from .watermark import Watermark
 
 log = logging.getLogger("ballot.apply")
 
 ERASED = "PrivateErased"
+PRIVATE_TABLE = "ledger_private"
 URGENT = CONF_KINDS | {"TermOpened"}
 """The node itself waits until these are applied."""
 REST_S = 0.05
@@ -34,7 +35,11 @@ MAX_BATCH, MAX_BATCH_BYTES = 200, 256 << 10
 _KEEP_TILE = "insert into ledger_tile values ($1::bigint, $2, $3)"
 _NOTE_ERASED = """
 insert into ledger_erased (first, last, kind, by)
-select first, last, kind, $4 from unnest($1::bigint[], $2::bigint[], $3::text[]) as run (first, last, kind)"""
+select first, last, kind, $4 from unnest($1::bigint[], $2::bigint[], $3::text[]) as run (first, last, kind)
+on conflict do nothing"""
+_NOTE_CLEARED = """
+insert into ledger_cleared (name, cleared_at) select * from unnest($1::text[], $2::bigint[])
+on conflict (name) do update set cleared_at = greatest(ledger_cleared.cleared_at, excluded.cleared_at)"""
 # The array and `offset 0` force PostgreSQL to read by the index, whatever it believes about the tables' sizes.
 _ERASE = """
 delete from ledger_private where index = any(array(
@@ -46,6 +51,12 @@ delete from ledger_private where index = any(array(
 
 Read = Callable[[int, int], Awaitable[Sequence[Entry]]]
 Told = Callable[[Sequence[Entry]], None]
+
+
+def note_cleared(tables: Mapping[str, int]) -> Statement:
+    """Records that these entries deleted rows from these tables."""
+    names = sorted(tables)  # A rebuild runs beside the node. Both lock the rows in this order.
+    return _NOTE_CLEARED, (array("text", names), array("bigint", [tables[name] for name in names]))
 
 
 class Applier:
@@ -72,18 +83,20 @@ class Applier:
         """The last entry in the tables."""
         return self._applied.index
 
-    async def open(self) -> None:
+    async def open(self, lock: int = APPLIER_LOCK) -> None:
         """Restores position and tree, and ends other processes that apply here. Raises EntryError, TileError."""
         # After a crash the tables may be behind and are applied again. That is cheaper than a second sync for each
         # batch.
-        connection = await AsyncConnection.connect(self._dsn, autocommit=True, options="-c synchronous_commit=off")
+        unsynced = with_options(self._dsn, "-c synchronous_commit=off")
+        connection = await AsyncConnection.connect(unsynced, autocommit=True)
         self._lane = Lane(connection)
         # Proofs need their own connection, because they are made while entries are applied.
         self._reader = await AsyncConnection.connect(self._dsn, autocommit=True, prepare_threshold=0)
-        await take_over(connection, APPLIER_LOCK)
+        await take_over(connection, lock)
         cursor = await connection.execute("select index from ledger_applied")
         row = await cursor.fetchone()
-        assert row is not None
+        if row is None:
+            raise LookupError("the applied position is not stored: run `ballot node rebuild`")
         self._applied.rise(row[0])
         await self._restore_tree()
         self.grown.rise(self.tree.size)
@@ -123,7 +136,7 @@ class Applier:
         )
         row = await cursor.fetchone()
         if row is None:
-            raise LookupError(f"tile {level}/{number} is not stored")
+            raise LookupError(f"tile {level}/{number} is not stored: run `ballot node rebuild`")
         return bytes(row[0])
 
     def advance(self, target: int) -> None:
@@ -140,6 +153,12 @@ class Applier:
                 await self._grow(await self._read(self.tree.size + 1, self._target))
             if self._resting is None or self._applied.is_awaited(self.tree.size):
                 await self._apply()
+
+    async def catch_up(self, target: int) -> None:
+        """Instead of `run`: applies the entries up to `target`, and returns."""
+        while self.tree.size < target:
+            await self._grow(await self._read(self.tree.size + 1, target))
+        await self._apply()
 
     async def _grow(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
@@ -193,6 +212,7 @@ class Applier:
                 runs = array("bigint", firsts), array("bigint", lasts), array("text", kinds)
                 yield _NOTE_ERASED, (*runs, entry.index)
                 yield _ERASE, (*runs, array("bytea", named))
+                yield note_cleared({PRIVATE_TABLE: entry.index})
 
     async def reached(self, index: int) -> None:
         """Waits until everything up to `index` is applied here."""

@@ -11,6 +11,7 @@ from typing import Any
 
 from psycopg import AsyncConnection, DataError, Error, OperationalError, errors
 from psycopg.adapt import Transformer
+from psycopg.conninfo import conninfo_to_dict, make_conninfo
 from psycopg.pq import ConnStatus, ExecStatus
 from psycopg.pq.abc import PGresult
 
@@ -27,6 +28,11 @@ _length = struct.Struct(">i").pack
 _head = struct.Struct(">iiIii").pack
 _empty = struct.Struct(">iiI").pack
 _NULL = _length(-1)
+
+
+def with_options(dsn: str, options: str) -> str:
+    """The connection string with these options for the session, besides those that it has."""
+    return make_conninfo(dsn, options=f"{conninfo_to_dict(dsn).get('options', '')} {options}".strip())
 
 
 def encode(value: Value) -> bytes | None:

@@ -79,12 +79,16 @@ class LogTable:
         """
         writer = await AsyncConnection.connect(self._dsn, autocommit=True)
         self._writer = Lane(writer)
-        self._reader = await AsyncConnection.connect(self._dsn, autocommit=True, prepare_threshold=0)
+        await self.open_to_read()
         await self._check_settings(writer)
         await take_over(writer, WRITER_LOCK)
         # This comes before reading. Even if the lock fails, an older writer cannot write any more.
         self.epoch = (await self._one(writer, "update ledger_state set epoch = epoch + 1 returning epoch"))[0]
         return await self._read_durable()
+
+    async def open_to_read(self) -> None:
+        """Instead of `open`, beside a running node."""
+        self._reader = await AsyncConnection.connect(self._dsn, autocommit=True, prepare_threshold=0)
 
     async def close(self) -> None:
         for connection in (self._writer, self._reader):

@@ -38,6 +38,8 @@ class Confirming:
     async def answer(self, asked: Any) -> bytes:
         """For (election, entry): this node's signature, or nothing if that entry did not open the election here."""
         election, index = msgspec.convert(asked, tuple[Id, Count])
+        if self._node.damage:
+            return b""
         try:
             await asyncio.wait_for(self._node.applier.reached(index), BEHIND_S)
         except TimeoutError:

@@ -17,10 +17,12 @@ WITH_SERVERS = {
     "api": ("--ballots", "20", "--clients", "2", "--rounds", "1", "--json"),
     "city": ("--ballots", "30"),
     "codes": ("--members", "20", "--letters", "5", "--voters", "2", "--nodes", "1"),
+    "compare": ("--pairs", "1", "--ballots", "64", "--entries", "200"),
     "console": ("--voters", "50"),
     "growth": ("--sizes", "10,20", "--json"),
     "mail": ("--voters", "50"),
     "meeting": ("--voters", "10", "--json"),
+    "rebuild": ("--lengths", "200,400"),
     "roll": ("--lines", "200"),
     "ledger": (
         "--clients",

@@ -4,8 +4,8 @@ import atexit
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager, suppress
 from functools import cache
 from pathlib import Path
 
@@ -72,3 +72,13 @@ def empty(superuser: str) -> None:
 def postgres_tool(name: str, dsn: str, *arguments: str, feed: bytes = b"") -> bytes:
     program = postgres_programs(own_account(), Path(tempfile.gettempdir())) / name
     return subprocess.run([program, f"--dbname={dsn}", *arguments], input=feed, check=True, capture_output=True).stdout
+
+
+def files_with(folder: Path, secrets: Collection[bytes]) -> list[Path]:
+    """The files under `folder` that have any of these bytes. A server may be running there."""
+    found = []
+    for file in sorted(folder.rglob("*")):
+        with suppress(FileNotFoundError):
+            if file.is_file() and (content := file.read_bytes()) and any(secret in content for secret in secrets):
+                found.append(file.relative_to(folder))
+    return found

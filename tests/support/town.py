@@ -47,8 +47,10 @@ T = TypeVar("T")
 
 RENEWED_S = 300
 """So often the organiser logs in anew: all tests together may take longer than a login lasts."""
-CROWDED = {"BALLOT_HELD_MS": str(FAILS_MS), "BALLOT_ELECTION_MS": "900"}
-"""Several towns share the processors: their leaders may pause for longer, and spend less on saying that they live."""
+CROWDED = {"BALLOT_HELD_MS": str(FAILS_MS), "BALLOT_ELECTION_MS": "900", "BALLOT_PURGE_S": "3000"}
+"""Several towns share the processors: their leaders may pause for longer, and spend less on saying that they live.
+No purge replaces tables at a moment that no test has chosen.
+"""
 PASSWORD = "a long enough password for tests"  # noqa: S105
 FRUIT = Question("Which fruit?", "irv", ["Apple", "Banana", "Cherry"], 3)
 

@@ -16,6 +16,7 @@ from ...ledger.format.newer import NEWER, NewerFormat
 from ..life_cycle import When
 from ..orders import ORDER_BYTES, Act
 from ..state import View
+from ..versions import unused_later_fields
 from ..weight import MOST_DECIMALS
 
 # The limits of the tables. No node could apply an entry with larger values.
@@ -49,7 +50,6 @@ class Command(msgspec.Struct, frozen=True, forbid_unknown_fields=True, tag=True,
 
     known_by_content: ClassVar[bool] = False
     leaders_duty: ClassVar[bool] = False
-    omits_empty_last_field: ClassVar[bool] = False  # During an upgrade, the leader may not know that field yet.
 
     @property
     def changes_no_row(self) -> bool:
@@ -62,8 +62,8 @@ class Command(msgspec.Struct, frozen=True, forbid_unknown_fields=True, tag=True,
 
 
 def encode_command(command: Command) -> bytes:
-    if command.omits_empty_last_field and (values := astuple(command))[-1] is None:
-        return _encoder.encode((type(command).__name__, *values[:-1]))
+    if unused := unused_later_fields(command):  # During an upgrade, the leader may not know them yet.
+        return _encoder.encode((type(command).__name__, *astuple(command)[:-unused]))
     return _encoder.encode(command)
 
 

@@ -4,7 +4,7 @@ Only a dishonest leader records a private part that gives somebody's address, or
 cannot see that, so the entry counts. But every node leaves those claims out.
 """
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from itertools import compress
 from typing import NamedTuple
 
@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from ...ledger.format.entry import Entry
 from .. import tables as t
+from ..life_cycle import DRAFT, FINISHED
 from ..state import Place, View
 from .accounts import PasswordChanged, UserRegistered
 from .addresses import AddressTag as AddressTag
@@ -36,6 +37,11 @@ class Claim(NamedTuple):
     @property
     def place(self) -> Place:
         return self.row.place(*self.key)
+
+    @property
+    def is_moved(self) -> bool:
+        """Whether it repeats a voter's address, because the part that had it is about to be erased."""
+        return self.listed is not None and not self.may_be_new
 
 
 def claims(entry: Entry) -> list[Claim]:
@@ -62,6 +68,27 @@ def claims(entry: Entry) -> list[Claim]:
 
 def _on_roll(election: bytes, hidden: PrivateAddresses, *, may_be_new: bool) -> list[Claim]:
     return [Claim(t.VoterTag, (election, one.tag), one.voter, None, may_be_new, one) for one in hidden.addresses]
+
+
+def rows_for_restoring(claim: Claim) -> list[Place]:
+    return [t.Election.place(claim.key[0]), t.Voter.place(claim.key[0], claim.person)]
+
+
+def with_restored(view: View, said: Sequence[Claim], tagged: Container[tuple[bytes, bytes]]) -> list[Claim]:
+    """A node that applies the log after an erasure never sees the erased part, which also had the addresses of others.
+    It learns those from the entry that repeats them.
+
+    That is allowed for a voter who has no address here, so is not among the (election, voter) in `tagged`, and only on
+    a roll from which somebody can be erased.
+    """
+
+    def is_lost(claim: Claim) -> bool:
+        name = claim.key[0]
+        election = view.get(t.Election, name)
+        is_erasable = election is not None and election.status in (DRAFT, *FINISHED)
+        return is_erasable and (name, claim.person) not in tagged and view.get(t.Voter, name, claim.person) is not None
+
+    return [claim._replace(may_be_new=True) if claim.is_moved and is_lost(claim) else claim for claim in said]
 
 
 def without_others(view: View, entry: Entry, said: Sequence[Claim], address_tag: AddressTag) -> Entry:

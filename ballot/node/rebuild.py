@@ -1,0 +1,87 @@
+"""`ballot node rebuild`: recreates a node's tables from its own log, whether the node runs or not."""
+
+import asyncio
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, closing, contextmanager, suppress
+from typing import Any
+
+import click
+import psycopg
+
+from ..ledger.client import LedgerClient
+from ..ledger.errors import Unavailable
+from ..ledger.format.entry import EntryError
+from ..ledger.store.migrate import require_migrated
+from ..ledger.store.vault import VaultError
+from ..projections.rebuild import Progress, Rebuild, RebuildError, wait_until_finished
+from .config import Settings
+from .run import prepare_database
+
+STATUS_TIMEOUT_S = 5.0
+RESTART_TIMEOUT_S = 900.0
+POLL_S = 0.2
+
+
+def rebuild_node(settings: Settings) -> str:
+    """Shows its progress, and returns a sentence about the result. Raises RebuildError, psycopg.Error."""
+    try:
+        with progress_bar() as progress:
+            return asyncio.run(_rebuild(settings, progress))
+    except (EntryError, VaultError) as error:
+        reason = f"the log itself is damaged, or the data key is another one ({error})"
+        raise RebuildError(f"{reason}. The tables are unchanged: replace this node, or restore a backup") from error
+    except psycopg.errors.AdminShutdown as error:
+        reason = "PostgreSQL was stopped, or the node has started and continues the rebuild by itself"
+        raise RebuildError(f"{reason}: see its log, or run this command again") from error
+
+
+async def _rebuild(settings: Settings, progress: Progress) -> str:
+    with closing(LedgerClient(settings.socket)) as ledger:
+        if await _status(ledger):
+            require_migrated(settings.dsn)
+        else:
+            prepare_database(settings)
+        async with Rebuild.begin(settings.dsn, settings.vault()) as rebuild:
+            applied = await rebuild.replay(progress)
+            if not await _status(ledger):
+                return f"The tables are rebuilt from {await rebuild.finish(progress):,} entries. Start the node."
+            await _let_node_finish(settings, ledger)
+    return f"The tables are rebuilt from {applied:,} entries, and the node uses them."
+
+
+async def _let_node_finish(settings: Settings, ledger: LedgerClient) -> None:
+    """A node that starts finishes a rebuild first. It keeps its process id, so its supervisor does not notice."""
+    await ledger.call("restart")
+    try:
+        async with asyncio.timeout(RESTART_TIMEOUT_S):
+            await wait_until_finished(settings.dsn)
+            while not (status := await _status(ledger)):  # noqa: ASYNC110 Another process is starting.
+                await asyncio.sleep(POLL_S)
+    except TimeoutError:
+        raise RebuildError("the node has not started again: its log says why") from None
+    if status["damage"]:
+        raise RebuildError(status["damage"])
+
+
+async def _status(ledger: LedgerClient) -> dict[str, Any]:
+    """Empty if the ledger process does not answer."""
+    with suppress(Unavailable, TimeoutError):
+        return await asyncio.wait_for(ledger.status(), STATUS_TIMEOUT_S)
+    return {}
+
+
+@contextmanager
+def progress_bar() -> Iterator[Progress]:
+    """The bar appears with the first report, which tells its length."""
+    with ExitStack() as stack:
+        bars: list[Any] = []
+
+        def show(applied: int, target: int) -> None:
+            if not bars:
+                bar = click.progressbar(length=target, label="rebuilding", show_pos=True, file=sys.stderr)
+                bars.append(stack.enter_context(bar))
+            bars[0].length = target
+            bars[0].update(applied - bars[0].pos)
+
+        yield show

@@ -1,0 +1,1 @@
+"""How a rebuild of the tables grows with the log."""

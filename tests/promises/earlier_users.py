@@ -1,0 +1,92 @@
+"""Organisers and voters with the programs of 0.3.0: `test_rolling_upgrade.py` runs this file with that release's code.
+
+It reads one task a line, with the nodes to ask, and prints `done` after each. Any refusal ends it.
+"""
+
+import asyncio
+import sys
+from pathlib import Path
+from types import SimpleNamespace
+
+from ballot.keys.make import load_genesis
+from ballot.local.cluster import read_environment
+from ballot.node.config import read_settings
+from ballot.node.operator import change_role
+from tests.promises.stored import hold_meeting, vote_for_all
+from tests.support.mix_town import count_mixnet, open_mixnet
+from tests.support.town import FRUIT, Town
+from tests.support.waiting import PATIENCE_S
+
+
+class Users(Town):
+    async def caught_up(self, account=None):
+        """A node may be away. Each person learns instead how far the organiser is."""
+        for person in self.people:
+            person.account.api.index = max(person.account.api.index, self.organiser_account.api.index)
+
+    async def begin(self):
+        self.people = [await self.voter() for _ in range(5)]
+        self.long = await self.opened(self.people)
+        self.waiting = list(self.people)
+
+    async def elect(self):
+        """A whole election, in which a new person votes, and one more ballot in the election that stays open."""
+        self.people.append(voter := await self.voter())
+        draft = await self.organiser.draft("Board", [FRUIT])
+        await self.organiser.amend(draft, {"title": "The board"})
+        await self.organiser.upload_roll(draft, [voter.account.email, "absent@example.org"])
+        await self.organiser.open(draft)
+        await self.organiser.mail(draft, "invitation")
+        await self.organiser.show_notice(draft, "It closes soon.")
+        await self.caught_up()
+        await self.vote(voter, await voter.fetch_election(draft), [1])
+        await self.counted(draft)
+        assert (await self.organiser.results(draft))["tally"]["questions"][0]["winners"] == [1]
+        if self.waiting:
+            voter = self.waiting.pop()
+            await self.vote(voter, await voter.fetch_election(self.long.id))
+
+    async def meet(self):
+        made = await hold_meeting(self, [person.account for person in self.people[:3]])
+        await vote_for_all(self, self.people[1].account, made["open vote"], [1])
+        await self.counted(made["open vote"])
+        await self.organiser.chair(made["meeting"]).end()
+
+    async def mix(self):
+        voters = self.people[:3]
+        election, trustees = await open_mixnet(self, [voter.account.email for voter in voters], n=1)
+        for voter in voters:
+            await self.vote(voter, await voter.fetch_election(election))
+        await count_mixnet(self, election, trustees)
+
+    async def end(self):
+        await self.counted(self.long.id)
+        assert await self.cast_count(self.long.id) == 5
+        report = await self.audit()
+        assert (report.passed, report.findings) == (True, []), report.findings
+
+    async def agree(self):
+        assert await self.agrees()
+
+
+def main(folder):
+    settings = [read_settings(read_environment(folder / f"node{number}" / "environment")) for number in (1, 2, 3)]
+    urls = ["http://{}:{}".format(*node.http) for node in settings]
+    cluster = SimpleNamespace(
+        nodes=[SimpleNamespace(url=url) for url in urls],
+        mailbox=folder / "mailbox",
+        genesis=load_genesis(folder / "keys" / "genesis"),
+        grant=lambda email, role: change_role(settings[0], email, role),
+        start=lambda: None,
+    )
+    users = Users(cluster)
+    users.start()
+    for line in sys.stdin:
+        task, *nodes = line.split()
+        users.line.urls = [urls[int(node) - 1] for node in nodes]
+        users.run(asyncio.wait_for(getattr(users, task)(), 2 * PATIENCE_S))
+        print("done", flush=True)
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]))

@@ -1,0 +1,185 @@
+"""A cluster of 0.3.0, with that release's own code, is upgraded node by node while people vote and organise."""
+
+import asyncio
+import json
+import os
+import subprocess
+import sys
+from contextlib import closing
+from pathlib import Path
+
+import msgspec
+import psycopg
+import pytest
+
+from ballot.ledger.format.newer import VERSION
+from ballot.voting import commands as c
+from ballot.voting.versions import Since
+from tests.support.ledgers import ballot_at, leader_of, status, submitted
+from tests.support.releases import RELEASE, EarlierCluster, unpack
+from tests.support.shortcuts import shortcuts
+from tests.support.town import CROWDED
+from tests.support.waiting import until
+
+pytestmark = pytest.mark.cluster
+
+USERS = Path(__file__).with_name("earlier_users.py")
+
+
+@pytest.fixture(scope="module")
+def release(tmp_path_factory):
+    return shortcuts() | unpack(RELEASE, tmp_path_factory.mktemp("release"))
+
+
+@pytest.fixture
+def cluster(release):
+    made = EarlierCluster.temporary(settings=CROWDED | release | {"BALLOT_DRILLS": "1"})
+    try:
+        made.start()
+        yield made
+    finally:
+        made.remove()
+
+
+@pytest.fixture
+def users(cluster, release):
+    """Returns a function that has them do a task at some nodes, and waits for it."""
+    command, pipes = [sys.executable, USERS, cluster.folder], {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+    with subprocess.Popen(command, env=os.environ | release, text=True, **pipes) as process:
+
+        def do(task, *nodes):
+            print(task, *(node.number for node in nodes), file=process.stdin, flush=True)
+            assert process.stdout.readline() == "done\n", f"{task} failed: see the captured stderr"
+
+        yield lambda *task: asyncio.to_thread(do, *task)
+        process.kill()
+
+
+async def upgrade(cluster, node, users):
+    """Meanwhile a whole election is held, by people who try that node first."""
+    others = [other for other in cluster.nodes if other is not node]
+    await asyncio.gather(asyncio.to_thread(node.upgrade), users("elect", node, *others))
+    await asyncio.to_thread(cluster.wait_ready)
+    assert (await status(node))["version"] == VERSION
+
+
+async def lead_with(cluster, wanted):
+    """Leaders hand over to the node that is furthest, so the others take turns in being away."""
+    while (leader := await leader_of(cluster)) is not wanted:
+        [third] = [node for node in cluster.nodes if node not in (leader, wanted)]
+        third.kill_ledger()
+        await submitted(wanted, c.encode_command(c.PublishPages(os.urandom(16), os.urandom(32))))
+        with closing(leader.client()) as client:
+            await client.drill(leader.number, "hand-over")
+
+        async def has_changed(leader=leader):
+            return await leader_of(cluster) is not leader
+
+        await until(has_changed)
+        third.start_ledger()
+    await asyncio.to_thread(cluster.wait_ready)
+
+
+async def ask_for_api_key(node):
+    """A feature of version 5. Returns the refusal with its reason, or nothing."""
+    with psycopg.connect(node.settings.dsn) as connection:
+        [(organiser,)] = connection.execute("select user_id from roles where role = 'organiser'")
+    command = c.CreateApiKey(os.urandom(16), organiser, "Nightly", "read", 2**60, os.urandom(32))
+    answer = await submitted(node, c.encode_command(command))
+    return answer.refusal and f"{answer.refusal}: {answer.detail}"
+
+
+def test_voters_and_organisers_keep_working(cluster, users):
+    async def scene():
+        first = await leader_of(cluster)
+        second, third = (node for node in cluster.nodes if node is not first)
+        await users("begin", *cluster.nodes)
+
+        await upgrade(cluster, second, users)
+        await lead_with(cluster, first)
+        assert "version" not in await status(first)
+        await users("elect", second)
+        await users("meet", second)
+        assert (await ask_for_api_key(second)).startswith("UpgradeNeeded: this feature needs cluster version 5")
+
+        await upgrade(cluster, first, users)
+        await lead_with(cluster, first)
+        assert (await status(first))["cluster_version"] == 4
+        await users("elect", third)
+        await users("mix", third, first)
+        for node in (first, second):
+            assert (await ask_for_api_key(node)).endswith(f"upgraded and started node {third.number}")
+
+        await upgrade(cluster, third, users)
+
+        async def all_know():
+            return [(await status(node))["cluster_version"] for node in cluster.nodes] == [VERSION] * 3
+
+        await until(all_know)
+        await users("end", *cluster.nodes)  # With the audit of 0.3.0.
+        for node in cluster.nodes:
+            assert "skipped entries" not in node.log.read_text()
+        third.kill_ledger()
+        assert await ask_for_api_key(second) == ""
+        third.start_ledger()
+        await asyncio.to_thread(cluster.wait_ready)
+        await damaged_leader_hands_over_and_is_rebuilt(cluster, users)
+
+    asyncio.run(scene())
+
+
+async def damaged_leader_hands_over_and_is_rebuilt(cluster, users):
+    """It shares this cluster, because another would cost as much again."""
+    damaged = await leader_of(cluster)
+    others = [node for node in cluster.nodes if node is not damaged]
+    with psycopg.connect(damaged.settings.dsn) as connection:
+        connection.execute("truncate elections, offered_keys")
+
+    async def has_stepped_back():
+        return "ballot node rebuild" in (await status(damaged))["damage"] and await leader_of(cluster) in others
+
+    damaged.kill_ledger()
+    damaged.start_ledger()
+    await until(lambda: "jobs are stopped" in damaged.log.read_text())
+    await users("elect", damaged, *others)
+    await until(has_stepped_back)
+    assert not await asyncio.to_thread(damaged.is_ready)
+    await asyncio.to_thread(damaged.stop)
+    code, output = await ballot_at(damaged, "node", "rebuild")
+    assert (code, "Start the node" in output) == (0, True), output
+    damaged.start()
+    await asyncio.to_thread(cluster.wait_ready)
+    await users("agree", *cluster.nodes)
+
+
+_SHAPES = """
+import json, msgspec
+from ballot.voting.commands import Command
+
+def shape(kind):
+    if isinstance(kind, msgspec.inspect.StructType):
+        return {field.name: shape(field.type) for field in kind.fields}
+    inner = [getattr(kind, "item_type", None), *getattr(kind, "item_types", ()), *getattr(kind, "types", ())]
+    return next(filter(None, map(shape, filter(None, inner))), None)
+
+print(json.dumps({kind.__name__: shape(msgspec.inspect.type_info(kind)) for kind in Command.__subclasses__()}))
+"""
+
+
+def test_each_side_can_read_the_commands_of_the_other(release):
+    """A command is an array of its fields. A leader refuses one that is longer or shorter than it knows."""
+
+    def shapes(environment):
+        command = [sys.executable, "-c", _SHAPES]
+        return json.loads(subprocess.run(command, env=os.environ | environment, capture_output=True, check=True).stdout)
+
+    current = shapes({})
+    for name, earlier in shapes(release).items():
+        fields = msgspec.structs.fields(getattr(c, name))
+        later = [field.name for field in fields if any(map(is_since, getattr(field.type, "__metadata__", ())))]
+        kept = [(field, shape) for field, shape in current[name].items() if field not in later]
+        assert kept == list(earlier.items()), f"{name}: add only fields that are marked with Since, and none inside"
+
+
+def is_since(mark):
+    return isinstance(mark, Since) and mark.version > 4

@@ -1,0 +1,49 @@
+"""The real code of an earlier release, from the git history, and nodes that run it until they are upgraded."""
+
+import os
+import signal
+import subprocess
+import sys
+import tarfile
+from pathlib import Path
+
+from ballot.local.cluster import Cluster, ClusterNode
+from tests.support.shortcuts import FOLDER as SHORTCUTS
+from tests.support.shortcuts import ROOT
+
+RELEASE = "ee95055f"
+"""0.3.0, which has the cluster version 4."""
+
+_START_HTTP = """
+import os
+from ballot.node.config import read_settings
+from ballot.node.serve import http_command
+command = http_command(read_settings())
+os.execv(command[0], command)
+"""
+
+
+def unpack(revision: str, folder: Path) -> dict[str, str]:
+    """Returns the environment in which Python imports `ballot` and `tests` from there."""
+    archive = ["git", "-C", ROOT, "archive", revision, "--", ".", ":!docs"]
+    with subprocess.Popen(archive, stdout=subprocess.PIPE) as git, tarfile.open(fileobj=git.stdout, mode="r|") as files:
+        files.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12's Python has none.
+        files.extractall(folder)
+    assert git.returncode == 0, f"this clone lacks {revision}: run `git fetch --unshallow`"
+    return {"PYTHONPATH": f"{SHORTCUTS}{os.pathsep}{folder}", "PYTHONSAFEPATH": "1", "PYTHONDONTWRITEBYTECODE": ""}
+
+
+class EarlierNode(ClusterNode):
+    """Its cluster's settings have the environment of `unpack`."""
+
+    def start_http(self) -> None:
+        self._http = self._spawn([sys.executable, "-c", _START_HTTP], signal.SIGQUIT)
+
+    def upgrade(self) -> None:
+        self.stop()
+        self.environment["PYTHONPATH"] = f"{SHORTCUTS}{os.pathsep}{ROOT}"
+        self.start()
+
+
+class EarlierCluster(Cluster):
+    node_type = EarlierNode
