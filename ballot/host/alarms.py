@@ -28,6 +28,7 @@ TITLES = {
     "site": "the site is down",
     "servers": "a part of the server keeps stopping",
     "node": "the server did not start properly",
+    "database": "the database needs attention",
     "disk": "the disk is nearly full",
     "certificate": "something is wrong with the certificate",
     "clock": "the clock may be wrong",

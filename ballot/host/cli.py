@@ -278,6 +278,19 @@ def doctor(folder: HostFolder, test_mail: bool) -> None:
 
 @host.command()
 @data_option
+def rebuild(folder: HostFolder) -> None:
+    """Recreate the server's tables from its log, for example when it says that they contradict it.
+
+    The server may be running: it then pauses for a few seconds at the end. If the command is interrupted, run it again,
+    and it continues. No mail is sent again, and nothing that was erased comes back.
+    """
+    from .rebuild import rebuild_host
+
+    rebuild_host(folder)
+
+
+@host.command()
+@data_option
 @click.option("--accept", is_flag=True, help="The machine's clock is right: follow it, also backwards.")
 def clock(folder: HostFolder, accept: bool) -> None:
     """Say whether the server follows the machine's clock. After a large jump it does so only when it is told to."""

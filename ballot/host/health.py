@@ -98,6 +98,8 @@ def site(folder: HostFolder, settings: Settings, answered: Mapping[str, bool]) -
     with suppress(*NO_ANSWER):
         if _http_status(settings, "/api/_diag/ready") == http.HTTPStatus.OK:
             return
+        if damage := ledger_status(settings)["damage"]:
+            raise HostError(damage)
     raise HostError(f"the node cannot serve: node{settings.node}/node.log in {folder.path} says why")
 
 

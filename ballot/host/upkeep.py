@@ -251,6 +251,7 @@ class Upkeep:
             if Path(sys.executable).resolve() != self._python:
                 raise HostError("Python has changed, and the next restart will fail: run `ballot host upgrade`")
         self._mind_clock()
+        self._mind_database()
         if self.has_served and self._folder.upgrade.exists() and not is_upgrading(self._folder.path):
             # An interrupted upgrade left its copies of the database, which may link votes to voters.
             shutil.rmtree(self._folder.upgrade, ignore_errors=True)
@@ -269,6 +270,12 @@ class Upkeep:
             checks.kept_time(clock)
             if time.monotonic() > self._clock_set_at + TIME_SERVER_S:
                 checks.time_server()
+
+    def _mind_database(self) -> None:
+        """Damaged tables are left out: they are reported as the reason why the site is down."""
+        with suppress(*health.NO_ANSWER):
+            alerts = health.ledger_status(self._servers.node.settings).get("alerts", {})
+            self.findings.note("database", "\n\n".join(found for name, found in alerts.items() if name != "tables"))
 
     def _tell_admins(self) -> None:
         found = self.findings.all()

@@ -66,7 +66,7 @@ class Purger:
     def overdue(self) -> str:
         """Why erased data has been on the disk for more than an hour, or empty."""
         is_late = self._since is not None and time.monotonic() > self._since + OVERDUE_S
-        return (self._obstacle or "the purge has not finished") if is_late else ""
+        return f"erased data is still on the disk: {self._obstacle or 'the purge has not finished'}" if is_late else ""
 
     async def run(self) -> None:
         """It also looks once after the start, because the process before may have left work."""

@@ -1,13 +1,17 @@
 """A single server rebuilds its tables, and erased data leaves its files, while an election stays open."""
 
 import asyncio
+from types import SimpleNamespace
 
 import psycopg
 import pytest
 
+from ballot.host.servers import node_settings
 from ballot.ledger.format.base64url import b64
 from ballot.projections.rebuild import FOLDED, SUMS
 from tests.cluster.test_erasure import mailed, private_parts
+from tests.support.club import sitting
+from tests.support.hosting import needs_partners, outside_world
 from tests.support.ledgers import ballot_at
 from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.postgres import files_with
@@ -125,3 +129,36 @@ async def test_a_rebuild_keeps_the_living_and_leaves_out_the_erased(server):
     await stays.account.erase()
     assert not any(stays.account.email.encode() in part for _, part in private_parts(node).values())
     assert (await server.audit()).findings == []
+
+
+@pytest.mark.long
+@needs_partners
+def test_a_host_purges_and_rebuilds(monkeypatch):
+    """With the system's PostgreSQL, which is older than the embedded one."""
+
+    async def scene(outside, machine):
+        node = SimpleNamespace(settings=node_settings(machine.folder, machine.folder.config()))
+        async with sitting(outside, machine) as club:
+            await club.vote("ada@example.org", counted := await club.open("Counted"))
+            await until(lambda: query(node, "select 1 from casts"))
+            casts = [index for (index,) in query(node, "select cast_at from casts")]
+            secrets = pieces_of(node, casts)
+            assert files_with(machine.folder.path, secrets)
+            await club.count(counted)
+            await purged(node, casts)
+            assert files_with(machine.folder.path, secrets) == []
+            await club.vote("ada@example.org", running := await club.open("Running"))
+            assert "the node uses them" in machine.ballot_host("rebuild")
+            assert await club.count(running) == 1
+            await club.audit()
+
+    monkeypatch.setenv("BALLOT_PURGE_S", "1")
+    with outside_world() as outside:
+        outside.take_shortcuts()
+        machine = outside.machine("host")
+        machine.run("localhost", "--behind-proxy", str(outside.port()), *outside.options)
+        asyncio.run(scene(outside, machine))
+        assert "started again" not in machine.output.read_text()
+        machine.stop()
+        assert "Start the node" in machine.ballot_host("rebuild")
+        machine.run()

@@ -15,6 +15,7 @@ import yaml
 from ballot import __version__
 from ballot.keys.make import init_keys
 from ballot.ledger.format import rsa
+from ballot.ledger.store.maintenance import GRANTS
 from tests.swarm import standins
 from tests.world.keys import long_key
 
@@ -208,3 +209,8 @@ def test_the_gateway_logs_no_request_and_tells_an_address_to_the_accounts_alone(
     assert [line for line in frontend if "%[src]" in line] == [
         "http-request set-header X-Forwarded-For %[src] if { path_beg /api/auth/ }"
     ]
+
+
+def test_postgres_is_set_up_for_the_purge() -> None:
+    assert GRANTS in (ROOT / "deploy/postgres.sh").read_text()
+    assert "wal_recycle=off" in (ROOT / "swarm-stack.yml").read_text()

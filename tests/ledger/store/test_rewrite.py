@@ -100,7 +100,7 @@ async def test_a_purge_waits_for_a_rebuild_and_says_so_after_an_hour(dsn, tmp_pa
         await erase_one(connection, os.urandom(32))
         await connection.execute("select pg_advisory_lock(%s)", (MAINTENANCE_LOCK,))
         async with beside(purger.run()):
-            await until(lambda: purger.overdue == "the tables are being rebuilt")
+            await until(lambda: purger.overdue.endswith("the tables are being rebuilt"))
             await connection.execute("select pg_advisory_unlock_all()")
             await until(lambda: not purger.overdue)
         assert await select(connection, "select name, purged_at from ledger_cleared") == [("accounts", 7)]
