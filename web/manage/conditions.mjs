@@ -5,6 +5,7 @@ import { fewest } from "../lib/counting/motion.mjs";
 import { field } from "../ui/components.mjs";
 import { plainDigits, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
+import { amount } from "../ui/rules.mjs";
 import { asFraction } from "./percentages.mjs";
 
 const NEEDS = [">1/2", ">=3/5", ">=2/3", ">=3/4", ">=1/1"];
@@ -12,14 +13,14 @@ const OTHER = "other";
 const EXAMPLE = 33;
 
 /** What the fields that are folded away under a question share. @param {(changes: object) => void} change */
-export function foldedForm(question, number, change, desk) {
+export function foldedForm(question, number, change, desk, opens = "unfolded") {
   const form = {
     question,
     number,
     roll: question.groups?.length ? 0 : desk.election?.roll_size,
     inMeeting: Boolean(desk.meeting),
     isWeighted: !desk.meeting || desk.meeting.presence.members_weight !== desk.meeting.presence.members,
-    change: (changes) => change({ ...changes, unfolded: true }),
+    change: (changes) => change({ ...changes, [opens]: true }),
     /** Sets rules; one without a value is left out. */
     set: (rules, more = {}) => {
       const given = Object.entries({ ...question.rules, ...rules }).filter(([, value]) => value !== "");
@@ -42,6 +43,8 @@ export const typedShare = (typed) => readShare(asFraction(typed));
 const bare = (text) => plainDigits(text).replace(/\s/g, "");
 /** A number, or what may be a share. */
 export const typedQuorum = (text) => (/^[1-9]\d{0,14}$/.test(bare(text)) ? Number(bare(text)) : bare(text));
+/** A whole number, or else the text. @param {string} text */
+export const typedNumber = (text) => (/^\d{1,7}$/.test(bare(text)) ? Number(bare(text)) : text.trim());
 const IN_MEETING = ["roll", "members"];
 const wholesInMeeting = () => IN_MEETING.map((value) => [value, t(`chair.whole.${value}`)]);
 const menu = (name, values) => values.map((value) => [value, t(`motion.${name}.is.${value}`)]);
@@ -116,11 +119,30 @@ export function quorumFields({ question, roll, inMeeting, set, ask }) {
   `;
 }
 
+/** Too many abstentions can leave a question undecided. */
+export function abstentionField({ question, set, ask }) {
+  const { abstention_ceiling: ceiling = "" } = question.rules;
+  const shares = [...new Set([">1/2", ">=1/2", ceiling].filter(Boolean))];
+  return ask("abstentions", {
+    label: t("electing.abstentions"),
+    value: ceiling,
+    options: [
+      ["", t("electing.abstentions.never")],
+      ...shares.map((share) => [share, t("electing.abstentions.if", { needs: amount(share) })]),
+    ],
+    onInput: (value) => set({ abstention_ceiling: value, abstentions_of: "" }),
+  });
+}
+
 /** What is wrong with majority or quorum as they are written, or null. */
 export function conditionsFault({ rules }, number) {
   const { needs = NEEDS[0], quorum = 1 } = rules;
   if (rules.count_by === "heads" && rules.quorum_by === "weight")
     return { field: `count_by-${number}`, text: t("agenda.count_by.quorum") };
+  const garbled = ["min_yes", "option_quorum"].find(
+    (rule) => rule in rules && !(Number.isInteger(rules[rule]) && rules[rule] > 0),
+  );
+  if (garbled) return { field: `${garbled}-${number}`, text: t("seating.wrong.number") };
   if (!typedShare(needs)) return { field: `share-${number}`, text: t("motion.share.wrong") };
   const isWrong = typeof quorum === "string" && !typedShare(quorum);
   return isWrong ? { field: `quorum-${number}`, text: t("motion.quorum.wrong") } : null;

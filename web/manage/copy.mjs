@@ -10,6 +10,7 @@ import { inAWeek } from "./clock.mjs";
 import { draftOf } from "./draft.mjs";
 import { asList, canListVoters, votersOf } from "./earlier-voters.mjs";
 import { keep, keepList, kept } from "./keep.mjs";
+import { roundBody, roundFields, undecidedQuestions } from "./next-round.mjs";
 import { address, NEW } from "./route.mjs";
 import { mayDraft } from "./stages.mjs";
 
@@ -94,17 +95,18 @@ const fitsSimpleForm = (election) =>
   !(election.trustees.some(({ node }) => !node) || election.attachments.length || election.organiser_key) &&
   !(election.paper || election.proxies || election.epochs || election.count_waits || election.meeting);
 
-export const leavesSeatOpen = ({ outcome }) => outcome.some(({ verdict }) => ["no_majority", "tied"].includes(verdict));
+export const leavesSeatOpen = (results) => undecidedQuestions(results).length > 0;
 
 /** The offer of a second round, if the result leaves something for it to decide. */
 export function secondRound(desk, results) {
   if ((desk.isObserver && !desk.election.second_round) || !leavesSeatOpen(results) || results.annulled) return nothing;
   const { second_round: second } = desk.election;
   if (second) return html`<p class="no-print"><a class="button" href="#${second}">${t("second.open")}</a></p>`;
-  const draft = () => draftFrom(desk, "second-round", {}, "open");
+  const draft = () => draftFrom(desk, "second-round", roundBody(desk.election.id), "open");
   return html`
     <section class="card no-print"><h2>${t("second.title")}</h2>
       <p>${t("second.text")}</p>
+      ${roundFields(desk.election.id, results, () => desk.page.update())}
       ${desk.election.meeting || mayDraft() ? button(t("second.go"), { busy: desk.busy, onClick: draft }) : html`<p>${t("second.ask")}</p>`}
     </section>
   `;

@@ -10,7 +10,7 @@ import { blankQuestion, tidyQuestion, tidyText, typedQuestion } from "./methods.
  * @typedef {{title: string, organised_by: string, contact: string, description: string, scheme: string,
  *   language: string, audience: string, late_voters: boolean, personal_links: boolean, paper: boolean, k: number,
  *   count_waits: boolean, counts_at: string | null, opens_at: string | null, closes_at: string | null,
- *   time_zone: string, named?: boolean, questions: import("./methods.mjs").TypedQuestion[]}} Draft
+ *   one_office: boolean | string[][], needs_quorum: boolean, time_zone: string, named?: boolean, questions: import("./methods.mjs").TypedQuestion[]}} Draft
  */
 
 const TEXTS = ["title", "organised_by", "contact", "description"];
@@ -21,6 +21,8 @@ const RULES = [
   "late_voters",
   "personal_links",
   "paper",
+  "one_office",
+  "needs_quorum",
   "k",
   "count_waits",
   "counts_at",
@@ -37,6 +39,8 @@ export const blank = (contact = "") => ({
     late_voters: true,
     personal_links: true,
     paper: false,
+    one_office: false,
+    needs_quorum: false,
     k: 0,
     scheme: DEFAULT_SCHEME,
     count_waits: false,

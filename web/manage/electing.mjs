@@ -4,17 +4,18 @@ import { CONDITIONS, WITH_MAJORITY } from "../lib/counting/conditions.mjs";
 import { choice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { foldedForm, majorityFields, quorumFields } from "./conditions.mjs";
+import { abstentionField, foldedForm, majorityFields, quorumFields } from "./conditions.mjs";
+import { METHOD_RULES, methodFields } from "./method-rules.mjs";
 
 /** @param {(changes: object) => void} change */
 export function electingFields(question, number, change, desk) {
   const { method, rules, none, shuffle } = question;
-  const isUsed = none || shuffle || CONDITIONS.some((rule) => rule in rules);
+  const isUsed = none || shuffle || [...CONDITIONS, ...METHOD_RULES].some((rule) => rule in rules);
   const form = foldedForm(question, number, change, desk);
   const ties = form.ask("ties", {
     label: t("electing.ties"),
     value: rules.ties ?? "lot",
-    options: ["lot", "open"].map((value) => [value, t(`electing.ties.${value}`)]),
+    options: ["lot", "open", "decide"].map((value) => [value, t(`electing.ties.${value}`)]),
     onInput: (value) => form.set({ ties: value === "lot" ? "" : value }),
   });
   const box = (name, about = "") =>
@@ -26,6 +27,7 @@ export function electingFields(question, number, change, desk) {
   return html`
     <details class="rare" ?open=${isUsed || question.unfolded}><summary>${t("electing")}</summary>
       ${WITH_MAJORITY.includes(method) ? majorityFields(form) : nothing} ${quorumFields(form)} ${ties}
+      ${abstentionField(form)} ${methodFields(form)}
       <div>${box("none", t("electing.none.about"))} ${box("shuffle")}</div>
     </details>
   `;

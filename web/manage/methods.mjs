@@ -1,6 +1,6 @@
 // Questions, and the counting method that two plain questions lead to (docs/counting.md).
 
-import { CONDITIONS, WITH_MAJORITY } from "../lib/counting/conditions.mjs";
+import { CONDITIONS, SEAT_RULES, WITH_MAJORITY } from "../lib/counting/conditions.mjs";
 import { asFraction } from "./percentages.mjs";
 
 /** What is decided, and the ways to decide it; the first is proposed. */
@@ -11,7 +11,7 @@ export const WAYS = {
 };
 const NUMBERED = ["schulze", "majority_judgement", "score", "star"];
 /** The ways that are folded away. */
-export const RARE = { yesno: [], one: NUMBERED, several: ["meek", ...NUMBERED] };
+export const RARE = { yesno: [], one: [...NUMBERED, "borda"], several: ["meek", ...NUMBERED, "borda"] };
 const SINGLE = ["plurality", "motion"];
 const BEST_POINTS = 10;
 /** As the definition has it. The pages show it in the reader's language. */
@@ -20,8 +20,10 @@ const NONE = "None of these";
 /**
  * @typedef {{text: string, link: string, photo?: string}} About
  * @typedef {{text: string, kind: string, method: string, options: string[], most: number, none: boolean,
- *   rules: Record<string, number | boolean | string>, grades: string[], write_ins: number, declared: string[],
+ *   rules: Record<string, any>, grades: string[], write_ins: number, declared: string[],
  *   about: About[], full_text: string, shuffle: boolean, groups?: string[]}} TypedQuestion See `blankQuestion`.
+ * @typedef {{name: string, candidates: string[], at_most?: number | string, at_least?: number | string,
+ *   sitting?: number | string}} TypedLimit `sitting` are on the body already. A text is what is no number yet.
  */
 
 /**
@@ -45,10 +47,53 @@ export const tidyText = (text) =>
 
 const optionsOf = ({ options, none }) => [...options.map(tidyText).filter(Boolean), ...(none ? [NONE] : [])];
 
+/** Those who can be elected. @param {TypedQuestion} question @returns {string[]} */
+export const candidateNames = ({ options, declared }) => [...options.map(tidyText).filter(Boolean), ...declared];
+
+/** The limit for the seats that are being filled. @param {TypedLimit} limit @returns {import("../lib/counting/seat-rules.mjs").SeatLimit} */
+export function tidyLimit({ name, candidates, at_most: most, at_least: least, sitting }) {
+  const left = (seats) => Math.max(0, seats - (Number(sitting) || 0));
+  const bounds = [
+    ["at_least", least],
+    ["at_most", most],
+  ].filter(([, seats]) => typeof seats === "number");
+  return {
+    ...Object.fromEntries(bounds.map(([bound, seats]) => [bound, left(seats)])),
+    candidates,
+    name: tidyText(name),
+  };
+}
+
+/** The rules as the API wants them. */
+function tidyRules(question) {
+  const { limits, terms = [], points, ratios, ...others } = question.rules;
+  const seats = Array.from({ length: seatsOf(question) }, (_, seat) => tidyText(terms[seat] ?? ""));
+  const compared = (name) => candidateNames(question).includes(name) && name !== others.default_option;
+  const majorities = Object.entries(ratios ?? {}).filter(([name]) => compared(name));
+  return {
+    ...Object.fromEntries(Object.entries(others).map(([rule, value]) => [rule, asFraction(value)])),
+    ...(limits && { limits: limits.map(tidyLimit) }),
+    ...(seats.some(Boolean) && { terms: seats }),
+    ...(points && { points: pointsIn(points) }),
+    ...(majorities.length > 0 && { ratios: Object.fromEntries(majorities) }),
+  };
+}
+
+/** Points by rank, from a list or as they were typed. @param {string | number[]} typed @returns {number[]} */
+export const pointsIn = (typed) =>
+  Array.isArray(typed)
+    ? typed
+    : typed
+        .split(/[\s,;]+/)
+        .filter(Boolean)
+        .map(Number);
+
 /** How many options one person may choose or rank where the organiser says nothing else. */
 function proposed(question) {
   const count = optionsOf(question).length;
   if (SINGLE.includes(question.method)) return 1;
+  if (question.method === "borda" && question.rules.points)
+    return Math.min(count, pointsIn(question.rules.points).length || count);
   return question.method === "approval" && seatsOf(question) > 1 ? Math.min(count, seatsOf(question)) : count;
 }
 
@@ -57,7 +102,7 @@ export function tidyQuestion(question) {
   const { text, method, write_ins, declared, none, shuffle } = question;
   const isFilled = (_, at) => question.options[at].trim() !== "";
   const about = question.options.map((_, at) => aboutOf(question, at)).filter(isFilled);
-  const given = Object.fromEntries(Object.entries(question.rules).map(([rule, value]) => [rule, asFraction(value)]));
+  const given = tidyRules(question);
   const rules = none ? { ...given, none_of_these: about.length } : given;
   if (none) about.push({ text: "", link: "" });
   const mayLimit = !NUMBERED.includes(method) && !SINGLE.includes(method);
@@ -122,11 +167,13 @@ export function ofKind(question, kind, yesNo) {
   };
 }
 
-/** Those of majority, quorum and ties that mean the same with another method. */
+/** The rules that mean the same with another method. */
 function stillFitting({ rules, method: before }, method) {
   const isAlike = before !== "motion" && method !== "motion";
-  const fits = (rule) => rule.startsWith("quorum") || (isAlike && (rule === "ties" || WITH_MAJORITY.includes(method)));
-  return Object.fromEntries(Object.entries(rules).filter(([rule]) => CONDITIONS.includes(rule) && fits(rule)));
+  const own = { needs: WITH_MAJORITY, of: WITH_MAJORITY, further_rounds: WITH_MAJORITY, quota_required: ["stv"] };
+  const fits = (rule) => rule.startsWith("quorum") || (isAlike && (own[rule]?.includes(method) ?? true));
+  const isCommon = (rule) => CONDITIONS.includes(rule) || SEAT_RULES.includes(rule);
+  return Object.fromEntries(Object.entries(rules).filter(([rule]) => isCommon(rule) && fits(rule)));
 }
 
 /** The question counted by another method; `grades` are the words for a scale. */

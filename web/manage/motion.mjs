@@ -2,8 +2,8 @@
 
 import { choice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
-import { html } from "../ui/page.mjs";
-import { countByField, foldedForm, majorityFields, quorumFields } from "./conditions.mjs";
+import { html, nothing } from "../ui/page.mjs";
+import { abstentionField, countByField, foldedForm, majorityFields, quorumFields, typedNumber } from "./conditions.mjs";
 
 const MOST_LETTERS = 20_000;
 
@@ -16,9 +16,30 @@ export function motionFields(question, number, change, desk) {
   return html`
     <details class="rare" ?open=${isUsed || question.unfolded}><summary>${t("motion.details")}</summary>
       ${form.ask("wording", { ...wording, onInput: (value) => form.change({ full_text: value }) })}
-      ${majorityFields(form)} ${countByField(form)} ${quorumFields(form)} ${answerFields(form)}
+      ${majorityFields(form)} ${countByField(form)} ${quorumFields(form)} ${thresholdFields(form)} ${answerFields(form)}
     </details>
   `;
+}
+
+/** Only a single, simple majority can end in a tie. */
+const canTie = ({ needs = ">1/2", count_by: by }) => /^>=?(1\/2|50%)$/.test(needs) && by !== "both";
+
+function thresholdFields(form) {
+  const { question, set, ask } = form;
+  const { ties = "", min_yes: least = "" } = question.rules;
+  const castingVote = ask("ties", {
+    label: t("electing.ties"),
+    value: ties,
+    options: [
+      ["", t("electing.ties.fails")],
+      ["decide", t("electing.ties.decide")],
+    ],
+    onInput: (value) => set({ ties: value }),
+  });
+  const typed = (value) => set({ min_yes: typedNumber(value) });
+  return html`${ties || canTie(question.rules) ? castingVote : nothing}
+    ${ask("min_yes", { label: t("electing.min_yes"), value: String(least), inputmode: "numeric", onInput: typed })}
+    ${abstentionField(form)}`;
 }
 
 /** Whether voters may abstain, and the words on the ballot, which may be in another language than this page. */
@@ -34,7 +55,8 @@ export function answerFields({ question: { options }, number, change, ask }) {
 }
 
 /** What is wrong with the answers to a motion, or null. */
-export function motionFault({ options }, number) {
+export function motionFault({ options, rules }, number) {
+  if (rules.ties && !canTie(rules)) return { field: `ties-${number}`, text: t("electing.ties.wrong") };
   const words = options.map((word) => word.trim().toLowerCase());
   const unclear = words.findIndex((word, at) => !word || words.indexOf(word) < at);
   return unclear < 0 ? null : { field: `word${unclear}-${number}`, text: t("motion.word.wrong") };

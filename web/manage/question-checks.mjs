@@ -3,8 +3,10 @@
 
 import { t } from "../ui/i18n.mjs";
 import { conditionsFault } from "./conditions.mjs";
+import { methodFault } from "./method-rules.mjs";
 import { motionFault } from "./motion.mjs";
 import { optionsFault } from "./options.mjs";
+import { seatRulesFault } from "./seat-rules.mjs";
 
 export const MOST_QUESTIONS = 50;
 
@@ -15,5 +17,10 @@ export const MOST_QUESTIONS = 50;
 export function questionFault(question, number) {
   if (!question.text.trim()) return { field: `text-${number}`, text: t("questions.text.missing") };
   const answersFault = question.method === "motion" ? motionFault : optionsFault;
-  return answersFault(question, number) ?? conditionsFault(question, number);
+  return (
+    answersFault(question, number) ??
+    conditionsFault(question, number) ??
+    methodFault(question, number) ??
+    seatRulesFault(question, number)
+  );
 }

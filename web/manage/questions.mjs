@@ -9,9 +9,11 @@ import { Example } from "./example.mjs";
 import { groupFields } from "./groups.mjs";
 import { blankQuestion } from "./methods.mjs";
 import { motionFields } from "./motion.mjs";
+import { oneOfficeFields } from "./one-office.mjs";
 import { optionLines } from "./options.mjs";
 import { MOST_QUESTIONS, questionFault } from "./question-checks.mjs";
 import { Quorums } from "./quorum.mjs";
+import { seatRuleFields } from "./seat-rules.mjs";
 import { answering, deciding } from "./ways.mjs";
 
 /** Then the most votes are not enough, and the ballot itself says what is. */
@@ -37,6 +39,14 @@ export class Screen {
     return this.desk.draft.questions;
   }
 
+  get oneOffice() {
+    return this.desk.draft.one_office ?? false;
+  }
+
+  setOneOffice(value) {
+    this.desk.type({ one_office: value });
+  }
+
   typed() {
     this.desk.typed();
   }
@@ -56,7 +66,8 @@ export class Screen {
     return html`
       <h1>${t("questions")}</h1>
       <form novalidate @submit=${(event) => this.#next(event)}>
-        ${this.questions.map((question, number) => this.#question(question, number))} ${this.settings()} ${desk.problems()}
+        ${this.questions.map((question, number) => this.#question(question, number))}
+        ${oneOfficeFields(this.questions, this.oneOffice, (value) => this.setOneOffice(value))} ${this.settings()} ${desk.problems()}
         <div class="actions">
           ${this.actions()}
           ${this.questions.length < MOST_QUESTIONS ? more : nothing}
@@ -77,7 +88,7 @@ export class Screen {
         <div>
           ${count > 1 ? this.#headline(number) : nothing} ${text}
           ${deciding(question, number, change)}
-          ${question.method === "motion" ? motionFields(question, number, change, this.desk) : [optionLines(question, number, change, this.desk), answering(question, number, change), electingFields(question, number, change, this.desk)]}
+          ${question.method === "motion" ? motionFields(question, number, change, this.desk) : [optionLines(question, number, change, this.desk), answering(question, number, change), electingFields(question, number, change, this.desk), seatRuleFields(question, number, change, this.desk)]}
           ${groupFields(question, number, change, this.#groups)}
         </div>
         <aside class="example" aria-label="${t("questions.example")}${count > 1 ? ` ${number + 1}` : ""}">

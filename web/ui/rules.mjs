@@ -24,14 +24,60 @@ export function majoritySentence({ method, rules = {} }) {
 /** "" where a motion goes by shares, as usual. @param {{count_by?: string}} [rules] */
 export const countedBy = ({ count_by: by = "weight" } = {}) => (by === "weight" ? "" : t(`motion.count_by.${by}`));
 
-/** What it takes to win or to be carried, beside what the method says. @param {{method: string, rules?: any}} question */
-export function conditions({ method, rules = {} }) {
+/** What it takes to win or to be carried, beside what the method says. @param {any} question */
+export function conditions(question) {
+  const { method, rules = {} } = question;
   const { ties, quorum, quorum_by: by = "heads" } = rules;
   const majority = majoritySentence({ method, rules });
   const isOfMembers = rules.quorum_of === "members" && typeof quorum === "string";
   const least =
     quorum && t(isOfMembers ? `rule.quorum.members.${by}` : `motion.quorum.${by}`, { needs: amount(quorum) });
-  return [majority, countedBy(rules), least, ties === "open" && t("rule.ties")].filter(Boolean).join(" ");
+  const inTie = ties && ties !== "lot" && t(ties === "open" ? "rule.ties" : "rule.ties.decide");
+  const sentences = [...countingSentences(question), majority, countedBy(rules), least, ...thresholdSentences(rules)];
+  return [...sentences, inTie, ...seatSentences(question)].filter(Boolean).join(" ");
+}
+
+/** The options of a method that a voter should know. @param {any} question */
+function countingSentences({ method, rules = {}, max_choices: ranks, maxChoices = ranks }) {
+  const points = rules.points ?? Array.from({ length: maxChoices }, (_, rank) => maxChoices - rank);
+  const ratio = (value) => (String(value).includes("/") ? value.replace("/", ":") : `${value}:1`);
+  return [
+    method === "borda" && t("rule.points", { points: points.join(", ") }),
+    rules.unranked === "no_opinion" && t("rule.no_opinion"),
+    rules.default_option && t("rule.default", { name: rules.default_option }),
+    rules.option_quorum && t("rule.default.quorum", { number: rules.option_quorum }),
+    ...Object.entries(rules.ratios ?? {}).map(([name, value]) => t("rule.ratio", { name, ratio: ratio(value) })),
+  ];
+}
+
+/** @param {any} rules */
+function thresholdSentences({ min_yes: number, abstention_ceiling: ceiling, abstentions_of: of, quota_required }) {
+  const base = { yes_no: "counted", members: "roll" }[of] ?? of ?? "took_part";
+  return [
+    number && t("rule.min_yes", { number }),
+    ceiling && t(`rule.abstentions.${base}`, { needs: amount(ceiling) }),
+    quota_required && t("rule.quota"),
+  ];
+}
+
+/** Limits, terms, replacements and further rounds. @param {any} question @returns {string[]} */
+export function seatSentences({ method, rules = {}, oneOffice }) {
+  const { limits = [], terms, replacement, further_rounds: rounds = [] } = rules;
+  const limit = ({ name, candidates, ...bounds }) =>
+    ["at_least", "at_most"].map(
+      (bound) => bound in bounds && t(`rule.${bound}`, { name, names: candidates.join(", "), number: bounds[bound] }),
+    );
+  const round = ({ field = "best", needs, of }, at) => [
+    t(`rule.round.${field}`, { round: at + 2 }),
+    majoritySentence({ method, rules: { needs, of } }),
+  ];
+  return [
+    ...limits.flatMap(limit),
+    terms && t("rule.terms", { terms: terms.join(", ") }),
+    replacement && t(`rule.replacement.${replacement}`),
+    oneOffice && t("rule.one_office"),
+    ...rounds.flatMap(round),
+  ].filter(Boolean);
 }
 
 /** The question with "none of these" in the reader's language. */

@@ -21,6 +21,7 @@ const FORMS = {
   majority_judgement: "grades",
   score: "points",
   meek: "order",
+  borda: "order",
   star: "points",
   motion: "one",
 };

@@ -42,7 +42,7 @@ export function questionView(given) {
 
 function rule(question) {
   if (question.method === "motion") return conditions(question);
-  const form = answers.formOf(question);
+  const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);
   const how = t(`vote.rule.${form}`, { count: answers.most(question), best: answers.mostPoints(question) });
   const count = question.rules?.seats;
   return `${count > 1 ? t("vote.seats", { count }) : ""} ${how} ${conditions(question)}`.trim();

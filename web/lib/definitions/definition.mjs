@@ -109,6 +109,9 @@ export function readDefinition(data) {
     "the weights are too large for an exact count",
   );
   demand(isText(origin) && isShown(origin, MAX_NAME) && isHex(genesis, 32), "the origin or the genesis");
+  // A ballot shows its rules question by question.
+  for (const question of value.one_office ? read : [])
+    Object.assign(question, { oneOffice: question.method !== "motion" });
   return { ...value, questions: read, opensUs: opens, closesUs: closes, ...own };
 }
 

@@ -21,6 +21,8 @@ const ACTS = {
   cancel: () => orders.CANCELLING,
   "give-up": ({ reason }) => orders.givingUp(tidy(reason)),
   annul: ({ reason }) => orders.annulling(tidy(reason)),
+  rulings: (ruling) => orders.ruling({ ...ruling, reason: tidy(ruling.reason) }),
+  "rulings/take-back": ({ number, reason }) => orders.takingRulingBack(number, tidy(reason)),
   roll: ({ voters }) => orders.adding(voters.map(added)),
   remove: ({ voter }) => orders.removing(unbase64url(voter)),
   codes: ({ codes }) => orders.givingCodes(codes.map(({ voter, key }) => [unbase64url(voter), unbase64url(key)])),

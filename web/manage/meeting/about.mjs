@@ -2,7 +2,7 @@
 
 import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
-import { button, field } from "../../ui/components.mjs";
+import { button, choice, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { audienceField, languageField, textField } from "../about.mjs";
@@ -26,6 +26,7 @@ const FIELDS = [
   "opens_at",
   "time_zone",
   "personal_links",
+  "needs_quorum",
   "scheme",
 ];
 const fieldsOf = (draft) => Object.fromEntries(FIELDS.map((name) => [name, draft[name]]));
@@ -117,7 +118,15 @@ export class Screen {
       ...{ name: "quorum_by", label: t("motion.by"), value: by, onInput: (value) => set({ quorum_by: value }) },
       options: ["heads", "weight"].map((value) => [value, t(`motion.by.is.${value}`)]),
     });
-    return html`${least}${quorum ? counts : nothing}`;
+    const binding = choice({
+      name: "needs_quorum",
+      value: "yes",
+      type: "checkbox",
+      label: t("needs_quorum"),
+      checked: this.draft.needs_quorum,
+      onChange: (checked) => this.type({ needs_quorum: checked }),
+    });
+    return html`${least}${quorum ? html`${counts}<div class="field"><div>${binding}</div></div>` : nothing}`;
   }
 
   async #next(event) {

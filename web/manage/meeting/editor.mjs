@@ -68,6 +68,15 @@ export class Editor extends Questions {
     return (this.edit?.draft ?? this.vote).questions;
   }
 
+  get oneOffice() {
+    return (this.edit?.draft ?? this.vote).one_office ?? false;
+  }
+
+  setOneOffice(value) {
+    (this.edit?.draft ?? this.vote).one_office = value;
+    this.typed();
+  }
+
   typed() {
     keep(nameOf(this.desk), { ...this.vote, questions: this.questions, base: this.edit?.base });
     this.desk.page.update();
@@ -100,7 +109,13 @@ export class Editor extends Questions {
     const questions = this.questions.map(tidyQuestion);
     if (edit && this.vote.isUntitled) edit.draft.title = titleOf(questions);
     const send = () =>
-      edit ? edit.save() : api.post(`${desk.meetingPath}/votes`, { questions, ...ownNaming(desk, this.vote) });
+      edit
+        ? edit.save()
+        : api.post(`${desk.meetingPath}/votes`, {
+            questions,
+            one_office: this.oneOffice,
+            ...ownNaming(desk, this.vote),
+          });
     if (await desk.try(send)) this.#leave();
     else this.typed();
   }
