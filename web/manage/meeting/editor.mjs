@@ -42,6 +42,7 @@ export const typedVote = (meeting, vote) => ({
   isUntitled: !vote || vote.title === titleOf(vote.questions),
   questions: vote?.questions.map(typedQuestion) ?? [blankMotion(meeting)],
   named: (vote ?? meeting.list).named,
+  one_office: vote?.one_office ?? false,
   base: vote && draftOf(vote),
 });
 
