@@ -31,7 +31,7 @@ SCRIPTS = .ci/run $(wildcard deploy/*.sh deploy/*/*.sh scripts/*.sh tests/*/*.sh
 .DEFAULT_GOAL := help
 .PHONY: help venv python redis browser demo up test test-all unit election-test slow-test cluster-test story-test test-long \
 	test-versions wheel wheels test-compiled fuzz-api mutations search sim chaos load fuzz release-check swarm-test compose-test \
-	host-test bench bench-loops city golden lock pictures audit lint generate fmt clean
+	host-test bench bench-loops city golden lock pictures audit lint client generate fmt clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-15s %s\n", $$1, $$2}' Makefile
@@ -188,6 +188,9 @@ lint: $(STAMP) $(NODE_STAMP) ## check style and types, of Python, the pages and 
 $(NODE_STAMP): package-lock.json $(STAMP)
 	$(NPM) ci --no-audit --no-fund
 	@touch $@
+
+client: $(STAMP) $(NODE_STAMP) ## pack the typed JavaScript client into dist/, for npm install
+	$(BIN)/python packages/client/pack.py dist
 
 generate: $(STAMP) ## write the declarations of the events for JavaScript and the protocol
 	$(BIN)/python -m tests.support.declarations

@@ -18,6 +18,7 @@ from ..ledger.turns import in_turns, take_turn
 from ..voting import commands as c
 from ..voting.commands import CommandError, decode_command
 from ..voting.decide import decide, is_leaders_duty, reads
+from ..voting.election.api_keys import WithApiKey
 from ..voting.election.book import Happening
 from ..voting.election.lookalikes import has_voting_begun, match_rows, voting_rows
 from ..voting.state import Change, Clear, Place, Put
@@ -39,6 +40,12 @@ BY_KEY = "-c enable_seqscan=off -c enable_hashjoin=off -c enable_mergejoin=off -
 _NOTE_SKIPPED = "insert into skipped_entries values ($1, $2, $3) on conflict do nothing"
 
 
+def _unwrapped(data: bytes) -> tuple[c.Command, WithApiKey | None]:
+    """The command, and its wrapper if a script sent it. Raises CommandError."""
+    command = decode_command(data)
+    return (decode_command(command.request), command) if isinstance(command, WithApiKey) else (command, None)
+
+
 class ElectionMachine:
     """Implements `ledger.machine.StateMachine`."""
 
@@ -48,7 +55,7 @@ class ElectionMachine:
         self._reader: Connection | None = None
         self._lane: Lane | None = None
         self._ahead, self._members = LeaderView(), LeaderIndex(vault)
-        self._prepared: dict[bytes, c.Command] = {}
+        self._prepared: dict[bytes, tuple[c.Command, WithApiKey | None]] = {}
         self._taking_others: set[bytes] = set()
         self._folded: list[tuple[int, list[Change]]] = []
 
@@ -77,8 +84,8 @@ class ElectionMachine:
         for data in commands:
             await take_turn()
             try:
-                command = self._prepared[data] = decode_command(data)
-                places += reads(command)
+                command, api_key = self._prepared[data] = _unwrapped(data)
+                places += reads(command) + (reads(api_key) if api_key else [])
                 if isinstance(command, c.AddVoters | c.EditRoll):
                     places += await self._load_matches(command)
                 if isinstance(command, c.EraseUser) and await self._erasures.takes_others(self._reader, command):
@@ -100,7 +107,15 @@ class ElectionMachine:
         return match_rows(self._ahead, command.election, matched)
 
     def _decoded(self, command: bytes) -> c.Command:
-        return self._prepared.get(command) or decode_command(command)
+        return (self._prepared.get(command) or _unwrapped(command))[0]
+
+    def _with_api_key(self, command: bytes, decision: Decision, now_us: int) -> Decision:
+        """If a script sent the command, its key must still be valid, and an entry before the others names it."""
+        _, api_key = self._prepared.get(command) or _unwrapped(command)
+        if api_key is None or isinstance(decision, Refusal | Known):
+            return decision
+        used = decide(self._ahead, replace(api_key, entries=len(decision)), now_us)
+        return used if isinstance(used, Refusal | Known) else [*used, *decision]
 
     def decide(self, command: bytes, now_us: int) -> Decision:
         try:
@@ -112,7 +127,7 @@ class ElectionMachine:
         decision = decide(self._ahead, asked, now_us)
         if command in self._taking_others and not isinstance(decision, Refusal | Known):
             return Refusal("MalformedCommand", "an erasure takes what others need, or a person whom an election needs")
-        return decision
+        return self._with_api_key(command, decision, now_us)
 
     def decide_forwarded(self, command: bytes, now_us: int) -> Decision:
         """What only the leader does by itself is refused, and so is whatever lacks a signature."""

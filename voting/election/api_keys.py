@@ -16,7 +16,7 @@ TOPIC = Topic(
     findings={"ballots": "InvalidApiKey"},
     refusals={
         "UnknownApiKey": (404, "There is no such API key"),
-        "ApiKeyEnded": (401, "The API key was revoked, has expired, or has ended with its owner's role"),
+        "ApiKeyEnded": (410, "The API key was revoked, has expired, or has ended with its owner's role"),
     },
 )
 
