@@ -105,7 +105,14 @@ def test_what_is_for_the_inside_is_reached_by_no_spelling(gateway: int, path: st
 
 @pytest.mark.parametrize(
     "path",
-    ["/api/_diag/ready", "/api/_diag/node", "/api/_diag/drills/kill-leader", "/api/votes", "/api/elections?limit=5%20"],
+    [
+        "/api/_diag/ready",
+        "/api/_diag/monitor",
+        "/api/_diag/node",
+        "/api/_diag/drills/kill-leader",
+        "/api/votes",
+        "/api/elections?limit=5%20",
+    ],
 )
 def test_what_is_for_the_world_is_reached_and_marked_as_from_outside(gateway: int, path: str) -> None:
     status, headers = ask(gateway, path)
