@@ -9,6 +9,7 @@ from ..voting.election.annulment import repeat_of
 from ..voting.election.roll_call import drops_weights
 from ..voting.franchise import Franchise
 from ..voting.life_cycle import BEFORE_CLOSE, TALLIED
+from ..voting.merging import merges
 from ..voting.weight import joined
 from . import franchises, meetings, proxies, queries
 from .queries import ElectionRow
@@ -19,10 +20,13 @@ Action = Literal["close", "hands", "withdraw", "repeat"]
 holding a meeting's vote again."""
 
 _BALLOTS = """
-select roll.weight, coalesce(roll.decimals, 0), coalesce(roll.group, ''), count(*), max(own.voted_at),
+select case when is_listed then listed_weight else weight end,
+       coalesce(case when is_listed then listed_decimals else decimals end, 0),
+       coalesce(case when is_listed then listed_group else roll.group end, ''), count(*), max(own.voted_at),
        own.online is false, case when %(all_named)b or roll.voter = any(%(named)b::bytea[]) then roll.voter end
 from roll left join lateral (select * from participation where eid = %(eid)b and voter = roll.voter offset 0) as own
     on true
+cross join lateral (select listed_weight is not null and %(eid)b = ''::bytea as is_listed) as before_the_opening
 where election = %(roll)b and weight is not null and guest is not true
   and (%(only)b::bytea[] is null or roll.voter = any(%(only)b::bytea[]))
 group by 1, 2, 3, 6, 7, width_bucket(own.voted_at, %(changes)b::bigint[])"""
@@ -86,9 +90,11 @@ async def _expected(
         named = None if all_named else [*holders, *holders.values()]
         found = await _read(connection, source, None, list(entitled) or None, named, [])
     else:
-        found = [Ballots(*pair) for pair in (await franchises.on_roll(connection, source)).items()]
+        found = [Ballots(*pair) for pair in (await franchises.listed(connection, source)).items()]
     moves: Mapping[Franchise, Franchise] = {}
-    if row.meeting and drops_weights(draft):
+    if not row.meeting:
+        moves = merges(draft, await franchises.listed(connection, source))
+    elif drops_weights(draft):
         moves = {part.franchise: Franchise(1, part.franchise.group) for part in found}
     return [
         part._replace(franchise=moves.get(part.franchise, part.franchise), holder=holders.get(part.voter, b""))

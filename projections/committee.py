@@ -1,6 +1,7 @@
 """Committees: who has a seat, and who did what."""
 
 from dataclasses import dataclass
+from typing import Any
 
 import msgspec
 
@@ -67,6 +68,7 @@ class _Doers(msgspec.Struct):
     organiser: bytes | None = None
     key: bytes = b""  # Of `ApiKeyUsed`, like the next.
     entries: int = 0
+    listed: Any = None  # Of a `VoterChanged` that merges classes.
 
 
 async def acts(connection: Connection, election: bytes, drafted_at: int) -> list[Act]:
@@ -86,6 +88,8 @@ async def acts(connection: Connection, election: bytes, drafted_at: int) -> list
             continue
         api_key = key if entry.index <= key_until else b""
         user = said.actor or said.by or organiser
+        if entry.kind == "VoterChanged" and said.listed and said.command is None:  # It is part of the opening.
+            continue
         if entry.kind == "CommitteeChanged" and said.command is None:  # It is part of the hand-over that follows.
             continue
         if found and (found[-1].kind, found[-1].user, found[-1].api_key) == (entry.kind, user, api_key):

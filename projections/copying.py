@@ -39,6 +39,8 @@ async def voters_after(
     for row in rows:
         listed = hidden.get((row.address_at, row.voter)) or ListedAddress(row.voter, b"", "", b"")
         known = vars(row) | asdict(listed) | {"weight": joined(row.weight, row.decimals)}
+        if row.listed_weight:
+            known |= {"weight": joined(row.listed_weight, row.listed_decimals), "group": row.listed_group}
         given = [name for name in NewVoter.__struct_fields__ if known.get(name) is not None]
         voters.append(NewVoter(**{name: known[name] for name in given}))
     return voters, (rows[-1].added_at, rows[-1].voter) if len(rows) == READ_AT_ONCE else None

@@ -1,11 +1,17 @@
 """How many voters an election has of each weight and group."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Mapping
 
 from ..voting.franchise import Franchise
-from ..voting.weight import joined
+from ..voting.weight import joined, split
 from .rows import Connection, select
+
+_CLASSES = """select voter, weight, decimals, "group", listed_weight, listed_decimals, listed_group
+from roll where election = %(election)b and weight is not null"""
+_MAY_MOVE = f"""{_CLASSES} and listed_weight is not null
+union {_CLASSES} and cardinality(%(groups)s::text[]) > 0 and (weight, coalesce(decimals, 0), coalesce("group", '')) in (
+    select * from unnest(%(weights)s::bigint[], %(decimals)s::bigint[], %(groups)s::text[]))"""
 
 
 async def on_roll(connection: Connection, election: bytes) -> Counter[Franchise]:
@@ -21,16 +27,35 @@ async def to_come(connection: Connection, election: bytes) -> Counter[Franchise]
     return await _counted(connection, query, election)
 
 
-async def among(connection: Connection, election: bytes, voters: Iterable[bytes]) -> Counter[Franchise]:
-    """Only these voters of a roll."""
-    query = """select weight, coalesce(decimals, 0), coalesce("group", ''), count(*) from roll
-               where election = %b and voter = any(%b::bytea[]) and weight is not null and guest is not true
-               group by 1, 2, 3"""
-    return await _counted(connection, query, election, list(voters))
+async def listed(connection: Connection, election: bytes) -> Counter[Franchise]:
+    """As `on_roll`, by the weights and groups of the organiser's list, before any were merged."""
+    query = """select weight, coalesce(decimals, 0), coalesce("group", ''), listed_weight, listed_decimals,
+                      listed_group, count(*)
+               from roll where election = %b and listed_weight is not null and weight is not null
+               group by 1, 2, 3, 4, 5, 6"""
+    voters = await on_roll(connection, election)
+    for *classes, moved in await select(connection, query, (election,)):
+        voters[_franchise(*classes[:3])] -= moved
+        voters[_franchise(*classes[3:])] += moved
+    return +voters
+
+
+async def misplaced(connection: Connection, election: bytes, moves: Mapping[Franchise, Franchise]) -> list[bytes]:
+    """The voters who are not in the class that `moves` has for their listed one, or else in that one."""
+    weights = [split(old.weight) for old in moves]
+    values = {"weights": [digits for digits, _ in weights], "decimals": [places for _, places in weights]}
+    found = []
+    rows = await select(connection, _MAY_MOVE, values | {"election": election, "groups": [old.group for old in moves]})
+    for voter, *classes in rows:
+        now = _franchise(*classes[:3])
+        own = _franchise(*classes[3:]) if classes[3] else now
+        if moves.get(own, own) != now:
+            found.append(voter)
+    return sorted(found)
 
 
 async def groups(connection: Connection, election: bytes) -> list[str]:
-    return sorted({one.group for one in await on_roll(connection, election)} - {""})
+    return sorted({one.group for one in await listed(connection, election)} - {""})
 
 
 async def voted(connection: Connection, election: bytes, *, only_online: bool = False) -> Counter[Franchise]:
@@ -44,4 +69,8 @@ async def voted(connection: Connection, election: bytes, *, only_online: bool = 
 
 async def _counted(connection: Connection, query: str, *values: object) -> Counter[Franchise]:
     rows = await select(connection, query, values)
-    return Counter({Franchise(joined(weight, decimals), group): voters for weight, decimals, group, voters in rows})
+    return Counter({_franchise(*franchise): voters for *franchise, voters in rows})
+
+
+def _franchise(weight: int, decimals: int | None, group: str | None) -> Franchise:
+    return Franchise(joined(weight, decimals or 0), group or "")

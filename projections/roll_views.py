@@ -21,7 +21,7 @@ _CHECKED_AT_ONCE = 1000
 
 @dataclass(frozen=True, slots=True)
 class RollRow:
-    """One voter.
+    """One voter, with the weight and group of the organiser's list, even if the opening merged that class.
 
     `weight`: without its point, and None if the voter was taken off. `added_at`: the entry that put the voter on the
     roll. `address_at`: the entry whose private part has number, name and address now, if any does. `status`: see
@@ -65,14 +65,17 @@ _ON_PAPER = "(select online from participation where eid = elections.eid and vot
 _MAILED = """coalesce((select case state when 'bounced' then 'unreachable' else 'invited' end from mail
                        where election = roll.election and kind = 'invitation' and voter = roll.voter), 'added')"""
 _BOUNCED = "select voter from mail where election = %(election)b and kind = 'invitation' and state = 'bounced'"
+_GROUP = "case when roll.listed_weight is null then coalesce(roll.group, '') else coalesce(roll.listed_group, '') end"
 _STATUS = f"case when {_BEGAN} then 'began' else {_MAILED} end"
 _LINES = f"""
-select roll.voter, roll.weight, roll.decimals, coalesce(roll.group, '') as group, roll.key, roll.added_at,
+select roll.voter, case when roll.weight is not null then coalesce(roll.listed_weight, roll.weight) end as weight,
+       case when roll.listed_weight is null then roll.decimals else roll.listed_decimals end as decimals,
+       {_GROUP} as group, roll.key, roll.added_at,
        (select address_at {_HIDDEN}) as address_at, {_HAS_ADDRESS} as has_address, {_STATUS} as status,
        roll.at as version, {_ON_PAPER} as on_paper, roll.guest is true as guest"""
 _ELECTION = "(select eid from elections where election = %(election)b) as elections"
 _IS_WANTED = f"""roll.weight is not null
-  and (%(group)t::text is null or coalesce(roll.group, '') = %(group)t)
+  and (%(group)t::text is null or {_GROUP} = %(group)t)
   and (%(began)b::boolean is null or ({_BEGAN}) = %(began)b)
   and (%(has_address)b::boolean is null or ({_HAS_ADDRESS}) = %(has_address)b)
   and case when %(status)t::text is null then true

@@ -30,6 +30,7 @@ from .election.instructions import InstructHolder
 from .election.lost_code_file import DeclareCodeFileLost
 from .election.mail import ClaimMail, MailAgain, MailFailedAgain, MailOutcome, OrderMail, RecordBounce, ReportMail
 from .election.meetings import AddVote, BeginMeeting, CallMeeting, EndMeeting, MarkAttendance, OrderAgenda
+from .election.merging import MergeClasses
 from .election.messages import Command, Number, Text, Weight, content_key, encode_command, natural_key
 from .election.nodes import PublishPages
 from .election.opening import OpenElection, StartElection

@@ -297,6 +297,9 @@ class Voter(TableRow, frozen=True):
     group: str = ""
     key: bytes = b""  # The Ed25519 key of the voter's code.
     guest: bool = False  # On a meeting's list: no member, so that weight and group mean nothing.
+    listed_weight: int | None = None  # These three are what the organiser's list has, if the class was merged.
+    listed_decimals: int | None = None
+    listed_group: str | None = None
 
 
 @table("code_keys", Scope.RULES)

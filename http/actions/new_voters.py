@@ -10,12 +10,13 @@ from ...ledger.store.vault import Vault
 from ...lists.members import RollMember
 from ...projections import code_keys, franchises, queries
 from ...voting import commands as c
-from ...voting.definitions.definition import decode_definition
+from ...voting.definitions.definition import Definition, decode_definition
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.election.addresses import Tags
 from ...voting.franchise import MAX_WEIGHT_CLASSES, Franchise, why_not_addable
 from ...voting.identity import folded
 from ...voting.life_cycle import RUNNING
+from ...voting.merging import class_for
 from ..plumbing.problems import Refused
 from ..services import Services
 from .amending import under_current_draft
@@ -45,13 +46,25 @@ async def check_franchises(services: Services, row: queries.ElectionRow, wanted:
     if row.definition is not None:
         definition = decode_definition(row.definition)
         takes_voters = row.status in RUNNING and definition.late_voters is True
-        if takes_voters and (reason := why_not_addable(wanted, definition.franchises())):
+        if takes_voters and (reason := await _why_not_late(services, row.election, definition, wanted)):
             raise Refused("NewWeight", reason)
     elif (count := len({*wanted, *await services.ask(franchises.on_roll, row.election)})) > MAX_WEIGHT_CLASSES:
         detail = (
             f"an election has at most {MAX_WEIGHT_CLASSES} different weights, those of each group apart, not {count}"
         )
         raise Refused("TooManyWeights", detail)
+
+
+async def _why_not_late(services: Services, election: bytes, definition: Definition, wanted: Set[Franchise]) -> str:
+    """After classes were merged, a late voter still needs a group of the list: a misspelt one may lose a question."""
+    classes = definition.franchises()
+    async with services.reading() as connection:
+        listed = await franchises.listed(connection, election)
+        if listed == await franchises.on_roll(connection, election):
+            return why_not_addable(wanted, classes)
+    groups = {one.group for one in [*listed, *classes] if one.group or one in listed}
+    served = {one for one in wanted if one.group in groups and class_for(definition.questions, classes, one) in classes}
+    return why_not_addable(wanted - served, listed)
 
 
 def refuse_names(draft: ElectionDraft, what: str) -> None:

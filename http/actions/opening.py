@@ -35,6 +35,7 @@ from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election
 from .amending import at_least_version
+from .merging import merge_classes
 from .roll_call import call_roll, state_meeting
 from .scheme import actions_of
 
@@ -146,6 +147,8 @@ async def prepare(
     drafted = decode_draft(draft)
     if drafted.way and not is_signed and not await _is_code_file_lost(services, row):
         raise Refused("OrderMissing", "with voting codes the opening is prepared first, and signed with the code file")
+    if row.meeting is None and row.status is DRAFT:
+        await merge_classes(services, row, user, drafted)
     # Read before the leaves, so that these are not older.
     roll_version = None if called or drafted.way else await services.ask(rolls.version, row.election)
     leaves = called.leaves if called else await _own_leaves(services, row)
@@ -192,6 +195,7 @@ async def check_opening(
     async with services.reading() as connection:
         invited = (await trustees_of(connection, [row.election]))[row.election]
         expected = await franchises.to_come(connection, row.election)
+        listed = Counter[Franchise]() if row.meeting else await franchises.listed(connection, row.election)
         given = await proxies.in_force(connection, row.meeting or row.election)
     refuse_past(drafted)
     check_questions(drafted.questions)
@@ -205,7 +209,7 @@ async def check_opening(
     voters = expected | on_roll
     if len(voters) > MAX_WEIGHT_CLASSES:
         raise Refused("BadDefinition", f"an election has at most {MAX_WEIGHT_CLASSES} different weights")
-    check_voters(drafted.questions, expected if row.meeting else voters)
+    check_voters(drafted.questions, expected if row.meeting else listed)
     return voters
 
 

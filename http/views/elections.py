@@ -38,6 +38,7 @@ from ...voting.election.book import definition_of
 from ...voting.election.committee import Seat
 from ...voting.election.count_gate import WaitReason
 from ...voting.life_cycle import OPEN, UNCOUNTED
+from ...voting.merging import LARGE_CLASS
 from ...voting.scheme import DEFAULT_SCHEME, SchemeName
 from ...voting.tables import Orders, ProxyCount
 from ...voting.weight import as_number
@@ -283,17 +284,13 @@ async def _same_for_all(
     )
 
 
-LARGE_SET = 100
-"""From this size on, a voter is told the size of their class."""
-
-
 def _may_hide_among_few(
     row: queries.ElectionRow, in_class: int, corrected: Sequence[CorrectionRow], counted: ProxyCount | None
 ) -> bool:
     """Whether a voter's class may be divided so far that its size misleads. To find out takes the whole roll."""
     before_withdrawal = row.issued if any(correction.kind == "withdrawn" for correction in corrected) else 0
     apart = row.voted_offline + before_withdrawal + (counted.given + counted.used if counted else 0)
-    return row.status is OPEN and apart > 0 and in_class - apart < LARGE_SET
+    return row.status is OPEN and apart > 0 and in_class - apart < LARGE_CLASS
 
 
 async def _forecast(connection: Connection, services: Services, election: bytes) -> list[AnonymitySet]:

@@ -2,6 +2,8 @@
 
 import asyncio
 import itertools
+from datetime import UTC, datetime, timedelta
+from decimal import Decimal
 
 import psycopg
 import pytest
@@ -9,14 +11,16 @@ import pytest
 from ballot.client.trustee import Annulled
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
+from ballot.lists.members import RollMember
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.schemes.mixnet.commands.visit import _show
+from ballot.voting.definitions.definition import decode_definition
 from ballot.voting.definitions.question import Question
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from tests.cluster.test_erasure import private_parts
 from tests.cluster.test_meetings import called, motion
 from tests.support.mix_town import count_mixnet, invite_trustees, make_keys, open_mixnet
-from tests.support.town import refusal
+from tests.support.town import FRUIT, refusal
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -240,3 +244,58 @@ async def test_what_would_stop_a_vote_is_shown_before_the_meeting(town):
     assert (await town.organiser.open(stray))["scheme"] == "mixnet"
     await town.organiser.cancel(stray)
     await chair.end()
+
+
+async def listed(town, election):
+    return sorted([(voter["group"], voter["weight"]) async for voter in town.organiser.voters(election)])
+
+
+async def classes(town, election):
+    definition = decode_definition(unb64((await town.organiser.election(election))["definition"]))
+    return [(group, weight) for weight, group in definition.franchises()]
+
+
+async def test_the_only_student_of_her_year_hides_among_those_who_get_the_same_questions(town):
+    student, late = await town.voter(), await town.voter()
+    years = [RollMember(number=f"{year}{at}", group=year) for year in ("L1", "L2") for at in range(5)]
+    questions = [FRUIT, Question("First years' speaker?", "plurality", ["Noé", "Zoé"], 1, groups=["L1"])]
+    election = await town.organiser.draft("Students", questions, late_voters=True)
+    await town.organiser.upload_roll(election, [*years, RollMember(email=student.account.email, group="M1")])
+    before = await listed(town, election)
+    assert await warnings(town, election) == []
+    await town.organiser.open(election)
+    assert (await classes(town, election), await listed(town, election)) == ([("", 1), ("L1", 1)], before)
+    assert "VoterChanged" not in str(await town.organiser.committee(election).acts())
+    for group in ("L 1", ""):
+        wrong = [RollMember(email=late.account.email, group=group)]
+        assert await refusal(town.organiser.upload_roll(election, wrong)) == "NewWeight"
+    await town.organiser.upload_roll(election, [RollMember(email=late.account.email, group="M1")])
+    await town.caught_up()
+    assert (await student.view(election))["alike"] == 7
+    for voter in (student, late):
+        view = await voter.fetch_election(election)
+        await voter.ask_credential(view)
+        voter.fill_in(view, [[0], []])
+        await voter.accept(view, (await town.cast(voter, view)).json())
+    await town.counted(election)
+    copy = unb64((await town.organiser.copy(election))["id"])
+    assert await listed(town, copy) == await listed(town, election) == [*before, ("M1", 1)]
+    await town.organiser.cancel(copy)
+
+
+async def test_weights_that_no_question_uses_are_dropped_and_come_back_with_one_that_does(town):
+    soon = datetime.now(UTC) + timedelta(days=1)
+    election = await town.organiser.draft("Owners", motion(count_by="heads")["questions"], opens_at=soon.isoformat())
+    weights = 1, 1, 1, 1, Decimal("2.5")
+    await town.organiser.upload_roll(
+        election, [RollMember(number=f"{at}", weight=own) for at, own in enumerate(weights)]
+    )
+    await town.organiser.open(election)
+    assert (await classes(town, election), await warnings(town, election)) == ([("", 1)], [])
+    path, api = f"/api/elections/{b64(election)}", town.organiser_account.api
+    await town.organiser.back_to_draft(election)
+    await api.ask("PATCH", path, motion())
+    assert await warnings(town, election) == [("class", 4, 4), ("class", 1, 1)]
+    await town.organiser.open(election)
+    assert await classes(town, election) == [("", 1), ("", Decimal("2.5"))]
+    await town.organiser.cancel(election)

@@ -46,7 +46,10 @@ async def finished_roll(town: Town, *members: RollMember) -> list[str]:
 
 @pytest.mark.parametrize("differs", [{"group": "North"}, {"weight": 2}])
 async def test_epochs_are_held_back_if_ballots_can_be_told_apart(town: Town, differs: dict) -> None:
-    election = await town.organiser.draft("Epochs", [FRUIT], epochs={"minutes": 10, "ballots": 20})
+    questions = [FRUIT, Question("Who speaks for them?", "plurality", ["Ada", "Bo"], 1, groups=["North"])]
+    election = await town.organiser.draft(
+        "Epochs", questions[: 1 + ("group" in differs)], epochs={"minutes": 10, "ballots": 20}
+    )
     await town.organiser.upload_roll(election, [RollMember(number="1"), RollMember(number="2", **differs)])
     assert (await town.organiser.open(election))["epochs_held_back"]
     await town.organiser.cancel(election)

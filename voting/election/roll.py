@@ -15,7 +15,9 @@ from .. import orders
 from .. import tables as t
 from ..franchise import Franchise, normal_group, why_not_addable
 from ..life_cycle import DRAFT, IN_DRAFT, RUNNING, Status, When
+from ..merging import class_for
 from ..roll_leaf import voter_in
+from ..scheme import is_named_vote
 from ..state import Place, Plus, View, put
 from ..versions import Since
 from ..weight import joined, normal_weight, split
@@ -88,6 +90,35 @@ def franchise_of(voter: t.Voter | None) -> Franchise:
     return Franchise(joined(voter.weight or 0, voter.decimals), voter.group) if voter else Franchise(0)
 
 
+def listed_franchise_of(voter: t.Voter) -> Franchise:
+    """What the organiser's list has, whatever class the opening merged that into."""
+    if voter.weight and voter.listed_weight:
+        return Franchise(joined(voter.listed_weight, voter.listed_decimals or 0), voter.listed_group or "")
+    return franchise_of(voter)
+
+
+ListedClass = tuple[tuple[Weight, Decimals], Name]
+
+
+def as_listed(franchise: Franchise) -> ListedClass:
+    return split(franchise.weight), franchise.group
+
+
+def _listed_columns(listed: ListedClass | UnsetType) -> dict[str, Any]:
+    (weight, decimals), group = listed or ((None, None), None)
+    return {"listed_weight": weight, "listed_decimals": decimals, "listed_group": group}
+
+
+def late_class(election: t.Election, listed: Franchise) -> Franchise:
+    """The class of a voter who comes onto this roll now. An order would sign the listed one, so then it stays."""
+    if election.status not in RUNNING or not listed.weight:
+        return listed
+    definition = definition_of(election.definition)
+    if definition.organiser_key or is_named_vote(definition.scheme):
+        return listed
+    return class_for(definition.questions, definition.franchises(), listed)
+
+
 # -- adding and changing voters
 
 
@@ -109,6 +140,10 @@ class NewVoter(msgspec.Struct, frozen=True, forbid_unknown_fields=True, array_li
     key: bytes = b""
     mailbox: bytes = b""
     number_tag: bytes = b""
+
+    @property
+    def franchise(self) -> Franchise:
+        return Franchise(self.weight, self.group)
 
     @property
     def private(self) -> ListedAddress:
@@ -166,6 +201,7 @@ class VotersAdded(OrderedEvent, frozen=True, kw_only=True):
     decimals: list[Decimals] | UnsetType = UNSET
     groups: list[Name] | UnsetType = UNSET
     keys: list[bytes] | UnsetType = UNSET
+    listed: Annotated[list[ListedClass] | UnsetType, Since(5)] = UNSET  # See `merging.py`.
 
     def __post_init__(self) -> None:
         if any(len(items) != len(self.voters) for items in self.columns().values()):
@@ -232,6 +268,7 @@ class VoterChanged(OrderedEvent, frozen=True, kw_only=True):
     step: Annotated[int, msgspec.Meta(ge=-1, le=1)]
     decimals: Decimals | UnsetType = UNSET
     group: Name | UnsetType = UNSET
+    listed: Annotated[ListedClass | UnsetType, Since(5)] = UNSET  # See `merging.py`.
 
     def act(self, view: View) -> orders.Act:
         """Putting a voter back is adding that voter, so that the signer need not know who was on the roll before."""
@@ -302,8 +339,13 @@ def add_voters(view: View, cmd: AddVoters, now_us: int) -> list[Happening]:
     if election.status is Status.DRAFT and election.roll_size + len(cmd.voters) > MOST_VOTERS:
         raise Denied("RollTooLarge", f"an election opens with at most {MOST_VOTERS} voters")
     if election.status in RUNNING:
+        classes = {listed: late_class(election, listed) for listed in {new.franchise for new in cmd.voters}}
+        if any(classes[new.franchise] != new.franchise for new in added):
+            merged = [replace(new, **classes[new.franchise]._asdict()) for new in added]
+            listed = [as_listed(new.franchise) for new in added]
+            event = replace(VotersAdded.of(cmd.command, cmd.election, merged), listed=listed)
         enforce(view, event, now_us)
-        _require_able_to_vote(election, {Franchise(new.weight, new.group) for new in cmd.voters}, now_us)
+        _require_able_to_vote(election, set(classes.values()), now_us)
     require_free_keys(view, cmd.election, ((new.voter, new.key) for new in added if new.key), cmd.key_holders)
     return happens(event, PrivateAddresses([new.private for new in added if new.tag]))
 
@@ -319,7 +361,9 @@ def _change_rows(cmd: ChangeVoter) -> list[Place]:
 def change_voter(view: View, cmd: ChangeVoter, now_us: int) -> list[Happening]:
     election = organised_by(view, cmd.election, cmd.organiser)
     before = view.get(t.Voter, cmd.election, cmd.voter) or t.Voter(cmd.election, cmd.voter)
-    weight, decimals = split(cmd.weight)
+    listed = Franchise(cmd.weight, before.group if cmd.group is None else cmd.group)
+    after = late_class(election, listed)
+    weight, decimals = split(after.weight)
     event = VoterChanged(
         command=cmd.command,
         election=cmd.election,
@@ -327,12 +371,12 @@ def change_voter(view: View, cmd: ChangeVoter, now_us: int) -> list[Happening]:
         weight=weight,
         step=bool(weight) - bool(before.weight),
         decimals=UNSET if decimals == before.decimals else decimals,
-        group=UNSET if cmd.group is None or cmd.group == before.group else cmd.group,
+        group=UNSET if after.group == before.group else after.group,
+        listed=UNSET if after == listed else as_listed(listed),
         order=cmd.order or UNSET,
     )
     if election.status in RUNNING:
         enforce(view, event, now_us)
-        after = Franchise(cmd.weight, before.group if cmd.group is None else cmd.group)
         _require_able_to_vote(election, {after} if weight else set(), now_us)
         if cmd.eid != election.eid:
             raise Denied("WrongElection", "the request names another election")
@@ -390,6 +434,8 @@ def voters_added(event: VotersAdded, entry: Entry) -> Changes:
     columns = event.columns().items()
     for place, (voter, weight) in enumerate(event.voters):
         more = {column: items[place] for column, items in columns}
+        if event.listed and place < len(event.listed):
+            more |= _listed_columns(event.listed[place])
         yield put(t.Voter, event.election, voter, weight=weight, added_at=entry.index, **more)
     yield put(t.Election, event.election, roll_listed=None, roll_size=Plus(len(event.voters)))
     yield from addresses_stored(entry, event.election)
@@ -402,6 +448,8 @@ def voter_changed(event: VoterChanged, entry: Entry) -> Changes:
         voter |= put(t.Voter, event.election, event.voter, decimals=event.decimals)
     if event.group is not UNSET:
         voter |= put(t.Voter, event.election, event.voter, group=event.group)
+    if event.weight:
+        voter |= put(t.Voter, event.election, event.voter, **_listed_columns(event.listed))
     yield voter
     yield put(t.Election, event.election, roll_listed=None, roll_size=Plus(event.step))
 

@@ -41,8 +41,8 @@ from .roll import (
     VotersAdded,
     add_voters,
     change_voter,
-    franchise_of,
     has_key,
+    listed_franchise_of,
     require_free_keys,
     roll_version,
     weight_of,
@@ -211,11 +211,11 @@ def _steps(view: View, cmd: EditRoll, edit: VoterEdit, now_us: int) -> Iterator[
         return
     franchise, earlier = Franchise(new.weight, new.group), view.get(t.Voter, cmd.election, new.voter)
     is_fixed = election_of(view, cmd.election).status is not Status.DRAFT
-    if is_fixed and old and old.weight and franchise != franchise_of(old):
+    if is_fixed and old and old.weight and franchise != listed_franchise_of(old):
         raise Denied("NotADraft", "weights are fixed once an election is opened, and so are groups")
     if earlier is None:
         yield add_voters(view, AddVoters(on_key, *about, [new], cmd.order), now_us)
-    elif franchise != franchise_of(earlier):
+    elif franchise != listed_franchise_of(earlier):
         back = ChangeVoter(on_key, *about, new.voter, new.weight, cmd.eid, new.group, cmd.order)
         yield change_voter(view, back, now_us)
     if earlier and new.key and (old or new.key != earlier.key):  # A corrected member's letter may be printed already.

@@ -13,6 +13,7 @@ from ....voting.anonymity import exposure
 from ....voting.election.preparing import unknown_groups
 from ....voting.election.roll_call import drops_weights
 from ....voting.franchise import unweighted
+from ....voting.merging import merged, merges
 from ..projections import registrar_keys
 
 
@@ -45,15 +46,18 @@ async def registrars_view(services: Services, user: bytes, election: bytes) -> R
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
         draft = await services.draft(connection, row)
-        voters = await (franchises.on_roll if row.eid else franchises.to_come)(connection, election)
+        listed = await franchises.listed(connection, election if row.eid else row.meeting or election)
+        voters = await franchises.on_roll(connection, election) if row.eid else listed
         sets = await sets_of(connection, row, draft)
         if row.meeting and drops_weights(draft):
             voters = unweighted(voters)
+        elif not (row.meeting or row.eid):
+            voters = merged(listed, merges(draft, listed))
         wanted = 0 if draft.scheme else len(voters)  # Other schemes have no registrars.
         ready = wanted if row.eid else min(wanted, await registrar_keys.count(connection))
     questions, sizes = draft.questions, Counter[str]()
-    for franchise, alike in voters.items():
+    for franchise, alike in listed.items():
         sizes[franchise.group] += alike
     groups = [GroupView(name, sizes[name], sum(one.is_for(name) for one in questions)) for name in sorted(sizes)]
-    unknown = unknown_groups(questions, voters)
+    unknown = unknown_groups(questions, listed)
     return RegistrarsView(wanted, ready, *exposure(sets), groups, unknown, len(voters), warning_views(sets))

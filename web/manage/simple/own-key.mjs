@@ -55,7 +55,8 @@ export class OwnKey {
         error: desk.errorAt(name),
         onInput: (value) => (this.#typed[name] = value),
       });
-    const details = () => html`<p>${t("simple.key.text")}</p>${notice({ kind: "warn", text: t("simple.key.lost") })}
+    const details =
+      () => html`<p class="under">${t("simple.key.text")}</p>${notice({ kind: "warn", text: t("simple.key.lost") })}
       ${secret("passphrase")} ${secret("again")}`;
     return html`${this.#isInvited ? nothing : box} ${this.#make ? details() : nothing}`;
   }
