@@ -15,9 +15,8 @@ from . import franchises, meetings, proxies, queries
 from .queries import ElectionRow
 from .rows import Connection, select
 
-Action = Literal["close", "hands", "withdraw", "repeat"]
-"""Closing the vote now, taking all remaining votes by hand or on paper, withdrawing or reinstating a candidate, and
-holding a meeting's vote again."""
+Action = Literal["close", "hands", "withdraw"]
+"""Closing the vote now, taking all remaining votes by hand or on paper, and withdrawing or reinstating a candidate."""
 
 _BALLOTS = """
 select case when is_listed then listed_weight else weight end,
@@ -47,9 +46,6 @@ async def sets_of(
     """Before the close it assumes that everybody who still can will vote online. A named vote has no sets."""
     if draft.is_named:
         return []
-    if action == "repeat":
-        earlier = await _as_earlier(connection, row, "repeat") if row.tally else await _earlier(connection, row, draft)
-        return anonymity_sets(await _expected(connection, row, draft, all_named=True), (), earlier)
     earlier = await _earlier(connection, row, draft) if with_earlier else None
     if row.eid is None:
         return anonymity_sets(await _expected(connection, row, draft, all_named=bool(earlier)), (), earlier)

@@ -1,7 +1,9 @@
 """A hall of phones, all in this process and behind one address, and its chair."""
 
 import asyncio
+import os
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from time import monotonic
 
@@ -16,9 +18,11 @@ from ballot.demo.crowd import Crowd, each
 from ballot.demo.trustees import NEEDED, appoint_trustees, take_part
 from ballot.node.collector import relax_collector
 from ballot.schemes.mixnet.client.trustee import MixTrustee
+from bench.processes import cpu_s
 
 MOTION = {"text": "Are the accounts approved?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}
 AT_THE_DOOR = 50
+READ_AHEAD_S = 2.0
 WELCOME_S = 3.0
 """Between the last arrival and the first vote."""
 Mishap = Callable[[], Awaitable[None]]
@@ -103,14 +107,25 @@ async def _vote(
                 await asyncio.sleep(POLL_S)
             await mishap()
 
-    began = monotonic()
+    async def read_ahead(trustee: MixTrustee) -> None:
+        """As `ballot trustee count` and the trustee's page do. Then it takes part in the count."""
+        while not has_all_voted.is_set():
+            await trustee.read_ahead()
+            with suppress(TimeoutError):
+                await asyncio.wait_for(has_all_voted.wait(), READ_AHEAD_S)
+        await take_part(trustee)
+
+    began, has_all_voted = monotonic(), asyncio.Event()
     _, *ballots = await asyncio.gather(organiser.open(vote), *(phone.news.get() for phone in phones))
     shown = monotonic()
+    counting = [asyncio.create_task(read_ahead(trustee)) for trustee in trustees]
     await asyncio.gather(disturb(), *map(cast, phones, ballots))
-    voted = monotonic()
-    await asyncio.gather(organiser.close(vote), *map(take_part, trustees), *(phone.news.get() for phone in phones))
-    decided = monotonic()
+    has_all_voted.set()
+    cpu_before, voted = cpu_s([os.getpid()]), monotonic()
+    await asyncio.gather(organiser.close(vote), *counting, *(phone.news.get() for phone in phones))
+    decided, cpu_after = monotonic(), cpu_s([os.getpid()])
     counted = (await organiser.results(vote))["tally"]["questions"][0]["rounds"][0]["votes"]
     lost = sum(abs(sum(phone.answer == option for phone in phones) - counted[str(option)]) for option in (0, 1))
     times = {"open_s": shown - began, "voting_s": voted - began, "verdict_s": decided - voted}
+    times["verdict_cpu_s"] = cpu_after - cpu_before
     return {"voters": len(phones), "lost": lost} | {name: round(seconds, 2) for name, seconds in times.items()}

@@ -10,7 +10,7 @@ from ..services import Services
 
 
 async def merge_classes(services: Services, row: queries.ElectionRow, user: bytes, draft: ElectionDraft) -> None:
-    """It also undoes what an earlier opening merged and this one must not. Raises Refused(DraftChanged), Unavailable."""
+    """It also undoes an earlier opening's merges that no longer hold. Raises Refused(DraftChanged), Unavailable."""
     async with services.reading() as connection:
         moves = merges(draft, await franchises.listed(connection, row.election))
         voters = await franchises.misplaced(connection, row.election, moves)

@@ -13,7 +13,7 @@ Position = Annotated[int, Meta(ge=0, lt=2**31)]
 
 
 class Secrecy(Routes):
-    @route(f"GET {ELECTION}/secrecy", "organiser", "UnknownCandidate UnknownMeeting", etag=True)
+    @route(f"GET {ELECTION}/secrecy", "organiser", "UnknownCandidate", etag=True)
     async def secrecy(
         self,
         user: bytes,
@@ -25,7 +25,7 @@ class Secrecy(Routes):
         """Whose votes hide among fewer than five people, why, and what helps.
 
         Until the close, it assumes that everybody who still can will vote online. With `after`, it answers for the
-        moment after an action: `close`; `hands`, if all remaining members vote by hand or on paper; `withdraw`, if the
-        candidate `option` of `question` withdraws or stands again; or `repeat`, for a meeting's vote.
+        moment after an action: `close`; `hands`, if all remaining members vote by hand or on paper; or `withdraw`, if
+        the candidate `option` of `question` withdraws or stands again.
         """
         return await secrecy_view(self._services, user, election, after, question, option)

@@ -52,7 +52,5 @@ async def secrecy_view(
         draft = await services.draft(connection, row)
         if action == "withdraw" and question >= len(draft.questions):
             raise Refused("UnknownCandidate", "there is no such question")
-        if action == "repeat" and (row.meeting is None or row.is_meeting):
-            raise Refused("UnknownMeeting", "this is no vote of a meeting")
         sets = await sets_of(connection, row, draft, action, (question, -1 if option is None else option))
     return SecrecyView(*exposure(sets), warning_views(sets))

@@ -1,9 +1,10 @@
 """What `ballot trustee join` and `count` do: a trustee's part in a mix-net, as on the trustee's page."""
 
 import asyncio
+import time
 from collections.abc import Mapping, Sequence
 from contextlib import aclosing
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -24,7 +25,7 @@ from ..client.key import Fingerprint
 from ..client.key_file import TrusteeFile, make_trustee_file, read_trustee_file
 from ..client.trustee import CountApproval, MixTrustee, SecondInput
 
-POLL_S = 1.0
+POLL_S, READ_AHEAD_S = 1.0, 2.0
 ACTIVITIES = {
     "verify": "checking the earlier steps",
     "shuffle": "shuffling the ballots",
@@ -46,6 +47,9 @@ class Visit:
     passphrase: str
     yes: bool
     waits: bool
+    _voting: list[MixTrustee] = field(
+        default_factory=list
+    )  # In the meeting's latest vote, whose ballots it reads ahead.
 
     async def join(self) -> dict[str, Any]:
         """Makes the key file if there is none, enrols, and takes part in each round."""
@@ -119,13 +123,18 @@ class Visit:
 
     async def _attend(self, key: TrusteeFile) -> int:
         """Returns how many votes it counted. It also helps to make a new key if the trustees change."""
-        counted: set[str] = set()
+        counted, read_at = set[str](), 0.0
         async with aclosing(listen(self.account.api, self.election)) as events:
             async for name, _ in events:
+                if name == "turnout" and self._voting and time.monotonic() > read_at + READ_AHEAD_S:
+                    await self._voting[0].read_ahead()
+                    read_at = time.monotonic()
                 if name in ("turnout", "presence", "opening"):
                     continue
                 meeting = await Chair(self.account.api, self.election).show()
                 for vote in meeting["votes"]:
+                    if vote["scheme"] == "mixnet" and vote["status"] == "open":
+                        self._voting[:] = [self._trustee(unb64(vote["id"]), key)]
                     if (
                         _awaits_trustees(vote)
                         and vote["id"] not in counted
@@ -169,7 +178,8 @@ class Visit:
         confirm(self.yes, "Count these ballots?")
 
     def _trustee(self, election: bytes, key: TrusteeFile) -> MixTrustee:
-        return MixTrustee(self.account, self.log, election, key.seed, unb64(key.scope))
+        reading = next((trustee for trustee in self._voting if trustee.election == election), None)
+        return reading or MixTrustee(self.account, self.log, election, key.seed, unb64(key.scope))
 
     async def _read_key(self, scope: str) -> TrusteeFile:
         key = await asyncio.to_thread(read_trustee_file, self.key, self.passphrase)
