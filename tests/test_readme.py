@@ -24,8 +24,8 @@ CHECKS = [
     ".venv/bin/ballot replay audit election.ballots",
     ".venv/bin/ballot replay rebuild election.ballots --node $NODE",
 ]
-TESTED = {"make demo", "make up", ".venv/bin/ballot up --verbose", *CHECKS}
-"""Whatever is not tested here is in tests/cluster/test_up.py."""
+TESTED = {"make demo", "make test", "make up", ".venv/bin/ballot up --verbose", *CHECKS}
+"""Whatever is not tested here is in tests/cluster/test_up.py, except `make test`, which CI runs."""
 DEMOS = {"blind": "make demo BALLOTS=10", "mixnet": ".venv/bin/ballot demo --scheme mixnet --ballots 6"}
 """With fewer voters than usual: two hundred take two minutes."""
 

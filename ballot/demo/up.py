@@ -14,6 +14,7 @@ from rich.table import Table
 
 from ..errors import in_one_line
 from ..local.machine import default_folder, end_by_signals, require_linux
+from .following import FollowedLog
 
 if TYPE_CHECKING:
     from ..http.actions.trial_cluster import LocalState
@@ -41,7 +42,7 @@ if TYPE_CHECKING:
 @click.option("--drills", is_flag=True, help="Allow `ballot drill`, which breaks things on purpose.")
 @click.option("--organiser", default="", metavar="EMAIL", help="Make this address an organiser.")
 @click.option(
-    "--verbose", is_flag=True, help="Also print where the logs and mails are, and how a shell gets node 1's settings."
+    "--verbose", is_flag=True, help="Also print the nodes' log lines, and how a shell gets node 1's settings."
 )
 def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbose: bool) -> None:
     """Start a small cluster on this machine, to try everything out.
@@ -68,6 +69,7 @@ def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbo
         with suppress(KeyboardInterrupt), in_one_line(OSError):
             with in_one_line(words=lambda error: f"--organiser: {error}"):
                 organiser = organiser and normal_address(organiser)
+            earlier = {log: log.stat().st_size for log in data.absolute().glob("node*/node.log")}
             with console.status(f"starting {nodes} nodes in {data}"):
                 cluster.start()
             local.expect_organiser(organiser)
@@ -80,7 +82,8 @@ def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbo
                 local.end_link()
             _print_address(console, cluster, local.make_link())
             cluster.run_beside(sample_election.__name__, "sample.log")
-            _stay(console, cluster, organiser, local)
+            logs = [FollowedLog(node.number, node.log, earlier.get(node.log, 0)) for node in cluster.nodes]
+            _stay(console, cluster, organiser, local, logs if verbose else [])
     finally:
         with console.status("stopping"):
             cluster.stop()
@@ -111,13 +114,15 @@ def _print_details(console: Console, cluster: Cluster) -> None:
     console.print(f"as node 1, in another shell:  . {cluster.nodes[0].environment_file}")
 
 
-def _stay(console: Console, cluster: Cluster, organiser: str, local: LocalState) -> None:
-    """Waits for a signal, and shows the progress of the sample election on a terminal."""
+def _stay(console: Console, cluster: Cluster, organiser: str, local: LocalState, logs: list[FollowedLog]) -> None:
+    """Waits for a signal. Shows new lines of these logs, and on a terminal the progress of the sample election."""
     with console.status("") as status:
         while True:
             sample = local.sample
             status.update(f"sample election: {sample.doing}, {sample.done} of {sample.total}" if sample.doing else "up")
             time.sleep(1)
+            for line in (line for log in logs for line in log.new_lines()):
+                console.print(line, markup=False, highlight=False)
             for number in cluster.revive():
                 console.print(f"node {number} had ended and was started again")
             if organiser and _appoint(console, cluster, organiser):

@@ -101,7 +101,8 @@ def _acts_text(shown: dict[str, Any]) -> str:
     def line(act: dict[str, Any]) -> str:
         times = f" ({act['count']} entries)" if act["count"] > 1 else ""
         at = datetime.fromisoformat(act["at"])
-        return f"{at:%Y-%m-%d %H:%M %Z}  {act['by']['email'] or ERASED}  {act['kind']}{times}"
+        key = f"  (API key: {act['api_key']})" if act.get("api_key") else ""
+        return f"{at:%Y-%m-%d %H:%M %Z}  {act['by']['email'] or ERASED}  {act['kind']}{times}{key}"
 
     return "\n".join(map(line, shown["acts"]))
 

@@ -1,9 +1,10 @@
 """What the commands of organisers share: the options that reach a server, and the login."""
 
 import asyncio
+import os
 import ssl
 from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, nullcontext
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -20,9 +21,12 @@ from .prompts import (
     ca_option,
     nodes_option,
     password_option,
+    secret_file,
     with_options,
 )
 from .voter_wallet import Wallet, held
+
+API_KEY = "BALLOT_API_KEY"
 
 
 class Sitting(NamedTuple):
@@ -42,22 +46,39 @@ async def organising(**reach: Any) -> AsyncIterator[Organiser]:
 
 @asynccontextmanager
 async def sitting(
-    login: Path, nodes: Sequence[str], email: str | None, ca: str | None, password_file: Path | None
+    login: Path,
+    nodes: Sequence[str],
+    email: str | None,
+    ca: str | None,
+    password_file: Path | None,
+    api_key_file: Path | None = None,
 ) -> AsyncIterator[Sitting]:
-    """The folder `login` remembers the nodes and the account that the last command named."""
-    with held(login) as wallet:
+    """The folder `login` remembers the nodes and the account that the last command named. It never keeps a key."""
+    api_key = (ask_secret(api_key_file) if api_key_file else os.environ.get(API_KEY, "")).strip()
+    if api_key_file and not api_key:
+        raise NotReady(f"the first line of {api_key_file} has no API key")
+    # Only a login needs the folder to itself, so scripts with a key can run side by side.
+    with nullcontext(Wallet(login)) if api_key else held(login) as wallet:
         known = wallet.session
         nodes, ca, email = tuple(nodes) or known.nodes, ca or known.ca, email or known.email
-        if not nodes or not email:
-            raise NotReady("which node, and who are you? Say it once: --node URL --email YOU")
+        if not nodes or not (email or api_key):
+            missing = "which node? Say it once: --node URL"
+            raise NotReady(missing if api_key else "which node, and who are you? Say it once: --node URL --email YOU")
         tls = ssl.create_default_context(cafile=ca) if ca else None
         async with Connections(nodes, tls=tls) as connections:
-            account = Account(Api(connections), email, "", ask_code)
+            api = Api(connections)
+            if api_key:
+                api.bearer = api_key
+                if (nodes, ca) != (known.nodes, known.ca):
+                    wallet.keep(nodes=nodes, ca=ca)
+                yield Sitting(Organiser(api), api, connections, wallet)
+                return
+            account = Account(api, email or "", "", ask_code)
             await _sign_in(account, wallet, password_file)
             wallet.keep(nodes=nodes, ca=ca, email=email, login=account.kept)
             staying = asyncio.create_task(account.stay(lambda: wallet.keep(login=account.kept)))
             try:
-                yield Sitting(Organiser(account.api), account.api, connections, wallet)
+                yield Sitting(Organiser(api), api, connections, wallet)
             finally:
                 staying.cancel()
 
@@ -90,6 +111,13 @@ reach_options = with_options(
     nodes_option,
     click.option("--email", help="Your account's address. It is remembered."),
     password_option,
+    click.option(
+        "--api-key-file",
+        envvar="BALLOT_API_KEY_FILE",
+        show_envvar=True,
+        type=secret_file,
+        help=f"Use the API key in this file instead of signing in. {API_KEY} can also hold the key itself.",
+    ),
     ca_option,
     as_json,
 )

@@ -11,6 +11,7 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 import time
 import urllib.error
 import urllib.request
@@ -41,25 +42,31 @@ def folder() -> Iterator[Path]:
     cluster.remove()
 
 
-def command(folder: Path) -> dict[str, Any]:
+def command(folder: Path, *options: str) -> dict[str, Any]:
     """How the README's command is run, with its data in this folder."""
     # What it cannot remove when it is killed, the folders of its sockets, goes with the folder.
     known = environment(folder) | shortcuts() | {"TMPDIR": str(folder)}
-    return {"args": [".venv/bin/ballot", "up", "--verbose", "--data", str(folder)], "cwd": ROOT, "env": known}
+    return {"args": [".venv/bin/ballot", "up", "--verbose", "--data", str(folder), *options], "cwd": ROOT, "env": known}
 
 
 @contextmanager
-def up(folder: Path) -> Iterator[tuple[subprocess.Popen[str], str]]:
-    """`ballot up` and what it prints once the cluster runs. Unless it was killed, it ends in order when told."""
-    process = subprocess.Popen(**command(folder), stdout=subprocess.PIPE, text=True)
+def up(folder: Path, *options: str, console: list[str] | None = None) -> Iterator[tuple[subprocess.Popen[str], str]]:
+    """`ballot up` and what it prints once the cluster runs. Unless it was killed, it ends in order when told.
+
+    `console` gets the lines that it prints later.
+    """
+    process = subprocess.Popen(**command(folder, *options), stdout=subprocess.PIPE, text=True)
     assert process.stdout is not None
     try:
         printed = ""
         while "Ctrl-C" not in printed and (line := process.stdout.readline()):
             printed += line
+        reader = threading.Thread(target=([] if console is None else console).extend, args=[process.stdout])
+        reader.start()
         yield process, printed
         process.terminate()
         assert process.wait(PATIENCE_S) in (0, -signal.SIGKILL)
+        reader.join(PATIENCE_S)
     finally:
         process.kill()
         process.wait()

@@ -1,4 +1,4 @@
-// Makes the files in the vendor/ folders of web/ from the npm packages, which npm held against the hashes in
+// Makes the files in the vendor/ folders from the npm packages, which npm held against the hashes in
 // package-lock.json. Prints a line for each: whether it is what its package leads to. With --write it makes them so.
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -27,7 +27,14 @@ function partOf(name, contents) {
   return licence(name) + built.outputFiles[0].text;
 }
 
+const swagger = (name) => read(`${folder("swagger-ui-dist")}/${name}`);
+
 const FILES = {
+  "http/pages/viewer/vendor/swagger-ui-bundle.js": swagger("swagger-ui-bundle.js"),
+  "http/pages/viewer/vendor/swagger-ui.css": swagger("swagger-ui.css"),
+  "http/pages/viewer/vendor/LICENSES.txt": ["NOTICE", "LICENSE", "swagger-ui-bundle.js.LICENSE.txt"]
+    .map(swagger)
+    .join("\n"),
   "web/ui/vendor/lit-html.js": read(`${folder("lit-html")}/lit-html.js`),
   "web/ui/vendor/fflate.js": read(`${folder("fflate")}/esm/browser.js`),
   "web/ui/vendor/saxen.js": partOf("saxen", 'export { decode, Parser } from "saxen";'),

@@ -74,8 +74,8 @@ def an_organiser_creates_a_new_key(view: View, event: ApiKeyCreated, now_us: int
 
 @change
 def api_key_created(event: ApiKeyCreated, entry: Entry) -> Changes:
-    fields = {"name": event.name, "access": event.scope, "expires_us": event.expires_us, "digest": event.digest}
-    yield put(t.ApiKey, event.key, user_id=event.user, created_at=entry.index, created_us=entry.time_us, **fields)
+    times = put(t.ApiKey, event.key, expires_us=event.expires_us, created_at=entry.index, created_us=entry.time_us)
+    yield put(t.ApiKey, event.key, user_id=event.user, name=event.name, access=event.scope, digest=event.digest) | times
 
 
 # -- revoking

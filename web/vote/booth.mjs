@@ -223,29 +223,24 @@ export class Booth extends Paper {
     const member = voters.find(({ id }) => id === this.member);
     if (this.member && !member) return this.turnTo(""); // The proxy was taken back meanwhile.
     if (voters.length > 1 && !member) return this.show("whose");
-    const { id: voterId, weight, group, key, represented } = member ?? voters[0];
-    const isBegun = hasBegun(member ?? voters[0]);
-    if (key && !this.letter) return this.door.askAgain(t("code.needed"));
-    if (represented) return this.show("represented");
-    this.isOnPaper = (member ?? voters[0]).on_paper;
-    if (this.isOnPaper) return this.show("voted");
-    Object.assign(this.shown, { weight, group });
+    const elector = member ?? voters[0];
+    if (elector.key && !this.letter) return this.door.askAgain(t("code.needed"));
     const kept = await this.#kept();
     // Somebody else left it on this device. If it did not arrive, they can vote anywhere.
-    if (this.#awaitsLogin(kept) && kept.castFor !== voterId)
+    if (this.#awaitsLogin(kept) && kept.castFor !== elector.id)
       return this.store.remove(this.id).then(() => this.signedIn());
-    if (kept?.body) return this.#finish(kept);
-    if (kept?.isCast) return this.show("voted");
-    if (isBegun && (await this.#loadScheme()).isCast(this.shown)) return this.show("voted");
-    const voter = await this.voter();
+    const standing = this.kit.standingOf(elector, kept, await this.#loadScheme(), this.shown);
+    this.isOnPaper = standing === "on_paper";
+    if (standing === "represented") return this.show("represented");
+    if (standing === "sealed") return this.#finish(kept);
+    if (standing === "voted" || this.isOnPaper) return this.show("voted");
+    const [voter, isBegun] = [await this.voter(), standing === "begun"];
     try {
-      this.election = await voter.believe(this.id, this.shown);
+      this.election = await this.kit.provenElection(voter, this.shown, elector);
     } catch (error) {
       if (this.letter && error.name === "Untrusted") return this.door.distrust();
       throw error;
     }
-    // Only now is it proven that the log has another opening than the one that the device knows.
-    if (!kept && (await this.store.load(this.id)) && !(await this.#kept())) await this.store.remove(this.id);
     if (isBegun && !(await voter.regain(this.election, this.code))) {
       if (this.code) this.problem = t("vote.private.wrong");
       return this.show("elsewhere");
@@ -398,9 +393,7 @@ export class Booth extends Paper {
       // A withdrawal of a marked candidate has led back to the ballot.
       if (this.screen !== "review" || this.stopsForNotice(noticeSeen)) return;
       this.#isCasting = true;
-      // Without `election` the vote was reserved when the page was opened.
-      if (this.election && !(await voter.reserve(this.election))) return this.signedIn();
-      await this.seal(voter);
+      if (!(await this.seal(voter, this.election))) return this.signedIn();
       this.send();
     });
     this.#isCasting = false;

@@ -184,13 +184,16 @@ export class Paper {
     return this.kit.isReadable(marks) ? "" : t("vote.points.wrong");
   }
 
-  /** Seals what is marked, once the vote is reserved. */
-  async seal(voter) {
+  /** Reserves the vote and seals what is marked. False if only another device can finish it. */
+  async seal(voter, election) {
     const given = this.definition.questions.map((question, number) =>
       this.asked.includes(number) ? this.kit.answerOf(question, this.marks[number], this.kit.normalForm) : [],
     );
-    this.wasSealed = !(await voter.fillIn(this.id, given));
+    const outcome = await this.kit.sealBallot(voter, this.id, election, given);
+    if (outcome === "elsewhere") return false;
+    this.wasSealed = outcome === "earlier";
     this.forgetChoices();
+    return true;
   }
 
   /** Whether the member is ticked off as having voted on paper or by hand. */

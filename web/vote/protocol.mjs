@@ -7,6 +7,7 @@ import { INCLUSION_SCREENS } from "./inclusion.mjs";
 import { BALLOT_SCREENS } from "./marking.mjs";
 import { MEMBER_SCREENS } from "./whose.mjs";
 
+export { provenElection, sealBallot, standingOf } from "../lib/client/casting.mjs";
 export { isFor } from "../lib/counting/conditions.mjs";
 export { readDefinition } from "../lib/definitions/definition.mjs";
 export { normalForm } from "../lib/definitions/names.mjs";

@@ -6,6 +6,7 @@ it anew, as a majority of the nodes together could; then only what others signed
 """
 
 from tests.support.attacks.acts import ACT_ATTACKS
+from tests.support.attacks.api_keys import API_KEY_ATTACKS
 from tests.support.attacks.attested import ATTESTED_ATTACKS
 from tests.support.attacks.ballots import BALLOT_ATTACKS
 from tests.support.attacks.base import Attack as Attack
@@ -35,7 +36,7 @@ from tests.support.attacks.weak import WEAK_ATTACKS
 INSIDER: dict[str, Attack] = MEMBERS | WEAK_ATTACKS | VOTER_ATTACKS | BALLOT_ATTACKS | EPOCH_ATTACKS
 INSIDER |= COUNT_ATTACKS | ATTESTED_ATTACKS | SIGNED_ATTACKS | VERDICT_ATTACKS | SHARE_ATTACKS
 INSIDER |= COMMITTEE_ATTACKS | MEETING_ATTACKS | GUEST_ATTACKS
-INSIDER |= CORRECTION_ATTACKS
+INSIDER |= API_KEY_ATTACKS | CORRECTION_ATTACKS
 INSIDER |= CODE_ATTACKS | PROXY_ATTACKS | ACT_ATTACKS
 INSIDER |= PAPER_ATTACKS
 INSIDER |= MIXNET_ATTACKS

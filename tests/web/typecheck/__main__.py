@@ -36,7 +36,9 @@ def main() -> int:
     described.parent.mkdir(exist_ok=True)
     described.write_text(json.dumps(document(create_app(make_deps(StubLedger())).described)))
     generate = ["tests/web/typecheck/generate.mjs", str(described), "build/api.d.ts"]
-    return node(generate, cwd=ROOT) or node(["node_modules/.bin/tsc", "--project", "tsconfig.strict.json"], cwd=ROOT)
+    if (status := node(generate, cwd=ROOT)) or "--only-types" in sys.argv:
+        return status
+    return node(["node_modules/.bin/tsc", "--project", "tsconfig.strict.json"], cwd=ROOT)
 
 
 sys.exit(main())

@@ -1,33 +1,62 @@
-// For a page of your own: sign in, cast a ballot, and know that it is recorded. docs/api.md begins with it.
+// @ts-check
+// The client for a frontend of your own: sign in, cast a ballot, and know that it is recorded. See docs/api.md.
 //
-//   const ballot = new Ballot(["https://vote.example.org"]);
-//   await ballot.signIn("ada@example.org", async () => prompt("The code from the mail"));
-//   const [election] = await ballot.elections();
-//   await ballot.vote(election.id, [[0]]);
-//
-// Everything throws Refused (decide by its `refusal`), NoAnswer (nothing was settled: call it again), and Untrusted (the
-// nodes contradict themselves: tell the voter).
+// Every method throws Refused (decide by its `refusal`), NoAnswer (nothing was settled, so call it again), or Untrusted
+// (the nodes contradict themselves, so tell the voter).
 
+import { readChoice } from "../definitions/definition.mjs";
+import { encode } from "../definitions/document.mjs";
+import { readCode } from "../format/codes.mjs";
 import { loadVoting } from "../scheme/voter.mjs";
 import { Account } from "./account.mjs";
+import { keptVote, provenElection, sealBallot, standingOf } from "./casting.mjs";
 import { Log } from "./log.mjs";
-import { NoAnswer, Refused } from "./nodes.mjs";
-import { Untrusted } from "./reader.mjs";
-import { bestStore } from "./store.mjs";
+import { NoAnswer, Refused, Untrusted } from "./nodes.mjs";
+import { bestStore, memoryStore, partOf } from "./store.mjs";
+import { holderOf } from "./voting-code.mjs";
 
 export { NoAnswer, Refused, Untrusted };
 
 /**
  * @typedef {() => Promise<string>} AskCode Gives the code that was mailed just now.
- * @typedef {import("./account.mjs").User} User
- * @typedef {{index: number, signers: number, servers: number}} Recorded Entry of the log, and who signed for it.
- * @typedef {(number | string)[][]} Answers One list a question: see docs/counting.md.
+ * @typedef {{id: string, email: string, roles: string[]}} User
+ * @typedef {(number | string)[][]} Answers One list for each question: see docs/counting.md.
+ * @typedef {import("#api").Schemas["ElectionView"]} Election
+ * @typedef {import("#api").Schemas["ElectionList"]["elections"][number]} ListedElection
+ * @typedef {import("#api").Schemas["ElectorView"]} Voter
+ * @typedef {import("#api").Schemas["ResultsView"]} Results
+ *
+ * @typedef {object} Recorded
+ * @property {number} index The ballot's entry in the log.
+ * @property {number} signers How many servers signed for it.
+ * @property {number} servers
+ * @property {boolean} alreadyCast An earlier ballot of this member counts, and the answers of this call were not used.
+ *
+ * @typedef {object} Whose
+ * @property {string} [voter] The id of one of the election's `voters`, for a proxy or a shared mailbox.
+ * @property {string} [code] The member's voting code, where the election needs it beside another kind of sign-in.
  */
 
+/** @param {number} status @param {string} refusal @param {string} detail */
+const refused = (status, refusal, detail) => new Refused({ status, refusal, detail });
+
+/** @type {Partial<Record<import("./casting.mjs").Standing, [string, string]>>} */
+const CANNOT_VOTE = {
+  represented: ["ProxyGiven", "this member has given a proxy"],
+  on_paper: ["AlreadyIssued", "this member has voted on paper or by hand"],
+  voted: ["AlreadyIssued", "this member has voted already"],
+};
+
 export class Ballot {
-  #store = bestStore("ballots");
+  /** @type {any} The login and its requests, for routes that have no method here. */
+  account;
+  #device = bestStore("ballots");
   /** @type {Promise<Log> | null} */
   #log = null;
+  /** @type {Map<string, Election>} The elections that this login has asked about. */
+  #seen = new Map();
+  /** @type {Map<string, string>} The answers of ballots that are sealed and have no receipt yet. */
+  #unsettled = new Map();
 
   /**
    * @param {string[]} nodes Addresses of nodes. The next is asked when one does not answer.
@@ -40,67 +69,198 @@ export class Ballot {
     this.genesis = genesis;
   }
 
+  /** Who is signed in. @returns {User | null} */
+  get user() {
+    return this.account.user;
+  }
+
   /**
    * A new account with a password. Voters need none: `signIn` makes one by itself.
-   * @param {string} email
-   * @param {string} password
-   * @param {AskCode} askCode
+   * @param {string} email @param {string} password @param {AskCode} askCode
    * @returns {Promise<User>}
    */
   async register(email, password, askCode) {
+    this.#forgetLogin();
     const { challenge } = await this.account.post("/api/auth/register", { email, password });
     return this.account.enter(challenge, await askCode());
   }
 
   /**
    * Signs in with a mailed code. No password is needed; an account that has one gets none of its roles this way.
-   * @param {string} email
-   * @param {AskCode} askCode
+   * @param {string} email @param {AskCode} askCode
    * @returns {Promise<User>}
    */
   async signIn(email, askCode) {
+    this.#forgetLogin();
     return this.account.enterToVote(await this.account.askCode(email), await askCode());
   }
 
-  /** The open elections that whoever is signed in may vote in. @returns {Promise<any[]>} */
+  /**
+   * Signs in with the personal link of an invitation, and returns the id of its election.
+   * @param {string} link The whole link, or its part from the `#` on.
+   * @returns {Promise<string>}
+   */
+  async signInWithLink(link) {
+    this.#forgetLogin();
+    const [, election, secret] = link.match(/(?:#|%23)([\w-]{22})(?:\/|%2F)link(?:=|%3D)([\w-]+)/i) ?? [];
+    if (!election) throw refused(422, "BadParameter", "this is not a personal link");
+    this.account.useLink(election, secret);
+    if (!(await this.account.accessToken())) throw refused(410, "LinkEnded", "this personal link has ended");
+    return election;
+  }
+
+  /**
+   * Signs in with the voting code of a letter, and returns the ids of its elections.
+   * @param {string} code As the member typed it.
+   * @returns {Promise<string[]>}
+   */
+  async signInWithCode(code) {
+    this.#forgetLogin();
+    const { places } = await this.account.signInWithCode(typedCode(code));
+    return places.map((/** @type {{election: string}} */ { election }) => election);
+  }
+
+  /**
+   * Ends the login. With `forget`, this browser also forgets the receipts of the elections that the login has used.
+   * @param {{forget?: boolean}} [options]
+   */
+  async signOut({ forget = false } = {}) {
+    for (const { id, voters } of forget ? this.#seen.values() : []) {
+      for (const member of voters ?? []) {
+        const store = await this.#storeOf(member);
+        // A ballot that is still on its way stays, because the vote would be lost with it.
+        if ((await store.load(id))?.recorded) await store.remove(id);
+      }
+    }
+    const leaving = this.account.leave();
+    this.#forgetLogin();
+    await leaving;
+  }
+
+  /** The open elections that whoever is signed in may vote in. @returns {Promise<ListedElection[]>} */
   async elections() {
     return (await this.account.get("/api/elections?role=voter&status=open")).elections;
   }
 
   /**
-   * Casts a ballot, and comes back once a majority of the servers is proven to have recorded it. After NoAnswer the same
-   * ballot is sent again; a vote that was cast stays as it is.
-   * @param {string} id
-   * @param {Answers} answers
-   * @returns {Promise<Recorded>}
+   * An election with its questions. Its `voters` are the members for whom this login may vote.
+   * @param {string} id @returns {Promise<Election>}
    */
-  async vote(id, answers) {
-    const store = await this.#store;
-    const kept = await store.load(id);
-    const shown = kept?.body ? null : await this.account.get(`/api/elections/${id}`);
-    const { Voter } = await loadVoting(shown, shown ? undefined : kept);
-    const voter = new Voter(this.account, await this.#openLog(), store, this.casts);
-    if (shown) {
-      const isOurs = await voter.reserve(await voter.believe(id, shown));
-      if (!isOurs) throw new Refused({ refusal: "AlreadyIssued", status: 409, detail: "begun on another device" });
-      await voter.fillIn(id, answers);
-    }
-    return voter.cast(id);
+  async election(id) {
+    const shown = await this.account.get(/** @type {const} */ (`/api/elections/${id}`));
+    this.#seen.set(id, shown);
+    return shown;
   }
 
-  /** The receipt of a vote cast here, as the text of a file. With blind signatures, it shows the vote after the count. */
-  async receipt(id) {
-    const kept = await (await this.#store).load(id);
+  /**
+   * Casts a ballot, and returns once a majority of the servers is proven to have recorded it. After NoAnswer, call it
+   * again: the same ballot is sent. A vote that was cast stays as it is.
+   * @param {string} id @param {Answers} answers @param {Whose} [whose]
+   * @returns {Promise<Recorded>}
+   */
+  async vote(id, answers, whose = {}) {
+    let { shown, member, code } = await this.#find(id, whose, this.#seen.get(id));
+    // A sealed ballot is sent again without a request that names its voter.
+    if (!(await keptVote(await this.#storeOf(member), shown))?.body) ({ shown, member } = await this.#find(id, whose));
+    const [store, scheme] = [await this.#storeOf(member), await loadVoting(shown)];
+    const voter = new scheme.Voter(this.account, await this.#openLog(), store, this.casts);
+    Object.assign(voter, { member: member.id, code });
+    await this.#adoptEarlierVote(voter, shown, member);
+    const kept = await keptVote(store, shown);
+    if (kept?.recorded) return { ...kept.recorded, alreadyCast: true };
+
+    const [standing, ballot, given] = [
+      standingOf(member, kept, scheme, shown),
+      `${id} ${member.id}`,
+      JSON.stringify(answers),
+    ];
+    if (CANNOT_VOTE[standing]) throw refused(409, ...CANNOT_VOTE[standing]);
+    if (standing !== "sealed") {
+      if (shown.status !== "open") throw notOpen(shown);
+      if (member.key && !code) throw refused(403, "CodeNeeded", "this member needs the voting code");
+      const election = await provenElection(voter, shown, member);
+      requireValid(election, answers);
+      const outcome = await sealBallot(voter, id, election, answers);
+      if (outcome === "elsewhere") throw refused(409, "AlreadyIssued", "this vote was begun on another device");
+      if (outcome === "sealed") this.#unsettled.set(ballot, given);
+    }
+    const recorded = await voter.cast(id);
+    const alreadyCast = this.#unsettled.get(ballot) !== given;
+    this.#unsettled.delete(ballot);
+    return { ...recorded, alreadyCast };
+  }
+
+  /**
+   * The receipt of a vote that this login cast here, as the text of a file. With blind signatures, it shows the vote
+   * after the count.
+   * @param {string} id @param {Whose} [whose] @returns {Promise<string>}
+   */
+  async receipt(id, whose = {}) {
+    const found = this.user && (await this.#find(id, whose, this.#seen.get(id)));
+    const earlier = await (await this.#device).load(id);
+    const isOwn = !found || earlier?.castFor === found.member.id;
+    const kept = (found && (await (await this.#storeOf(found.member)).load(id))) ?? (isOwn ? earlier : undefined);
+    if (!kept?.receipt) throw refused(404, "NoReceipt", "this browser has no receipt of this member's vote");
     return (await loadVoting(null, kept)).receiptFile(kept);
   }
 
-  /** What came out, with every round. @returns {Promise<any>} */
+  /** The count with every round, and what it decides. @param {string} id @returns {Promise<Results>} */
   results(id) {
-    return this.account.get(`/api/elections/${id}/results`);
+    return this.account.get(/** @type {const} */ (`/api/elections/${id}/results`));
+  }
+
+  #forgetLogin() {
+    this.account.keep.save(null);
+    this.#seen.clear();
+    this.#unsettled.clear();
+  }
+
+  /**
+   * @param {string} id @param {Whose} whose @param {Election} [known]
+   * @returns {Promise<{shown: Election, member: Voter, code: string}>}
+   */
+  async #find(id, { voter, code: typed }, known) {
+    if (!this.user) throw refused(401, "NotAuthenticated", "sign in first");
+    const shown = known ?? (await this.election(id));
+    const [code, voters] = [typed ? typedCode(typed) : (this.account.keep.load()?.code ?? ""), shown.voters ?? []];
+    const wanted = voter ?? (code ? await holderOf(code, voters) : undefined);
+    const own = voters.filter(({ as_proxy: isProxy }) => !isProxy);
+    const matching = wanted ? voters.filter((member) => member.id === wanted) : own;
+    if (!matching.length && known) return this.#find(id, { voter, code: typed });
+    if (!matching.length) throw refused(403, "NotOnRoll", "this login cannot vote for this member");
+    if (matching.length > 1) throw refused(409, "WhoseVote", "several members share this address: name one as `voter`");
+    return { shown, member: matching[0], code };
+  }
+
+  /** Each member has a part of the browser's store. So has each proxy, which its giver cannot read. @param {Voter} member */
+  async #storeOf({ id, as_proxy: isProxy }) {
+    return partOf(await this.#device, `${isProxy ? "by proxy for" : "of"} ${id}`);
+  }
+
+  /**
+   * Version 0.3.0 kept one vote for each election, whoever cast it. It moves to the member once it is known to be theirs.
+   * @param {any} voter @param {Election} shown @param {Voter} member
+   */
+  async #adoptEarlierVote(voter, shown, member) {
+    const [device, store] = [await this.#device, voter.store];
+    const earlier = await keptVote(device, shown);
+    if (!earlier || (await store.load(shown.id))) return;
+    let isOwn = earlier.castFor === member.id;
+    if (!earlier.castFor && member.credential_issued && shown.status === "open") {
+      // A credential is given again only for the request that it was issued to.
+      const trial = memoryStore();
+      await trial.save(shown.id, { ...earlier, credential: undefined, voter: undefined });
+      Object.assign(voter, { store: trial, leavesCopy: false });
+      isOwn = await voter.reserve(await provenElection(voter, shown, member));
+      voter.store = store;
+    }
+    if (!isOwn) return;
+    await store.save(shown.id, { ...earlier, ...(earlier.voter && { voter: this.user?.id }) });
+    await device.remove(shown.id);
   }
 
   #openLog() {
-    this.#log ??= this.#store
+    this.#log ??= this.#device
       .then((store) => Log.open(this.account.nodes, this.genesis, store, this.account))
       .catch((error) => {
         this.#log = null;
@@ -108,4 +268,25 @@ export class Ballot {
       });
     return this.#log;
   }
+}
+
+/** @param {string} typed */
+function typedCode(typed) {
+  try {
+    return readCode(typed);
+  } catch {
+    throw refused(422, "UnknownCode", "this is not a voting code: check it for a typing mistake");
+  }
+}
+
+/** @param {Election} election */
+function notOpen({ status }) {
+  if (status === "cancelled") return refused(410, "ElectionCancelled", "the election was cancelled");
+  const isOver = ["closed", "published", "tallied"].includes(status);
+  return refused(isOver ? 410 : 409, isOver ? "ElectionClosed" : "ElectionNotOpen", `the election is ${status}`);
+}
+
+/** Nothing is used up for answers that no ballot could have. @param {import("./voter.mjs").Election} election @param {Answers} answers */
+function requireValid({ definition }, answers) {
+  if (readChoice(definition.questions, encode({ answers })) === null) throw new RangeError("not a valid choice");
 }

@@ -21,6 +21,11 @@ export class NoAnswer extends Error {
   }
 }
 
+/** The nodes show what cannot be, or what they cannot prove. Stop, and tell the voter. */
+export class Untrusted extends Error {
+  name = "Untrusted";
+}
+
 /**
  * Nothing goes along that the page did not write: no cookie, and not the page's own address.
  * @type {RequestInit}

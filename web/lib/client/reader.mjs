@@ -4,12 +4,9 @@ import { base64url, unbase64url } from "../format/bytes.mjs";
 import { readEntry } from "../format/entry.mjs";
 import { frame } from "../format/frame.mjs";
 import { leafHash } from "../format/merkle.mjs";
-import { NoAnswer, send } from "./nodes.mjs";
+import { NoAnswer, send, Untrusted } from "./nodes.mjs";
 
-/** The nodes show what cannot be, or what they cannot prove. Stop, and tell the voter. */
-export class Untrusted extends Error {
-  name = "Untrusted";
-}
+export { Untrusted };
 
 export const demand = (holds, reason) => {
   if (!holds) throw new Untrusted(reason);
