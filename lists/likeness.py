@@ -20,7 +20,7 @@ T = TypeVar("T")
 HOUSEHOLD = 20
 """Behind one address, this many names are compared word by word. The others are compared by their keys."""
 
-_TITLE, _GENERATION = re.compile(NAMES["title"]), re.compile(NAMES["generation"])
+_TITLES, _GENERATION = frozenset(NAMES["title"].split("|")), re.compile(NAMES["generation"])
 _PLAIN_LETTERS = str.maketrans({"ø": "o", "ł": "l", "đ": "d", "\u0131": "i", "æ": "a", "œ": "o", "'": "", "\u2019": ""})
 _UMLAUT, _WORD = re.compile("(?<=[aou])e"), re.compile(r"[^\s!-/:-@\[-`{-~\u00b7\u2010-\u2015\u3001\u30fb]+")
 _ZEROS = re.compile("(?<![0-9])0+(?=[0-9])")
@@ -38,7 +38,7 @@ def _words(name: str) -> list[str]:
 
 def _without_titles(words: list[str]) -> list[str]:
     """In "Mrs Berg" the title is all that tells her from "Mr Berg", so it stays."""
-    kept = [word for word in words if not _TITLE.fullmatch(word)]
+    kept = [word for word in words if word not in _TITLES]
     return kept if len(kept) > 1 else words
 
 
@@ -58,7 +58,7 @@ def shorter_keys(name: str) -> list[str]:
 def first_name(name: str) -> str:
     """It follows a last name that has a comma after it, or is in capitals. "Mr Berg" has none."""
     after_comma = name.partition(",")[2].split()
-    written = [word for word in after_comma or name.split() if not _TITLE.fullmatch("".join(_words(word)))]
+    written = [word for word in after_comma or name.split() if "".join(_words(word)) not in _TITLES]
     if len(written) < 2 and not after_comma:
         return ""
     return next(iter(_words(next((word for word in written if not word.isupper()), " ".join(written)))), "")

@@ -85,7 +85,7 @@ NAMES = {
     "|sra|srta|dott|dhr|mevr|drs|phd|md|esq",
     "generation": "jr|sr|jun|sen|junior|senior|ii|iii|iv|[0-9]+",
 }
-"""Words beside a name, without their accents. A title makes no other person, but a generation does."""
+"""Words beside a name, without their accents. Titles are plain words, and make no other person."""
 PASTED = {
     "field": "to|cc|bcc|from|an|von|kopie|à|pour|cci|copie|para|cco|aan|van|till|til|do|dw|kime|кому|收件人|抄送|宛先",
     "mark": r"[0-9]{1,4}[.)]|\([0-9]{1,4}\)|[-*+\u00b7\u2013\u2014\u2022\u2023\u25aa\u25cb\u25cf\u25e6\uf0b7]",

@@ -6,6 +6,7 @@ leader looks here before it decides on a change of a roll. An HTTP worker looks 
 
 from collections import deque
 from collections.abc import Iterable, Sequence
+from itertools import filterfalse
 from typing import NamedTuple
 
 from ..ledger.format.entry import Entry
@@ -76,10 +77,14 @@ class RollRecord(NamedTuple):
     number: str
     name: str
     email: str
+    keys: tuple[str, ...]  # Two records without a common one are neither the same nor alike.
 
     @classmethod
     def of(cls, voter: bytes, details: ListedAddress | NewVoter) -> "RollRecord":
-        return cls(voter, folded(details.number), folded(details.name), details.address)
+        number, name, email = folded(details.number), folded(details.name), details.address
+        key = email or (name and f"name {name_key(name)}")
+        keys = (key, f"number {unpadded(number)}") if number else (key,)
+        return cls(voter, number, name, email, keys if key else keys[1:])
 
     @property
     def identity(self) -> Identity:
@@ -87,14 +92,44 @@ class RollRecord(NamedTuple):
 
 
 class _People:
-    """Some records, by who is the same person and by who may be."""
+    """Some records, by who is the same person and by who may be.
+
+    In an upload hardly anybody has anything in common with another. So a record is only indexed once somebody asks
+    who has its number, its address, or, if there is no address, its name.
+    """
 
     def __init__(self) -> None:
-        self.same, self.similar = IdentityIndex[RollRecord](), Lookalikes[bytes]()
+        self._same, self._similar = IdentityIndex[RollRecord](), Lookalikes[bytes]()
+        self._waiting: dict[str, list[RollRecord]] = {}
+        self._indexed: set[RollRecord] = set()
 
     def add(self, record: RollRecord) -> None:
-        self.same.add(record.identity, record)
-        self.similar.add(record, record.voter)
+        for key in record.keys:
+            self._waiting.setdefault(key, []).append(record)
+
+    def _index(self, keys: Iterable[str]) -> bool:
+        """Whether anybody has one of these keys."""
+        known = [self._waiting[key] for key in keys if key in self._waiting]
+        for records in known:
+            for record in filterfalse(self._indexed.__contains__, records):
+                self._indexed.add(record)
+                self._same.add(record.identity, record)
+                self._similar.add(record, record.voter)
+            records.clear()
+        return bool(known)
+
+    def has_any(self, record: RollRecord) -> bool:
+        return not self._waiting.keys().isdisjoint(record.keys)
+
+    def same(self, record: RollRecord) -> list[RollRecord]:
+        return list(self._same.matches(record.identity)) if self._index(record.keys) else []
+
+    def alike(self, record: RollRecord) -> frozenset[bytes]:
+        return frozenset(self._similar.alike(record) if self._index(record.keys) else ())
+
+    def sharing(self, record: RollRecord) -> frozenset[bytes]:
+        self._index(self._waiting)
+        return frozenset(self._similar.sharing(record))
 
 
 class MemberIndex:
@@ -124,12 +159,15 @@ class MemberIndex:
             await self._load_candidates(connection, named)
         await take_turn()
         asked = {(new.voter, new.tag): RollRecord.of(new.voter, new) for new in voters}
-        found = {same.voter for record in asked.values() for same in self._known.same.matches(record.identity)}
-        found.update(ids)
+        suspects = list(filter(self._is_suspect, asked.values()))
+        found = {same.voter for record in suspects for same in self._known.same(record)}.union(ids)
         if found:
             self.links.add(await replacements.links(connection, self._election, [*found, *self.links.voters]))
         self._asked |= asked
-        return found.union(self.links.voters, *(self.alike(new) | self.sharing(new) for new in named))
+        return found.union(self.links.voters, *(self._known.alike(it) | self._sharing(it) for it in suspects))
+
+    def _is_suspect(self, record: RollRecord) -> bool:
+        return self._has_begun or self._known.has_any(record)
 
     async def _load_candidates(self, connection: Connection, voters: Sequence[NewVoter]) -> bool:
         """False if an erasure has moved some of them to another entry meanwhile."""
@@ -164,7 +202,7 @@ class MemberIndex:
 
     def records(self, new: NewVoter) -> list[RollRecord]:
         """Everybody who is the same person, the closest first."""
-        return list(self._known.same.matches(self.identity(new)))
+        return self._known.same(self._asked[new.voter, new.tag])
 
     def corrected(self, new: NewVoter) -> set[bytes]:
         """The other ids of members who were once spelled like this. A number that was somebody else's by mistake does
@@ -174,20 +212,17 @@ class MemberIndex:
         alike = (record.voter for record in self.records(new) if not are_different(name, record.name))
         return {other for voter in alike for other in self.links.others(voter)}
 
-    def alike(self, new: NewVoter) -> frozenset[bytes]:
-        return frozenset(self._known.similar.alike(self._asked[new.voter, new.tag]))
-
-    def sharing(self, new: NewVoter) -> frozenset[bytes]:
-        return frozenset(self._known.similar.sharing(self._asked[new.voter, new.tag]) if self._has_begun else ())
+    def _sharing(self, record: RollRecord) -> frozenset[bytes]:
+        return self._known.sharing(record) if self._has_begun else frozenset()
 
     def matches(self, voters: Sequence[NewVoter]) -> dict[bytes, Matches]:
         """By the id of each new voter who has any: among those known, and those before it in `voters`."""
         found, earlier = {}, _People()
         for new in voters:
-            record, records, own = self._asked[new.voter, new.tag], self.records(new), {new.voter}
-            same = frozenset(other.voter for other in (*records, *earlier.same.matches(record.identity)))
-            alike, sharing = self.alike(new).union(earlier.similar.alike(record)), self.sharing(new)
-            if same or alike or sharing:
+            record, own = self._asked[new.voter, new.tag], {new.voter}
+            if self._is_suspect(record) or earlier.has_any(record):
+                same = frozenset(other.voter for other in (*self._known.same(record), *earlier.same(record)))
+                alike, sharing = self._known.alike(record) | earlier.alike(record), self._sharing(record)
                 corrected = frozenset(self.corrected(new) - own)
                 found[new.voter] = Matches(same - own, corrected, alike=alike - own, sharing=sharing - own)
             earlier.add(record)

@@ -13,7 +13,7 @@ from ..client.api import Refused
 from ..client.voter import NotReady
 from ..ledger.format.base64url import b64, unb64
 from ..lists.members import RollMember
-from ..lists.naming import called
+from ..lists.naming import Directory
 from ..replay.count.ballot_file import BallotFileError
 from ..replay.count.paper_file import BLANK, SPOILT, PaperLine, question_count, read_paper_file
 from ..voting.anonymity import exposed_in_batch
@@ -22,6 +22,7 @@ from ..voting.counting.irv import OVERVOTED
 from ..voting.counting.method import NO_NUMBER, Form
 from ..voting.definitions.question import Question
 from ..voting.franchise import Franchise
+from ..voting.orders import MOST_ORDERED
 from ..voting.paper import Answer, PaperBatch
 from ..voting.scheme import is_named_vote
 from .code_keeping import Keeping, keeping, signing_options
@@ -60,13 +61,22 @@ def voted(election: bytes, members: tuple[str, ...], undo: bool, **options: Any)
     async def work(held: Keeping) -> dict[str, Any]:
         find = await _finder(held, await held.organiser.election(election))
         chosen, refused = {find(member)["id"]: member for member in members}, []
-        for voter, member in chosen.items():
+
+        async def tick(voters: Sequence[str]) -> None:
+            """A request ticks all or none, so a refused one is halved until the member is found."""
             try:
-                await held.signer.tick_paper_voters(election, [unb64(voter)], undo=undo)
+                await held.signer.tick_paper_voters(election, list(map(unb64, voters)), undo=undo)
             except Refused as error:
                 if error.refusal not in ("VotedOnline", "AlreadyTicked", "NotTicked"):
                     raise
-                refused.append(f"{member}: {error.detail}")
+                if len(voters) == 1:
+                    refused.append(f"{chosen[voters[0]]}: {error.detail}")
+                else:
+                    await tick(voters[: len(voters) // 2])
+                    await tick(voters[len(voters) // 2 :])
+
+        for start in range(0, len(chosen), MOST_ORDERED):
+            await tick(list(chosen)[start : start + MOST_ORDERED])
         if refused:
             raise NotReady("; ".join(refused) + (". The others are recorded" if len(refused) < len(chosen) else ""))
         return {"on_paper": len((await held.organiser.paper(election))["voters"])}
@@ -99,7 +109,7 @@ def ballots(
         piles = _Piles(state["voters"], await _finder(held, shown), is_named=is_named)
         for number, (path, question) in enumerate(zip(files, questions, strict=False)):
             try:
-                piles.add(number, question, read_paper_file(path, question, written, encoding))
+                piles.add(number, question, read_paper_file(path, question, written, encoding, piles.weights(question)))
             except (BallotFileError, OSError) as error:
                 raise NotReady(f"{path}: {error}") from error
         batches, entered = piles.batches(len(questions)), state["entered"]
@@ -153,16 +163,16 @@ async def _finder(held: Keeping, election: Fields) -> Finder:
     """Finds a voter on the roll by what was typed. A signature needs the id, so no server is asked who is meant."""
     in_code_file = await naming(held, unb64(election["meeting"] or election["id"]))
     roll = {voter["id"]: voter async for voter in held.organiser.voters(unb64(election["id"]))}
-    members = [
+    members = Directory(
         RollMember(
             id=unb64(voter["id"]), number=voter["number"] or "", name=voter["name"] or "", email=voter["email"] or ""
         )
         for voter in roll.values()
-    ]
+    )
 
     def find(text: str) -> Fields:
         name = in_code_file(text)
-        found = [name] if name in roll else [b64(member.id) for member in called(members, name)]
+        found = [name] if name in roll else [b64(member.id) for member in members.called(name)]
         if len(found) > 1:
             raise NotReady(f"several members share {text!r}: name one by number or id")
         if not found:
@@ -189,6 +199,10 @@ class _Piles:
     def _pile_of(self, voter: Fields) -> object:
         return voter["id"] if self._is_named else _class_of(voter)
 
+    def weights(self, question: Question) -> set[Decimal]:
+        """Of the members who may answer it."""
+        return {Decimal(str(voter["weight"])) for voter in self._ticked.values() if question.is_for(voter["group"])}
+
     def add(self, number: int, question: Question, lines: Sequence[PaperLine]) -> None:
         """Raises BallotFileError unless the lines have one ballot for each member who may answer the question."""
         piles = {pile: voters for pile, voters in self._members.items() if question.is_for(voters[0]["group"])}
@@ -211,7 +225,7 @@ class _Piles:
         weight, group, member = line.owner
         if member:
             voter = self._ticked.get(self._find(member)["id"])
-            return [pile for pile in piles if voter and pile == self._pile_of(voter)]
+            return [self._pile_of(voter)] if voter and self._pile_of(voter) in piles else []
         classes = {pile: _class_of(voters[0]) for pile, voters in piles.items()}
         return [pile for pile, own in classes.items() if weight in (None, own.weight) and group in (None, own.group)]
 

@@ -15,7 +15,7 @@ from ...projections.rows import Connection
 from ...voting import commands as c
 from ...voting.definitions.attachment import PART_BYTES, Attachment, attachment_of, with_attachment
 from ...voting.definitions.draft import ElectionDraft
-from ...voting.definitions.looks import trimmed
+from ...voting.definitions.looks import trimmed, without_controls
 from ...voting.life_cycle import Status
 from ..plumbing.problems import Refused
 from ..services import Services
@@ -32,7 +32,7 @@ async def attach(
     """The file is stored before the draft names it, so no draft names half a file. Without `private`, a new file is
     public, and a known one stays as it is. Raises Refused, DefinitionError.
     """
-    attachment = await asyncio.to_thread(attachment_of, trimmed(name), content)
+    attachment = await asyncio.to_thread(attachment_of, trimmed(without_controls(name)), content)
 
     async def attempt() -> None:
         # What would be refused is not stored. And if the file is removed after this, the amendment is refused.

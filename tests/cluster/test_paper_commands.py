@@ -19,6 +19,8 @@ async def test_members_are_ticked_off_and_their_ballots_are_counted(club: Club):
     assert await club.run(*club.act("paper voted", "007", "Bo Berg", "9")) == {"on_paper": 3}
     assert "ticked off already" in await club.refused(*club.act("paper voted", "9"))
     assert await club.run(*club.act("paper voted", "9", "--undo")) == {"on_paper": 2}
+    assert "007: " in await club.refused(*club.act("paper voted", "9", "007"))  # The other one is recorded.
+    assert await club.run(*club.act("paper voted", "9", "--undo")) == {"on_paper": 2}
     await club.run(*club.act("close", "--yes"))
     assert "paper ballots" in await club.refused("organiser", "results", club.id)
 

@@ -83,6 +83,7 @@ EXPORTS = {
     "a couple with similar names": naming(
         f"Name;E-mail\nPaul Roth;{MAX}\nPaula Roth;{MAX}", f"|Paul Roth|{MAX}|1||", f"|Paula Roth|{MAX}|1||"
     ),
+    "delegations": naming(f"Delegation;E-mail;Votes\nSpain;{EVA};6", f"|Spain|{EVA}|6||"),
     "Dutch names": naming(
         f"Roepnaam;Tussenvoegsel;Achternaam;E-mail\nJan;van der;Berg;{EVA}\nEls;van der;Berg;{EVA}\nPiet;;Smit;{MAX}",
         *(f"|Jan van der Berg|{EVA}|1||", f"|Els van der Berg|{EVA}|1||", f"|Piet Smit|{MAX}|1||"),

@@ -70,6 +70,11 @@ async def test_a_deleted_draft_loses_its_files(town):
     assert not shown["attachments"]
 
 
+async def test_marks_of_direction_are_taken_out_of_a_files_name(town):
+    shown = await town.organiser.attach(await town.draft([]), "\u2068Agenda\u2069.pdf", AGENDA)
+    assert shown["attachments"][0]["name"] == "Agenda.pdf"
+
+
 async def test_what_cannot_be_attached_changes_nothing(town):
     election = await town.draft([])
     before = await town.organiser.attach(election, "Agenda", AGENDA)

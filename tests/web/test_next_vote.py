@@ -61,8 +61,17 @@ async def test_the_opening_asks_for_the_organisation_and_paper_is_offered_in_its
         await page.click("main form button.main")
         await page.wait_for_url("**/live")
         await sue.show(f"{b64(election)}/paper")
+        numbers = [str(1000 + at) for at in (40, 41, *range(40))]
+        await expect(page.locator("#others li")).to_contain_text(numbers)
         await expect(page.locator(".ballot-paper .letterhead")).to_have_text("Chor")
         await expect(page.locator(".ballot-paper li")).to_have_text(["Eva", "Max", "Niemand von diesen"])
+        await sue.show(f"{b64(election)}/live")
+        await page.click(".ending summary")
+        await page.get_by_role("button", name="Cancel the election").first.click()
+        await page.fill("#cancel-reason", "Eva fehlt.")
+        assert await flaws(page) == []
+        await page.click("dialog[open] button.danger")
+        await expect(page.locator(".dashboard .card button.main")).to_have_text("Correct and send again")
 
 
 async def test_late_voters_get_their_group_from_the_same_column_as_before(club, console):
@@ -81,3 +90,22 @@ async def test_late_voters_get_their_group_from_the_same_column_as_before(club, 
     path = f"/api/elections/{b64(election)}/roll"
     reply = await club.town.organiser_account.api.ask("POST", path, body=table.encode(), media="text/csv")
     assert (reply.json()["accepted"], reply.json()["columns"][2]["role"]) == (1, "group")
+
+
+async def test_several_members_are_picked_by_their_surname_and_excluded(club, console):
+    chair = await club.town.organiser.call_meeting("Annual meeting")
+    names = "Anna Müller", "Jo Müller", "Kai Roth"
+    await club.town.organiser.upload_roll(chair.meeting, [RollMember(name=name) for name in names])
+    await chair.add_vote(
+        {"questions": [{"text": "Discharge?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}]}
+    )
+    await club.town.caught_up()
+    async with console.at(f"{b64(chair.meeting)}/agenda") as sue:
+        page = sue.page
+        await page.get_by_text("Somebody may not vote on this").click()
+        await page.get_by_label("Who may not vote?").fill("muller")
+        await page.get_by_label("Why not?").fill("They are the board.")
+        for name in names[:2]:
+            await page.get_by_label(name).check()
+        await page.get_by_role("button", name="Exclude from this vote").click()
+        await expect(page.get_by_text("They are the board.")).to_have_count(2)

@@ -27,6 +27,12 @@ def test_a_file_that_is_no_election_is_refused_by_the_field(changes: dict[str, A
         read_election(tmp_path / "e.json")
 
 
+def test_a_deeply_nested_file_is_refused_in_plain_words(tmp_path: Path) -> None:
+    (tmp_path / "e.json").write_text("[" * 100_000)
+    with pytest.raises(ElectionFileError, match="its brackets are nested too deeply"):
+        read_election(tmp_path / "e.json")
+
+
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_a_byte_order_mark_is_followed(encoding: str, tmp_path: Path) -> None:
     (tmp_path / "e.json").write_text(EXAMPLE.replace("Board", "Présidence"), encoding)

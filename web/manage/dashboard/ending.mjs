@@ -1,7 +1,7 @@
 // @ts-check
 // Closing or cancelling a vote. Neither can be undone, so each is folded away and must be confirmed.
 
-import { ask, button, dialog } from "../../ui/components.mjs";
+import { ask, button, dialog, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
@@ -19,6 +19,7 @@ function afterClosing({ paper, on_paper: onPaper, count_waits: countWaits }) {
 export class Ending {
   /** Whose votes a close would give away. @type {import("../secrecy.mjs").Warning[]} */
   #exposed = [];
+  #reason = "";
 
   /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk) {
@@ -44,6 +45,14 @@ export class Ending {
     if (document.getElementById(name)) ask(name);
   }
 
+  #cancelling() {
+    const reason = field({
+      ...{ name: "cancel-reason", label: t("live.cancel.reason"), hint: t("live.cancel.reason.hint") },
+      ...{ value: this.#reason, maxlength: 1000, onInput: (value) => (this.#reason = value) },
+    });
+    return html`<p>${t("live.cancel.text")}</p>${this.desk.mails && !this.desk.election.meeting ? reason : nothing}`;
+  }
+
   /** @param {"close" | "cancel"} name */
   #confirmation(name) {
     const { desk } = this;
@@ -51,11 +60,12 @@ export class Ending {
     return dialog({
       id: name,
       title: t(`live.${name}.title`),
-      text: name === "close" ? html`<p>${t(afterClosing(desk.election))}</p>${exposed}` : t("live.cancel.text"),
+      text: name === "close" ? html`<p>${t(afterClosing(desk.election))}</p>${exposed}` : this.#cancelling(),
       kind: name === "close" ? "main" : "danger",
       yes: t(`live.${name}`),
       no: t("live.keep"),
-      onYes: () => desk.try(async () => desk.take(await act(desk, name))),
+      onYes: () =>
+        desk.try(async () => desk.take(await act(desk, name, name === "cancel" ? { reason: this.#reason } : {}))),
     });
   }
 }

@@ -17,7 +17,10 @@ import { PaperVotes } from "./votes.mjs";
 
 /** @import { Schemas } from "#api" */
 
-const FOUND = 30;
+const FOUND = 50;
+
+/** They are the most likely to hand in a paper. @param {Schemas["VoterView"]} first @param {Schemas["VoterView"]} second */
+const withoutEmailFirst = (first, second) => Number(Boolean(first.email)) - Number(Boolean(second.email));
 
 export class Screen {
   /** @type {Pick<Schemas["VoterList"], "voters" | "next">} */
@@ -48,7 +51,13 @@ export class Screen {
 
   async #search() {
     const find = this.#find;
-    const found = await rollPage(this.desk, find.trim() ? { find } : {}, null, FOUND);
+    // The nodes do not sort by name, so the first few of a short page would have gaps between them.
+    const found = await rollPage(this.desk, find.trim() ? { find } : {});
+    if (found.next && !find.trim() && this.desk.mails) {
+      const { voters } = await rollPage(this.desk, { has_email: "no" });
+      found.voters = [...voters, ...found.voters.filter((/** @type {Schemas["VoterView"]} */ { email }) => email)];
+    }
+    found.voters.sort(withoutEmailFirst);
     if (find === this.#find) this.#found = found;
     this.desk.page.update();
   }
