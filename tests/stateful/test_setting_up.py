@@ -47,7 +47,9 @@ class Setup:
         await self.organiser.invite_trustee(self.id, self.trustee.email, "Tess")
 
     async def choose_the_mix_net(self):
-        await self.organiser.amend(self.id, {"scheme": "mixnet"})
+        """As the console does. A `scheme` alone would also say whether the votes are named."""
+        named = (await self.organiser.election(self.id))["named"]
+        await self.organiser.amend(self.id, {"scheme": "mixnet", "named": named})
 
     async def vote_by_name(self):
         await self.organiser.amend(self.id, {"named": True})
