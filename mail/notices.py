@@ -3,16 +3,17 @@
 import json
 from collections.abc import Iterator, Sequence
 from datetime import tzinfo
-from itertools import zip_longest
 from typing import NamedTuple
 
 from babel import Locale
 from babel.dates import format_date, get_datetime_format, get_timezone_name
-from babel.numbers import format_decimal
 
+from ..reports.catalogue import LOCALES, Catalogue, catalogue
+from ..reports.decisions import decision_by_count, explanations, option_names, seat_label, verdict_sentence
 from ..voting.agenda import NO_AGENDA, Agenda
 from ..voting.counting.at_opening import OtherVerdict
 from ..voting.counting.conditions import rule_of
+from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import QuestionOutcome, outcomes_of
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.moment import to_time, zone_of
@@ -35,8 +36,7 @@ PAGES = {
     "counted": "manage",
 }
 """The page that a mail links to, if it is not the voting page."""
-LOCALES = {"en": "en_GB", "pt": "pt_PT"}
-"""A clock of 24 hours leaves no doubt about half past midnight."""
+MOST_FIGURES = 12
 
 
 class Occasion(NamedTuple):
@@ -59,15 +59,17 @@ class Occasion(NamedTuple):
     agenda: Agenda = NO_AGENDA  # Of a meeting,
     items: Sequence[str] = ()  # and the titles of its items and votes, each with its wording below.
     why: str = ""  # It was cancelled.
+    decisions: Sequence[Decision] = ()  # Without them, the count alone is told.
+    notices: Sequence[str] = ()  # Those that stand beside the result.
+    unfinished: Sequence[int] = ()  # For each question, the unfinished votes if they could have changed it.
 
     def values(self, kind: Kind, language: Language) -> dict[str, str]:
         """What the election gives to a letter of this kind."""
         draft, zone = self.draft, zone_of(self.draft.time_zone or "UTC")
         by_hand = word("by_hand", language)
-        outcomes = zip_longest(draft.questions, self.outcomes, self.at_opening) if self.outcomes else ()
         # A simple vote is named after its one question, which the letter then has only once.
         first_line = 1 if [question.text for question in draft.questions] == [draft.title] else 0
-        told = ["\n".join([*_told(*outcome, language)][first_line:]) for outcome in outcomes]
+        told = ["\n".join([*self._told(at, language)][first_line:]) for at in range(len(self.outcomes))]
         numbered = [f"{number}. {title}" for number, title in enumerate(self.items, 1)]
         named = [word("named_meeting" if self.is_meeting else "named", language)] if draft.is_named else []
         known = {
@@ -86,6 +88,25 @@ class Occasion(NamedTuple):
             "outcome": "\n\n".join([*told, *named]),
         }
         return {name: value for name, value in known.items() if name in placeholders(kind, language)}
+
+    def _told(self, number: int, language: Language) -> Iterator[str]:
+        """A question, its decision, its figures, and whatever would be misleading to leave out."""
+        question, outcome, words = self.draft.questions[number], self.outcomes[number], catalogue(language)
+        yield question.text
+        yield from (words("decision.notice", text=notice) for notice in self.notices)
+        decision = self.decisions[number] if self.decisions else decision_by_count(question, outcome)
+        yield from _verdict(words, question, decision, language)
+        if (count_by := rule_of(question, "count_by")) != "weight":
+            yield word(f"count_by_{count_by}", language)
+        if self.at_opening and (other := self.at_opening[number]):
+            yield word(f"other_{other.of}", language, voters=str(other.voters), verdict=word(other.verdict, language))
+        if self.unfinished and self.unfinished[number]:
+            yield words("decision.unfinished", count=self.unfinished[number])
+        if withdrawn := outcome.withdrawn:
+            yield word("withdrawn", language, names=", ".join(question.candidates[at] for at in withdrawn.options))
+        if outcome.passed_over:
+            yield word("passed_over", language, names=", ".join(written.name for written in outcome.passed_over))
+        yield from _figures(words, question, outcome)
 
     def _count_wait(self, zone: tzinfo, language: Language) -> str:
         if not isinstance(counts_us := self.draft.counts_us, int):
@@ -144,27 +165,26 @@ def moment(us: int, zone: tzinfo, language: Language) -> str:
     return f"{written} ({name})"
 
 
-def _told(
-    question: Question, outcome: QuestionOutcome, other: OtherVerdict | None, language: Language
-) -> Iterator[str]:
-    """The question, its verdict, and whatever would be misleading to leave out."""
-    yield question.text
-    verdict = outcome.verdict
-    if verdict in ("no_majority", "none_of_these", "tied"):  # The result's page says why.
-        verdict = "elected" if outcome.winners else "nobody"
-    yield word(verdict, language, names=", ".join(question.candidates[one] for one in outcome.winners))
-    if (count_by := rule_of(question, "count_by")) != "weight":
-        yield word(f"count_by_{count_by}", language)
-    if other:
-        yield word(f"other_{other.of}", language, voters=str(other.voters), verdict=word(other.verdict, language))
-    if outcome.withdrawn:
-        yield word("withdrawn", language, names=", ".join(question.candidates[at] for at in outcome.withdrawn.options))
-    if paper := outcome.paper:
-        yield word("on_paper", language, votes=format_decimal(paper.votes, locale=language, decimal_quantization=False))
-        yield word("paper_could_change" if paper.could_change else "paper_cannot_change", language)
-    if outcome.by_lot:
-        yield word("by_lot", language)
-    if outcome.winners and outcome.open_seats:
-        yield word("open_seats", language, count=str(outcome.open_seats))
-    if outcome.passed_over:
-        yield word("passed_over", language, names=", ".join(written.name for written in outcome.passed_over))
+def _verdict(words: Catalogue, question: Question, decision: Decision, language: Language) -> Iterator[str]:
+    if decision.verdict in ("carried", "not_carried", "no_quorum") and not decision.seats:
+        yield word(decision.verdict, language)
+    elif decision.verdict == "elected" and not decision.open_seats:
+        yield word("elected", language, names=", ".join(map(seat_label, decision.seats)))
+    else:
+        yield verdict_sentence(words, question, decision)
+    yield from explanations(words, question, decision)
+
+
+def _figures(words: Catalogue, question: Question, outcome: QuestionOutcome) -> Iterator[str]:
+    """The votes or points of the deciding round. Grades and comparisons take a table, which the page has."""
+    names, deciding = option_names(words, question), outcome.deciding
+    if deciding.unit != "options_beaten" and not question.grades:
+        stage = [words("charts.round", round=outcome.round)] if len(outcome.rounds) > 1 else []
+        figures = [f"{names[line.option]}: {words.number(line.votes)}" for line in deciding.standing]
+        shown = [*figures[:MOST_FIGURES], *["…"] * (len(figures) > MOST_FIGURES)]
+        yield f"{' · '.join([*stage, words(f'charts.{deciding.unit}')])} \N{EN DASH} {' · '.join(shown)}"
+    blank = [words("charts.blank", count=outcome.blank)] if outcome.blank else []
+    on_paper = [words("decision.paper", votes=outcome.paper.votes)] if outcome.paper else []
+    if outcome.paper and outcome.paper.could_change and outcome.paper.votes < outcome.counted + outcome.blank:
+        on_paper.append(words("charts.paper.could"))
+    yield " ".join([f"{words('charts.counted', count=outcome.counted)}.", *blank, *on_paper])

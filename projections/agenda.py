@@ -3,13 +3,24 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ..voting.agenda import NO_AGENDA, Agenda
+from ..ledger.format.entry import Entry, parse
+from ..voting.agenda import NO_AGENDA, Agenda, AgendaItem
 from ..voting.definitions.draft import decode_draft
-from ..voting.events import ExclusionChanged, read_private
+from ..voting.events import (
+    AgendaOrdered,
+    AgendaWritten,
+    ElectionCancelled,
+    Event,
+    EventError,
+    ExclusionChanged,
+    VoteAdded,
+    read_event,
+    read_private,
+)
 from ..voting.life_cycle import CANCELLED
 from . import meetings, queries
 from .private import PrivateReader
-from .rows import Connection, select
+from .rows import Connection, column, select
 
 
 class Exclusion(NamedTuple):
@@ -51,3 +62,56 @@ async def exclusions(connection: Connection, private: PrivateReader, meeting: by
     entries = await private.entries(connection, (index for *_, index in rows))
     parts = {index: read_private(entry, ExclusionChanged.Private) for index, entry in entries.items()}
     return [Exclusion(vote, voter, part.reason if (part := parts.get(index)) else "") for vote, voter, index in rows]
+
+
+# A vote that is dropped names itself, and not its meeting.
+_AGENDA_ENTRIES = """
+select header, public from ledger_entry
+where index between (select drafted_at from elections where election = %(meeting)b) and %(last)s
+  and (kind = 'ElectionCancelled' or kind in ('VoteAdded', 'AgendaOrdered', 'AgendaWritten', 'MeetingBegan')
+       and position(%(meeting)b in substring(public for 500)) > 0)
+order by index"""
+
+
+async def as_invited(
+    connection: Connection, private: PrivateReader, meeting: bytes
+) -> tuple[list[AgendaItem], dict[bytes, bytes]]:
+    """The agenda as it was when the meeting began. Also, for each vote that was added later, the item that the room was
+    shown at that time. Tables keep only the newest order, so this is read from the log.
+    """
+    rows = await queries.votes_of(connection, meeting)
+    [began] = await column(connection, "select max(began_at) from meeting_progress where election = %b", (meeting,))
+    [applied] = await column(connection, "select index from ledger_applied")
+    [changed] = await column(connection, "select at from meetings where election = %b", (meeting,))
+    began, own = began or applied, {row.election for row in rows}
+    last = max(began, changed)  # Whatever adds a vote changes the meeting's row.
+    votes: list[bytes] = []
+    written_at = invited_at = 0
+    debated: dict[bytes, bytes] = {}
+    for header, public in await select(connection, _AGENDA_ENTRIES, {"meeting": meeting, "last": last}):
+        entry = parse(header, public)
+        match _event_in(entry):
+            case AgendaWritten(election=election) if election == meeting:
+                written_at, invited_at = entry.index, entry.index if entry.index <= began else invited_at
+            case VoteAdded(vote=vote) if vote in own and entry.index > began:
+                opened = [row.election for row in rows if 0 < (row.opened_at or 0) < entry.index]
+                item = (await agenda_at(connection, private, written_at)).debate_after(opened[-1] if opened else b"")
+                debated |= {vote: item.id} if item else {}
+            case _ if entry.index > began:
+                continue
+            case VoteAdded(vote=vote) if vote in own:
+                votes.append(vote)
+            case AgendaOrdered(votes=order):
+                votes = list(dict.fromkeys([*filter(own.__contains__, order), *votes]))
+            case ElectionCancelled(election=vote) if vote in votes:
+                votes.remove(vote)
+    items = (await agenda_at(connection, private, invited_at)).with_votes(votes).items
+    return [item for item in items if item.id in votes or not item.is_vote], debated
+
+
+def _event_in(entry: Entry) -> Event | None:
+    """None if the entry is void for its form."""
+    try:
+        return read_event(entry)
+    except EventError:
+        return None

@@ -135,7 +135,8 @@ class Erasures:
         # Who or what the public part of such an entry must name.
         about = dict.fromkeys(OWN, ("user", ids)) | dict.fromkeys(DRAFTS, ("election", organised))
         about |= dict.fromkeys(MAIL, ("election", part_in))
-        about |= dict.fromkeys(ABOUT_A_MEMBER, ("voter", ids)) | {"AgendaWritten": ("election", part_in + organised)}
+        about |= dict.fromkeys(ABOUT_A_MEMBER, ("voter", ids))
+        about |= dict.fromkeys(("AgendaWritten", "RemarksWritten"), ("election", part_in + organised))
         found = set()
         for index, kind, public in await select(connection, _NAMED, ([index for index, _ in named],)):
             if (index, kind) not in named:

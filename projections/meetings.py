@@ -11,8 +11,9 @@ from ..voting.election.exclusions import as_excluded
 from ..voting.life_cycle import Status
 from ..voting.presence import Headcount
 from ..voting.tables import Voter
-from ..voting.weight import joined
+from ..voting.weight import Weight, joined
 from . import proxies
+from .replacements import newest_ids
 from .rows import Connection, column, fetch, first, select
 
 State = Literal["planned", "running", "ended"]
@@ -174,3 +175,19 @@ async def on_roll(connection: Connection, vote: bytes) -> set[bytes]:
 async def members_with_code(connection: Connection, meeting: bytes) -> int:
     query = "select count(*) from roll where election = %b and weight is not null and guest is not true and key <> ''"
     return int((await column(connection, query, (meeting,)))[0])
+
+
+async def weights_over_time(connection: Connection, meeting: bytes) -> dict[bytes, dict[bytes, Weight]]:
+    """For each member, their weight in every vote that they were entitled to, in the order of the votes. The last one,
+    under an empty id, is that on the list now.
+    """
+    query = """select voter, election, weight, decimals from elections join roll using (election)
+               where meeting = %b and (opened_at is not null or election = meeting)
+                 and weight is not null and guest is not true
+               order by election = meeting, opened_at"""
+    newest, found = await newest_ids(connection, meeting), dict[bytes, dict[bytes, Weight]]()
+    for voter, election, weight, decimals in await select(connection, query, (meeting,)):
+        found.setdefault(newest.get(voter, voter), {})[b"" if election == meeting else election] = joined(
+            weight, decimals
+        )
+    return found

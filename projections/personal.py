@@ -25,7 +25,7 @@ _PEOPLE = _parts_of("kind in ('UserRegistered', 'PasswordChanged')")
 _INVITED = _parts_of("kind = 'TrusteeInvited'")
 _DRAFTS = _parts_of("kind in ('ElectionDrafted', 'ElectionAmended')")
 _MAIL = _parts_of("kind in ('MailClaimed', 'MailReported', 'MailBounced')")
-_AGENDAS = _parts_of("kind = 'AgendaWritten'")
+_AGENDAS = _parts_of("(kind = 'AgendaWritten' or kind = 'RemarksWritten')")
 _ABOUT_A_MEMBER = _parts_of("kind in ('ExclusionChanged', 'HolderInstructed')")
 _ACCOUNT = "select user_id from accounts where tag = %b"
 _ROLLS = """

@@ -18,6 +18,7 @@ class MemberCell(msgspec.Struct, frozen=True):
 
 
 Cell = str | MemberCell
+TextStyle = Literal["plain", "decision", "quote", "notice", "detail"]
 
 
 class HeadingBlock(msgspec.Struct, frozen=True, tag="heading"):
@@ -31,7 +32,7 @@ class TextBlock(msgspec.Struct, frozen=True, tag="text"):
     """A paragraph, which may have line breaks. A `quote` is wording that was voted on."""
 
     text: str
-    style: Literal["plain", "decision", "quote", "notice", "detail"] = "plain"
+    style: TextStyle = "plain"
 
 
 class FactsBlock(msgspec.Struct, frozen=True, tag="facts"):

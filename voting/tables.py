@@ -556,6 +556,12 @@ class ReminderPlan(TableRow, frozen=True):
     times_us: str = ""  # In decimal, with spaces between them.
 
 
+@table("remarks")
+class WrittenRemarks(TableRow, frozen=True):
+    election: bytes
+    written_at: int = 0  # The entry whose private part has them.
+
+
 @table("mail_claims")
 class MailClaim(TableRow, frozen=True):
     claim: bytes

@@ -23,7 +23,7 @@ from .code_opening import open_signed
 from .key_comparison import require_same_key, show_fingerprints
 from .last_check import whole_ballot
 from .meeting_file import EXAMPLE, read_meeting, read_vote
-from .minutes import meeting_minutes
+from .minutes import language_option, print_minutes
 from .named_votes import read_named_votes
 from .organising import organising, reach_options
 from .prompts import ElectionCommand, confirm, meeting_argument, run, tell, yes_option
@@ -290,6 +290,7 @@ def end(meeting: bytes, yes: bool, **options: Any) -> None:
 
 @meeting.command(cls=ElectionCommand)
 @meeting_argument
+@language_option
 @signing_options
 def minutes(meeting: bytes, **options: Any) -> None:
     """Print the minutes of MEETING, with every vote that was opened."""
@@ -301,7 +302,7 @@ def minutes(meeting: bytes, **options: Any) -> None:
             vote["results"] |= await read_named_votes(held, votes[vote["id"]])
         return found | await for_minutes(held, found["meeting"]["list"])
 
-    run(keeping, work, options, lambda found: meeting_minutes(found, found.get("proxies")))
+    print_minutes(meeting, work, options)
 
 
 def _first(shown: Fields, *statuses: str) -> Fields | None:

@@ -24,7 +24,7 @@ from .code_roll import enrol
 from .election_file import EXAMPLE, read_election
 from .key_comparison import require_same_key, show_fingerprints
 from .last_check import cannot_vote, obstacles, whole_ballot, without_address
-from .minutes import election_minutes
+from .minutes import language_option, print_minutes
 from .named_votes import read_named_votes
 from .organising import organising, reach_options
 from .prompts import (
@@ -311,6 +311,7 @@ def _why_no_result(status: str, election: dict[str, Any]) -> str:
 
 @organiser.command(cls=ElectionCommand)
 @election_argument
+@language_option
 @signing_options
 def minutes(election: bytes, **options: Any) -> None:
     """Print the minutes of ELECTION as text. The page /manage/ prints them for paper."""
@@ -324,4 +325,4 @@ def minutes(election: bytes, **options: Any) -> None:
         results = await held.organiser.results(election) | await read_named_votes(held, shown)
         return {"election": shown, "results": results} | await proxies_cli.for_minutes(held, shown)
 
-    run(keeping, work, options, lambda found: election_minutes(**found))
+    print_minutes(election, work, options)

@@ -6,6 +6,9 @@ from typing import Any
 import msgspec
 
 from ..replay.corrections import other_verdict_words
+from ..reports.catalogue import catalogue
+from ..reports.decisions import decision_sentences
+from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import Counted, QuestionOutcome, outcomes_of, percent, with_point
 from ..voting.counting.words import amount, headline, remarks
 from ..voting.definitions.question import Question
@@ -25,7 +28,7 @@ def took_part(results: Results) -> int:
 
 def result_text(results: Results) -> str:
     cast, roll = took_part(results), results["accounting"]["roll"]
-    lines = [f"{cast} of {roll} have voted ({percent(cast, roll) or 0} %)"]
+    lines = [*_decisions(results), f"{cast} of {roll} have voted ({percent(cast, roll) or 0} %)"]
     if results["disputed"] or not results["final"]:
         lines.append("DISPUTED: a server found another result." if results["disputed"] else "NOT FINAL yet.")
     for number, (question, _, outcome) in enumerate(counted_questions(results)):
@@ -33,6 +36,22 @@ def result_text(results: Results) -> str:
         said = (*at_opening(results, number), *standing(question, outcome), *remarks(question, outcome))
         lines += [f"  {line}" for line in said]
     return "\n".join(lines)
+
+
+def _decisions(results: Results) -> Iterator[str]:
+    """An earlier server has none."""
+    if not results.get("decision") or results.get("annulled"):
+        return
+    words, accounting = catalogue("en"), results["accounting"]
+    questions = msgspec.convert(results["questions"], list[Question])
+    could_change = accounting.get("silent_could_change") or [False] * len(questions)
+    yield words("decision.title")
+    for number, decision in enumerate(msgspec.convert(results["decision"], list[Decision])):
+        unfinished = [words("decision.unfinished", count=accounting["silent"])] if could_change[number] else []
+        sentences = [questions[number].text, *decision_sentences(words, questions[number], decision), *unfinished]
+        yield f"  {' '.join(sentences)}"
+    yield from (f"  {words('decision.notice', text=' '.join(it['text'].split()))}" for it in results.get("notices", ()))
+    yield ""
 
 
 def result_sheet(results: Results) -> bytes:

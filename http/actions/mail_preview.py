@@ -17,6 +17,7 @@ from ...projections import corrections, history, mail_views
 from ...projections.agenda import announced
 from ...projections.branding import current_branding
 from ...projections.contacts import current_contact
+from ...projections.result_notes import with_result_notes
 from ...voting.life_cycle import DRAFT, OPEN
 from ..plumbing.limits import Limit
 from ..services import Services
@@ -97,6 +98,7 @@ async def _letter(services: Services, election: bytes, user: bytes, kind: Shown)
     # Invitations go out when the election opens, which it does at once unless it has a time.
     status = OPEN if row.status == DRAFT and not draft.opens_us else row.status
     occasion = occasion_of(services.settings.site, b64(election), draft, status, row.tally, at_opening)
+    occasion = await services.ask(with_result_notes, row, occasion)
     if row.is_meeting:
         agenda, items = await services.ask(announced, services.private, election)
         occasion = occasion._replace(agenda=agenda, items=items)

@@ -23,6 +23,7 @@ from ...projections import corrections, history, meetings, queries
 from ...projections.agenda import agenda_at
 from ...projections.decisions import decisions_of
 from ...projections.meetings import MeetingRow
+from ...projections.result_notes import BallotNotice, standing_notices
 from ...projections.rows import Connection
 from ...voting.counting.at_opening import OtherVerdict
 from ...voting.counting.decision import Decision
@@ -79,7 +80,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     """The vote that was opened last. `began` and `ended` are the times of its opening and its close.
 
     `counts` are the `questions` of the results' `tally`: with them, no phone has to ask for the results.
-    `decision`, `at_opening` and `annulled` are as in those.
+    `decision`, `notices`, `at_opening` and `annulled` are as in those.
     `corrected_at` is the entry of its newest notice or withdrawal, or 0. `withdrawn` has the question's and the
     option's number of each candidate who has withdrawn. `number` counts the meeting's opened votes, from 1.
     """
@@ -99,6 +100,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     corrected_at: int = 0
     withdrawn: list[tuple[int, int]] = []
     decision: list[Decision] | None = None
+    notices: list[BallotNotice] = []
     number: int = 0
 
 
@@ -175,6 +177,7 @@ async def _vote(services: Services, connection: Connection, row: queries.Electio
     tally = msgspec.json.decode(row.tally) if row.tally else None
     corrected_at = await corrections.newest(connection, row.election)
     withdrawn = await corrections.withdrawn(connection, row.election) if corrected_at else {}
+    corrected = (await corrections.of(connection, [row.election]))[row.election] if tally and corrected_at else []
     return VoteEvent(
         id=B64(row.election),
         title=draft.title,
@@ -190,6 +193,7 @@ async def _vote(services: Services, connection: Connection, row: queries.Electio
         counts=tally["questions"] if tally else None,
         at_opening=await history.other_verdicts(connection, row) if tally else [],
         decision=await decisions_of(connection, row),
+        notices=standing_notices(corrected),
     )
 
 

@@ -1,7 +1,7 @@
 """What common requests ask of a ballot scheme. It is the `SCHEME` of the scheme's `actions`."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Awaitable, Callable, Collection
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from functools import cache
 from typing import ClassVar, NamedTuple
 
@@ -10,6 +10,7 @@ from msgspec import UnsetType
 from ...mail.letter import Kind
 from ...projections.queries import ElectionRow
 from ...projections.trustees import TrusteeRow
+from ...reports.document import MemberCell
 from ...voting.definitions.definition import CommonDefinition, Definition
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.franchise import Franchise
@@ -28,7 +29,19 @@ class AwaitedTrustees(NamedTuple):
     stage: str = ""
 
 
+class PublicVote(NamedTuple):
+    """How a member voted, where the scheme publishes that. An answer is None if the question was not for them."""
+
+    member: MemberCell
+    answers: Sequence[Sequence[int | str] | None]
+    offline: bool
+    weight: float | None
+    holder: MemberCell | None
+
+
 class SchemeActions(ABC):
+    trust_messages: ClassVar[tuple[str, ...]] = ()
+    """The messages with which the minutes say whom a vote has to trust. `{way}` is how its voters sign in."""
     names_missing_keys: ClassVar[bool] = False
     """Whether giving an election up lists the trustees' keys that were not released."""
 
@@ -55,6 +68,10 @@ class SchemeActions(ABC):
         self, services: Services, command: bytes, user: bytes, trustee: TrusteeRow
     ) -> None:
         """Records that the `user`, who is this `trustee`, has lost their key. Raises Refused."""
+
+    async def public_votes(self, services: Services, user: bytes, election: bytes) -> list[PublicVote]:
+        """Who voted how in a counted election, for a `user` on its committee. Empty if that is secret."""
+        return []
 
     async def forget_user(self, services: Services, user: bytes) -> None:  # noqa: B027
         """Deletes what the scheme keeps outside the log for an account that was erased."""

@@ -1,6 +1,13 @@
 """/api/elections/{id}/results and /turnout: what an election publishes, whatever its ballot scheme."""
 
-from ..plumbing.describe import ELECTION, route
+from typing import Annotated
+
+import msgspec
+from falcon.asgi import Response
+
+from ..actions.ballot_files import BallotFormat, ballot_file
+from ..plumbing.describe import ELECTION, Media, route
+from ..plumbing.parse import OCTETS
 from ..services import Routes, Services
 from ..signin.permissions import shown_election
 from ..views.results import ResultsView, results_of
@@ -17,6 +24,23 @@ class Results(Routes):
         async with self._reading() as connection:
             row = (await shown_election(connection, election, user)).election
             return await results_of(self._services, connection, row)
+
+    @route(f"GET {ELECTION}/ballot-file", "guest", "NotPublished", answer=Media(OCTETS, "the file"), large=True)
+    async def ballot_file(
+        self,
+        resp: Response,
+        user: bytes,
+        election: bytes,
+        question: Annotated[int, msgspec.Meta(ge=0)] = 0,
+        form: BallotFormat = "csv",
+    ) -> bytes:
+        """The counted ballots of one question, as BLT or CSV, with those on paper.
+
+        Equal ballots share a line. Without a token only where the election's audience is everyone.
+        """
+        content = await ballot_file(self._services, user, election, question, form)
+        resp.downloadable_as = f"ballots-{question + 1}.{form}"
+        return content
 
 
 class Turnout(Routes):

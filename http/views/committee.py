@@ -59,15 +59,15 @@ class UnfinishedList(msgspec.Struct, frozen=True):
 
 async def committee_view(services: Services, election: bytes) -> CommitteeView:
     row = await services.ask(known_election, election)
-    organisers = [await _person(services, one) for one in ids_in(row.organisers or b"") if one != row.organiser]
-    observers = [await _person(services, one) for one in ids_in(row.observers or b"") if one != row.organiser]
-    return CommitteeView(await _person(services, row.organiser), organisers, observers, to_time(row.kept_until_us))
+    organisers = [await person_view(services, one) for one in ids_in(row.organisers or b"") if one != row.organiser]
+    observers = [await person_view(services, one) for one in ids_in(row.observers or b"") if one != row.organiser]
+    return CommitteeView(await person_view(services, row.organiser), organisers, observers, to_time(row.kept_until_us))
 
 
 async def act_list(services: Services, user: bytes, election: bytes) -> ActList:
     row = await services.ask(own_election, election, user)
     found = await services.ask(committee.acts, election, row.drafted_at)
-    people = {one: await _person(services, one) for one in {act.user for act in found}}
+    people = {one: await person_view(services, one) for one in {act.user for act in found}}
     keys = [await services.ask(api_keys.by_id, key) for key in {act.api_key for act in found} if key]
     names = {row.key: row.name for row in keys if row}
     return ActList(
@@ -83,11 +83,13 @@ async def unfinished_list(services: Services) -> UnfinishedList:
     documents, shown = await services.ask(services.documents, rows), []
     for row in rows:
         title = decode_draft(documents[row.election][0]).title
-        shown.append(UnfinishedView(B64(row.election), title, row.status.value, await _person(services, row.organiser)))
+        shown.append(
+            UnfinishedView(B64(row.election), title, row.status.value, await person_view(services, row.organiser))
+        )
     return UnfinishedList(shown)
 
 
-async def _person(services: Services, user: bytes) -> PersonView:
+async def person_view(services: Services, user: bytes) -> PersonView:
     account = await services.ask(queries.account_by_user, user)
     hidden = await services.ask(services.private.read, account.address_at, PrivateAddress) if account else None
     return PersonView(B64(user), hidden.address if hidden else None)

@@ -2,8 +2,10 @@
 
 import msgspec
 
+from ...ledger.format.base64url import b64
 from ...projections import proxies
 from ...projections.rows import Connection
+from ...reports.document import MemberCell, member_label
 from ...voting.election.addresses import NOBODY
 from ..plumbing.parse import B64
 from ..services import Services
@@ -14,6 +16,10 @@ class MemberView(msgspec.Struct, frozen=True):
     number: str | None
     name: str | None
     email: str | None
+
+
+def member_cell(member: MemberView) -> MemberCell:
+    return MemberCell(b64(member.id), member_label(member.name, member.number, member.email))
 
 
 async def member_views(

@@ -1,16 +1,21 @@
-"""All that the minutes of a meeting state."""
+"""The facts behind the minutes of a meeting, and the committee's remarks for any minutes."""
 
 import msgspec
 from falcon.asgi import Request
 
+from ...ledger.format.base64url import unb64
 from ...projections import meetings, proxies, queries
+from ...projections.agenda import as_invited
+from ...projections.decisions import decisions_of
 from ...projections.meetings import MeetingRow
+from ...projections.remarks import newest_remarks
 from ...projections.rows import Connection
 from ...voting.definitions.definition import decode_definition
 from ...voting.presence import Presence, all_members, entitled_members, presence
+from ...voting.remarks import Remarks
 from ..plumbing.parse import B64
 from ..services import Services
-from ..signin.permissions import meeting_row
+from ..signin.permissions import meeting_row, own_election
 from .meetings import MeetingView, meeting_view
 from .results import ResultsView, results_of
 
@@ -30,6 +35,32 @@ class MinutesView(msgspec.Struct, frozen=True):
     meeting: MeetingView
     attended: int
     held: list[HeldVote]
+
+
+class RemarksView(msgspec.Struct, frozen=True):
+    """A change names the `version` that it replaces. `invited`: the items of a meeting's agenda when it began."""
+
+    remarks: Remarks
+    version: int
+    invited: list[B64]
+
+
+async def election_with_minutes(services: Services, user: bytes, election: bytes) -> bytes:
+    """The election whose minutes cover this one: its first round, or itself. Raises Refused."""
+    async with services.reading() as connection:
+        row = await own_election(connection, election, user)
+        decisions = await decisions_of(connection, row) if row.tally and not row.meeting else None
+        first = next((unb64(decision.rounds[0].election) for decision in decisions or () if decision.rounds), election)
+        return (await own_election(connection, first, user)).election
+
+
+async def remarks_view(services: Services, user: bytes, election: bytes) -> RemarksView:
+    election = await election_with_minutes(services, user, election)
+    async with services.reading() as connection:
+        remarks, version = await newest_remarks(connection, services.private, election)
+        is_meeting = await meetings.meeting(connection, election) is not None
+        invited = (await as_invited(connection, services.private, election))[0] if is_meeting else []
+    return RemarksView(remarks, version, [B64(item.id) for item in invited])
 
 
 async def minutes_view(services: Services, req: Request, user: bytes, election: bytes) -> MinutesView:

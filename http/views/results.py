@@ -1,7 +1,6 @@
 """An election's result, with its accounting."""
 
 from collections import Counter
-from collections.abc import Mapping
 from datetime import datetime
 from typing import Annotated
 
@@ -11,6 +10,7 @@ from ...ledger.format.frame import parse_frame, read_u64
 from ...projections import corrections, franchises, history, paper, queries
 from ...projections.anonymity import sets_of
 from ...projections.decisions import decisions_of
+from ...projections.result_notes import BallotNotice, most_votes, silent_could_change, silent_voters, standing_notices
 from ...projections.rows import Connection
 from ...replay.audit.report import CAVEAT
 from ...schemes.blind.projections import boards
@@ -27,7 +27,7 @@ from ...voting.life_cycle import PUBLISHED, TALLIED
 from ...voting.paper import decode_paper
 from ...voting.scheme import is_named_vote
 from ...voting.tally import valid_ballots
-from ...voting.weight import Weight, as_number, joined
+from ...voting.weight import as_number, joined
 from ..plumbing.parse import doc
 from ..services import Services
 from .elections import StatusWord
@@ -61,6 +61,7 @@ class Accounting(msgspec.Struct, frozen=True):
     margins: list[int | float | None]
     caveat: str
     on_paper: int = 0
+    silent_could_change: Annotated[list[bool], doc("By question: whether `silent` could change its decision.")] = []
 
 
 class PaperResult(msgspec.Struct, frozen=True):
@@ -103,14 +104,19 @@ class ResultsView(msgspec.Struct, frozen=True):
     secrecy: list[SecrecyWarning] = []
     decision: Annotated[list[Decision] | None, doc("What each question has come to, over all its rounds.")] = None
     rulings: list[RulingView] = []
+    notices: Annotated[list[BallotNotice], doc("They may correct a question, so show them with its verdict.")] = []
+    in_meeting: Annotated[bool, doc("It is a vote of a meeting, whose roll has those who were present.")] = False
 
 
-def accounting_of(row: queries.ElectionRow, tally: CountDocument | None, issued: Counter[Franchise]) -> Accounting:
+def accounting_of(
+    row: queries.ElectionRow, tally: CountDocument | None, issued: Counter[Franchise], decided: list[Decision] | None
+) -> Accounting:
     """`issued`: the credentials of each franchise."""
+    could_change = silent_could_change(row, tally, issued, decided) if tally and decided else []
     if tally is not None and row.definition is not None:
         issued = issued - Counter(valid_ballots(decode_definition(row.definition), tally))
     complete = row.status in (PUBLISHED, TALLIED)
-    silent = row.issued - row.published - row.unused if complete else None
+    silent = silent_voters(row) if complete else None
     return Accounting(
         roll=row.roll_size,
         issued=row.issued,
@@ -126,16 +132,8 @@ def accounting_of(row: queries.ElectionRow, tally: CountDocument | None, issued:
         else [as_number(joined(one["margin"], one.get("decimals"))) for one in tally["questions"]],
         caveat=CAVEAT,
         on_paper=row.voted_offline,
+        silent_could_change=could_change,
     )
-
-
-def most_votes(silent: int, unheard: Mapping[Franchise, int]) -> int | float:
-    """The most that the silent credentials could have been worth: the heaviest of those without a counted ballot."""
-    worth: Weight = 0
-    for franchise in sorted(unheard, reverse=True):
-        left = min(silent, max(0, unheard[franchise]))
-        worth, silent = worth + left * franchise.weight, silent - left
-    return as_number(worth)
 
 
 async def results_of(services: Services, connection: Connection, row: queries.ElectionRow) -> ResultsView:
@@ -148,6 +146,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]
     sets = [] if tally is None else await sets_of(connection, row, draft)
     decided = await decisions_of(connection, row)
+    corrected = (await corrections.of(connection, [row.election]))[row.election]
     return ResultsView(
         status=row.status.value,
         title=draft.title,
@@ -158,7 +157,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
         disputed=not all(one.agrees for one in attested),
         attestations=attested,
         board_attested=board,
-        accounting=accounting_of(row, tally, issued),
+        accounting=accounting_of(row, tally, issued, decided),
         began=await time_of_entry(connection, row.started_at or (row.opened_at if row.closed_at else None)),
         ended=await time_of_entry(connection, row.closed_at),
         at_opening=await history.other_verdicts(connection, row),
@@ -169,6 +168,8 @@ async def results_of(services: Services, connection: Connection, row: queries.El
         paper=await _paper_result(connection, row) if tally and "paper" in tally else None,
         decision=decided,
         rulings=await ruling_views(connection, row, decided) if decided else [],
+        notices=standing_notices(corrected),
+        in_meeting=bool(row.meeting),
     )
 
 

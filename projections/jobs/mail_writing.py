@@ -27,6 +27,7 @@ from ..agenda import announced
 from ..branding import current_branding
 from ..contacts import current_contact
 from ..private import ROLLS_AT_ONCE, PrivateReader, addresses_in
+from ..result_notes import with_result_notes
 from ..rows import Connection, column
 from . import mail_due
 from .mail_due import MailRound
@@ -108,6 +109,7 @@ class Writer:
         tally = row.tally if due.kind == "result" else None
         at_opening = await history.other_verdicts(connection, row) if tally else []
         occasion = occasion_of(self._post.site, b64(due.election), dated, due.status, tally, at_opening)
+        occasion = await with_result_notes(connection, row, occasion)
         if row.is_meeting:
             agenda, items = await announced(connection, private, due.election)
             occasion = occasion._replace(agenda=agenda, items=items)

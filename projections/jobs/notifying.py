@@ -23,6 +23,7 @@ from ...voting.tables import ids_in
 from .. import history, queries
 from ..branding import current_branding
 from ..private import PrivateReader, address_in, named_in
+from ..result_notes import with_result_notes
 from ..rows import Connection, column
 from ..scheme import node_schemes
 from .mail_writing import MailSender
@@ -71,6 +72,7 @@ class Notifying:
         draft = row.with_dates(decode_draft(document))
         at_opening = await history.other_verdicts(connection, row)
         occasion = occasion_of(self._site, b64(election), draft, row.status, row.tally, at_opening)
+        occasion = await with_result_notes(connection, row, occasion)
         values, head = occasion.values(kind, draft.language), letterhead(draft, await current_branding(connection))
         for user in dict.fromkeys([row.organiser, *ids_in(row.organisers or b"")]):
             account = await queries.account_by_user(connection, user)

@@ -55,6 +55,11 @@ class Club:
         assert done.exit_code == 0, (arguments, done.output, done.exception)
         return json.loads(done.stdout)
 
+    async def printed(self, *arguments):
+        done = await self._invoke(arguments, "")
+        assert done.exit_code == 0, (arguments, done.output, done.exception)
+        return done.stdout
+
     async def refused(self, *arguments, typed=""):
         done = await self._invoke(arguments, typed)
         assert done.exit_code == 1 and isinstance(done.exception, SystemExit), (arguments, done.output, done.exception)

@@ -59,7 +59,7 @@ async def test_a_meeting_is_held_by_commands_alone(town: Town, tmp_path: Path, m
     assert await keys_due(tom.in_new_process, meeting) == {"released": 1}
     assert "Are the accounts approved? Not carried" in (await closing)[0]
     await chair.run("end", meeting, "--yes")
-    assert "Vote 1: Are the accounts approved?" in (await chair.run("minutes", meeting))[0]
+    assert "1. Are the accounts approved?" in (await chair.run("minutes", meeting))[0]
 
 
 async def test_with_codes_the_chair_signs_each_opening(town: Town, tmp_path: Path, monkeypatch) -> None:

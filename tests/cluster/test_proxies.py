@@ -11,12 +11,12 @@ from ballot.client.voter import Voter
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
-from ballot.people.minutes import election_minutes, meeting_minutes
 from ballot.voting import codes
 from tests.cluster.test_code_commands import Club
 from tests.cluster.test_code_commands import club as club
 from tests.support.coded import BLINDED, Coded, signed_in
 from tests.support.mail import text_of
+from tests.support.minutes import minutes_text
 from tests.support.town import FRUIT, Town, quick_ballot_key, refusal
 from tests.support.waiting import until
 
@@ -87,8 +87,8 @@ async def test_a_holder_casts_a_ballot_for_each_member(town: Town) -> None:
     await town.counted(election)
     shown, results = await town.organiser.election(election), await town.organiser.results(election)
     assert (shown["proxies_given"], shown["proxies_used"], results["accounting"]["valid"]) == (2, 2, 4)
-    minutes = election_minutes(shown, results, await proxies.show())
-    assert "4 Member 4" in minutes and "3 Member 3" in minutes and "2 Member 2" not in minutes
+    minutes = await minutes_text(town.organiser, election)
+    assert "Member 4 · 4" in minutes and "Member 3 · 3" in minutes and "Member 2" not in minutes
 
     def notes(voter: Voter) -> list[str]:
         return [text_of(one) for one in town.letters(shown["title"], voter.account.email)]
@@ -231,7 +231,7 @@ async def test_in_a_meeting_a_proxy_holds_while_its_member_is_away(town: Town) -
     minutes, shown = await chair.minutes(), await proxies.show()
     assert [held["by_proxy"] for held in minutes["held"]] == [2, 0]
     assert [unb64(one["election"]) for one in shown["used"]] == [first, first]
-    assert "3 Member 3" in meeting_minutes(minutes, shown)
+    assert "Used, taken back later" in await minutes_text(town.organiser, chair.meeting)
 
 
 async def test_by_commands_from_a_file_and_with_the_code_file(club: Club) -> None:

@@ -153,13 +153,13 @@ class Cooperative:
         await says(desk, "Print the minutes")
         await expect(desk.get_by_text("These minutes are not complete")).to_be_hidden()
         minutes = " ".join(await console.printed(desk, "Print the minutes", self.stage.folder / "minutes.pdf"))
-        assert f"Minutes: {TITLE}" in minutes and f"Attended {HALL:,} (" in minutes
+        assert f"Minutes: {TITLE}" in minutes and f"Members who attended {HALL:,} of" in minutes
         head, *parts = minutes.split(f"Present and entitled: {PRESENT} members. The meeting had its quorum")
         told = zip(MOTIONS, self.decided, [head, *parts[:-1]], parts, strict=True)
         for number, (moved, figures, above, below) in enumerate(told, 1):
             assert f"{number}. {moved.text}" in above and moved.verdict in below and figures in below
         for holder, member in zip(HOLDERS, ABSENT, strict=True):
-            assert f"{holder.number} {holder.name} {member.number} {member.name} Used" in parts[-1]
+            assert f"{member.name} · {member.number} {holder.name} · {holder.number} Used" in parts[-1]
 
     async def the_whole_meeting_is_checked(self, desk: Page) -> None:
         await desk.get_by_role("link", name="Check the whole meeting").click()

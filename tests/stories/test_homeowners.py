@@ -91,7 +91,7 @@ class House:
             await console.close(page)
             await press(page, "See the result")
             await expect(page.locator(".winner")).to_have_text("Carried.")
-            [minutes] = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
+            minutes, _ = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
         assert "of all eligible votes were Yes. More than half was needed." in minutes and f"Yes {yes} " in minutes
         assert "Quorum reached: 62 voted (needed: 56)." in minutes
 

@@ -247,9 +247,21 @@ class House:
         minutes = " ".join(await console.printed(desk, "Print the minutes", pdf))
         if folder := os.environ.get("SHOTS"):
             await desk.pdf(path=f"{folder}/owners-minutes.pdf", format="A4", prefer_css_page_size=True)
-        for words in (*DETAILS.values(), NOTES, MANAGER, *NAMES, WHY_NOT, WHY_ANNULLED, *self.figures, "Named vote."):
+        for words in (
+            *DETAILS.values(),
+            NOTES,
+            MANAGER,
+            *NAMES,
+            WHY_NOT,
+            WHY_ANNULLED,
+            *self.figures,
+            "The vote was by name.",
+        ):
             assert words in minutes
-        places = [minutes.index(text) for text in (REPORT, ACCOUNTS, TERRACE, RULES, WRONG, RIGHT)]
+        places = [
+            minutes.index(text, minutes.index("The meeting"))
+            for text in (REPORT, ACCOUNTS, TERRACE, RULES, WRONG, RIGHT)
+        ]
         assert places == sorted(places) and "which was annulled" in minutes
         assert f"{shares(but(LATE)):,} of {shares(OWNERS).normalize():,}" in minutes
         assert INSTRUCTIONS not in minutes and "name not available" not in minutes

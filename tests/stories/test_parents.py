@@ -216,11 +216,11 @@ class Association:
         await expect(page.locator(".winner")).to_contain_text(["Sabine Kurz", "Ayşe, Bernd und Carla", "Angenommen"])
         minutes = " ".join(await console.printed(page, de("results.print"), self.stage.folder / "Protokoll.pdf"))
         changes = (de(f"corrected.voters_{kind}", count=1) for kind in ("added", "removed"))
-        on_paper = de("charts.paper", votes=5), de("charts.paper.could"), de("charts.paper.spoilt", count=1)
+        on_paper = de("minutes.on_paper", count=5), de("minutes.paper.matter"), "Ungültig 1"
         assert "Haushalt.pdf" in minutes
-        for words in (*changes, *on_paper, "Ersetzte Einträge", "Dirk", "von einem zweiten", de("minutes.place")):
+        for words in (*changes, *on_paper, "Ersetzte Einträge", "Dirk", "bestätigt von", "Ort und Datum"):
             assert words in minutes
-        await self.mail_to(self.secretary, de("charts.paper", votes=5))
+        await self.mail_to(self.secretary, de("decision.paper", votes=5))
 
     async def next_year_the_election_is_copied_and_gets_the_new_list(self, page):
         await self.go(page, "copy")

@@ -197,7 +197,7 @@ class Club:
         for words in (*VERDICTS, *STATUTES, "67.7% voted Yes", "50% voted Yes"):
             assert words in " ".join(sheets)
         [signed] = [sheet for sheet in sheets if "Place and date" in sheet]
-        assert len(sheets) <= 2 and "The deadline was moved" in signed
+        assert len(sheets) <= 3 and "The deadline was moved" in signed
         await console.go(page, "Who took part")
         await says(page, "33 of 60 took part.")
         listed = " ".join(await console.printed(page, "Print the list", self.stage.folder / "list.pdf"))

@@ -120,11 +120,12 @@ async def end_and_print_the_minutes(page, tmp_path):
     await page.wait_for_selector("text=These minutes are not complete", state="detached")
     await page.wait_for_selector("text=Some notes are not saved", state="detached")
     assert await page.eval_on_selector(".field > .choice", "(box) => getComputedStyle(box).display") == "flex"
+    await page.wait_for_selector(".minutes:has-text('A long debate')", state="attached")
     await look(page, "minutes")
     margin = dict.fromkeys(("top", "right", "bottom", "left"), "1cm")
     await page.pdf(path=(pdf := tmp_path / "minutes.pdf"), format="A4", margin=margin)
     printed = await asyncio.to_thread(subprocess.check_output, ["pdftotext", pdf, "-"], text=True)
-    said = (f"1. {STATUTES}", "did not have its quorum", "(second round)", "Secretary", "A long debate")
+    said = (f". {STATUTES}", "did not have its quorum", "(second round)", "Minute-taker", "A long debate")
     assert [one for one in said if one not in " ".join(printed.split())] == [] and "Never asked" not in printed
 
 

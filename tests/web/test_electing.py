@@ -121,9 +121,8 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
             ]
         )
         await expect(page.locator(".result").first).to_contain_text("Needed to be elected")
-        minutes = page.locator(".minutes .decision").first
-        await expect(minutes).to_contain_text("A candidate needs more than half of the votes")
-        await expect(page.locator(".minutes")).to_contain_text("Method: plurality.")
+        await expect(page.locator(".minutes")).to_contain_text("Votes needed to be elected:")
+        await expect(page.locator(".minutes")).to_contain_text("One seat, by plurality.")
         assert await flaws(page) == []
         await page.get_by_role("button", name="Prepare a second round").click()
         await expect(page.locator(".checklist")).to_contain_text("In the second round: Ada, Bo, None of these")

@@ -67,7 +67,7 @@ async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of
         await page.click(".now button.main")
         await expect(page.locator(".winner")).to_contain_text("Carried")
         assert not await page.evaluate("window.sawTheForm")
-        await says(page, "rest on the committee's word: 2. They could have changed the outcome.")
+        await says(page, "Of these, on paper or by hand: 2. They could have changed the outcome.")
 
         await page.click("text=Open the vote for 3 member")
         await press(page, "Take this vote by show of hands")
@@ -81,7 +81,7 @@ async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of
         await press(page, "Record the hands")
         await expect(page.locator(".winner")).to_contain_text("Not carried")
         await page.goto(f"{page.url.partition('#')[0]}#{b64(chair.meeting)}/minutes")
-        await expect(page.locator(".minutes")).to_contain_text("Took part: 3 (100%). Of these, by hand: 2.")
+        await expect(page.locator(".minutes")).to_contain_text("Took part: 3 of 3 (100%). Of these, 2 voted by show of")
 
 
 async def test_ranked_and_graded_papers_are_printed_and_entered_one_by_one(club, tmp_path):

@@ -1,61 +1,183 @@
-"""Minutes on paper and as text."""
+"""Minutes on paper, as text and as a Word file: all three say the same."""
 
+import os
+import re
+import zipfile
 from datetime import UTC, datetime, timedelta
+from html import unescape
+from pathlib import Path
 
 import pytest
+from playwright.async_api import expect
 
-from ballot.ledger.format.base64url import b64
-from ballot.people.minutes import election_minutes
+from ballot.ledger.format.base64url import b64, unb64
+from ballot.lists.members import RollMember
 from ballot.voting.definitions.question import Question
+from tests.cluster.test_meetings import motion
+from tests.stories.console import download, printed
+from tests.support.minutes import minutes_text
+from tests.support.town import refusal
+from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
-from tests.web.test_letters import poppler
+from tests.web.test_record import change, missing, roll_of, shot, vote
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 SEVEN = ["Anna Müller", "Ben Okafor", "Clara Rossi", "Dev Patel", "Eva Novak", "Finn Berg", "Gül Demir"]
 ANSWERS = ["Yes", "No", "Abstain"]
-WORDING = "§ 4 reads:\nThe board has five members. " + " ".join(
-    ["It is elected for two years by the annual meeting."] * 6
-)
+WORDING = "§ 4 reads:\nThe board has five members. " + "It is elected for two years by the annual meeting. " * 5
 QUESTIONS = [
     Question("Who shall chair?", "plurality", SEVEN[:3], 1),
-    Question("Who shall sit on the board?", "meek", SEVEN, 7, {"seats": 4}),
-    Question("Change the statutes?", "motion", ANSWERS, 1, {"needs": ">=2/3", "quorum": "1/4"}, full_text=WORDING),
-    Question("Accept the accounts?", "motion", ANSWERS, 1),
+    Question("Who shall sit on the board?", "meek", SEVEN, 7, {"seats": 2, "terms": ["2 years", "1 year"]}),
+    Question(
+        "Change the statutes?", "motion", ANSWERS, 1, {"needs": ">=2/3", "quorum": "1/4"}, full_text=WORDING.strip()
+    ),
+    Question("Raise the fee to £54?", "motion", ANSWERS, 1),
 ]
-BALLOTS = [[[0], [0, 1, 2, 3], [0], [0]], [[1], [4, 5, 1, 0], [0], [1]]]
-SAID = [
-    *("Rowing club", "Who shall chair?", "by lot", "The board has five members.", "At least 2/3 was needed.", "uorum"),
-    *("deadline was moved", "Bring your oars", "/check/#", "Secretary"),
-    *("single transferable vote (STV), Meek", "Seats: 4.", "Quota: 0.4"),
-]
+BALLOTS = [[[0], [0, 1, 2], [0], [0]], [[1], [0, 5, 1], [0], [0]], [[0], [4, 0], [2], [0]]]
+REMARKS = 'Ian left <b>in May</b> & "CURRENT" stays text.'
+WEIGHTS = {"Spain": 6}
+NOTICE = "It should say £45."
 
 
-async def test_four_questions_fit_on_two_sheets_and_the_signatures_are_not_alone(club, tmp_path):
-    town, closes = club.town, datetime.now(UTC) + timedelta(days=7)
-    voters = [await town.voter() for _ in BALLOTS]
-    roll = [*(voter.account.email for voter in voters), "absent@example.org"]
+def in_order(text, *parts):
+    """Each part comes after the one before."""
+    rest = " ".join(text.split())
+    for part in parts:
+        assert part in rest, (part, rest)
+        rest = rest.partition(part)[2]
+
+
+def folder_for(tmp_path):
+    return Path(os.environ.get("SHOTS", tmp_path))
+
+
+def words_in(path):
+    xml = zipfile.ZipFile(path).read("word/document.xml").decode()
+    return unescape(" ".join(re.findall(r"<w:t[ >][^<]*?(?<=>)([^<]*)</w:t>", xml)))
+
+
+async def in_other_languages(town, election, wanted):
+    for language, words in wanted.items():
+        assert missing(words, await minutes_text(town.organiser, election, language)) == []
+
+
+async def test_an_election_has_its_decisions_first_and_named_signatories_in_every_form(club, console, tmp_path):
+    town, closes, folder = club.town, datetime.now(UTC) + timedelta(days=7), folder_for(tmp_path)
+    voters, leaver = [await town.voter() for _ in BALLOTS], await town.voter()
+    roll = [*(voter.account.email for voter in (*voters, leaver)), "absent@example.org"]
     about = {"organised_by": "Rowing club", "time_zone": "Asia/Tokyo", "closes_at": closes.isoformat()}
-    election = await town.open_for(roll, QUESTIONS, "Annual vote", **about)
+    election = await town.open_for(roll, QUESTIONS, "Annual vote", audience="everyone", **about)
     for voter, choice in zip(voters, BALLOTS, strict=True):
-        opened = await voter.fetch_election(election)
-        await voter.ask_credential(opened)
-        voter.fill_in(opened, choice)
-        await town.cast(voter, opened)
+        await vote(town, voter, election, choice)
+    await leaver.ask_credential(await leaver.fetch_election(election))
     await town.organiser.move_deadline(election, closes + timedelta(days=1))
-    await town.organiser.show_notice(election, "Bring your oars")
+    await town.organiser.show_notice(election, NOTICE)
     await town.organiser.close(election)
     results = await town.attested(election)
-    year = datetime.fromisoformat(results["ended"]).astimezone(UTC) + timedelta(hours=9)
+    assert results["accounting"]["silent_could_change"] == [True, True, False, False]
+    office, path = town.organiser_account.api, f"/api/elections/{b64(election)}"
+    await office.ask("POST", f"{path}/rulings", {"kind": "declined", "candidates": [SEVEN[0]], "reason": "She moves."})
 
-    text = election_minutes(await town.organiser.election(election), results)
-    assert [said for said in (*SAID, f"Closed: {year:%Y-%m-%d %H:%M} JST", "2 (66.7 %)") if said not in text] == []
-    async with club.hands(f"/manage/#{b64(election)}/results") as sue:
-        await sue.page.wait_for_selector(".winner")
-        for paper in ("A4", "Letter"):
-            margin = dict.fromkeys(("top", "right", "bottom", "left"), "1cm")
-            await sue.page.pdf(path=(pdf := tmp_path / f"{paper}.pdf"), format=paper, margin=margin)
-            sheets = [" ".join(sheet.split()) for sheet in poppler("pdftotext", "-layout", pdf, "-").split("\f")[:-1]]
-            assert len(sheets) <= 2 and "Corrections" in next(sheet for sheet in sheets if "Secretary" in sheet)
-            wanted = (*SAID, f"{year.year} at {year:%H:%M} GMT+9", "2 (66.7%)")
-            assert [said for said in wanted if said not in " ".join(sheets)] == []
+    async with console.at(f"{b64(election)}/results") as sue:
+        page = sue.page
+        await expect(page.locator(".decisions")).to_contain_text("Ben Okafor takes the place of Anna Müller.")
+        await page.click("#minutes-remarks summary")
+        await page.get_by_label("Remarks", exact=True).fill(REMARKS)
+        await page.get_by_label("The notice").select_option(label=QUESTIONS[3].text)
+        await page.click("text=Add a signatory")
+        await page.get_by_label("Signatory 1: name").fill("Sue Price")
+        await page.click("text=Save for the minutes")
+        await expect(page.locator(".minutes .signatures")).to_contain_text("Sue Price")
+        await page.click("#ballot-files summary")
+        await shot(page, "result-console")
+        assert await flaws(page) == []
+        sheets = await printed(page, "Print the minutes", folder / "election-en.pdf")
+        word = words_in(await download(page, "Save for Word or LibreOffice", folder / "election-en.docx"))
+        async with page.expect_download() as saved:
+            await page.get_by_role("button", name="BLT").first.click()
+        assert (await (await saved.value).path()).read_text().startswith('3 1\n2 1 0\n1 2 0\n0\n"Anna Müller"')
+
+    closed = datetime.fromisoformat(results["ended"]).astimezone(UTC) + timedelta(hours=9)
+    for form in (" ".join(sheets), word, await minutes_text(town.organiser, election)):
+        in_order(
+            form,
+            *("Minutes: Annual vote", "Decisions", "Ben Okafor is elected.", "(2 years)", f"{closed:%Y, %H:%M} JST"),
+            *("3 of 5 (60%). 1 more voter began", "The ballot was secret.", "1. Who shall chair?", "She moves."),
+            *("Meek’s method", "3. Change the statutes?", "five members", "At least 2/3 was needed.", "Total 3"),  # noqa: RUF001
+            *("4. Raise the fee", NOTICE, "Carried.", "deadline was moved", REMARKS, "Sue Price", "Technical annex"),
+        )
+        assert form.count(NOTICE) == 2
+    assert all(f"Page {number} / {len(sheets)}" in sheet for number, sheet in enumerate(sheets, 1))
+    assert sheets[-1].startswith("Rowing club · Minutes: Annual vote Technical annex") and REMARKS in sheets[-2]
+    await in_other_languages(town, election, {"de": ["Ben Okafor rückt für"], "fr": ["Relevé des décisions"]})
+
+    stale = {"remarks": {"text": "Nothing."}, "version": 0}
+    assert await refusal(office.ask("PUT", f"{path}/remarks", stale)) == "DraftChanged"
+    assert await refusal(voters[0].account.api.ask("GET", f"{path}/remarks")) == "NotOrganiser"
+    assert "Sue Price" not in str((await voters[0].account.api.ask("GET", f"{path}/minutes")).json())
+    mail = (await office.ask("GET", f"{path}/mail/preview?kind=result")).json()["text"]
+    in_order(mail, "Result: Ben Okafor", "Anna Müller declined.", "not finished (1)", "£54?", NOTICE, "Yes: 3 · No: 0")
+    async with club.at(f"/e/#{b64(election)}", "phone") as page:
+        await expect(page.locator(".winner").first).to_have_text("Ben Okafor is elected.")
+        await expect(page.locator(".result").last).to_contain_text(NOTICE)
+        for device in ("phone", "desktop"):
+            await page.set_viewport_size(SIZES[device]["viewport"])
+            await shot(page, f"decisions-{device}")
+    admin = await town.admin()
+    await admin.api.ask("POST", f"/api/users/{(await roll_of(town, election))[roll[-1]]}/erase", {})
+    assert (await office.ask("GET", f"{path}/remarks?consistency=linearizable")).json()["remarks"]["text"] == ""
+
+
+async def test_a_meeting_follows_its_invitation_with_the_weights_of_the_time(club, console, tmp_path):
+    town, organiser, folder = club.town, club.town.organiser, folder_for(tmp_path)
+    details = {"place": "The hall", "chair": "Ute Kern", "minute_taker": "Max Roth", "scheme": "open"}
+    chair = await organiser.call_meeting("Congress", organised_by="Allotments", **details)
+    members = {name: await town.voter() for name in ("Zoe", "Émile", "Spain")}
+    listed = [
+        RollMember(name=name, email=it.account.email, weight=WEIGHTS.get(name, 1)) for name, it in members.items()
+    ]
+    office, path = town.organiser_account.api, f"/api/elections/{b64(chair.meeting)}"
+    await organiser.upload_roll(chair.meeting, listed)
+    await chair.add_item("Welcome")
+    fees, roof = await chair.add_vote(motion("Raise the fee?")), await chair.add_vote(motion("Mend the roof?"))
+    await chair.begin()
+    ids = await roll_of(town, chair.meeting)
+    for voter in ids.values():
+        await chair.mark(unb64(voter), present=True)
+
+    async def hold(held, answers):
+        await chair.put_first([held])
+        await organiser.open(held)
+        await town.caught_up()
+        for member, answer in zip(members.values(), answers, strict=True):
+            await vote(town, member, held, [[answer]])
+        await organiser.close(held)
+        await town.attested(held)
+
+    await hold(await chair.add_vote(motion("Amendment: by half as much")), (0, 0, 1))
+    await change(town, chair.meeting, ids[members["Spain"].account.email], weight=4)
+    await hold(fees, (1, 0, 0))
+    await chair.write_notes(fees, "The treasurer explained.")
+    await chair.end()
+    remarks = {"duly_convened": True, "after": {b64(fees): "Zoe objected."}}
+    await office.ask("PUT", f"{path}/remarks", {"remarks": remarks, "version": 0})
+    unknown = {"remarks": {"after": {"nonsense": "?"}}, "version": 0}
+    assert await refusal(office.ask("PUT", f"{path}/remarks", unknown)) == "BadDefinition"
+
+    async with console.at(f"{b64(chair.meeting)}/minutes") as sue:
+        await sue.page.click("#minutes-remarks summary")
+        await shot(sue.page, "meeting-console")
+        assert await flaws(sue.page) == []
+        sheets = await printed(sue.page, "Print the minutes", folder / "meeting-en.pdf")
+        word = words_in(await download(sue.page, "Save for Word or LibreOffice", folder / "meeting-en.docx"))
+    for form in (" ".join(sheets), word, await minutes_text(organiser, chair.meeting)):
+        in_order(
+            form,
+            *("Decisions", "2.1 Amendment", "Not carried.", "2 Raise the fee?", "Carried.", "The hall", "due notice"),
+            *("1. Welcome", "2. Raise the fee?", "The treasurer explained.", "2.1 Amendment", "The vote was by name."),
+            *("Total 8", "Émile Yes 1 Spain No 6 Zoe Yes 1", "Vote on item 2", "Spain Yes 4 Zoe No 1", "Zoe objected."),
+            *("3. Mend the roof?", "No vote was held", "Ute Kern", "Annex: who was present", "for 2.1: 6", "for 2: 4"),
+        )
+    assert b64(roof) in (await office.ask("GET", f"{path}/remarks")).json()["invited"]
+    await in_other_languages(town, chair.meeting, {"de": ["Max Roth, Protokollführung"], "fr": ["Vote sur le point 2"]})

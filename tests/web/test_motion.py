@@ -76,12 +76,12 @@ async def test_verdicts_go_by_the_roll_at_the_close_and_are_told_alike_everywher
     async with console.at(f"{b64(election)}/results") as sue:
         page = sue.page
         await expect(page.locator(".winner")).to_have_text(VERDICTS)
-        await expect(page.locator(".result").first.locator(".bar .goal")).to_have_count(2)
+        await expect(page.locator(".result").first.locator(".bar .goal")).to_have_count(1)
         assert (await page.locator(".bar .goal").first.get_attribute("x1")).startswith("66.66")
         minutes = await page.locator(".minutes").text_content()
         assert all(text in minutes for text in (*VERDICTS, "The board has five members.", "At least 2/3 was needed."))
         async with page.expect_download() as download:
-            await page.get_by_role("button", name="CSV").click()
+            await page.get_by_role("button", name="CSV").first.click()
         files = (await (await download.value).path()).read_bytes(), result_sheet(results)
         ours, theirs = ([row for row in csv.reader(file.decode().splitlines()[1:]) if row[2]] for file in files)
         assert [row[:4] + row[5:9] for row in ours] == [row[:4] + row[5:9] for row in theirs]

@@ -5,11 +5,11 @@ import subprocess
 
 import msgspec
 import pytest
+from playwright.async_api import expect
 
 from ballot.client.member import Attendee
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.people.minutes import election_minutes
 from tests.cluster.test_code_commands import club as commands  # noqa: F401
 from tests.cluster.test_meetings import motion
 from tests.support.town import refusal
@@ -169,10 +169,11 @@ async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_pa
         await town.counted(secret := unb64((await chair.show())["votes"][1]["id"]))
         await chair.end()
         await page.wait_for_selector("text=Print")
+        await expect(page.locator(".minutes")).to_contain_text("Who voted how")
         await look(page, "record")
         await page.pdf(path=tmp_path / "minutes.pdf", format="A4")
     minutes = printed(tmp_path / "minutes.pdf")
-    assert all(part in minutes for part in ("Named vote", "Yes (2)", "Bo Berg", "No (1)", "Ann Abel"))
+    assert all(part in minutes for part in ("The vote was by name.", "Who voted how", "Bo Berg", "Ann Abel"))
     absent = Organiser(di.voter.account.api)
     assert {(line["weight"], line["member"]["id"]) for line in await absent.named_votes(roof)} == {(None, None)}
     assert await refusal(absent.named_votes(secret)) == "WrongElection"
@@ -197,7 +198,9 @@ async def test_with_codes_ballots_are_signed_and_only_the_code_file_has_the_name
     [state] = (await club.run("voter", "status", "--wallet", "ada"))["elections"]
     assert (state["entry"], state["receipt_verifies"], state["on_board"]) == (cast["recorded"], True, True)
     minutes = await club.run(*club.act("minutes"))
-    assert "Ada Abel 007: Ada" in election_minutes(**minutes)
+    assert minutes["results"]["named"][0]["member"]["name"] == "Ada Abel"
+    assert "Ada Abel" not in str(await town.organiser.minutes(unb64(club.id)))
+    assert "Ada Abel · 007 Ada" in " ".join((await club.printed(*club.act("minutes"))).split())
 
     async def is_erased():
         entries = await town.entries()

@@ -81,7 +81,7 @@ async def test_proxies_are_recorded_given_taken_back_used_and_in_the_minutes(clu
 
         await town.counted(unb64(name))
         await desk.goto(f"{club.url}/manage/#{name}/results")
-        await expect(desk.locator(".minutes tr", has_text=CY)).to_contain_text(f"{BOB}{CY}Used")
+        await expect(desk.locator(".minutes tr", has_text=CY)).to_contain_text(f"{CY}{BOB}Used")
 
 
 async def test_in_a_meeting_a_proxy_is_offered_and_accepted_on_phones(club: Club) -> None:

@@ -8,7 +8,6 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.people.minutes import election_minutes, meeting_minutes
 from ballot.people.results import result_text
 from ballot.voting.definitions.question import Question
 from tests.cluster.test_corrections import mailed
@@ -16,6 +15,7 @@ from tests.cluster.test_meetings import motion
 from tests.support.attacks.codes import cancelled_after_recovery
 from tests.support.attacks.shares import shares_log
 from tests.support.exporting import as_bytes
+from tests.support.minutes import minutes_text
 from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
 from tests.web.test_letters import poppler
@@ -89,9 +89,9 @@ async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(c
     assert {one["by"] for one in shown["corrections"]} == {shown["organiser"]}
     assert results["outcome"][0]["verdict"] == "carried"
     assert results["at_opening"] == [{"verdict": "no_quorum", "of": "roll", "voters": 10}, None]
-    said = ["(10 entitled), there would have been no quorum", "taken off the roll: 6", "closed before its deadline"]
-    assert missing([*said, "Scottish rules. Seats: 2. Quota: 2."], election_minutes(shown, results)) == []
-    assert said[0] in result_text(results)
+    stated = [OTHERWISE, *CORRECTED, "2 seats, by single transferable vote (STV), Scottish rules. Quota: 2."]
+    assert missing(stated, await minutes_text(organiser, election)) == []
+    assert "(10 entitled), there would have been no quorum" in result_text(results)
 
     async with club.at(f"/e/#{b64(election)}", "phone") as page:
         await page.wait_for_selector(".corrections")
@@ -102,11 +102,11 @@ async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(c
     async with console.at(f"{b64(election)}/results") as sue:
         await sue.page.click("text=Tell the voters")
         await sue.page.click("dialog[open] button.main")
-        await sue.page.wait_for_selector(".minutes ~ .notice.good")
+        await sue.page.wait_for_selector(".notice.good:has(~ .actions) >> nth=1")
         await shot(sue.page, "console")
         paper = await printed(sue.page, tmp_path, "election")
-    assert missing([OTHERWISE, *CORRECTED, "Scottish rules. Seats: 2. Quota: 2."], paper) == []
-    assert paper.index("Secretary") < paper.index("Annex") < paper.index("/check/#") < paper.index("This vote trusts")
+    assert missing(stated, paper) == []
+    assert paper.index("Secretary") < paper.index("annex") < paper.index("/check/#") < paper.index("This vote trusts")
     preview = await town.organiser_account.api.ask("GET", f"/api/elections/{b64(election)}/mail/preview?kind=result")
     to_organiser = await mailed(town, ": Boathouse", "The count is finished")
     to_voters = await mailed(town, ": Boathouse", "The result is in", 4)
@@ -137,14 +137,13 @@ async def test_a_meetings_minutes_have_shares_secrecy_cancellations_and_changes_
     await organiser.cancel(second, mail=False)
     await organiser.cancel(chair.meeting, mail=False)
 
-    both = ["Shares present: 4.5 of 7.5 (60", "The meeting was cancelled."]
-    text = ["not secret: 1.", "Not counted: it is cancelled", "(8 entitled), it would not have been carried", "roll: 2"]
-    assert missing([*both, *text], meeting_minutes(await chair.minutes())) == []
     async with console.at(f"{b64(chair.meeting)}/minutes") as sue:
         await sue.page.wait_for_selector(".winner")
         paper = await printed(sue.page, tmp_path, "meeting")
     listed = ["Voters taken off the list: 2.", "began (entitled: 8), the result would read: “Not carried.”"]
-    assert missing([*both, *listed, "vote was not secret", "This vote was cancelled"], paper) == []
+    stated = [*listed, "Votes present: 4.5 of 7.5 (60", "The meeting was cancelled.", "This vote was cancelled"]
+    for form in (paper, await minutes_text(organiser, chair.meeting)):
+        assert missing([*stated, "vote was not secret"], form) == []
     assert paper.count(listed[0]) == 1
 
 

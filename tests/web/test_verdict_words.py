@@ -5,7 +5,8 @@ import json
 import msgspec
 import pytest
 
-from ballot.people.minutes import _majority
+from ballot.reports.catalogue import catalogue
+from ballot.reports.count import CountReport
 from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.definitions.question import Question
 from tests.support import node
@@ -53,6 +54,5 @@ def test_the_reason_for_an_annulment_does_not_run_into_the_next_sentence():
 
 
 @pytest.mark.parametrize(("rules", "votes", "sentence"), CASES)
-def test_the_minutes_as_text_say_the_same(rules, votes, sentence):
-    question, _, outcome = counted(rules, votes)
-    assert list(_majority(question, outcome)) == [sentence.replace("%", " %")]
+def test_the_minutes_say_the_same(rules, votes, sentence):
+    assert list(CountReport(catalogue("en"), *counted(rules, votes)).sentences()) == [sentence]

@@ -9,7 +9,9 @@ from ballot.voting import events as e
 from ballot.voting import proxy
 from ballot.voting.agenda import Agenda
 from ballot.voting.election.book import happens
+from ballot.voting.election.remarks import WriteRemarks
 from ballot.voting.election.retention import YEAR_US
+from ballot.voting.remarks import Remarks
 from tests.world import mixnet
 from tests.world.coded import KEY
 from tests.world.keys import long_key, offered
@@ -92,6 +94,7 @@ def beside_the_vote(vote: Vote) -> list[c.Command]:
     meeting, chair, member = vote.meeting.election, vote.organiser, vote.listed(vote.voters[0])
     return [
         c.WriteAgenda(vote.command("place"), meeting, chair, Agenda(place="The hall").encode(), 0),
+        WriteRemarks(vote.command("remarks"), meeting, chair, Remarks("Nobody objected.").encode(), 0),
         *(c.MarkGuest(vote.command("guest", guest), meeting, chair, member, guest) for guest in (True, False)),
         *(
             c.ChangeExclusion(vote.command("bar", why), vote.election, chair, meeting, member, why)

@@ -88,12 +88,13 @@ const result = ({
   outcome,
   corrections,
   at_opening,
+  decision,
   scheme,
   trustees,
   audited,
 }) => html`
   ${tally && title === questions[0].text ? nothing : html`<h3>${asWritten(title)}</h3>`}
-  ${tally ? storiesOf({ annulled: corrections.find(({ kind }) => kind === "annulled")?.text, questions, tally, outcome, at_opening }).map((story) => questionResult(story, { title, brief: true })) : nothing}
+  ${tally ? storiesOf({ annulled: corrections.find(({ kind }) => kind === "annulled")?.text, questions, tally, outcome, at_opening, decision }).map((story) => questionResult(story, { title, brief: true })) : nothing}
   ${tally ? proofs(traitsOf({ scheme }).trust, trustees, audited) : nothing}
   ${unheard.map((node) => html`<p class="soft">${t("check.unheard", { node })}</p>`)}
   ${correctionList(corrections)}

@@ -3,6 +3,7 @@
 import { isNamed } from "../lib/scheme/name.mjs";
 import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
+import { BallotFiles } from "../ui/ballot-files.mjs";
 import { turnoutView } from "../ui/charts/turnout.mjs";
 import { resultView } from "../ui/charts.mjs";
 import { asWritten, notice, progress, table } from "../ui/components.mjs";
@@ -104,7 +105,7 @@ function electionView(election) {
       ${trustees(election)}
     </div>
     ${correctionList(election.corrections)}
-    ${election.status === "tallied" ? accounting(state.results.accounting) : nothing} ${questions(election)}
+    ${election.status === "tallied" ? [accounting(state.results.accounting), ballotFiles.view(id, election.questions)] : nothing} ${questions(election)}
   `;
 }
 
@@ -169,16 +170,16 @@ function trustees({ trustees: holders, keys_needed: needed }) {
 }
 
 /** Where every vote went, with what must be said beside it. */
-function accounting({ roll, issued, cast, published, valid, invalid, unused, silent, margins, silent_votes: most }) {
+function accounting({ roll, issued, cast, published, valid, invalid, unused, silent, silent_could_change: could }) {
   const unfinished = issued === cast ? {} : { unused, silent };
   const figures = { roll, issued: issued === cast ? null : issued, cast, published, valid, invalid, ...unfinished };
   const rows = Object.entries(figures)
     .filter(([, count]) => count !== null)
     .map(([name, count]) => [t(`e.count.${name}`), count.toLocaleString(locale())]);
   const columns = [{ label: t("e.count.what") }, { label: t("e.count.many"), number: true }];
-  const closest = Math.min(...margins.filter((margin) => margin !== null));
+  const matters = could.some(Boolean);
   return html`
-    ${silent ? notice({ kind: most >= closest ? "warn" : "info", text: t(most >= closest ? "e.silent.matters" : "e.silent", { count: silent }) }) : nothing}
+    ${silent ? notice({ kind: matters ? "warn" : "info", text: t(matters ? "e.silent.matters" : "e.silent", { count: silent }) }) : nothing}
     <details class="card"><summary>${t("e.count")}</summary>${table({ caption: t("e.count.caption"), columns, rows })}</details>
   `;
 }
@@ -199,6 +200,7 @@ function questions({ questions: asked, withdrawn }) {
 const page = await openPage({ readsOnly: true, areas: ["election", "charts", "corrections"], wide: true, view });
 /** @type {SignIn | import("../ui/code-signin.mjs").CodeSignIn} */
 let signIn = new SignIn(page, signedIn);
+const ballotFiles = new BallotFiles(page);
 const namedVotes = new NamedVotes(page, askWho);
 
 addEventListener("hashchange", () => location.reload());

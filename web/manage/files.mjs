@@ -1,7 +1,7 @@
 // What an organiser takes along: the result for a spreadsheet, the election as a file for the next time.
 
 import { idle } from "../ui/charts/story.mjs";
-import { countedSentence, headline, remarks } from "../ui/charts/words.mjs";
+import { countedSentence, headline, paperSentence, remarks } from "../ui/charts/words.mjs";
 import { storiesOf } from "../ui/charts.mjs";
 import { t } from "../ui/i18n.mjs";
 import { bodyOf, draftOf } from "./draft.mjs";
@@ -27,18 +27,21 @@ const COLUMNS = [
   "note",
 ];
 
+const heading = (column) => t(column === "points" ? "charts.points" : `sheet.${column}`);
+
 /** The same rows as `ballot organiser results --csv` has, in the reader's language. */
 export function resultSheet(results) {
   const rows = storiesOf(results).flatMap((story) =>
     rowsOf(story).map((row) => ({ question: story.question.text, ...row })),
   );
-  return sheet([COLUMNS.map((name) => t(`sheet.${name}`)), ...rows.map((row) => COLUMNS.map((name) => row[name]))]);
+  return sheet([COLUMNS.map(heading), ...rows.map((row) => COLUMNS.map((name) => row[name]))]);
 }
 
 function rowsOf(story) {
   const { outcome, result } = story;
   const written = ({ name, votes }) => ({ option: name, votes, note: t("sheet.written") });
-  const said = [headline(story), ...remarks(story), countedSentence(outcome)].join(" ");
+  const paper = outcome.paper ? [paperSentence(outcome.paper)] : [];
+  const said = [headline(story), ...remarks(story), countedSentence(outcome), ...paper].join(" ");
   return [
     ...outcome.rounds.flatMap((round) => roundRows(story, round)),
     { votes: outcome.blank, note: t("sheet.blank") },

@@ -1,6 +1,7 @@
 // The result: the picture that everybody sees, minutes to print, files to take along, and a mail to the voters.
 
 import { api } from "../ui/api.mjs";
+import { BallotFiles } from "../ui/ballot-files.mjs";
 import { resultView } from "../ui/charts.mjs";
 import { ask, button, dialog, notice, progress } from "../ui/components.mjs";
 import { annulment, correctionList } from "../ui/corrections.mjs";
@@ -14,21 +15,21 @@ import { eventsOf } from "./events.mjs";
 import { electionFile, resultSheet } from "./files.mjs";
 import { GivingUp, lostKeys } from "./giving-up.mjs";
 import { Report } from "./mail.mjs";
-import { minutes } from "./minutes.mjs";
-import { namedVotesOf, namesIn, whoVotedHow } from "./naming.mjs";
-import { proxyLines, readProxies } from "./proxy-list.mjs";
+import { Minutes } from "./minutes/minutes.mjs";
+import { namedVotesOf, whoVotedHow } from "./naming.mjs";
 import { address } from "./route.mjs";
 import { takesTurns } from "./trustee-keys.mjs";
 
 export class Screen {
   #results = null;
-  #proxies = null;
   #named = null;
   #said = "";
 
   constructor(desk) {
     this.desk = desk;
     this.mail = new Report(desk);
+    this.minutes = new Minutes(desk);
+    this.ballotFiles = new BallotFiles(desk.page);
     this.givingUp = new GivingUp(desk);
   }
 
@@ -39,9 +40,10 @@ export class Screen {
   }
 
   async #read() {
-    this.#results = await api.get(`${this.desk.path}/results`);
-    this.#named = await namedVotesOf({ ...this.desk.election, status: this.#results.status });
-    this.#proxies = this.desk.election.meeting ? null : await readProxies(this.desk);
+    const results = await api.get(`${this.desk.path}/results`);
+    this.#named = await namedVotesOf({ ...this.desk.election, status: results.status });
+    if (results.tally) await this.minutes.load();
+    this.#results = results;
   }
 
   /** The count comes by itself. */
@@ -64,15 +66,28 @@ export class Screen {
     if (!this.#results.tally)
       return html`<h1>${t("results")}</h1>${lostKeys(desk.election)} ${this.#waiting()}
       ${correctionList(desk.election.corrections)} ${this.givingUp.view()} ${desk.problems()}`;
+    const results = this.#results;
     return html`
-      <div class="no-print"><h1>${t("results")}</h1>${secondRound(desk, this.#results)}</div>
-      ${minutes(desk.election, { ...this.#results, named: this.#named, nameOf: namesIn(desk) }, proxyLines(desk.codes.file, this.#proxies))} <div class="no-print">${resultView(this.#results)} ${whoVotedHow(desk, this.#results.questions, this.#named)} ${correctionList(desk.election.corrections)}</div>
-      ${this.#said ? notice({ kind: "good", text: this.#said }) : nothing} ${desk.problems()}
-      <div class="actions no-print">
-        ${desk.mails && !desk.isObserver ? button(t("results.tell"), { kind: "main", busy: desk.busy, onClick: () => ask("tell") }) : nothing}
-        ${button(t("results.print"), { onClick: () => print() })}
+      <div class="no-print">
+        <h1>${t("results")}</h1>${secondRound(desk, results)}
+        ${resultView(results, { actions: this.#actions() })} ${whoVotedHow(desk, results.questions, this.#named)}
+        ${correctionList(desk.election.corrections)}
       </div>
-      ${destroyNote(desk, leavesSeatOpen(this.#results))} ${this.#files()} ${this.mail.count({ kind: "result" }) ? html`<section class="no-print">${this.mail.view()}</section>` : nothing} ${this.#telling()}
+      ${this.minutes.view()}
+      ${destroyNote(desk, leavesSeatOpen(results))} ${this.#files()} ${this.mail.count({ kind: "result" }) ? html`<section class="no-print">${this.mail.view()}</section>` : nothing} ${this.#telling()}
+    `;
+  }
+
+  #actions() {
+    const { desk, minutes } = this;
+    const { id, meeting } = desk.election;
+    return html`
+      ${this.#said ? notice({ kind: "good", text: this.#said }) : nothing} ${minutes.warning()} ${desk.problems()}
+      <div class="actions">
+        ${desk.mails && !desk.isObserver ? button(t("results.tell"), { kind: "main", busy: desk.busy, onClick: () => ask("tell") }) : nothing}
+        ${minutes.buttons("plain")}
+      </div>
+      ${meeting ? nothing : minutes.remarks.view([{ id, results: this.#results }])}
     `;
   }
 
@@ -105,6 +120,7 @@ export class Screen {
           <li><a class="button quiet" href="/e/#${id}">${t("results.page")}</a></li>
           <li><a class="button quiet" href="/check/#${id}">${t("results.check")}</a></li>
         </ul>
+        ${this.ballotFiles.view(id, this.#results.questions)}
       </section>
     `;
   }

@@ -4,9 +4,10 @@ import { resultCard, storiesOf } from "../ui/charts/card.mjs";
 
 /**
  * For each question the verdict, then the bars.
- * @param {any[]} questions @param {{counts: any[], outcome: any[], at_opening?: any[], annulled?: string | null}} vote
+ * @param {any[]} questions
+ * @param {{counts: any[], outcome: any[]}} vote With whatever else of a result `storiesOf` takes.
  */
-export const verdictView = (questions, { counts, annulled, outcome, at_opening }) =>
-  storiesOf({ questions, tally: { questions: counts }, annulled, outcome, at_opening }).map((story) =>
+export const verdictView = (questions, vote) =>
+  storiesOf({ ...vote, questions, tally: { questions: vote.counts }, in_meeting: true }).map((story) =>
     resultCard(story),
   );

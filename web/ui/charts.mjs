@@ -1,10 +1,20 @@
 // Results in pictures. A page that uses them needs the messages "charts" and the style /ui/charts.css.
 
 import { votesPicture } from "./charts/bars.mjs";
-import { resultCard, storiesOf } from "./charts/card.mjs";
+import { resultCard, storiesOf, verdictOf, warnings } from "./charts/card.mjs";
+import { decidedSentence, explanations } from "./charts/decision.mjs";
 import { resultImage, savePicture } from "./charts/image.mjs";
 import { idle } from "./charts/story.mjs";
-import { certainty, countedSentence, figure, perCent, roundSentences, tamed } from "./charts/words.mjs";
+import {
+  certainty,
+  countedSentence,
+  figure,
+  headline,
+  paperSentence,
+  perCent,
+  roundSentences,
+  tamed,
+} from "./charts/words.mjs";
 import { asWritten, button, notice, table } from "./components.mjs";
 import { t } from "./i18n.mjs";
 import { html, nothing } from "./vendor/lit-html.js";
@@ -15,13 +25,33 @@ export { storiesOf };
  * The result of every question, and whether it is final. Nothing before the count.
  * @param {{title: string, questions: any[], status: string, tally: any, outcome: any[], final: boolean, disputed: boolean,
  *   attestations: {node: number, agrees: boolean}[]}} results What GET /api/elections/ID/results says.
- * @param {{servers?: number}} [options] How many servers there are: then it is known whether most have counted.
+ * @param {{servers?: number, actions?: unknown}} [options] `servers`: how many there are, so that it is known whether most
+ *   have counted. `actions` stand between the summary and the figures.
  */
-export function resultView(results, { servers } = {}) {
+export function resultView(results, { servers, actions } = {}) {
   if (!results.tally) return nothing;
   const [kind, text] = certainty(results, servers);
-  const one = (story) => questionResult(story, { title: results.title });
-  return html`${notice({ kind: /** @type {"good"} */ (kind), text })}${storiesOf(results).map(one)}`;
+  const stories = storiesOf(results);
+  const cards = stories.map((story) => questionResult(story, { title: results.title }));
+  return html`${notice({ kind: /** @type {"good"} */ (kind), text })}${stories.length > 1 ? summary(stories) : nothing}${actions}${cards}`;
+}
+
+/** Every decision, without its figures. @param {import("./charts/story.mjs").Story[]} stories */
+export function summary(stories) {
+  const line = (story) => {
+    const { question, decision } = story;
+    const details = [...(decision ? explanations(question, decision) : []), ...warnings(story)];
+    return html`<div data-verdict=${verdictOf(story)}>
+      <dt>${asWritten(question.text)}</dt>
+      <dd><strong>${decision ? decidedSentence(question, decision) : headline(story)}</strong> ${details.join(" ")}</dd>
+    </div>`;
+  };
+  const notices = [...new Set(stories.flatMap((story) => story.notices ?? []))];
+  return html`<section class="decisions card">
+    <h2>${t("decision.title")}</h2>
+    <dl>${stories.map(line)}</dl>
+    ${notices.map((text) => html`<p class="corrects lines">${text}</p>`)}
+  </section>`;
 }
 
 /**
@@ -32,7 +62,17 @@ export function resultView(results, { servers } = {}) {
  */
 export function questionResult(story, { title, brief = false }) {
   const note = `${countedSentence(story.outcome)} · ${t("site")}`;
-  return resultCard(story, brief ? nothing : [roundByRound(story), figures(story), sharing({ title, story, note })]);
+  return resultCard(
+    story,
+    brief ? nothing : [otherRounds(story), roundByRound(story), figures(story), sharing({ title, story, note })],
+  );
+}
+
+function otherRounds({ decision = null }) {
+  if (!(decision?.rounds.length > 1)) return nothing;
+  const link = ({ election }, at) =>
+    html`<a class="button quiet" href="/e/#${election}">${t("decision.round", { number: at + 1 })}</a>`;
+  return html`<p class="actions no-print">${decision.rounds.map(link)}</p>`;
 }
 
 function roundByRound(story) {
@@ -48,10 +88,11 @@ function roundByRound(story) {
 }
 
 const figures = (story) =>
-  html`<details class="figures"><summary>${t("charts.figures")}</summary>${figureTables(story)}</details>`;
+  html`<details class="figures"><summary>${t("charts.figures")}</summary>${figureTables(story)}
+    ${story.outcome.paper ? html`<p class="soft small">${paperSentence(story.outcome.paper)}</p>` : nothing}</details>`;
 
 /** Every figure in tables: to read, to print, to copy. @param {import("./charts/story.mjs").Story} story */
-export function figureTables(story) {
+function figureTables(story) {
   const { grades, pairwise, write_ins: written } = story.result;
   const {
     caption = story.question.text,

@@ -16,6 +16,7 @@ from .opening import blind_trustees, prepare_blind_keys
 
 class BlindActions(SchemeActions):
     names_missing_keys = True
+    trust_messages = ("e.way.{way}",)
     prepare_keys = staticmethod(prepare_blind_keys)
 
     async def check_trustees(self, services: Services, election: bytes, draft: ElectionDraft) -> None:

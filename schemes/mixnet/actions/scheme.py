@@ -14,6 +14,7 @@ from .trustees import report_lost_mix_key
 
 
 class MixnetActions(SchemeActions):
+    trust_messages = ("e.mixnet", "e.mixnet.{way}")
     prepare_keys = staticmethod(prepare_mixnet_keys)
 
     async def check_trustees(self, services: Services, election: bytes, draft: ElectionDraft) -> None:

@@ -30,8 +30,8 @@ function line({ name, note = "", figures, parts, most, goal = 0, kind = "" }) {
 
 /** Who has what share of the round's whole. In a later round what was won in it is lighter. Votes that
  * no longer count are part of that whole, so they have a bar too. */
-export function votesPicture({ bars, threshold, exhausted, whole: most, digits }) {
-  const bar = ({ name, votes, had, percent, fate }) => {
+export function votesPicture({ bars, threshold, exhausted, whole: most, digits, isMotion = false }) {
+  const bar = ({ option, name, votes, had, percent, fate }) => {
     const gained = votes - had;
     const figures = html`${gained ? html`<small>+${figure(gained, digits)}</small> ` : nothing}${figure(votes, digits)} <small class="per-cent">${perCent(percent)}</small>`;
     const parts = [
@@ -44,7 +44,7 @@ export function votesPicture({ bars, threshold, exhausted, whole: most, digits }
       figures,
       parts,
       most,
-      goal: percent === null ? 0 : threshold,
+      goal: percent === null || (isMotion && option) ? 0 : threshold,
       kind: fate,
     });
   };
@@ -53,12 +53,13 @@ export function votesPicture({ bars, threshold, exhausted, whole: most, digits }
 }
 
 /** What grades everybody was given, the best first, and the middle of the voters. */
-export function gradesPicture({ question, result: { grades, majority, winners }, order, names }) {
+export function gradesPicture({ question, result: { grades, majority, winners }, order, names, decision }) {
   const most = grades[order[0]].reduce((total, votes) => total + votes, 0);
   const bar = (number) => {
     const parts = grades[number].map((votes, grade) => [votes, `grade ${tone(question, grade)}`]);
     const own = { name: names[number], figures: question.grades[majority[number]?.grade] ?? "–" };
-    const kind = winners.includes(number) ? "elected" : "";
+    const isElected = decision ? decision.seats.some(({ name }) => name === names[number]) : winners.includes(number);
+    const kind = isElected ? "elected" : "";
     return line({ ...own, note: kind && t("charts.bar.elected"), parts, most, goal: most / 2, kind });
   };
   const key = (name, grade) =>

@@ -73,7 +73,19 @@ function withPoint(result) {
   };
 }
 
-/** @typedef {ReturnType<typeof storyOf> & {annulled?: string | null, atOpening?: {verdict: string, of: string, voters: number}}} Story */
+/**
+ * @typedef {object} Circumstances What a story has beside the count.
+ * @property {string | null} [annulled] The reason.
+ * @property {{verdict: string, of: string, voters: number}} [atOpening] The verdict with the roll of the opening.
+ * @property {boolean} [inMeeting]
+ * @property {string[]} [notices] What the organiser put on the ballot.
+ * @property {number} [unfinished] Votes that were begun and not finished, if they could have changed the result.
+ * @property {any} [decision] As the API has it.
+ * @property {boolean} [isChanged] The decision is not what this count alone says.
+ * @property {string} [decided] The decision in words, where the count's own verdict does not say it all.
+ * @property {string[]} [explained] How the decision came about.
+ * @typedef {ReturnType<typeof storyOf> & Circumstances} Story
+ */
 
 /** @returns {Omit<Round, "collected" | "digits">} */
 function roundOf(question, names, entries, outcome, at) {

@@ -20,7 +20,7 @@ export const tamed = (name) => name.replace(/(?!\u200c|\u200d)[\p{C}\p{Zl}\p{Zp}
 const RIGHT_TO_LEFT = /[\u0590-\u08ff]/;
 
 /** A name that reads the other way than the sentence keeps its own direction and disturbs nothing around it. */
-function isolated(name) {
+export function isolated(name) {
   const other = RIGHT_TO_LEFT.test(name) !== (document.documentElement.dir === "rtl");
   return other ? `\u2068${name}\u2069` : name;
 }
@@ -28,6 +28,7 @@ function isolated(name) {
 /** What everybody wants to read first. @param {import("./story.mjs").Story} story */
 export function headline(story) {
   if (story.annulled) return t("charts.annulled");
+  if (story.decided) return story.decided;
   const first = story.outcome.passed_over.filter(({ most }) => most);
   return [...first.map(writtenSentence), verdictSentence(story)].join(" ");
 }
@@ -35,7 +36,8 @@ export function headline(story) {
 function verdictSentence(story) {
   const { question, result, outcome, names, deciding } = story;
   const { winners, runner_up: next, verdict, round } = outcome;
-  if (question.method === "motion" || verdict === "no_quorum") return t(`charts.verdict.${verdict}`);
+  if (question.method === "motion" || ["no_quorum", "undecided"].includes(verdict))
+    return t(`charts.verdict.${verdict}`);
   if (!winners.length)
     return verdict === "nobody" ? t("charts.nobody") : `${t("charts.unelected")} ${whyOpen(verdict)}`;
   if (winners.length > 1)
@@ -77,6 +79,8 @@ export function remarks(story) {
   const majority = question.method === "motion" ? motionSentence(story) : needed !== null && majoritySentence(question);
   return [
     ...(story.annulled ? annulledSentences(story) : []),
+    ...(story.explained ?? []),
+    ...(story.decided && story.isChanged ? [t("decision.count", { verdict: verdictSentence(story) })] : []),
     ...(story.atOpening ? [openingSentence(story)] : []),
     ...withdrawalSentences(story),
     ...(majority ? [outcome.heads ? t("charts.by.weight", { text: majority }) : majority] : []),
@@ -84,13 +88,23 @@ export function remarks(story) {
     ...[countedBy(question.rules)].filter(Boolean),
     ...(turnout ? [t("charts.groups", { groups: listed(question.groups), ...turnout })] : []),
     ...(quorum ? [quorumSentence(quorum, question.rules.quorum)] : []),
-    ...(outcome.paper ? [paperSentence(outcome.paper)] : []),
+    ...thresholdSentences(story),
     ...ties
       .filter((tie) => tie.decisive || ["lot", "open"].includes(tie.broken_by))
       .map((tie) => tieSentence(tie, names)),
     ...written.filter(({ most }) => !most).map(writtenSentence),
-    ...(winners.length && count ? [`${t("charts.seats.open", { count })} ${whyOpen(verdict)}`.trim()] : []),
+    ...(winners.length && count && !story.decided
+      ? [`${t("charts.seats.open", { count })} ${whyOpen(verdict)}`.trim()]
+      : []),
   ];
+}
+
+function thresholdSentences({ question: { rules }, result: { abstentions, decimals = 0 } }) {
+  const moved = (votes) => Number(`${votes}e-${decimals}`);
+  return [
+    rules?.min_yes && t("charts.yes.minimum", { count: rules.min_yes }),
+    abstentions && t("charts.abstentions", { votes: moved(abstentions.votes), ceiling: moved(abstentions.ceiling) }),
+  ].filter(Boolean);
 }
 
 function withdrawalSentences({ outcome: { withdrawn }, names }) {
@@ -105,7 +119,7 @@ const annulledSentences = (story) => [
 ];
 
 /** What rests on the committee's word, and whether that matters. */
-const paperSentence = ({ votes, spoilt, could_change: couldChange }) =>
+export const paperSentence = ({ votes, spoilt, could_change: couldChange }) =>
   [
     t("charts.paper", { votes: figure(votes, 9) }),
     t(couldChange ? "charts.paper.could" : "charts.paper.cannot"),
@@ -113,16 +127,18 @@ const paperSentence = ({ votes, spoilt, could_change: couldChange }) =>
   ].join(" ");
 
 /** "48.3% voted Yes. More than half was needed." Nothing where there is no decision to explain. */
-function motionSentence({ question, outcome, deciding: { bars, whole } }) {
-  if (!whole || outcome.verdict === "no_quorum") return "";
+function motionSentence({ question, outcome, inMeeting, deciding: { bars, whole } }) {
+  if (!whole || ["no_quorum", "undecided"].includes(outcome.verdict)) return "";
   const { needs = ">1/2", of = "yes_no" } = question.rules ?? {};
   const [yes, , abstentions] = bars;
+  if (of === "roll" && inMeeting)
+    return t("charts.yes.present", { yes: yes.votes, whole, needed: outcome.needed, needs: amount(needs) });
   const limit = neededShare(question);
   const isAtLimit = isSameShare([yes.votes, whole], [limit.part, limit.whole]);
   // No percentage says that exactly two thirds voted Yes.
   const share = isAtLimit && (1000 * limit.part) % limit.whole ? `${limit.part}/${limit.whole}` : perCent(yes.percent);
   const ofCast = of === "yes_no" && abstentions?.votes ? "charts.yes.abstentions" : "charts.yes";
-  const isTie = isAtLimit && !limit.isMore && yes.votes < outcome.needed;
+  const isTie = isAtLimit && !limit.isMore && 2 * limit.part === limit.whole && yes.votes < outcome.needed;
   const needed = isTie ? t("charts.yes.tie") : t("charts.yes.needed", { needs: amount(needs) });
   const voted = t(["roll", "members"].includes(of) ? `charts.yes.${of}` : ofCast, { share });
   return `${voted} ${needed[0].toLocaleUpperCase(locale())}${needed.slice(1)}`;

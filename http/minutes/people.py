@@ -1,0 +1,110 @@
+"""The tables that name members: attendance, proxies, exclusions, and who voted how."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import datetime
+from itertools import groupby
+
+from ...ledger.format.base64url import b64
+from ...reports.catalogue import Catalogue
+from ...reports.decisions import option_names
+from ...reports.document import Cell, MemberCell, TableBlock, TableColumn, sorted_by_name
+from ...voting.counting import METHODS
+from ...voting.counting.method import NO_NUMBER, Form
+from ...voting.definitions.question import Question
+from ...voting.weight import Weight
+from ..views.members import member_cell
+from ..views.proxies import CommitteeProxyList
+from .record import MeetingRecord, MinutesRecord, VoteRecord
+
+
+def _table(words: Catalogue, columns: Mapping[str, Sequence[Cell]], caption: str = "") -> Iterator[TableBlock]:
+    """From the cells of each column, by its label's key. Empty columns are left out."""
+
+    def named(cell: Cell) -> Cell:
+        is_nameless = isinstance(cell, MemberCell) and not cell.text
+        return MemberCell(cell.id, words("named.unknown")) if is_nameless and isinstance(cell, MemberCell) else cell
+
+    filled = {key: list(map(named, cells)) for key, cells in columns.items() if any(cells)}
+    if filled:
+        labels = [TableColumn(words(key), numeric=key == "charts.votes") for key in filled]
+        yield TableBlock(labels, sorted_by_name([list(row) for row in zip(*filled.values(), strict=True)]), [], caption)
+
+
+def attendance_table(
+    words: Catalogue, meeting: MeetingRecord, numbers: Mapping[str, str], clock: Callable[[datetime | None], str]
+) -> Iterator[TableBlock]:
+    """A row for each time that somebody was there. `numbers`: those of the votes in the minutes."""
+    periods = meeting.periods
+    weights = [meeting.weights.get(b64(period.id), {}) for period in periods]
+    is_weighted = any(set(held.values()) != {1} for held in weights)
+    columns: dict[str, Sequence[Cell]] = {
+        "minutes.member": [meeting.members[b64(period.id)] for period in periods],
+        "charts.votes": [_weights(words, held, numbers) if is_weighted else "" for held in weights],
+        "minutes.holder": [meeting.members[b64(period.holder)] if period.holder else "" for period in periods],
+        "minutes.since": [clock(period.since) for period in periods],
+        "minutes.until": [clock(period.until) for period in periods],
+    }
+    return _table(words, columns)
+
+
+def _weights(words: Catalogue, weights: Mapping[str, Weight], numbers: Mapping[str, str]) -> str:
+    """A weight that was changed during the meeting is given with the votes in which it counted."""
+    runs = [(weight, [numbers[vote] for vote in votes if vote]) for weight, votes in groupby(weights, weights.get)]
+    if len(runs) < 2:
+        return words.number(runs[0][0] or 0) if runs else words("minutes.guest")
+    return "\n".join(
+        words("minutes.weight.in" if items else "minutes.weight.later", weight=weight or 0, items=", ".join(items))
+        for weight, items in runs
+    )
+
+
+def proxy_table(words: Catalogue, proxies: CommitteeProxyList) -> Iterator[TableBlock]:
+    """Each proxy that is in force, or was used before it was taken back."""
+    states = {(proxy.holder, proxy.member): "ended" for proxy in proxies.used}
+    states |= {(proxy.holder, proxy.member): "used" if proxy.used else "unused" for proxy in proxies.proxies}
+    columns: dict[str, Sequence[Cell]] = {
+        "minutes.member": [member_cell(member) for _, member in states],
+        "minutes.holder": [member_cell(holder) for holder, _ in states],
+        "minutes.proxy": [words(f"minutes.proxy.{state}") for state in states.values()],
+    }
+    return _table(words, columns)
+
+
+def exclusion_table(words: Catalogue, vote: VoteRecord) -> Iterator[TableBlock]:
+    columns: dict[str, Sequence[Cell]] = {
+        "minutes.excluded": [member_cell(exclusion.member) for exclusion in vote.exclusions],
+        "minutes.reason": [exclusion.reason for exclusion in vote.exclusions],
+    }
+    return _table(words, columns)
+
+
+def roll_call_table(words: Catalogue, record: MinutesRecord, vote: VoteRecord, number: int) -> Iterator[TableBlock]:
+    """Who voted how on one question, with the weight that each had then. The committee knows those anyway."""
+    question = vote.results.questions[number]
+    cast = [ballot for ballot in vote.public_votes if ballot.answers[number] is not None]
+    then = record.meeting.weights if record.meeting else {}
+    weights = [ballot.weight or then.get(ballot.member.id, {}).get(vote.id, 1) for ballot in cast]
+    by_hand = words("minutes.cast.hand" if vote.election.meeting else "minutes.cast.paper")
+    columns: dict[str, Sequence[Cell]] = {
+        "minutes.member": [ballot.member for ballot in cast],
+        "minutes.answer": [answer_text(words, question, ballot.answers[number] or ()) for ballot in cast],
+        "charts.votes": [words.number(weight) if set(weights) != {1} else "" for weight in weights],
+        "minutes.holder": [ballot.holder or "" for ballot in cast],
+        "minutes.cast.how": [by_hand if ballot.offline else "" for ballot in cast],
+    }
+    return _table(words, columns, words("named.list"))
+
+
+def answer_text(words: Catalogue, question: Question, answer: Sequence[int | str]) -> str:
+    names, form = option_names(words, question), METHODS[question.method].form
+    if form is Form.LIST:
+        marks = [mark if isinstance(mark, str) else names[mark] if mark >= 0 else "\N{EN DASH}" for mark in answer]
+        is_ranked = len(marks) > 1 and question.method != "approval"
+        parts = [f"{rank}. {name}" for rank, name in enumerate(marks, 1)] if is_ranked else marks
+    else:
+        given = [(int(value), name) for value, name in zip(answer, names, strict=False) if value != NO_NUMBER]
+        if form is Form.RANKS:
+            parts = [f"{rank}. {name}" for rank, name in sorted(given)]
+        else:
+            parts = [f"{name}: {question.grades[value] if question.grades else value}" for value, name in given]
+    return ", ".join(parts) or words("named.blank")

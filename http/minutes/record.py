@@ -1,0 +1,163 @@
+"""Reads everything that the minutes state. Names, notes and remarks are read only for the committee."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from falcon.asgi import Request
+
+from ...ledger.format.base64url import b64, unb64
+from ...projections import agenda, meetings, paper
+from ...projections.branding import current_branding
+from ...projections.remarks import newest_remarks
+from ...reports.document import MemberCell
+from ...voting.agenda import AgendaItem
+from ...voting.counting.heads import is_by_heads
+from ...voting.presence import Presence
+from ...voting.remarks import NO_REMARKS, Remarks
+from ...voting.weight import Weight
+from ..actions.proxies import committee_proxy_list
+from ..actions.scheme import PublicVote, actions_of
+from ..plumbing.problems import Refused
+from ..services import Services
+from ..signin.permissions import known_election, shown_election
+from ..views.agenda import ExclusionView, exclusion_list, notes_view
+from ..views.attendance import PeriodView, period_list
+from ..views.committee import person_view
+from ..views.elections import ElectionView, election_view
+from ..views.meetings import MeetingView
+from ..views.members import member_cell, member_views
+from ..views.minutes import minutes_view
+from ..views.proxies import CommitteeProxyList
+from ..views.results import ResultsView, results_of
+
+
+@dataclass(frozen=True)
+class VoteRecord:
+    """One ballot: an election, a further round, or a vote of a meeting. `tellers` entered and confirmed its papers."""
+
+    election: ElectionView
+    results: ResultsView
+    by_proxy: int = 0
+    presence: Presence | None = None
+    public_votes: Sequence[PublicVote] = ()
+    tellers: Sequence[str] = ()
+    exclusions: Sequence[ExclusionView] = ()
+
+    @property
+    def id(self) -> str:
+        return b64(self.election.id)
+
+
+@dataclass(frozen=True)
+class MeetingRecord:
+    """`invited`: the agenda when the meeting began. `debated`: the item that the room was shown when a vote was added.
+
+    `weights` has each member's weight in every vote that they were entitled to, and under "" that on the list.
+    """
+
+    view: MeetingView
+    attended: int
+    invited: Sequence[AgendaItem] = ()
+    debated: Mapping[str, str] = field(default_factory=dict)
+    notes: Mapping[str, str] = field(default_factory=dict)
+    periods: Sequence[PeriodView] = ()
+    members: Mapping[str, MemberCell] = field(default_factory=dict)
+    weights: Mapping[str, Mapping[str, Weight]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class MinutesRecord:
+    """For a meeting, `election` is its list of members. `votes` are in the order in which they were held."""
+
+    election: ElectionView
+    votes: Sequence[VoteRecord]
+    meeting: MeetingRecord | None = None
+    organisation: str = ""
+    site: str = ""
+    remarks: Remarks = NO_REMARKS
+    proxies: CommitteeProxyList | None = None
+
+
+async def read_record(services: Services, req: Request, user: bytes, election: bytes) -> MinutesRecord:
+    """Raises Refused(UnknownElection, NotAuthenticated, NotOnRoll, NotOpen)."""
+    row = await services.ask(known_election, election)
+    record = await (_meeting(services, req, user, election) if row.is_meeting else _election(services, user, election))
+    shown, branding = record.election, await services.ask(current_branding)
+    record = replace(record, organisation=shown.organised_by or branding.name, site=services.settings.site)
+    if shown.seat is None:
+        return record
+    has_proxies = shown.proxies and (row.is_meeting or not row.meeting)
+    return replace(
+        record,
+        votes=[await _with_names(services, user, vote) for vote in record.votes],
+        remarks=(await services.ask(newest_remarks, services.private, bytes(shown.id)))[0],
+        proxies=await committee_proxy_list(services, user, bytes(shown.id)) if has_proxies else None,
+    )
+
+
+async def _election(services: Services, user: bytes, election: bytes) -> MinutesRecord:
+    """All rounds of an election share one set of minutes."""
+    asked = await _vote(services, user, election)
+    if asked.election.eid is None:
+        raise Refused("NotOpen", "there are no minutes: the election was not opened")
+    rounds = dict.fromkeys(link.election for decision in asked.results.decision or () for link in decision.rounds)
+    votes = [asked if name == asked.id else await _vote(services, user, unb64(name)) for name in rounds]
+    if (first_round := votes and votes[0].id) and first_round != asked.id:
+        return await _election(services, user, unb64(first_round))
+    return MinutesRecord(asked.election, votes or [asked])
+
+
+async def _vote(services: Services, user: bytes, election: bytes) -> VoteRecord:
+    shown = await election_view(services, election, user)
+    async with services.reading() as connection:
+        results = await results_of(services, connection, (await shown_election(connection, election, user)).election)
+    return VoteRecord(shown, results, shown.proxies_used or 0)
+
+
+async def _meeting(services: Services, req: Request, user: bytes, election: bytes) -> MinutesRecord:
+    minutes = await minutes_view(services, req, user, election)
+    view, meeting = minutes.meeting, MeetingRecord(minutes.meeting, minutes.attended)
+    shown = {vote.id: vote for vote in view.votes}
+    votes = [VoteRecord(shown[held.id], held.results, held.by_proxy, held.presence) for held in minutes.held]
+    if view.agenda:
+        async with services.reading() as connection:
+            invited, debated = await agenda.as_invited(connection, services.private, election)
+        meeting = replace(meeting, invited=invited, debated={b64(vote): b64(item) for vote, item in debated.items()})
+    if view.member_list.seat is not None:
+        meeting = await _with_attendance(services, user, meeting)
+        excluded = (await exclusion_list(services, user, election, only_own=False)).exclusions
+        votes = [replace(vote, exclusions=[it for it in excluded if it.vote == vote.election.id]) for vote in votes]
+    return MinutesRecord(view.member_list, votes, meeting)
+
+
+async def _with_attendance(services: Services, user: bytes, meeting: MeetingRecord) -> MeetingRecord:
+    election = bytes(meeting.view.id)
+    periods = (await period_list(services, user, election)).periods
+    by_heads = {bytes(vote.id) for vote in meeting.view.votes if all(map(is_by_heads, vote.questions))}
+    people = {bytes(person) for period in periods for person in (period.id, period.holder) if person}
+    async with services.reading() as connection:
+        members = await member_views(services, connection, election, people)
+        weights = await meetings.weights_over_time(connection, election)
+    return replace(
+        meeting,
+        notes=(await notes_view(services, user, election)).notes,
+        periods=periods,
+        members={b64(person): member_cell(member) for person, member in members.items()},
+        weights={
+            b64(member): {b64(vote): weight for vote, weight in held.items() if vote not in by_heads}
+            for member, held in weights.items()
+        },
+    )
+
+
+async def _with_names(services: Services, user: bytes, vote: VoteRecord) -> VoteRecord:
+    election = bytes(vote.election.id)
+    if vote.election.status != "tallied":
+        return vote
+    entered = await services.ask(paper.entered, election) if vote.results.paper else None
+    tellers = dict.fromkeys(filter(None, (entered.entered_by, entered.confirmed_by))) if entered else {}
+    return replace(
+        vote,
+        public_votes=await actions_of(vote.election.scheme).public_votes(services, user, election),
+        tellers=[(await person_view(services, teller)).email or "?" for teller in tellers],
+    )

@@ -1,0 +1,227 @@
+"""What the minutes say of one ballot: who took part, and each question's decision and count."""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from babel.dates import format_date
+
+from ...ledger.format.base64url import b64
+from ...reports.catalogue import Catalogue, fraction
+from ...reports.count import CountReport
+from ...reports.decisions import decision_by_count, decision_sentences, verdict_sentence
+from ...reports.document import Block, TextBlock, TextStyle
+from ...voting.counting.conditions import rule_of
+from ...voting.counting.decision import Decision
+from ...voting.definitions.moment import zone_of
+from ...voting.scheme import is_named_vote
+from ..views.corrections import CorrectionView
+from .people import exclusion_table, roll_call_table
+from .record import MinutesRecord, VoteRecord
+
+OTHER_VERDICTS = {"quorum": "opening", "majority": "opening", "no_majority": "open"}
+
+
+class VoteWriter:
+    def __init__(self, words: Catalogue, record: MinutesRecord) -> None:
+        self.words, self.record = words, record
+        self._zone = zone_of(record.election.time_zone or "UTC")
+
+    def dated(self, time: datetime | None) -> str:
+        """With year and zone, because paper is read elsewhere and years later."""
+        if time is None:
+            return ""
+        local = time.astimezone(self._zone)
+        day = format_date(local.date(), "long", self.words.locale)
+        day = day.replace("1 ", "1er ", 1) if (self.words.language, local.day) == ("fr", 1) else day
+        return self.words("minutes.time", day=day, time=f"{local:%H:%M}", zone=local.tzname() or "")
+
+    def clock(self, time: datetime | None) -> str:
+        """On the day that the meeting began, the time alone."""
+        began = self.record.meeting and self.record.meeting.view.began_at
+        if time and began and time.astimezone(self._zone).date() == began.astimezone(self._zone).date():
+            return f"{time.astimezone(self._zone):%H:%M}"
+        return self.dated(time)
+
+    def share(self, part: float, whole: float, needed: float | None = None) -> str:
+        limits = [fraction(needed, whole)] if needed else []
+        return self.words("minutes.of", part=part, whole=whole, share=self.words.percent(part, whole, limits))
+
+    def took_part(self, vote: VoteRecord) -> str:
+        figures = vote.results.accounting
+        quorums = (outcome.quorum for outcome in vote.results.outcome or ())
+        needed = next((quorum.needed for quorum in quorums if quorum and quorum.by == "heads"), None)
+        return self.share(figures.cast + figures.on_paper, figures.roll, needed)
+
+    def turnout(self, vote: VoteRecord) -> Iterator[str]:
+        """How those who took part voted."""
+        words, results = self.words, vote.results
+        if count := results.accounting.on_paper:
+            key = "minutes.by_hand" if vote.election.meeting else "minutes.on_paper"
+            votes = results.tally["paper"]["votes"] if results.tally and "paper" in results.tally else count
+            if votes != count and results.outcome and (share := results.outcome[0].paper):
+                yield words(f"{key}.votes", count=count, votes=share.votes)
+            else:
+                yield words(key, count=count)
+        if vote.by_proxy:
+            yield words("minutes.by_proxy", count=vote.by_proxy)
+        if results.accounting.invalid:
+            yield words("minutes.invalid", count=results.accounting.invalid)
+        if results.accounting.silent:
+            yield words("minutes.unfinished", count=results.accounting.silent)
+
+    def secrecy(self, vote: VoteRecord) -> str:
+        words, results = self.words, vote.results
+        if is_named_vote(vote.election.scheme):
+            return words("minutes.named")
+        if vote.election.meeting and results.accounting.on_paper:
+            key = "minutes.secret.hands" if results.accounting.cast else "minutes.hands"
+        else:
+            key = "minutes.secret"
+        return f"{words(key)} {words('minutes.alone', count=results.alone)}" if results.alone else words(key)
+
+    def circumstances(self, vote: VoteRecord) -> Iterator[Block]:
+        """For a vote of a meeting, or a further round: when it was held, who was there, and who took part."""
+        words, results = self.words, vote.results
+        times = {"from": self.clock(results.began), "to": self.clock(results.ended)}
+        held = words("minutes.held" if results.ended else "minutes.held.unclosed", **times)
+        took_part = words("minutes.took_part", share=self.took_part(vote))
+        sentences = [held, self.secrecy(vote), *self._presence(vote), took_part, *self.turnout(vote)]
+        yield TextBlock(" ".join(sentences), "detail")
+        yield from exclusion_table(words, vote)
+
+    def _presence(self, vote: VoteRecord) -> Iterator[str]:
+        words, presence = self.words, vote.presence
+        if presence is None or self.record.meeting is None:
+            return
+        yield words("minutes.present", present=presence.present, members=presence.members)
+        is_weighted = (presence.present_weight, presence.members_weight) != (presence.present, presence.members)
+        by_weight = is_weighted and self.record.meeting.view.quorum_by == "weight"
+        if is_weighted:
+            share = self.share(presence.present_weight, presence.members_weight, presence.needed if by_weight else None)
+            yield words("minutes.present.votes", share=share)
+        if presence.has_quorum:
+            yield words("minutes.quorate")
+
+    def wording(self, vote: VoteRecord, number: int) -> Iterator[Block]:
+        """The full text of a question, and the notices that correct it."""
+        if text := vote.results.questions[number].full_text:
+            yield TextBlock(text, "quote")
+        yield from (TextBlock(notice, "notice") for notice in self.notices(vote, number))
+
+    def notices(self, vote: VoteRecord, number: int) -> Iterator[str]:
+        """A notice stands beside every question of its ballot, unless the committee says which one it concerns."""
+        for notice in vote.results.notices:
+            if self.record.remarks.notices.get(str(notice.index), number) == number:
+                yield self.words("decision.notice", text=notice.text)
+
+    def verdict(self, vote: VoteRecord, number: int) -> list[str]:
+        """The decision on a question, and whatever would be misleading to leave out."""
+        words, results = self.words, vote.results
+        if results.annulled:
+            return [words("charts.annulled"), words("charts.annulled.reason", reason=results.annulled)]
+        if results.decision is None:
+            return [words("minutes.vote.cancelled" if results.status == "cancelled" else "minutes.uncounted")]
+        return decision_sentences(words, results.questions[number], results.decision[number])
+
+    def warnings(self, vote: VoteRecord, number: int) -> Iterator[str]:
+        """The caveats that could change the decision. All others are in the annex."""
+        words, results = self.words, vote.results
+        if results.outcome is None or results.annulled:
+            return
+        if not results.final:
+            yield words("charts.disputed" if results.disputed else "charts.notyet")
+        if vote.presence and vote.presence.has_quorum is False:
+            yield words("minutes.inquorate")
+        if other := results.at_opening[number] if results.at_opening else None:
+            verdict = words(f"charts.{OTHER_VERDICTS.get(other.verdict, 'verdict')}.{other.verdict}")
+            yield words(f"charts.opening.{other.of}", voters=other.voters, verdict=verdict)
+        if results.accounting.silent and results.accounting.silent_could_change[number]:
+            yield words("decision.unfinished", count=results.accounting.silent)
+
+    def decision_and_count(self, vote: VoteRecord, number: int) -> Iterator[Block]:
+        """A round that another followed states only its own count. The decision stands with the last one."""
+        words, results = self.words, vote.results
+        verdict = self.verdict(vote, number)
+        if results.tally is None or results.outcome is None or results.decision is None:
+            yield TextBlock(" ".join(verdict), "decision")
+            return
+        question, outcome, decision = results.questions[number], results.outcome[number], results.decision[number]
+        counted = verdict_sentence(words, question, decision_by_count(question, outcome))
+        if results.annulled:
+            verdict.append(words("charts.annulled.count", verdict=counted))
+        elif not is_last_round(vote, decision):
+            verdict = [counted]
+        else:
+            verdict += (
+                [words("decision.count", verdict=counted)] if decision.differs and len(decision.rounds) < 2 else []
+            )
+        report = self._report(vote, number)
+        decisive = outcome.paper and outcome.paper.could_change and results.accounting.cast
+        on_paper = [words("minutes.hands.matter" if vote.election.meeting else "minutes.paper.matter")]
+        yield TextBlock(verdict[0], "decision")
+        yield from paragraph(*verdict[1:])
+        yield from paragraph(*report.sentences())
+        yield from paragraph(*self.warnings(vote, number), *(on_paper if decisive else []))
+        yield from paragraph(report.method(), *report.minor_lots(), style="detail")
+        yield from report.tables()
+        yield from roll_call_table(words, self.record, vote, number)
+        yield from self._rulings(vote, number) if is_last_round(vote, decision) else ()
+
+    def _report(self, vote: VoteRecord, number: int) -> CountReport:
+        results, tally = vote.results, vote.results.tally
+        assert tally and results.outcome
+        question, result = results.questions[number], tally["questions"][number]
+        weights = {weight for weight, ballots in tally["weights"].items() if ballots}
+        has_heavy_papers = "paper" in tally and tally["paper"]["votes"] != tally["paper"]["ballots"]
+        is_weighted = bool(weights - {"1"} or has_heavy_papers or result.get("decimals"))
+        return CountReport(
+            self.words,
+            question,
+            result,
+            results.outcome[number],
+            is_weighted=is_weighted and rule_of(question, "count_by") != "heads",
+            invalid=tally["ballots"]["invalid"],
+            in_meeting=bool(vote.election.meeting),
+        )
+
+    def _rulings(self, vote: VoteRecord, number: int) -> Iterator[Block]:
+        words = self.words
+        for ruling in vote.results.rulings:
+            if ruling.question != number:
+                continue
+            names, chosen = words.join(ruling.candidates), words.join(ruling.chosen)
+            key = {"tie": "ruling.tie", "accepted": "decision.accepted"}.get(ruling.kind)
+            sentences = [words(key or f"decision.passed.{ruling.kind}", name=names, names=names, chosen=chosen)]
+            sentences += [words("charts.annulled.reason", reason=ruling.reason)] if ruling.reason else []
+            if back := ruling.taken_back:
+                sentences.append(words("minutes.ruling.taken_back", time=self.clock(back.at), reason=back.reason))
+            yield TextBlock(words("minutes.ruling", time=self.clock(ruling.at), text=" ".join(sentences)))
+
+    def corrections(self, corrections: list[CorrectionView]) -> Iterator[Block]:
+        """Each is worded by the message for its kind, as on the pages."""
+        for made in corrections:
+            key = "corrected.notice.off" if made.kind == "notice" and not made.text else f"corrected.{made.kind}"
+            times = {"from": self.dated(made.before), "to": self.dated(made.after)}
+            text = self.words(key, text=made.text or "", count=made.count or 0, **times)
+            when = " \N{EN DASH} ".join(dict.fromkeys(map(self.clock, (made.at, made.last_at or made.at))))
+            yield TextBlock(self.words("minutes.correction", time=when, text=text))
+
+
+def paragraph(*sentences: str, style: TextStyle = "plain") -> list[Block]:
+    """Nothing, if there is nothing to say."""
+    text = " ".join(filter(None, sentences))
+    return [TextBlock(text, style)] if text else []
+
+
+def is_last_round(vote: VoteRecord, decision: Decision) -> bool:
+    return not decision.rounds or decision.rounds[-1].election == b64(vote.election.id)
+
+
+def own_corrections(vote: VoteRecord) -> list[CorrectionView]:
+    """Without those that the minutes state elsewhere: beside the verdict, or once for the whole meeting."""
+    beside = {notice.index for notice in vote.results.notices}
+    return [
+        made
+        for made in vote.election.corrections
+        if not made.on_list and made.kind != "annulled" and made.index not in beside
+    ]

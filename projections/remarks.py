@@ -1,0 +1,13 @@
+"""Reads what the committee added to the minutes."""
+
+from ..voting.remarks import NO_REMARKS, Remarks
+from .private import PrivateReader
+from .rows import Connection, column
+
+
+async def newest_remarks(connection: Connection, private: PrivateReader, election: bytes) -> tuple[Remarks, int]:
+    """With their entry, which is 0 if none were written. They are empty once they are erased."""
+    found = await column(connection, "select written_at from remarks where election = %b", (election,))
+    if not found:
+        return NO_REMARKS, 0
+    return await private.read(connection, found[0], Remarks) or NO_REMARKS, found[0]

@@ -1,0 +1,73 @@
+"""A decision in sentences: who holds the office, who was passed over and why, or whether the motion stands.
+
+`web/ui/charts/decision.mjs` says the same on pages.
+"""
+
+from collections.abc import Iterator
+
+from ..voting.counting.conditions import MOTION, none_of
+from ..voting.counting.decision import Decision
+from ..voting.counting.outcome import QuestionOutcome
+from ..voting.counting.seating import Seat
+from ..voting.definitions.question import Question
+from .catalogue import Catalogue
+
+SEAT_RULES = {"limits", "terms", "replacement"}
+"""Reserves are named only where the rules provide for them, or somebody has left."""
+MOST_RESERVES = 10
+
+
+def verdict_sentence(words: Catalogue, question: Question, decision: Decision) -> str:
+    verdict = decision.verdict
+    if question.method == MOTION or (verdict in ("no_quorum", "undecided") and not decision.seats):
+        return words(f"charts.verdict.{verdict}")
+    why = words(f"charts.open.{verdict}") if f"charts.open.{verdict}" in words else ""
+    if not decision.seats:
+        return words("charts.nobody") if verdict == "nobody" else f"{words('charts.unelected')} {why}".strip()
+    names = list(map(seat_label, decision.seats))
+    elected = words("charts.elected", names=words.join(names), count=len(names))
+    if not decision.open_seats:
+        return elected
+    return f"{elected} {words('charts.seats.open', count=decision.open_seats)} {why}".strip()
+
+
+def seat_label(seat: Seat) -> str:
+    return f"{seat.name} ({seat.term})" if seat.term else seat.name
+
+
+def explanations(words: Catalogue, question: Question, decision: Decision) -> Iterator[str]:
+    """How the decision came about, where the count alone does not show it."""
+    if len(decision.rounds) > 1:
+        yield words("decision.rounds", count=len(decision.rounds))
+    if decision.by_ruling:
+        yield words("decision.by_ruling")
+    if decision.by_lot:
+        yield words("decision.by_lot")
+    if decision.tie and question.method != MOTION:
+        yield words("decision.tied", names=words.join(decision.tie.candidates))
+    for candidate in decision.passed_over:
+        yield words(f"decision.passed.{candidate.reason}", name=candidate.name, detail=candidate.detail)
+    for seat in decision.seats:
+        if seat.replaces:
+            yield words("decision.replaces", name=seat.name, other=seat.replaces)
+    if accepted := [seat.name for seat in decision.seats if seat.accepted]:
+        yield words("decision.accepted", names=words.join(accepted))
+    if decision.reserves and (SEAT_RULES & question.rules.keys() or any(seat.replaces for seat in decision.seats)):
+        more = ["…"] if len(decision.reserves) > MOST_RESERVES else []
+        yield words("decision.reserves", names=", ".join([*decision.reserves[:MOST_RESERVES], *more]))
+
+
+def decision_sentences(words: Catalogue, question: Question, decision: Decision) -> list[str]:
+    return [verdict_sentence(words, question, decision), *explanations(words, question, decision)]
+
+
+def decision_by_count(question: Question, outcome: QuestionOutcome) -> Decision:
+    """What this count would decide without seat rules, rulings and further rounds."""
+    seats = [Seat(question.candidates[winner]) for winner in outcome.winners]
+    return Decision(verdict=outcome.verdict, seats=seats, open_seats=outcome.open_seats, by_lot=outcome.by_lot)
+
+
+def option_names(words: Catalogue, question: Question) -> list[str]:
+    """`question.candidates`, with the product's own two in the reader's language."""
+    own = {none_of(question): "rule.none", question.other: "charts.other"}
+    return [words(own[option]) if option in own else name for option, name in enumerate(question.candidates)]

@@ -1,0 +1,58 @@
+"""The count in the minutes: its tables add up, and it says the same as the pages."""
+
+from decimal import Decimal
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from msgspec.structs import replace
+
+from ballot.reports.catalogue import catalogue
+from ballot.reports.count import CountReport
+from ballot.voting.counting.outcome import PaperShare, outcome_of
+from ballot.voting.definitions.question import Question
+from tests.support.counts import ELECTING, decided, elections, tallied
+
+ENGLISH = catalogue("en")
+
+
+def report(question, ballots, language="en", **more):
+    result = tallied(question, ballots)
+    return CountReport(catalogue(language), question, result, outcome_of(question, result), **more)
+
+
+def figure(text):
+    return Decimal(text.replace(",", "").replace("\N{EN DASH}", "0"))
+
+
+@pytest.mark.parametrize("method", ELECTING)
+@settings(max_examples=8, deadline=None)
+@given(data=st.data())
+def test_every_total_is_the_sum_of_its_column_and_every_ballot_is_in_a_table(method, data):
+    question, ballots = data.draw(elections(method))
+    tables = [table for table in report(question, ballots).tables() if table.total]
+    for table in tables:
+        for at, total in enumerate(table.total[1:], 1):
+            assert not total or sum(figure(row[at]) for row in table.rows) == figure(total)
+    assert {figure(total) for total in tables[-1].total[1:] if total} == {sum(weight for _, weight in ballots)}
+    for language in ("de", "fr"):
+        translated = report(question, ballots, language)
+        assert "{" not in " ".join([translated.method(), *translated.sentences()]) + str(list(translated.tables()))
+
+
+def test_a_spoilt_paper_is_not_also_blank():
+    question = Question("Who?", "plurality", ["Ada", "Bo"], 1)
+    counted = report(question, [((0,), 11), ((1,), 8), ((), 2)])
+    with_paper = replace(counted.outcome, paper=PaperShare(5, 5, spoilt=1, could_change=True))
+    [table] = CountReport(ENGLISH, question, counted.result, with_paper).tables()
+    assert table.rows == [["Ada", "11", "57.9%"], ["Bo", "8", "42.1%"], ["Blank", "1", ""], ["Spoilt", "1", ""]]
+    assert table.total == ["Total", "21", ""] and counted.method() == "One seat, by plurality."
+
+
+def test_a_majority_of_those_present_is_given_in_heads():
+    question = Question("Ändern?", "motion", ["Ja", "Nein"], 1, {"needs": ">=3/4", "of": "roll"})
+    result = decided(question, "11 A 3 B", roll=16)
+    counted = CountReport(catalogue("de"), question, result, outcome_of(question, result), in_meeting=True)
+    assert list(counted.sentences()) == [
+        "11 von 16 anwesenden Stimmen lauteten auf Ja, nötig waren 12 (mindestens 3/4)."
+    ]

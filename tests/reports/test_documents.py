@@ -1,0 +1,168 @@
+"""The order of the minutes, their text, and the ballots as files."""
+
+import json
+from collections import Counter
+
+import msgspec
+import pytest
+from click.testing import CliRunner
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from ballot.cli import main
+from ballot.reports.ballot_files import as_blt, as_csv, fits_blt
+from ballot.reports.catalogue import MESSAGES, catalogue
+from ballot.reports.decisions import decision_sentences
+from ballot.reports.document import MemberCell, MinutesDocument, TableBlock, TableColumn, sorted_by_name
+from ballot.reports.numbering import number_items
+from ballot.reports.text import as_text
+from ballot.voting.counting import count_question
+from ballot.voting.counting.decision import Decision, RoundLink
+from ballot.voting.counting.seating import OpenTie, PassedOver, Seat
+from ballot.voting.definitions.question import Question
+from ballot.voting.events import CORRECTIONS
+from tests.support import node
+
+NAMES = ["Ada", "Bo", "Émile, the younger"]
+
+
+def numbers(invited, actual, parents=None):
+    numbered = number_items(invited.split(), actual.split(), set(actual.split()) - {"hello", "other"}, parents or {})
+    return " ".join(f"{number}:{name}" for item in numbered for name, number in item.parts)
+
+
+@pytest.mark.parametrize(
+    ("actual", "parents", "expected"),
+    [
+        ("chair fees hello", {}, "1:hello 2:fees 3:chair"),
+        ("amend hello fees chair", {}, "1:hello 2.1:amend 2:fees 3:chair"),
+        ("hello fees again chair", {"again": "fees"}, "1:hello 2:fees 2.1:again 3:chair"),
+        ("hello fees chair two three", {"two": "chair", "three": "two"}, "1:hello 2:fees 3:chair 3.1:two 3.2:three"),
+        ("hello party fees other chair", {"party": "party"}, "1:hello 2:fees 3:chair 4:party 5:other"),
+        ("hello chair", {}, "1:hello 2:fees 3:chair"),
+        ("hello fees chair a b", {"a": "b", "b": "a"}, "1:hello 2:fees 3:chair 4:a 5:b"),
+    ],
+)
+def test_items_keep_the_order_and_the_numbers_of_the_invitation(actual, parents, expected):
+    assert numbers("hello fees chair", actual, parents) == expected
+
+
+@settings(max_examples=50)
+@given(st.permutations("abcdef"), st.dictionaries(st.sampled_from("abcdef"), st.sampled_from("abcdefg")))
+def test_every_vote_is_in_the_minutes_once_whatever_it_is_said_to_belong_to(actual, parents):
+    parts = [part for item in number_items(["a", "b"], actual, set(actual), parents) for part in item.parts]
+    assert sorted(name for name, _ in parts) == list("abcdef") and len({number for _, number in parts}) == 6
+
+
+def test_names_are_sorted_as_in_a_directory_also_those_of_a_code_file():
+    names = ["Ada", "Émile", "Flat 9", "Flat 10", "Łukasz", "Zoe"]
+    assert sorted_by_name([[name] for name in reversed(names)]) == [[name] for name in names]
+    table = TableBlock([TableColumn("Member")], [[MemberCell(id, "name not available")] for id in "xy"])
+    text = as_text(MinutesDocument("en", "", "Minutes", "Page", [table], []), {"x": "Zoe", "y": "Émile"})
+    assert text.endswith("  Member\n  Émile\n  Zoe")
+
+
+@pytest.mark.parametrize("language", ["en", "de", "fr"])
+def test_every_kind_of_correction_has_words_in_the_minutes(language):
+    values = {"text": "T", "count": 2, "from": "F", "to": "T"}
+    assert all(catalogue(language)(f"corrected.{kind}", **values) for kind in CORRECTIONS)
+
+
+BOARD = Question("Who?", "approval", NAMES, 3, {"seats": 2, "terms": ["2 years", "1 year"]})
+MOTION = Question("Shall we?", "motion", ["Yes", "No"], 1)
+REASONS = [
+    "limit",
+    "reserved",
+    "other_office",
+    "declined",
+    "ineligible",
+    "resigned",
+    "option_quorum",
+    "default_option",
+    "ratio",
+]
+DECIDED = [
+    *((MOTION, Decision(verdict=verdict)) for verdict in ("carried", "not_carried", "tied", "undecided", "no_quorum")),
+    *(
+        (BOARD, Decision(verdict=verdict, open_seats=2))
+        for verdict in ("nobody", "no_majority", "new_vote", "undecided")
+    ),
+    (BOARD, Decision(verdict="tied", seats=[Seat("Ada")], open_seats=1, tie=OpenTie(["Bo", "Cy"], 1, True))),
+    (
+        BOARD,
+        Decision(verdict="elected", seats=[Seat("Ada")], passed_over=[PassedOver("Bo", why, "X") for why in REASONS]),
+    ),
+    (
+        BOARD,
+        Decision(
+            verdict="elected",
+            seats=[Seat("Ada", "2 years", accepted=True), Seat("Cy", "1 year", replaces="Bo")],
+            reserves=[f"R{number}" for number in range(12)],
+            by_lot=True,
+            by_ruling=True,
+            rounds=[RoundLink("a", 0), RoundLink("b", 0)],
+        ),
+    ),
+]
+SCRIPT = """
+import { readFileSync } from "node:fs";
+import { decidedSentence, explanations } from "./web/ui/charts/decision.mjs";
+import { speak } from "./web/ui/i18n.mjs";
+
+globalThis.document = { getElementById: () => null, documentElement: {} };
+globalThis.fetch = async (url) => new Response(readFileSync(url));
+for (const language of LANGUAGES) {
+  await speak(language, ["charts"]);
+  console.log(JSON.stringify(DECIDED.map((decided) => [decidedSentence(...decided), ...explanations(...decided)])));
+}
+"""
+
+
+def test_pages_word_a_decision_as_minutes_and_mails_do():
+    languages = sorted({path.name for path in MESSAGES.iterdir()} - {"ar"})  # Pages isolate names in Arabic.
+    script = SCRIPT.replace("LANGUAGES", json.dumps(languages))
+    pages = node.evaluate(script.replace("DECIDED", msgspec.json.encode(DECIDED).decode()))
+    assert pages == [[decision_sentences(catalogue(name), *decided) for decided in DECIDED] for name in languages]
+    assert pages[languages.index("en")][-1][:4] == [
+        "Ada (2 years) and Cy (1 year) are elected.",
+        "Rounds of voting: 2.",
+        "A ruling after the count changed the result.",
+        "A tie was decided by lot.",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("method", "ballots"),
+    [
+        ("plurality", {(0,): 4, (2,): 7, (): 1}),
+        ("approval", {(0, 1): 4, (1, 0): 2, (2,): 5, (): 1}),
+        ("irv", {(0, 1): 4, (1, -1, 2): 2, (2, 0): 5, (-2, 1): 1}),
+        ("stv", {(0, 1): 4, (1, 2): 2, (2, 0, 1): 5}),
+        ("schulze", {(1, 1, 2): 4, (2, 1, -1): 2, (3, 2, 1): 5, (): 1}),
+        ("score", {(5, 0, -1): 4, (1, 2, 10): 3}),
+        ("majority_judgement", {(0, 1, 2): 4, (2, -1, 0): 3}),
+    ],
+)
+def test_downloaded_ballots_give_the_same_count_again(method, ballots, tmp_path):
+    grades = ["Good", "Fair", "Poor"] if method == "majority_judgement" else []
+    question = Question("Who?", method, NAMES, 1 if method == "plurality" else 3, grades=grades)
+    expected = count_question(question, ballots.items(), (0, 1, 2))
+    files = {"csv": as_csv(question, Counter(ballots))} | (
+        {"blt": as_blt(question, ballots)} if fits_blt(question) else {}
+    )
+    options = [*(f"--option={name}" for name in NAMES), *(f"--grade={grade}" for grade in grades)]
+    for form, content in files.items():
+        (path := tmp_path / f"ballots.{form}").write_bytes(content)
+        run = CliRunner().invoke(main, ["replay", "count", str(path), "--method", method, "--json", *options])
+        assert run.exit_code == 0, run.output
+        assert json.loads(run.stdout)["result"] == expected
+
+
+def test_a_ballot_file_has_shares_withdrawals_and_no_formula():
+    question = Question('The "chair"', "plurality", ["=Ada", "Bo"], 1, write_ins=1)
+    ballots = {(0,): 12500, ("cy",): 1000, ("di",): 250}
+    assert (
+        as_blt(question, ballots, 3, {1})
+        == b'3 1\n-2\n12.5 1 0\n1.25 3 0\n0\n"=Ada"\n"Bo"\n"other names"\n"The \'chair\'"\n'
+    )
+    assert as_csv(question, ballots, 3).decode("utf-8-sig") == "count,choice 1\r\n12.5,'=Ada\r\n1.25,other names\r\n"

@@ -1,0 +1,100 @@
+// @ts-check
+// The minutes of an election or a meeting. A node words them. Here they get the code file's names, and are laid out.
+
+import { api } from "../../ui/api.mjs";
+import { button, notice } from "../../ui/components.mjs";
+import { saveFile } from "../../ui/files.mjs";
+import { currentLanguage, t } from "../../ui/i18n.mjs";
+import { listedName } from "../../ui/named-votes.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { membersOf } from "../codes/names.mjs";
+import { onPaper } from "./paper.mjs";
+import { RemarksForm } from "./remarks.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @typedef {Schemas["MinutesDocument"]} MinutesDocument
+ * @typedef {MinutesDocument["body"][number]} Block
+ * @typedef {Schemas["TableBlock"]["rows"][number][number]} Cell
+ */
+
+export class Minutes {
+  /** @type {MinutesDocument | null} */
+  #document = null;
+  #language = "";
+  /** Whether to list who was at a meeting. Null leaves that to the node. @type {boolean | null} */
+  attendance = null;
+
+  /** @param {import("../desk.mjs").Desk} desk */
+  constructor(desk) {
+    this.desk = desk;
+    this.remarks = new RemarksForm(desk, () => this.refresh());
+  }
+
+  /** Throws Refused, NoAnswer. */
+  async load() {
+    await Promise.all([this.refresh(), this.remarks.load()]);
+  }
+
+  /** Throws Refused, NoAnswer. */
+  async refresh() {
+    this.#language = currentLanguage();
+    const attendance = this.attendance === null ? "" : `&attendance=${this.attendance}`;
+    this.#document = await api.get(`${this.desk.path}/minutes?language=${this.#language}${attendance}`);
+  }
+
+  /** A failure is not reported here, because both buttons ask again. */
+  refreshSoon() {
+    const update = () => this.desk.page.update();
+    this.refresh().then(update, update);
+  }
+
+  /** Only paper shows this. */
+  view() {
+    if (!this.#document) return nothing;
+    if (this.#language !== currentLanguage()) this.refreshSoon();
+    return onPaper(this.#withNames(this.#document));
+  }
+
+  /** @param {"main" | "plain"} kind */
+  buttons(kind) {
+    const { desk } = this;
+    const printFresh = async () => (await desk.try(() => this.refresh())) && setTimeout(print);
+    return html`${button(t("results.print"), { kind, onClick: printFresh })}
+      ${button(t("minutes.save"), { onClick: () => desk.try(() => this.#save()) })}`;
+  }
+
+  warning() {
+    return this.remarks.isUnsaved ? notice({ kind: "warn", text: t("minutes.edit.unsaved") }) : nothing;
+  }
+
+  async #save() {
+    const { asWordFile } = await import("./word.mjs");
+    await this.refresh();
+    const minutes = this.#withNames(/** @type {MinutesDocument} */ (this.#document));
+    const file = await asWordFile(minutes);
+    saveFile(`${minutes.title}.docx`, file, file.type);
+  }
+
+  /** @param {MinutesDocument} minutes */
+  #withNames(minutes) {
+    const { file } = this.desk.codes;
+    return file ? withNames(minutes, (id) => listedName(membersOf(file)?.get(id) ?? {})) : minutes;
+  }
+}
+
+/**
+ * The document with the names that only this computer has, and sorted by them.
+ * @param {MinutesDocument} minutes @param {(id: string) => string} nameOf Empty for an unknown member.
+ * @returns {MinutesDocument}
+ */
+export function withNames(minutes, nameOf) {
+  const { compare } = new Intl.Collator(minutes.language, { numeric: true });
+  const named = (/** @type {Cell} */ cell) => (typeof cell === "string" ? cell : nameOf(cell.id) || cell.text);
+  /** @param {Block} block @returns {Block} */
+  const filled = (block) => {
+    if (block.type !== "table" || typeof block.rows[0]?.[0] !== "object") return block;
+    return { ...block, rows: block.rows.map((row) => row.map(named)).sort(([a], [b]) => compare(a, b)) };
+  };
+  return { ...minutes, body: minutes.body.map(filled), annexes: minutes.annexes.map((annex) => annex.map(filled)) };
+}

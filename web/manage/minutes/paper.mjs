@@ -1,0 +1,64 @@
+// @ts-check
+// Lays the minutes out for the browser to print.
+
+import { logo } from "../../ui/branding.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+
+/** @import { Block, Cell, MinutesDocument } from "./minutes.mjs" */
+
+/** A longer table may break across pages. */
+const MOST_ROWS_KEPT_TOGETHER = 14;
+
+/** @param {MinutesDocument} minutes */
+export function onPaper({ language, organisation, title, page, body, annexes }) {
+  // A page's margins can show only what CSS has.
+  const { style } = document.documentElement;
+  style.setProperty("--minutes-title", cssString([organisation, title].filter(Boolean).join(" · ")));
+  style.setProperty("--minutes-page", cssString(`${page} `));
+  return html`
+    <section class="minutes" lang=${language} translate="no">
+      <p class="letterhead"><bdi>${organisation}</bdi>${logo()}</p>
+      <h1>${title}</h1>
+      ${body.map(blockView)} ${annexes.map((annex) => html`<section class="annex">${annex.map(blockView)}</section>`)}
+    </section>
+  `;
+}
+
+/** @param {string} text */
+const cssString = (text) => `"${text.replace(/["\\\p{Cc}]/gu, (char) => `\\${char.charCodeAt(0).toString(16)} `)}"`;
+
+/** @param {Block} block */
+function blockView(block) {
+  switch (block.type) {
+    case "heading":
+      return block.level === 2 ? html`<h3>${block.text}</h3>` : html`<h2>${block.text}</h2>`;
+    case "text":
+      return html`<p class="minutes-${block.style}" dir="auto">${block.text}</p>`;
+    case "facts":
+      return html`<dl>${block.facts.map(([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`)}</dl>`;
+    case "table":
+      return tableView(block);
+    case "signatures": {
+      const lines = [{ role: block.place, name: "" }, ...block.lines];
+      return html`<div class="signatures">${lines.map(({ name, role }) => html`<p>${name ? html`${name}<br />` : nothing}${role}</p>`)}</div>`;
+    }
+  }
+}
+
+/** @param {import("#api").Schemas["TableBlock"]} table */
+function tableView({ caption, columns, rows, total = [] }) {
+  const side = (/** @type {number} */ at) => (columns[at].numeric ? "number" : "");
+  /** @param {Cell} cell @param {number} at */
+  const cellView = (cell, at) =>
+    html`<td class=${side(at)}><bdi>${typeof cell === "string" ? cell : cell.text}</bdi></td>`;
+  return html`
+    <table class=${rows.length > MOST_ROWS_KEPT_TOGETHER ? "long" : ""}>
+      ${caption ? html`<caption>${caption}</caption>` : nothing}
+      <thead><tr>${columns.map(({ label }, at) => html`<th scope="col" class=${side(at)}>${label}</th>`)}</tr></thead>
+      <tbody>
+        ${rows.map((row) => html`<tr>${row.map(cellView)}</tr>`)}
+        ${total.length ? html`<tr class="total">${total.map(cellView)}</tr>` : nothing}
+      </tbody>
+    </table>
+  `;
+}

@@ -1,0 +1,129 @@
+// @ts-check
+// Lays the minutes out as a .docx file, for Word and LibreOffice. It is made here, so that no name reaches a server.
+
+import {
+  Document,
+  Footer,
+  Header,
+  Packer,
+  PageNumber,
+  Paragraph,
+  Table,
+  TableCell,
+  TableRow,
+  TextRun,
+} from "../../ui/vendor/docx.js";
+
+/** @import { Block, MinutesDocument } from "./minutes.mjs" */
+
+/** Lengths are in twentieths of a point, and font sizes in half points. This is A4 without its margins. */
+const TEXT_WIDTH = 9026;
+const NO_LINE = /** @type {const} */ ({ style: "none", size: 0 });
+const THIN_LINE = /** @type {const} */ ({ style: "single", size: 4, color: "999999" });
+const NO_LINES = Object.fromEntries(
+  ["top", "bottom", "left", "right", "insideHorizontal", "insideVertical"].map((side) => [side, NO_LINE]),
+);
+
+/** @param {number} size @param {number} before */
+const headingStyle = (size, before) => ({
+  run: { size, bold: true, color: "000000" },
+  paragraph: { keepNext: true, spacing: { before, after: 80 } },
+});
+
+/** @param {string} language */
+const styles = (language) => ({
+  default: {
+    document: { run: { font: "Arial", size: 20, language: { value: language } } },
+    title: headingStyle(32, 0),
+    heading1: headingStyle(24, 280),
+    heading2: headingStyle(21, 200),
+  },
+  paragraphStyles: [
+    { id: "plain", name: "Minutes text", paragraph: { spacing: { before: 80, after: 80 } } },
+    { id: "decision", name: "Decision", basedOn: "plain", run: { bold: true }, paragraph: { keepNext: true } },
+    { id: "quote", name: "Wording", basedOn: "plain", run: { italics: true }, paragraph: { indent: { left: 400 } } },
+    { id: "notice", name: "Notice", basedOn: "plain", run: { bold: true }, paragraph: { indent: { left: 400 } } },
+    { id: "detail", name: "Detail", basedOn: "plain", run: { size: 18 } },
+    { id: "cell", name: "Table text", run: { size: 18 }, paragraph: { spacing: { before: 30, after: 30 } } },
+  ],
+});
+
+/** @param {MinutesDocument} minutes @returns {Promise<Blob>} */
+export function asWordFile({ language, organisation, title, page, body, annexes }) {
+  const running = paragraph([organisation, title].filter(Boolean).join(" · "), { style: "detail" });
+  const numbers = new TextRun({ children: [`${page} `, PageNumber.CURRENT, " / ", PageNumber.TOTAL_PAGES] });
+  const footer = new Paragraph({ style: "detail", alignment: "right", children: [numbers] });
+  const [first, ...others] = [body, ...annexes].map((blocks) => blocks.flatMap(elementsOf));
+  const sections = [
+    {
+      headers: { default: new Header({ children: [running] }) },
+      footers: { default: new Footer({ children: [footer] }) },
+      children: [paragraph(title, { heading: "Title" }), ...first],
+    },
+    ...others.map((children) => ({ children })),
+  ];
+  const about = { title: inXml(title), creator: inXml(organisation), lastModifiedBy: inXml(organisation) };
+  return Packer.toBlob(new Document({ ...about, styles: styles(language), sections }));
+}
+
+/** XML cannot hold most control characters, and Word refuses a file that has one. @param {string} text */
+const inXml = (text) => text.replace(/(?![\t\n])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, "?");
+
+/**
+ * Text is passed as `text` only: in `children`, the library takes some words for fields.
+ * @param {string} text @param {import("../../ui/vendor/docx.js").IParagraphOptions} options
+ */
+function paragraph(text, options, bold = false) {
+  const lines = inXml(text).split("\n");
+  const runs = lines.map((line, at) => new TextRun({ text: line, break: at ? 1 : 0, ...(bold && { bold }) }));
+  return new Paragraph({ ...options, children: runs });
+}
+
+/** @param {Block} block @returns {(Paragraph | Table)[]} */
+function elementsOf(block) {
+  switch (block.type) {
+    case "heading":
+      return [paragraph(block.text, { heading: block.level === 2 ? "Heading2" : "Heading1" })];
+    case "text":
+      return [paragraph(block.text, { style: block.style })];
+    case "facts":
+      return block.facts.length ? [grid(block.facts, [], { borders: NO_LINES })] : [];
+    case "table": {
+      const { caption, columns, rows, total = [] } = block;
+      const texts = rows.map((row) => row.map((cell) => (typeof cell === "string" ? cell : cell.text)));
+      const all = [columns.map(({ label }) => label), ...texts, ...(total.length ? [total] : [])];
+      const borders = { ...NO_LINES, insideHorizontal: THIN_LINE, bottom: THIN_LINE };
+      const table = grid(all, columns, { borders, bold: total.length ? [0, all.length - 1] : [0] });
+      // Without a paragraph between them, two tables would merge.
+      return [paragraph(caption ?? "", { style: caption ? "detail" : "cell", keepNext: true }), table];
+    }
+    case "signatures":
+      return [{ role: block.place, name: "" }, ...block.lines].map(({ name, role }, at, { length }) =>
+        paragraph(`${"_".repeat(40)}\n${[name, role].filter(Boolean).join(", ")}`, {
+          spacing: { before: 640 },
+          keepLines: true,
+          keepNext: at < length - 1,
+        }),
+      );
+  }
+}
+
+/**
+ * A table whose columns are about as wide as their texts need.
+ * @param {string[][]} rows @param {{numeric?: boolean}[]} columns If there are any, the first row is their heading.
+ * @param {{borders: object, bold?: number[]}} look
+ */
+function grid(rows, columns, { borders, bold = [] }) {
+  const needs = rows[0].map((_, at) => 3 + rows.reduce((most, row) => Math.max(most, Math.min(50, row[at].length)), 0));
+  const whole = needs.reduce((sum, need) => sum + need);
+  const widths = needs.map((need) => Math.floor((TEXT_WIDTH * need) / whole));
+  const rowOf = (/** @type {string[]} */ texts, /** @type {number} */ number) => {
+    const cells = texts.map((text, at) => {
+      const alignment = columns[at]?.numeric ? "right" : "left";
+      const children = [paragraph(text, { style: "cell", alignment }, bold.includes(number))];
+      return new TableCell({ children, width: { size: widths[at], type: "dxa" }, margins: { right: 120 } });
+    });
+    return new TableRow({ children: cells, cantSplit: true, ...(columns.length && !number && { tableHeader: true }) });
+  };
+  return new Table({ rows: rows.map(rowOf), columnWidths: widths, width: { size: TEXT_WIDTH, type: "dxa" }, borders });
+}
