@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from ballot.reports.catalogue import catalogue
 from ballot.reports.count import CountReport
-from ballot.voting.counting.outcome import PaperShare, outcome_of
+from ballot.voting.counting.outcome import PaperShare, outcome_of, outcomes_of
 from ballot.voting.definitions.question import Question
 from tests.support.counts import ELECTING, decided, elections, tallied
 
@@ -56,3 +56,11 @@ def test_a_majority_of_those_present_is_given_in_heads():
     assert list(counted.sentences()) == [
         "11 von 16 anwesenden Stimmen lauteten auf Ja, nötig waren 12 (mindestens 3/4)."
     ]
+
+
+@pytest.mark.parametrize(("votes", "could_change"), [("7 A 5 B 4 C", True), ("9 A 8 B 2 C", False)])
+def test_hands_that_may_decide_who_enters_the_second_round_could_change_the_outcome(votes, could_change):
+    question = Question("Who?", "plurality", ["A", "B", "C"], 1, {"needs": ">1/2"})
+    hands = {"ballots": 3, "votes": 3, "spoilt": 0, "could_change": False}
+    [outcome] = outcomes_of([question], {"questions": [decided(question, votes)], "paper": {"questions": [hands]}})
+    assert (outcome.verdict, outcome.paper.could_change) == ("no_majority", could_change)

@@ -13,6 +13,7 @@ more, also about old elections. `web/lib/counting/outcome.mjs` does the same for
 
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
+from itertools import pairwise
 from typing import Any, Literal, TypeVar
 
 import msgspec
@@ -169,9 +170,20 @@ def outcomes_of(questions: Sequence[Question], tally: CountDocument) -> list[Que
         if share["ballots"]:
             counted = share["ballots"] if rule_of(questions[number], "count_by") == "heads" else share["votes"]
             votes = as_number(joined(counted, outcomes[number].decimals))
-            paper = PaperShare(share["ballots"], votes, share["spoilt"], share["could_change"])
+            could_change = share["could_change"] or _could_change_field(tally["questions"][number], counted)
+            paper = PaperShare(share["ballots"], votes, share["spoilt"], could_change)
             outcomes[number] = replace(outcomes[number], paper=paper)
     return outcomes
+
+
+def _could_change_field(result: Result, votes: int) -> bool:
+    """Whether these votes could change who enters a further round. The signed count looks only at its own verdict."""
+    if result.get("verdict") != "no_majority":
+        return False
+    first = result["rounds"][0]["votes"]
+    losers = sorted(Decimal(figure) for option, figure in first.items() if int(option) not in result["winners"])
+    # A further round has at least two candidates, so the order of the best two makes no difference.
+    return any(higher - lower <= votes for lower, higher in pairwise(losers[:-1]))
 
 
 def outcome_of(question: Question, result: Result) -> QuestionOutcome:

@@ -118,7 +118,7 @@ def second_title(title: str, language: Language) -> str:
     'Who shall chair? (second round)'
     """
     is_sentence = unicodedata.category(title[-1:] or " ") in ("Po", "Pe")
-    ending = f" ({NAME[language]})" if is_sentence else f": {NAME[language]}"
+    ending = f" ({NAME[language]})" if is_sentence or language == "fr" else f": {NAME[language]}"
     return title if title.endswith(ending) or len(title + ending) > MAX_TITLE else title + ending
 
 

@@ -62,10 +62,12 @@ export function summary(stories) {
  */
 export function questionResult(story, { title, brief = false }) {
   const note = `${countedSentence(story.outcome)} · ${t("site")}`;
-  return resultCard(
-    story,
-    brief ? nothing : [otherRounds(story), roundByRound(story), figures(story), sharing({ title, story, note })],
-  );
+  if (brief) return resultCard(story);
+  const save = (format, label, kind) =>
+    button(t(label), { kind, onClick: () => savePicture(resultImage({ title, story, note }), title, format) });
+  const picture = html`<div class="actions no-print">${save("png", "charts.save", "plain")}</div>`;
+  const drawing = save("svg", "charts.save.svg", "quiet");
+  return resultCard(story, [otherRounds(story), roundByRound(story), figures(story, drawing), picture]);
 }
 
 function otherRounds({ decision = null }) {
@@ -87,9 +89,9 @@ function roundByRound(story) {
   return html`<h3>${t("charts.rounds")}</h3><ol class="rounds">${story.rounds.map(one)}</ol>`;
 }
 
-const figures = (story) =>
+const figures = (story, drawing) =>
   html`<details class="figures"><summary>${t("charts.figures")}</summary>${figureTables(story)}
-    ${story.outcome.paper ? html`<p class="soft small">${paperSentence(story.outcome.paper)}</p>` : nothing}</details>`;
+    ${story.outcome.paper ? html`<p class="soft small">${paperSentence(story.outcome.paper)}</p>` : nothing} ${drawing}</details>`;
 
 /** Every figure in tables: to read, to print, to copy. @param {import("./charts/story.mjs").Story} story */
 function figureTables(story) {
@@ -148,11 +150,4 @@ function writtenNames({ listed, more }) {
   const rows = listed.map(({ name, votes }) => [asWritten(tamed(name)), show(votes)]);
   const rest = more ? [[t("charts.other"), show(more)]] : [];
   return table({ caption: t("charts.written"), columns: columns([t("charts.votes")]), rows: [...rows, ...rest] });
-}
-
-function sharing(what) {
-  const save = (kind) => () => savePicture(resultImage(what), what.title, kind);
-  return html`<div class="actions no-print">
-    ${button(t("charts.save"), { onClick: save("png") })}${button(t("charts.save.svg"), { kind: "quiet", onClick: save("svg") })}
-  </div>`;
 }
