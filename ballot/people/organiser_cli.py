@@ -1,13 +1,18 @@
 """`ballot organiser`: holds an election from the command line."""
 
+import asyncio
 import json
+import math
+import time
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import click
 
+from ..client.api import NoAnswer
 from ..client.organiser import Organiser, roll_line
 from ..client.trustee import WAITS_FOR
 from ..client.voter import NotReady
@@ -15,8 +20,9 @@ from ..errors import in_one_line
 from ..ledger.format.base64url import unb64
 from ..lists.members import RollMember
 from ..replay.terminal import say
+from ..voting.life_cycle import FINISHED
 from ..voting.weight import as_number
-from . import codes_cli, committee_cli, corrections_cli, paper_cli, proxies_cli, verdict_cli, voters_cli
+from . import codes_cli, committee_cli, corrections_cli, list_cli, paper_cli, proxies_cli, verdict_cli, voters_cli
 from .agenda import is_a_meeting
 from .code_keeping import DESTROY, Keeping, keeping, require_addresses, signing, signing_options
 from .code_opening import open_signed
@@ -46,6 +52,7 @@ from .weight_classes import wait_for_keys, warnings
         *codes_cli.COMMANDS,
         *committee_cli.COMMANDS,
         *corrections_cli.COMMANDS,
+        list_cli.list_,
         paper_cli.paper,
         *proxies_cli.COMMANDS,
         *verdict_cli.COMMANDS,
@@ -64,11 +71,13 @@ def organiser() -> None:
       ballot organiser close ELECTION
       ballot organiser results ELECTION
 
-    The first command asks for a code that is mailed to you. The others use the same login.
+    The first command asks for a code that is mailed to you. The others use the same login. A script can use an
+    API key instead, from BALLOT_API_KEY or --api-key-file.
     """
 
 
 FAR_DAYS = 366
+LONGEST_PAUSE_S = 10
 
 
 def _doubts(election: dict[str, Any]) -> list[str]:
@@ -100,9 +109,12 @@ def _doubts(election: dict[str, Any]) -> list[str]:
 )
 @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.option("--change", metavar="ELECTION", help="Change this draft instead. Its codes and proxies stay.")
+@click.option(
+    "--idempotency-key", default="", metavar="TEXT", help="Run again with the same TEXT, it makes no second draft."
+)
 @encoding_option
 @reach_options
-def draft(file: Path, change: str | None, encoding: str, **options: Any) -> None:
+def draft(file: Path, change: str | None, idempotency_key: str, encoding: str, **options: Any) -> None:
     with in_one_line(OSError):
         election = read_election(file, encoding)
 
@@ -111,7 +123,7 @@ def draft(file: Path, change: str | None, encoding: str, **options: Any) -> None
             name = unb64(change)
             await at.amend(name, election.changes)
         else:
-            name = await at.draft(**election.draft)
+            name = await at.draft(**election.draft, idempotency_key=idempotency_key)
         there = {one["trustee"]["name"] for one in (await at.trustees(name))["invited"]}
         new = [one for one in election.trustees if one.name not in there]
         for one in new:
@@ -130,6 +142,12 @@ def draft(file: Path, change: str | None, encoding: str, **options: Any) -> None
 @list_options
 @click.option("--check", is_flag=True, help="Only show how FILE is read. No server is asked. --json lists the voters.")
 @click.option("--replace", is_flag=True, help="FILE is the whole roll: also correct and remove voters, after asking.")
+@click.option(
+    "--max-removals",
+    type=click.IntRange(0),
+    metavar="N",
+    help="With --replace, change nothing if more would be removed.",
+)
 @yes_option
 @signing_options
 def roll(election: bytes, file: Path, check: bool, replace: bool, yes: bool, **options: Any) -> None:
@@ -146,6 +164,8 @@ def roll(election: bytes, file: Path, check: bool, replace: bool, yes: bool, **o
     A line that may be a voter with other details, such as "Lund, Eva" for Eva Lund, gets no vote of its own until you
     say that it is another person: when you are asked, or with --distinct.
     """
+    if (max_removals := options.pop("max_removals")) is not None and not replace:
+        raise click.UsageError("--max-removals needs --replace")
     with in_one_line(OSError):
         listed = ListedMembers(file, options)
     if check:
@@ -163,7 +183,7 @@ def roll(election: bytes, file: Path, check: bool, replace: bool, yes: bool, **o
         replacement, done = RollReplacement(at, keeper, shown), dict[str, Any]()
         refused = listed.refused
         if replace:
-            done, members = await replacement.replace(listed.upload, yes=yes)
+            done, members = await replacement.replace(listed.upload, yes=yes, max_removals=max_removals)
         else:
             members = await replacement.without_lookalikes(members, yes=yes)
             refused += len(listed.upload.members) - len(members)
@@ -285,11 +305,15 @@ def close(election: bytes, yes: bool, **options: Any) -> None:
 @organiser.command(cls=ElectionCommand)
 @election_argument
 @click.option("--csv", "as_csv", is_flag=True, help="Print all rounds of the count as CSV, for a spreadsheet.")
+@click.option("--wait", is_flag=True, help="Wait until the election is counted.")
+@click.option("--timeout", type=click.IntRange(0), metavar="SECONDS", help="With --wait, give up after this long.")
 @reach_options
-def results(election: bytes, as_csv: bool, **options: Any) -> None:
+def results(election: bytes, as_csv: bool, wait: bool, timeout: int | None, **options: Any) -> None:
     """Show who won ELECTION, and how many people voted. --json prints the outcome and every round of the count."""
 
     async def work(at: Organiser) -> dict[str, Any]:
+        if wait:
+            await _wait_for_count(at, election, math.inf if timeout is None else timeout)
         found = await at.results(election)
         if found["tally"] is None:
             raise NotReady(f"there is no result yet: {_why_no_result(found['status'], await at.election(election))}")
@@ -298,6 +322,17 @@ def results(election: bytes, as_csv: bool, **options: Any) -> None:
         return found
 
     run(organising, work, options, result_sheet if as_csv else result_text)
+
+
+async def _wait_for_count(at: Organiser, election: bytes, timeout_s: float) -> None:
+    """Also returns once it is cancelled or the time is up. It outlasts a restart of the servers."""
+    deadline, pause_s = time.monotonic() + timeout_s, 0.2
+    while time.monotonic() < deadline:
+        with suppress(NoAnswer):
+            if (await at.election(election))["status"] in FINISHED:
+                return
+        await asyncio.sleep(min(pause_s, deadline - time.monotonic()))
+        pause_s = min(2 * pause_s, LONGEST_PAUSE_S)
 
 
 def _why_no_result(status: str, election: dict[str, Any]) -> str:

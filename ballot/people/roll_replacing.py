@@ -11,6 +11,7 @@ import click
 from ..client.code_file import CodeHolder
 from ..client.code_keeper import CodeKeeper
 from ..client.organiser import ROLL_PIECE, Organiser, roll_line
+from ..client.voter import NotReady
 from ..ledger.format.base64url import unb64
 from ..lists.comparison import DETAILS, ChangedMember, Comparison, RollEntry, compare
 from ..lists.likeness import are_alike, unpadded
@@ -74,7 +75,9 @@ class RollReplacement:
                 left_out.add(id(doubt.member))
         return [member for member in members if id(member) not in left_out]
 
-    async def replace(self, upload: Upload, *, yes: bool) -> tuple[dict[str, int], list[RollMember]]:
+    async def replace(
+        self, upload: Upload, *, yes: bool, max_removals: int | None = None
+    ) -> tuple[dict[str, int], list[RollMember]]:
         """Returns what was done, and the new members who are left to add: those who need codes, or a long list."""
         has_weights = any(column.role == "weight" for column in upload.columns)
         if upload.refused:
@@ -82,6 +85,10 @@ class RollReplacement:
         found = await self._compare(upload.members, has_weights=has_weights)
         unanswered = _settle_doubts(found, yes=yes)
         accepted = self._accepted(found, yes=yes)
+        if max_removals is not None and len(accepted.gone) > max_removals:
+            raise NotReady(
+                f"{len(accepted.gone)} voters would be removed, more than {max_removals}. Nothing was changed"
+            )
         adds = self._keeper is None and len(accepted.new) <= ROLL_PIECE
         size = await self._apply(accepted, adds=adds)
         done = {"accepted": len(accepted.new) if adds else 0, "changed": len(accepted.changed)}

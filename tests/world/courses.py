@@ -22,6 +22,18 @@ from tests.world.paper import PaperLife, on_paper
 from tests.world.waiting import WaitingLife, waiting
 
 
+def with_api_key(life: Life) -> list[c.Command]:
+    key, owner = life.command("key"), life.organiser
+    return [
+        life.register("organiser"),
+        life.grant(),
+        life.draft(),
+        c.CreateApiKey(key, owner, "Nightly list", "manage", 2**60, bytes(32)),
+        c.WithApiKey(key, owner, life.election, b""),
+        c.RevokeApiKey(key, owner),
+    ]
+
+
 def everything() -> list[c.Command]:
     """Every kind of command, in an order in which each is accepted: all in the life of `Life()`, and the others."""
     other, vote = Life("other"), Vote(Life("meeting"))
@@ -63,6 +75,7 @@ def everything() -> list[c.Command]:
         *(dropped := Life("dropped", opens_us=CLOSES_US - 1)).drafting(),
         *(dropped.open(), dropped.take_back(), dropped.lose_key(1)),
         *in_committee(Life("committee")),
+        *with_api_key(Life("script")),
         *ruled(NamedLife()),
         *on_paper(PaperLife("paper")),
         *waiting(WaitingLife()),

@@ -1,0 +1,40 @@
+"""The tour in docs/api.md runs as it is written, and prints what its comments say."""
+
+import os
+import re
+import shutil
+import subprocess
+
+import pytest
+
+from tests.cluster.test_up import folder, up  # noqa: F401
+from tests.support.waiting import PATIENCE_S
+from tests.test_readme import ROOT, environment
+
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.skipif(not (shutil.which("curl") and shutil.which("jq")), reason="the tour needs curl and jq"),
+]
+
+TOUR = (ROOT / "docs" / "api.md").read_text().partition("## A tour\n")[2].partition("\n## ")[0]
+SCRIPT = "".join(re.findall(r"```sh\n(.*?)```", TOUR, re.DOTALL))
+
+
+def test_the_tour(folder, tmp_path):  # noqa: F811
+    assert "$ ballot up --drills --verbose\n" in TOUR
+    expected = re.findall(r"^# (.*)", SCRIPT, re.MULTILINE)
+    variables = environment(tmp_path) | {"DATA": str(folder), "PATH": f"{ROOT / '.venv/bin'}:{os.environ['PATH']}"}
+    console = []
+    with up(folder, "--drills", console=console):
+        done = subprocess.run(
+            ["bash", "-ec", SCRIPT], cwd=tmp_path, env=variables, capture_output=True, text=True, timeout=5 * PATIENCE_S
+        )
+    printed = iter(done.stdout.splitlines())
+    assert len(expected) == 10 and all(line in printed for line in expected), done.stdout + done.stderr
+
+    logged = [line for line in console if re.match(r"node \d  ", line)]
+    assert {line[:6] for line in logged} == {"node 1", "node 2", "node 3"}
+    assert any("route=/api/auth/register" in line for line in logged)
+    # A request that fails for want of a leader is logged, but none that succeeds, and no address.
+    linking = r"ballot\.request: .*(/api/votes|/credential)|@example\.org"
+    assert [line for line in logged if re.search(linking, line)] == []
