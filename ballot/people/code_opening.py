@@ -79,5 +79,11 @@ def _counting(definition: Definition) -> Iterator[str]:
     for number, question in enumerate(definition.questions, 1):
         if rules := ", ".join(f"{name} {value}" for name, value in question.rules.items()):
             yield f"rules of question {number}: {rules}"
+    if isinstance(definition.one_office, list):
+        yield f"one office each for: {'; '.join(' = '.join(names) for names in definition.one_office)}"
+    elif definition.one_office:
+        yield "one office each, and equal names are one person"
+    if definition.needs_quorum:
+        yield "without the meeting's quorum it decides nothing"
     if definition.first_round:
         yield f"a second round of the election {b64(bytes.fromhex(definition.first_round))}"

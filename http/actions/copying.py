@@ -61,7 +61,7 @@ class SecondRoundBody(DraftChange, frozen=True, forbid_unknown_fields=True):
     field: Field | None = None
     needs: str = ""
     of: str = ""
-    nominated: tuple[Nomination, ...] = ()
+    nominated: list[Nomination] | None = None
 
     @property
     def plan(self) -> FurtherRound | None:
@@ -95,7 +95,7 @@ async def draft_second_round(
         raise Refused("NoSecondRound", f"there is no result yet: the election is {row.status}")
     tally, decided = await asyncio.to_thread(document.decode, row.tally), await services.ask(decisions_of, row) or []
     nominated: dict[int, list[str]] = {}
-    for nomination in body.nominated:
+    for nomination in body.nominated or ():
         if not (0 <= nomination.question < len(decided) and decided[nomination.question].open_seats):
             raise Refused("NoSecondRound", f"{nomination.name!r} is nominated for a question without an open seat")
         nominated.setdefault(nomination.question, []).append(nomination.name)

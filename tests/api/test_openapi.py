@@ -100,7 +100,7 @@ def test_every_post_that_appends_takes_an_idempotency_key_except_a_cast(operatio
         *("callMeeting", "addVote", "beginMeeting", "endMeeting", "attend", "declareCodeFileLost"),
         *("addItem", "annulVote", "repeatVote"),
         "castNamedBallot",
-        *("withdrawCandidate", "startCount"),
+        *("withdrawCandidate", "startCount", "makeRuling", "takeRulingBack"),
         *("tickPaperVoters", "enterPaperBallots", "confirmPaperBallots"),
         *(
             "appoint",

@@ -5,7 +5,7 @@
 A decision is derived, and is no part of the signed count. It names candidates by name, because a further round numbers
 them differently. `web/lib/counting/decision.mjs` is the port.
 
->>> from . import count_election
+>>> from . import Question, count_election
 >>> limit = {"name": "Acme", "candidates": ["Ada", "Bo"], "at_most": 1}
 >>> question = Question("Who?", "approval", ["Ada", "Bo", "Cy"], 3, {"seats": 2, "limits": [limit]})
 >>> [result] = count_election([question], [[[0, 1, 2]], [[0, 1]], [[0]]])

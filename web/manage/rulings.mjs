@@ -33,6 +33,9 @@ export class Rulings {
   /** What would change, in sentences. Null until it was asked for. @type {string[] | null} */
   #changes = null;
   #isRecorded = false;
+  #isOpen = false;
+  /** The id of the election that this was typed for. */
+  #shown = "";
 
   /** @param {Desk} desk @param {() => Promise<unknown>} onRecorded Reads the results again. */
   constructor(desk, onRecorded) {
@@ -45,7 +48,33 @@ export class Rulings {
     const decisions = results.decision ?? [];
     const questions = [...decisions.keys()].filter((number) => kindsFor(results, number).length);
     if (this.desk.isObserver || results.annulled || !questions.length) return nothing;
+    if (election.id !== this.#shown) {
+      this.#shown = election.id;
+      this.#isOpen = this.#isRecorded = false;
+      [this.#typed, this.#changes] = [blank(), null];
+    }
     const tied = questions.find((number) => decisions[number].tie?.decidable);
+    const isOpen = this.#isOpen || tied !== undefined;
+    /** @param {{target: HTMLDetailsElement}} event */
+    const toggle = ({ target }) => {
+      this.#isOpen = target.open;
+      this.desk.page.update();
+    };
+    return html`
+      <details class="card no-print" id="rulings" ?open=${isOpen} @toggle=${toggle}>
+        <summary>${t(tied === undefined ? "rulings" : "rulings.tie")}</summary>
+        ${this.#isRecorded ? notice({ kind: "good", text: t("rulings.recorded") }) : nothing}
+        ${isOpen ? this.#form(results, election, questions, tied) : nothing}
+      </details>
+    `;
+  }
+
+  /**
+   * @param {Results} results @param {{id: string}} election
+   * @param {number[]} questions Those about which something can be recorded. @param {number} [tied] The first with a tie.
+   */
+  #form(results, election, questions, tied) {
+    const decisions = results.decision ?? [];
     const question = questions.includes(this.#typed.question) ? this.#typed.question : (tied ?? questions[0]);
     const kinds = kindsFor(results, question);
     const kind = kinds.includes(this.#typed.kind) ? this.#typed.kind : kinds[0];
@@ -54,7 +83,6 @@ export class Rulings {
     const asked = { ...this.#typed, question, kind, who };
     /** @type {[string, string][]} */
     const titles = questions.map((number) => [String(number), results.questions[number].text]);
-    const isOpen = tied !== undefined || this.#isRecorded || this.#typed.question >= 0;
     /** @param {Event} event */
     const submit = (event) => {
       event.preventDefault();
@@ -63,8 +91,6 @@ export class Rulings {
     /** @param {Partial<ReturnType<typeof blank>>} changes */
     const change = (changes) => this.#change({ ...asked, ...changes });
     return html`
-      <details class="card no-print" id="rulings" ?open=${isOpen}><summary>${t(tied === undefined ? "rulings" : "rulings.tie")}</summary>
-        ${this.#isRecorded ? notice({ kind: "good", text: t("rulings.recorded") }) : nothing}
         <form novalidate @submit=${submit}>
           ${titles.length > 1 ? this.#field("question", { value: String(question), options: titles, onInput: (value) => change({ question: Number(value), chosen: [] }) }) : nothing}
           ${this.#field("kind", { value: kind, options: kinds.map((value) => [value, t(`rulings.kind.${value}`)]), onInput: (value) => change({ kind: value }) })}
@@ -74,7 +100,6 @@ export class Rulings {
           ${this.#changes ? notice({ kind: "warn", title: t("rulings.preview.title"), text: this.#changes.join(" ") }) : nothing}
           <div class="actions">${button(t(this.#changes ? "rulings.record" : "rulings.preview"), { type: "submit", busy: this.desk.busy })}</div>
         </form>
-      </details>
     `;
   }
 

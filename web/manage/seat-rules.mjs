@@ -1,8 +1,7 @@
 // @ts-check
 // Limits, reserved seats, terms and replacements in the words of statutes. Most elections have none, so they are folded away.
 
-import { SEAT_RULES } from "../lib/counting/conditions.mjs";
-import { isRecounted } from "../lib/counting/seat-rules.mjs";
+import { isRecounted, SEAT_RULES } from "../lib/counting/conditions.mjs";
 import { asWritten, button, choice, field } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";

@@ -16,6 +16,11 @@ export const CONDITIONS = [
 ];
 /** The rules that leave the count as it is (see `seat-rules.mjs`). */
 export const SEAT_RULES = ["limits", "replacement", "terms", "further_rounds"];
+/** The methods that transfer votes. Their default replacement is a recount. */
+export const RECOUNTED = ["irv", "stv", "meek"];
+/** Whether the ballots are counted again without somebody who is passed over or leaves. */
+export const isRecounted = ({ method, rules }) =>
+  (rules.replacement ?? (RECOUNTED.includes(method) ? "recount" : "next")) === "recount";
 /** The most whole votes that a threshold can name. */
 export const MOST_VOTES = 9_000_000;
 /** The methods in which a winner has a share of the votes. */

@@ -1,9 +1,10 @@
 // @ts-check
 // The finishing order: all candidates of a count from first to last, and how far down a seat may be given.
 
+import { RECOUNTED } from "./conditions.mjs";
 import { compareValues } from "./majority.mjs";
 import { layers } from "./schulze.mjs";
-import { candidatesOf, RECOUNTED } from "./seat-rules.mjs";
+import { candidatesOf } from "./seat-rules.mjs";
 
 /**
  * @import { Ruled } from "./seat-rules.mjs"

@@ -10,13 +10,7 @@ import { conditionsFlaw, SEAT_RULES } from "./conditions.mjs";
  * @typedef {{method: string, options: string[], declared?: string[], rules: Record<string, any>}} Ruled
  */
 
-/** The methods that transfer votes. Their default replacement is a recount. */
-export const RECOUNTED = ["irv", "stv", "meek"];
 const [MAX_LIMITS, MAX_FURTHER_ROUNDS, MAX_NUMBER, MAX_BEST] = [200, 20, 10_000, 200];
-
-/** Whether the ballots are counted again without somebody who is passed over or leaves. @param {Ruled} question */
-export const isRecounted = ({ method, rules }) =>
-  (rules.replacement ?? (RECOUNTED.includes(method) ? "recount" : "next")) === "recount";
 
 /** Those who can hold a seat, by number. @param {Ruled} question @returns {Map<number, string>} */
 export function candidatesOf({ method, options, declared = [], rules }) {

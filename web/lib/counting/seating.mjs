@@ -2,10 +2,11 @@
 // Fills the seats of one question: it walks down the finishing order, and seats each candidate who fits. A seat stays
 // given until its holder leaves, so a vacancy is filled by a new walk in which those who remain are already seated.
 
+import { isRecounted } from "./conditions.mjs";
 import { BallotsNeeded } from "./contest.mjs";
 import { tiersOf, VOID } from "./finishing-order.mjs";
 import { seatsOf, sum } from "./method.mjs";
-import { candidatesOf, isRecounted } from "./seat-rules.mjs";
+import { candidatesOf } from "./seat-rules.mjs";
 
 /**
  * @import { Contest, Preference } from "./contest.mjs"

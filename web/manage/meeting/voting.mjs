@@ -9,9 +9,11 @@ import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { leavesSeatOpen } from "../copy.mjs";
 import { Withdrawals } from "../dashboard/withdrawals.mjs";
+import { roundBody, roundFields } from "../next-round.mjs";
 import { openVote } from "../opening.mjs";
 import { hasQuorumRule, Quorums } from "../quorum.mjs";
 import { address } from "../route.mjs";
+import { Rulings } from "../rulings.mjs";
 import { takesTurns } from "../trustee-keys.mjs";
 import { Annulling } from "./annulling.mjs";
 import { Closing, unfinishedNote } from "./closing.mjs";
@@ -39,6 +41,7 @@ export class Voting {
     this.exclusions = new Exclusions(desk);
     this.annulling = new Annulling(desk, (work) => this.#do(work));
     this.withdrawals = new Withdrawals(desk, refresh, () => this.#last);
+    this.rulings = new Rulings(desk, () => this.#readResults(this.#counted.id));
     this.hands = new Hands(desk, (work) => this.#do(work));
     this.closing = new Closing(desk, (work) => this.hands.whileClosing(work), this.hands);
   }
@@ -55,7 +58,10 @@ export class Voting {
     await Promise.all([this.#loadQuorums(), this.hands.load(this.#last)]);
     if (!this.isOpen) await this.exclusions.load();
     const { id, status } = this.#last ?? {};
-    if (status !== "tallied" || id === this.#counted.id) return;
+    if (status === "tallied" && id !== this.#counted.id) await this.#readResults(id);
+  }
+
+  async #readResults(id) {
     this.#counted = { id, results: await api.get(`/api/elections/${id}/results`) };
   }
 
@@ -165,7 +171,8 @@ export class Voting {
     if (vote.id !== this.#counted.id) return this.#card("chair.last", vote, this.#uncounted(vote));
     const { results } = this.#counted;
     const verdict = (story) => questionResult(story, { title: vote.title, brief: true });
-    return html`${storiesOf(results).map(verdict)} ${leavesSeatOpen(results) ? this.#secondRound(vote) : nothing}`;
+    return html`${storiesOf(results).map(verdict)} ${leavesSeatOpen(results) ? this.#secondRound(vote) : nothing}
+      ${this.rulings.view(results, vote)}`;
   }
 
   #uncounted(vote) {
@@ -191,7 +198,8 @@ export class Voting {
     const { desk } = this;
     const isAdded = desk.meeting.votes.some((one) => one.first_round === id && one.status !== "cancelled");
     if (isAdded || desk.isObserver) return nothing;
-    const add = () => this.#do(async () => putFirst(desk, [await api.post(`/api/elections/${id}/second-round`, {})]));
-    return html`<p>${button(t("chair.second"), { busy: desk.busy, onClick: add })}</p>`;
+    const add = () =>
+      this.#do(async () => putFirst(desk, [await api.post(`/api/elections/${id}/second-round`, roundBody(id))]));
+    return html`${roundFields(id, this.#counted.results, () => desk.page.update())}<p>${button(t("chair.second"), { busy: desk.busy, onClick: add })}</p>`;
   }
 }
