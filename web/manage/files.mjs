@@ -9,9 +9,9 @@ import { sheet } from "./sheet.mjs";
 
 /** The election as `ballot organiser draft` reads it. */
 export function electionFile(election) {
-  const { opens_at, closes_at, counts_at, ...rest } = bodyOf(draftOf(election));
+  const { opens_at, closes_at, counts_at, one_office, needs_quorum: _, ...rest } = bodyOf(draftOf(election));
   const dates = election.status === "draft" ? { opens_at, closes_at, counts_at } : {};
-  return `${JSON.stringify({ ...rest, ...dates }, null, 2)}\n`;
+  return `${JSON.stringify({ ...rest, ...(one_office && { one_office }), ...dates }, null, 2)}\n`;
 }
 
 const COLUMNS = [

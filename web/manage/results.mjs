@@ -18,6 +18,7 @@ import { Report } from "./mail.mjs";
 import { Minutes } from "./minutes/minutes.mjs";
 import { namedVotesOf, whoVotedHow } from "./naming.mjs";
 import { address } from "./route.mjs";
+import { Rulings } from "./rulings.mjs";
 import { takesTurns } from "./trustee-keys.mjs";
 
 export class Screen {
@@ -31,6 +32,7 @@ export class Screen {
     this.minutes = new Minutes(desk);
     this.ballotFiles = new BallotFiles(desk.page);
     this.givingUp = new GivingUp(desk);
+    this.rulings = new Rulings(desk, () => this.#read());
   }
 
   async load() {
@@ -87,6 +89,7 @@ export class Screen {
         ${desk.mails && !desk.isObserver ? button(t("results.tell"), { kind: "main", busy: desk.busy, onClick: () => ask("tell") }) : nothing}
         ${minutes.buttons("plain")}
       </div>
+      ${this.rulings.view(this.#results, desk.election)}
       ${meeting ? nothing : minutes.remarks.view([{ id, results: this.#results }])}
     `;
   }
