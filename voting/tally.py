@@ -26,7 +26,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .counting import Tally
-from .counting.conditions import Electorates, electorates, needs_roll
+from .counting.conditions import MOTION, Electorates, electorates, needs_roll
 from .counting.lot import Seed
 from .counting.result_types import CountDocument
 from .counting.stability import could_change
@@ -77,7 +77,7 @@ class Count:
         )
         self._invalid = 0
         self._lot.add(lot)
-        self._questions = definition.questions
+        self._questions, self._has_one_office = definition.questions, bool(definition.one_office)
 
     def add(self, vote: OpenedBallot | None) -> None:
         """Adds a ballot, None for an invalid one. The order does not matter."""
@@ -150,6 +150,8 @@ class Count:
             matters = could_change(
                 question, online["questions"][number], counted["questions"][number], share["votes"], share["ballots"]
             )
+            # With one office each, the seat may go to a runner-up, about whom nothing is proven.
+            matters |= self._has_one_office and question.method != MOTION and share["votes"] > 0
             shares.append(share | {"spoilt": spoilt, "could_change": matters})
         return counted | {"paper": _share(batches) | {"questions": shares}}
 

@@ -32,7 +32,7 @@ export class Screen {
     this.minutes = new Minutes(desk);
     this.ballotFiles = new BallotFiles(desk.page);
     this.givingUp = new GivingUp(desk);
-    this.rulings = new Rulings(desk, () => this.#read());
+    this.rulings = new Rulings(desk, () => this.#read().then(() => this.minutes.refreshSoon()));
   }
 
   async load() {

@@ -94,7 +94,10 @@ function paperShares(definition, batches, online, final) {
   const questions = definition.questions.map((question, at) => {
     const share = shareOf(batches.filter(({ group }) => isFor(question, group)));
     const spoilt = batches.reduce((sum, batch) => sum + batch.questions[at].spoilt, 0);
-    return { ...share, spoilt, could_change: couldChange(question, online[at], final[at], share.votes, share.ballots) };
+    // With one office each, the seat may go to a runner-up, about whom nothing is proven.
+    const mayMoveUp = Boolean(definition.one_office) && question.method !== "motion" && share.votes > 0;
+    const matters = mayMoveUp || couldChange(question, online[at], final[at], share.votes, share.ballots);
+    return { ...share, spoilt, could_change: matters };
   });
   return { ...shareOf(batches), questions };
 }

@@ -15,7 +15,7 @@ function withSeats(question, count) {
   const kind = count > 1 ? "several" : "one";
   const changed = { ...question, kind, rules: count > 1 ? { ...rules, seats: count } : rules };
   if (kind === question.kind) return changed;
-  const isRanked = ["irv", "stv", "meek"].includes(question.method);
+  const isRanked = ["irv", "stv", "meek", "borda"].includes(question.method);
   const methods = isRanked ? { one: "irv", several: "stv" } : { one: "plurality", several: "approval" };
   return byMethod(changed, methods[kind], []);
 }
