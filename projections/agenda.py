@@ -115,3 +115,23 @@ def _event_in(entry: Entry) -> Event | None:
         return read_event(entry)
     except EventError:
         return None
+
+
+_ADJOURNMENTS = """
+select header, public from ledger_entry
+where index between (select began_at from meeting_progress where election = %(meeting)b)
+                and (select at from meetings where election = %(meeting)b)
+  and kind in ('MeetingAdjourned', 'MeetingResumed') and position(%(meeting)b in substring(public for 500)) > 0
+order by index"""
+
+
+async def adjournments(connection: Connection, meeting: bytes) -> list[tuple[int, int]]:
+    """When the meeting was adjourned, and when it was resumed, which is 0 if it was not."""
+    found: list[tuple[int, int]] = []
+    for header, public in await select(connection, _ADJOURNMENTS, {"meeting": meeting}):
+        entry, is_adjourned = parse(header, public), bool(found) and not found[-1][1]
+        if entry.kind == "MeetingAdjourned" and not is_adjourned:
+            found.append((entry.time_us, 0))
+        elif entry.kind == "MeetingResumed" and is_adjourned:
+            found[-1] = found[-1][0], entry.time_us
+    return found

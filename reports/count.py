@@ -146,7 +146,11 @@ class CountReport:
         if self.outcome.withdrawn and self.outcome.withdrawn.votes:
             rows.append((words("minutes.withdrawn"), [Decimal(str(self.outcome.withdrawn.votes))]))
         first = words("minutes.answer" if self.question.method == MOTION else "minutes.candidate")
-        [table] = self._split([words("charts.votes")], [*rows, *self._uncounted(1)], with_total=True, first=first)
+        rows += self._uncounted(1)
+        if (absent := self.result.get("whole", 0) - self.result["ballots"]) > 0:  # The shares are of them too.
+            invalid = 0 if self.is_weighted or self.question.groups else self.invalid
+            rows.append((words("minutes.not_voted"), [self._votes(absent - invalid)]))
+        [table] = self._split([words("charts.votes")], rows, with_total=True, first=first)
         shares = [
             "" if line.percent is None else words.percent(line.votes, deciding.whole, self._limits)
             for line in deciding.standing

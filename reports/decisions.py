@@ -39,6 +39,8 @@ def explanations(words: Catalogue, question: Question, decision: Decision) -> It
     """How the decision came about, where the count alone does not show it."""
     if len(decision.rounds) > 1:
         yield words("decision.rounds", count=len(decision.rounds))
+    if decision.by_ruling and question.method == MOTION:  # Only a casting vote changes a motion.
+        yield words("charts.open.tied")
     if decision.by_ruling:
         yield words("decision.by_ruling")
     if decision.by_lot:

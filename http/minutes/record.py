@@ -59,6 +59,7 @@ class MeetingRecord:
     attended: int
     invited: Sequence[AgendaItem] = ()
     debated: Mapping[str, str] = field(default_factory=dict)
+    adjournments: Sequence[tuple[int, int]] = ()
     notes: Mapping[str, str] = field(default_factory=dict)
     periods: Sequence[PeriodView] = ()
     members: Mapping[str, MemberCell] = field(default_factory=dict)
@@ -116,7 +117,8 @@ async def _vote(services: Services, user: bytes, election: bytes) -> VoteRecord:
 
 async def _meeting(services: Services, req: Request, user: bytes, election: bytes) -> MinutesRecord:
     minutes = await minutes_view(services, req, user, election)
-    view, meeting = minutes.meeting, MeetingRecord(minutes.meeting, minutes.attended)
+    view, adjournments = minutes.meeting, await services.ask(agenda.adjournments, election)
+    meeting = MeetingRecord(view, minutes.attended, adjournments=adjournments)
     shown = {vote.id: vote for vote in view.votes}
     votes = [VoteRecord(shown[held.id], held.results, held.by_proxy, held.presence) for held in minutes.held]
     if view.agenda:

@@ -19,6 +19,7 @@ from ...reports.document import (
     TextBlock,
 )
 from ...reports.numbering import NumberedItem, number_items
+from ...voting.definitions.moment import to_time
 from ...voting.scheme import is_named_vote
 from ..actions.scheme import actions_of
 from ..views.agenda import AgendaView, ItemView
@@ -120,6 +121,8 @@ class _Sheet(VoteWriter):
             yield "charts.paper.label", " ".join(sentences)
         if few := results.exposed - results.alone:
             yield "minutes.secrecy", words("minutes.exposed", count=few)
+        if any(warning.cause in ("repeat", "second_round") for warning in results.secrecy):
+            yield "minutes.secrecy", words("minutes.exposed.repeat")
         if results.accounting.silent and results.outcome and not any(results.accounting.silent_could_change):
             yield "minutes.unfinished.label", words("minutes.unfinished.harmless")
 
@@ -210,6 +213,11 @@ class _MeetingSheet(_Sheet):
         return self.facts(
             ("minutes.place", self._details.place),
             ("minutes.began", self.dated(view.began_at)),
+            *(
+                (key, self.dated(to_time(time_us)))
+                for times in meeting.adjournments
+                for key, time_us in zip(("minutes.adjourned", "minutes.resumed"), times, strict=True)
+            ),
             ("minutes.ended", words("minutes.cancelled") if is_cancelled else self.dated(view.ended_at)),
             ("minutes.chair", self._details.chair),
             ("minutes.taker", self._details.minute_taker),

@@ -151,10 +151,8 @@ class VoteWriter:
             verdict.append(words("charts.annulled.count", verdict=counted))
         elif not is_last_round(vote, decision):
             verdict = [counted]
-        else:
-            verdict += (
-                [words("decision.count", verdict=counted)] if decision.differs and len(decision.rounds) < 2 else []
-            )
+        elif decision.differs and len(decision.rounds) < 2 and outcome.verdict != "tied":
+            verdict.append(words("decision.count", verdict=counted))
         report = self._report(vote, number)
         decisive = outcome.paper and outcome.paper.could_change and results.accounting.cast
         on_paper = [words("minutes.hands.matter" if vote.election.meeting else "minutes.paper.matter")]

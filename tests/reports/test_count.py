@@ -64,3 +64,10 @@ def test_hands_that_may_decide_who_enters_the_second_round_could_change_the_outc
     hands = {"ballots": 3, "votes": 3, "spoilt": 0, "could_change": False}
     [outcome] = outcomes_of([question], {"questions": [decided(question, votes)], "paper": {"questions": [hands]}})
     assert (outcome.verdict, outcome.paper.could_change) == ("no_majority", could_change)
+
+
+def test_a_share_of_the_roll_adds_up_to_the_roll():
+    question = Question("Sell?", "motion", ["Yes", "No"], 1, {"of": "roll"})
+    result = decided(question, "11 A 3 B", roll=16)
+    [table] = CountReport(ENGLISH, question, result, outcome_of(question, result)).tables()
+    assert (table.rows[-1], table.total) == (["Did not vote", "2", ""], ["Total", "16", ""])

@@ -82,6 +82,7 @@ REASONS = [
     "ratio",
 ]
 DECIDED = [
+    (MOTION, Decision(verdict="carried", by_ruling=True)),
     *((MOTION, Decision(verdict=verdict)) for verdict in ("carried", "not_carried", "tied", "undecided", "no_quorum")),
     *(
         (BOARD, Decision(verdict=verdict, open_seats=2))

@@ -8,11 +8,13 @@ from html import unescape
 from pathlib import Path
 
 import pytest
+from msgspec import to_builtins
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.voting.definitions.question import Question
+from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from tests.cluster.test_meetings import motion
 from tests.stories.console import download, printed
 from tests.support.minutes import minutes_text
@@ -181,3 +183,58 @@ async def test_a_meeting_follows_its_invitation_with_the_weights_of_the_time(clu
         )
     assert b64(roof) in (await office.ask("GET", f"{path}/remarks")).json()["invited"]
     await in_other_languages(town, chair.meeting, {"de": ["Max Roth, Protokollführung"], "fr": ["Vote sur le point 2"]})
+
+
+async def test_hands_a_casting_vote_and_a_second_round_end_in_one_list_of_decisions(club, tmp_path):
+    town, organiser = club.town, club.town.organiser
+    details = {"organised_by": "Kleingartenverein Sonnenhang e. V.", "chair": "Ute Kern", "time_zone": "Europe/Berlin"}
+    chair = await organiser.call_meeting("Mitgliederversammlung", place="Vereinsheim", **details)
+    await organiser.upload_roll(chair.meeting, [f"{number}@garten.example" for number in range(16)])
+    answers, office = ["Ja", "Nein", "Enthaltung"], town.organiser_account.api
+    await chair.add_item("TOP 1 Begrüßung")
+    questions = [
+        Question("TOP 2 Satzungsänderung", "motion", answers, 1, {"needs": ">=3/4", "of": "roll"}),
+        Question("TOP 3 Neuer Zaun", "motion", answers, 1, {"ties": "decide"}),
+        Question("TOP 4 Wahl des Vorsitzes", "plurality", SEVEN[:3], 1, {"needs": ">1/2"}),
+    ]
+    statutes, fence, election = [await chair.add_vote({"questions": [to_builtins(asked)]}) for asked in questions]
+    await chair.begin()
+    ids = list((await roll_of(town, chair.meeting)).values())
+    for voter in ids:
+        await chair.mark(unb64(voter), present=True)
+
+    async def by_hands(held, *hands):
+        await organiser.open(held)
+        await organiser.tick_paper_voters(held, list(map(unb64, ids[: sum(hands)])))
+        await organiser.close(held)
+        counts = QuestionCount([AnswerCount([option], raised) for option, raised in enumerate(hands)], 0)
+        await organiser.enter_paper_ballots(held, [PaperBatch(ids[: sum(hands)], 1, "", [counts])])
+        await town.attested(held)
+
+    await by_hands(statutes, 11, 3)
+    await by_hands(fence, 7, 7, 2)
+    casting = {"kind": "tie", "candidates": answers[:2], "chosen": ["Ja"], "reason": "Stichentscheid der Vorsitzenden"}
+    await office.ask("POST", f"/api/elections/{b64(fence)}/rulings", casting)
+    for step in ("adjourn", "resume"):
+        await office.ask("POST", f"/api/meetings/{b64(chair.meeting)}/{step}", {})
+    for voter in ids:
+        await chair.mark(unb64(voter), present=True)
+    await by_hands(election, 7, 5, 4)
+    await by_hands(unb64((await organiser.second_round(election))["id"]), 7, 9)
+    await chair.end()
+    async with club.hands(f"/manage/#{b64(chair.meeting)}/minutes", locale="de") as ute:
+        sheets = await printed(ute.page, "Protokoll drucken", folder_for(tmp_path) / "meeting-de.pdf")
+    in_order(
+        " ".join(sheets),
+        *("Nicht angenommen.", "TOP 3 Neuer Zaun Angenommen.", "Ben Okafor ist gewählt.", "Die Versammlung"),
+        *(
+            "Unterbrochen",
+            "Fortgesetzt",
+            "TOP 1 Begrüßung TOP 2",
+            "Davon 14 per Handzeichen.",
+            "11 von 16 anwesenden Stimmen",
+            "nötig waren 12",
+        ),
+        *("Stichentscheid", "TOP 4", "Niemand ist gewählt.", "4.1 ", "Ben Okafor ist gewählt.", "Versammlungsleitung"),
+    )
+    assert "Server" not in " ".join(sheets[:-1]) and "ankommen" not in " ".join(sheets)

@@ -49,7 +49,7 @@ export const namedVotesOf = async (vote) =>
   isNamed(vote) && vote.status === "tallied" ? readNamedVotes(vote.id) : null;
 
 /** With the way "code", only the code file has the names. @param {Desk} desk @returns {NameOf} */
-export const namesIn = (desk) => (member) => {
+const namesIn = (desk) => (member) => {
   const { file } = desk.codes;
   return listedName((file && member.id && membersOf(file)?.get(member.id)) || member);
 };

@@ -1,4 +1,4 @@
-// Proxies by name, for the console's screen and for the minutes.
+// Proxies by name, for the console's screens.
 
 import { labelOf } from "../lists/members.mjs";
 import { api } from "../ui/api.mjs";
@@ -12,16 +12,3 @@ export function nameIn(file, member) {
 
 /** What GET …/proxies answers; null where none are allowed. @param {import("./desk.mjs").Desk} desk */
 export const readProxies = async (desk) => (desk.election.proxies ? api.get(`${desk.path}/proxies`) : null);
-
-/**
- * Each proxy that is in force, or was used before it was taken back.
- * @returns {{member: string, holder: string, state: "used" | "unused" | "ended"}[]}
- */
-export function proxyLines(file, shown) {
-  const lines = new Map();
-  const note = ({ member, holder }, state) =>
-    lines.set(member.id + holder.id, { member: nameIn(file, member), holder: nameIn(file, holder), state });
-  for (const proxy of shown?.used ?? []) note(proxy, "ended");
-  for (const proxy of shown?.proxies ?? []) note(proxy, proxy.used ? "used" : "unused");
-  return [...lines.values()].sort((one, other) => one.holder.localeCompare(other.holder, undefined, { numeric: true }));
-}

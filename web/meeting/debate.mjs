@@ -17,7 +17,7 @@ export const askedView = (question) => html`
   <h2><bdi>${question.text}</bdi></h2>
   ${fullText(question.fullText ?? question.full_text)}
   ${question.method === "motion" ? nothing : html`<ul class="options">${worded(question).options.map((/** @type {string} */ name) => html`<li>${asWritten(name)}</li>`)}</ul>`}
-  <p class="hint">${conditions(question)}</p>`;
+  <p class="hint">${conditions(question, true)}</p>`;
 
 /** Whether a vote's title only repeats its first question. @param {string} title @param {{text: string}[]} questions */
 export const isTitledByQuestion = (title, [first]) => first?.text.startsWith(title.replace(/…$/, ""));

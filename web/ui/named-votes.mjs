@@ -51,7 +51,7 @@ const tidied = (question, answer) =>
     : answer;
 
 /**
- * The most frequent answer first.
+ * A motion's answers in their own order, and otherwise the most frequent first.
  * @param {Schemas["Question"]} question @param {number} number @param {NamedVote[]} votes
  */
 function byAnswer(question, number, votes) {
@@ -64,6 +64,8 @@ function byAnswer(question, number, votes) {
     if (!groups.has(text)) groups.set(text, []);
     groups.get(text)?.push(vote);
   }
+  const place = (/** @type {string} */ text) => [...question.options, text].indexOf(text);
+  if (question.method === "motion") return [...groups].sort(([one], [other]) => place(one) - place(other));
   return [...groups].sort(([, one], [, other]) => other.length - one.length);
 }
 

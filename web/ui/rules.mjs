@@ -13,9 +13,13 @@ export function amount(rule) {
 /** Whether a motion needs only more Yes than No. A tie fails, so "at least half" means the same. */
 const isSimpleMajority = ({ needs = ">1/2", of = "yes_no" } = {}) => of === "yes_no" && /^>=?1\/2$/.test(needs);
 
-/** The majority that a question needs; "" where the most votes win. @param {{method: string, rules?: any}} question */
-export function majoritySentence({ method, rules = {} }) {
-  const { needs, of } = rules;
+/**
+ * The majority that a question needs; "" where the most votes win. In a meeting, a vote's roll is those present.
+ * @param {{method: string, rules?: any}} question
+ */
+export function majoritySentence({ method, rules = {} }, inMeeting = false) {
+  const { needs } = rules;
+  const of = inMeeting && rules.of === "roll" ? "present" : rules.of;
   if (method !== "motion") return needs ? t(`rule.of.${of ?? "counted"}`, { needs: amount(needs) }) : "";
   if (isSimpleMajority(rules)) return t("motion.simple");
   return t(`motion.of.${of ?? "yes_no"}`, { needs: amount(needs ?? ">1/2") });
@@ -25,10 +29,10 @@ export function majoritySentence({ method, rules = {} }) {
 export const countedBy = ({ count_by: by = "weight" } = {}) => (by === "weight" ? "" : t(`motion.count_by.${by}`));
 
 /** What it takes to win or to be carried, beside what the method says. @param {any} question */
-export function conditions(question) {
+export function conditions(question, inMeeting = false) {
   const { method, rules = {} } = question;
   const { ties, quorum, quorum_by: by = "heads" } = rules;
-  const majority = majoritySentence({ method, rules });
+  const majority = majoritySentence({ method, rules }, inMeeting);
   const isOfMembers = rules.quorum_of === "members" && typeof quorum === "string";
   const least =
     quorum && t(isOfMembers ? `rule.quorum.members.${by}` : `motion.quorum.${by}`, { needs: amount(quorum) });

@@ -34,6 +34,7 @@ function choose(booth) {
     questionView({
       ...{ question, number, marks: booth.marks[number], error: booth.errors[number], whose: whose(booth) },
       withdrawn: booth.withdrawnFrom(number),
+      inMeeting: Boolean(booth.definition.meeting),
       onChange: (marks) => booth.mark(number, marks),
       onWrite: (name) => booth.write(number, name),
     });

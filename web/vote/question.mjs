@@ -17,6 +17,7 @@ import { orderOf } from "./order.mjs";
  * @property {string} error
  * @property {string} [whose] Whose ballot it is, for the order of the options.
  * @property {string[]} [withdrawn] The names of candidates who are no longer offered.
+ * @property {boolean} [inMeeting]
  * @property {number[]} [shown] The options in that order.
  * @property {(marks: answers.Marks) => void} onChange
  * @property {(name: string) => boolean} onWrite Takes a name written in; false where it cannot.
@@ -32,7 +33,7 @@ export function questionView(given) {
     <section class="question card" id=${id} tabindex="-1" role="group" aria-labelledby="${id}-text" aria-describedby="${id}-rule">
       <h2 id="${id}-text"><bdi>${question.text}</bdi></h2>
       ${fullText(question.fullText)}
-      <p class="hint" id="${id}-rule">${rule(question)}</p>
+      <p class="hint" id="${id}-rule">${rule(question, asked.inMeeting)}</p>
       ${withdrawn.length ? notice({ kind: "warn", text: parts("vote.withdrawn", { names: asWritten(withdrawn.join(", ")) }) }) : nothing}
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
       ${FORMS[answers.formOf(question)](asked)}
@@ -40,12 +41,12 @@ export function questionView(given) {
   `;
 }
 
-function rule(question) {
-  if (question.method === "motion") return conditions(question);
+function rule(question, inMeeting) {
+  if (question.method === "motion") return conditions(question, inMeeting);
   const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);
   const how = t(`vote.rule.${form}`, { count: answers.most(question), best: answers.mostPoints(question) });
   const count = question.rules?.seats;
-  return `${count > 1 ? t("vote.seats", { count }) : ""} ${how} ${conditions(question)}`.trim();
+  return `${count > 1 ? t("vote.seats", { count }) : ""} ${how} ${conditions(question, inMeeting)}`.trim();
 }
 
 const MOST_SHOWN = 21;

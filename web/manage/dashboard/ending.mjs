@@ -1,7 +1,7 @@
 // @ts-check
 // Closing or cancelling a vote. Neither can be undone, so each is folded away and must be confirmed.
 
-import { ask, button, dialog, field } from "../../ui/components.mjs";
+import { ask, button, dialog, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
@@ -57,10 +57,13 @@ export class Ending {
   #confirmation(name) {
     const { desk } = this;
     const exposed = hasEverybodyVoted(desk.election) ? nothing : secrecyNotice(this.#exposed);
+    const count = desk.election.issued - desk.election.cast;
+    const begun = { title: t("chair.begun", { count }), text: t("live.close.unfinished") };
+    const unfinished = count > 0 ? notice({ kind: "warn", ...begun }) : nothing;
     return dialog({
       id: name,
       title: t(`live.${name}.title`),
-      text: name === "close" ? html`<p>${t(afterClosing(desk.election))}</p>${exposed}` : this.#cancelling(),
+      text: name === "close" ? html`<p>${t(afterClosing(desk.election))}</p>${unfinished}${exposed}` : this.#cancelling(),
       kind: name === "close" ? "main" : "danger",
       yes: t(`live.${name}`),
       no: t("live.keep"),

@@ -52,7 +52,7 @@ function clock({ began_at: began, list: { time_zone: zone } }, time) {
 }
 
 /** @param {Meeting} meeting @param {Period[]} periods */
-export function periodTable(meeting, periods) {
+function periodTable(meeting, periods) {
   /** @type {(Column | false)[]} */
   const possible = [
     { label: t("chair.member"), cell: ({ member }) => asWritten(shortName(member)) },

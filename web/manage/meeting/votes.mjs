@@ -27,7 +27,7 @@ export async function putFirst(desk, votes) {
 export function wording({ title, description, questions, scheme }) {
   const question = (one) => html`
     ${onlyFor(one)} ${title.startsWith(one.text) ? nothing : html`<p class="label">${asWritten(one.text)}</p>`} ${fullText(one.full_text)}
-    <p class="soft">${asWritten(worded(one).options.join(" · "))}<br />${conditions(one)}</p>
+    <p class="soft">${asWritten(worded(one).options.join(" · "))}<br />${conditions(one, true)}</p>
   `;
   const named = isNamed({ scheme }) ? html`<p><span class="tag">${t("vote.named")}</span></p>` : nothing;
   return html`${named}${description ? html`<p>${asWritten(description)}</p>` : nothing}${questions.map(question)}`;

@@ -18,6 +18,7 @@ import {
 
 /** Lengths are in twentieths of a point, and font sizes in half points. This is A4 without its margins. */
 const TEXT_WIDTH = 9026;
+const MOST_ROWS_KEPT_TOGETHER = 15;
 const NO_LINE = /** @type {const} */ ({ style: "none", size: 0 });
 const THIN_LINE = /** @type {const} */ ({ style: "single", size: 4, color: "999999" });
 const NO_LINES = Object.fromEntries(
@@ -53,7 +54,7 @@ export function asWordFile({ language, organisation, title, page, body, annexes 
   const running = paragraph([organisation, title].filter(Boolean).join(" · "), { style: "detail" });
   const numbers = new TextRun({ children: [`${page} `, PageNumber.CURRENT, " / ", PageNumber.TOTAL_PAGES] });
   const footer = new Paragraph({ style: "detail", alignment: "right", children: [numbers] });
-  const [first, ...others] = [body, ...annexes].map((blocks) => blocks.flatMap(elementsOf));
+  const [first, ...others] = [body, ...annexes].map((blocks) => blocks.flatMap((block, at) => elementsOf(block, blocks[at + 1])));
   const sections = [
     {
       headers: { default: new Header({ children: [running] }) },
@@ -79,13 +80,13 @@ function paragraph(text, options, bold = false) {
   return new Paragraph({ ...options, children: runs });
 }
 
-/** @param {Block} block @returns {(Paragraph | Table)[]} */
-function elementsOf(block) {
+/** @param {Block} block @param {Block | undefined} next @returns {(Paragraph | Table)[]} */
+function elementsOf(block, next) {
   switch (block.type) {
     case "heading":
       return [paragraph(block.text, { heading: block.level === 2 ? "Heading2" : "Heading1" })];
     case "text":
-      return [paragraph(block.text, { style: block.style })];
+      return [paragraph(block.text, { style: block.style, keepNext: block.style === "decision" || next?.type === "signatures" })];
     case "facts":
       return block.facts.length ? [grid(block.facts, [], { borders: NO_LINES })] : [];
     case "table": {
@@ -114,13 +115,15 @@ function elementsOf(block) {
  * @param {{borders: object, bold?: number[]}} look
  */
 function grid(rows, columns, { borders, bold = [] }) {
-  const needs = rows[0].map((_, at) => 3 + rows.reduce((most, row) => Math.max(most, Math.min(50, row[at].length)), 0));
+  const longest = (/** @type {number} */ at) => rows.reduce((most, row) => Math.max(most, row[at].length), 0);
+  const needs = columns.length ? columns.map((_, at) => 5 + Math.min(45, longest(at))) : [2, 3];
   const whole = needs.reduce((sum, need) => sum + need);
   const widths = needs.map((need) => Math.floor((TEXT_WIDTH * need) / whole));
   const rowOf = (/** @type {string[]} */ texts, /** @type {number} */ number) => {
+    const keepNext = rows.length <= MOST_ROWS_KEPT_TOGETHER && number < rows.length - 1;
     const cells = texts.map((text, at) => {
       const alignment = columns[at]?.numeric ? "right" : "left";
-      const children = [paragraph(text, { style: "cell", alignment }, bold.includes(number))];
+      const children = [paragraph(text, { style: "cell", alignment, keepNext }, bold.includes(number))];
       return new TableCell({ children, width: { size: widths[at], type: "dxa" }, margins: { right: 120 } });
     });
     return new TableRow({ children: cells, cantSplit: true, ...(columns.length && !number && { tableHeader: true }) });

@@ -35,6 +35,7 @@ export function explanations({ method, rules = {} }, decision) {
   const next = [...reserves.slice(0, MOST_RESERVES).map(isolated), ...(reserves.length > MOST_RESERVES ? ["…"] : [])];
   return [
     rounds.length > 1 ? t("decision.rounds", { count: rounds.length }) : "",
+    decision.by_ruling && method === "motion" ? t("charts.open.tied") : "", // Only a casting vote changes a motion.
     decision.by_ruling ? t("decision.by_ruling") : "",
     decision.by_lot ? t("decision.by_lot") : "",
     tie && method !== "motion" ? t("decision.tied", { names: listed(tie.candidates) }) : "",

@@ -76,11 +76,11 @@ export function remarks(story) {
   const { question, outcome, names } = story;
   const { ties, passed_over: written, winners, open_seats: count } = outcome;
   const { needed, quorum, verdict, turnout } = outcome;
-  const majority = question.method === "motion" ? motionSentence(story) : needed !== null && majoritySentence(question);
+  const majority = question.method === "motion" ? motionSentence(story) : needed !== null && majoritySentence(question, story.inMeeting);
   return [
     ...(story.annulled ? annulledSentences(story) : []),
     ...(story.explained ?? []),
-    ...(story.decided && story.isChanged ? [t("decision.count", { verdict: verdictSentence(story) })] : []),
+    ...(story.isChanged && verdict !== "tied" ? [t("decision.count", { verdict: verdictSentence(story) })] : []),
     ...(story.atOpening ? [openingSentence(story)] : []),
     ...withdrawalSentences(story),
     ...(majority ? [outcome.heads ? t("charts.by.weight", { text: majority }) : majority] : []),
