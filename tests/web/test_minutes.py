@@ -226,7 +226,12 @@ async def test_hands_a_casting_vote_and_a_second_round_end_in_one_list_of_decisi
         sheets = await printed(ute.page, "Protokoll drucken", folder_for(tmp_path) / "meeting-de.pdf")
     in_order(
         " ".join(sheets),
-        *("Nicht angenommen.", "TOP 3 Neuer Zaun Angenommen.", "Ben Okafor ist gewählt.", "Die Versammlung"),
+        *(
+            "Nicht angenommen.",
+            "TOP 3 Neuer Zaun Angenommen. Es gab einen Gleichstand.",
+            "Ben Okafor ist gewählt.",
+            "Die Versammlung",
+        ),
         *(
             "Unterbrochen",
             "Fortgesetzt",

@@ -63,7 +63,8 @@ export class Ending {
     return dialog({
       id: name,
       title: t(`live.${name}.title`),
-      text: name === "close" ? html`<p>${t(afterClosing(desk.election))}</p>${unfinished}${exposed}` : this.#cancelling(),
+      text:
+        name === "close" ? html`<p>${t(afterClosing(desk.election))}</p>${unfinished}${exposed}` : this.#cancelling(),
       kind: name === "close" ? "main" : "danger",
       yes: t(`live.${name}`),
       no: t("live.keep"),

@@ -2,7 +2,7 @@
 // What a meeting has decided: every verdict, the minutes to print, and the way to the check of all of it.
 
 import { api } from "../../ui/api.mjs";
-import { questionResult, storiesOf } from "../../ui/charts.mjs";
+import { questionResult, storiesOf, summary } from "../../ui/charts.mjs";
 import { choice, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -91,6 +91,12 @@ export class Screen {
             whoVotedHow(desk, results.questions, named.get(id) ?? null),
           ]
         : nothing;
+    // A first round's decision covers its further rounds.
+    const decided = votes.flatMap(({ id, results }) =>
+      (results.tally && !results.annulled ? storiesOf(results) : []).filter(
+        ({ decision }) => (decision?.rounds[0]?.election ?? id) === id,
+      ),
+    );
     const checked = this.#showsAttendance(record);
     this.#keepMinutesCurrent(checked);
     const listing = choice({
@@ -115,7 +121,8 @@ export class Screen {
           ${minutes.buttons("main")} <a class="button" href="/check/#${meeting.id}">${t("chair.check")}</a>
         </p>
         <div class="field">${listing}</div> ${this.notes.view()} ${minutes.remarks.view(votes)} ${desk.problems()}
-        ${isWhole(record) ? destroyNote(desk) : nothing} ${votes.map(verdicts)} ${heldList(held(meeting))}
+        ${isWhole(record) ? destroyNote(desk) : nothing} ${decided.length > 1 ? summary(decided) : nothing}
+        ${votes.map(verdicts)} ${heldList(held(meeting))}
       </div>
       ${minutes.view()}
     `;

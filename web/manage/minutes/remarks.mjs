@@ -33,8 +33,12 @@ export class RemarksForm {
     this.#typed = kept(this.name) ?? null;
   }
 
+  /** The remarks of a further round are those of the first, which may have another committee. */
   async load() {
-    this.#saved = await api.get(`${this.desk.path}/remarks`);
+    this.#saved = await api.get(`${this.desk.path}/remarks`).catch((error) => {
+      if (error.refusal !== "NotOrganiser") throw error;
+      return null;
+    });
   }
 
   get isUnsaved() {

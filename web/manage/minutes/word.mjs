@@ -54,7 +54,9 @@ export function asWordFile({ language, organisation, title, page, body, annexes 
   const running = paragraph([organisation, title].filter(Boolean).join(" · "), { style: "detail" });
   const numbers = new TextRun({ children: [`${page} `, PageNumber.CURRENT, " / ", PageNumber.TOTAL_PAGES] });
   const footer = new Paragraph({ style: "detail", alignment: "right", children: [numbers] });
-  const [first, ...others] = [body, ...annexes].map((blocks) => blocks.flatMap((block, at) => elementsOf(block, blocks[at + 1])));
+  const [first, ...others] = [body, ...annexes].map((blocks) =>
+    blocks.flatMap((block, at) => elementsOf(block, blocks[at + 1])),
+  );
   const sections = [
     {
       headers: { default: new Header({ children: [running] }) },
@@ -86,7 +88,12 @@ function elementsOf(block, next) {
     case "heading":
       return [paragraph(block.text, { heading: block.level === 2 ? "Heading2" : "Heading1" })];
     case "text":
-      return [paragraph(block.text, { style: block.style, keepNext: block.style === "decision" || next?.type === "signatures" })];
+      return [
+        paragraph(block.text, {
+          style: block.style,
+          keepNext: block.style === "decision" || next?.type === "signatures",
+        }),
+      ];
     case "facts":
       return block.facts.length ? [grid(block.facts, [], { borders: NO_LINES })] : [];
     case "table": {

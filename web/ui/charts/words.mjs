@@ -76,7 +76,10 @@ export function remarks(story) {
   const { question, outcome, names } = story;
   const { ties, passed_over: written, winners, open_seats: count } = outcome;
   const { needed, quorum, verdict, turnout } = outcome;
-  const majority = question.method === "motion" ? motionSentence(story) : needed !== null && majoritySentence(question, story.inMeeting);
+  const majority =
+    question.method === "motion"
+      ? motionSentence(story)
+      : needed !== null && majoritySentence(question, story.inMeeting);
   return [
     ...(story.annulled ? annulledSentences(story) : []),
     ...(story.explained ?? []),
