@@ -64,17 +64,16 @@ function sameForAll(round) {
   return html`<p>${button(t("meeting.same", { count }), { onClick: () => round.castAlike() })}</p>`;
 }
 
-/** @param {Seat} seat */
+/** It is read when it is unfolded, so it is offered even while the page knows of no item. @param {Seat} seat */
 function agenda(seat) {
   const { place = "", items = [] } = seat.agenda ?? {};
-  if (!items.length && !place) return nothing;
   const onToggle = ({ target }) => {
     seat.isAgendaShown = target.open;
     if (target.open) seat.catchUp();
   };
   return html`<details .open=${seat.isAgendaShown} @toggle=${onToggle}>
     <summary>${t("meeting.agenda")}</summary>${place ? html`<p>${asWritten(place)}</p>` : nothing}
-    <ol>${items.map(({ title }) => html`<li>${asWritten(title)}</li>`)}</ol></details>`;
+    ${items.length ? html`<ol>${items.map(({ title }) => html`<li>${asWritten(title)}</li>`)}</ol>` : html`<p>–</p>`}</details>`;
 }
 
 /** The other ballots of this login: what became of them, or the way there. @param {Round} round */
