@@ -34,6 +34,7 @@ COPY --from=build /opt/ballot /opt/ballot
 ENV PATH=/opt/ballot/bin:$PATH \
     LANG=C.UTF-8 \
     PYTHONUNBUFFERED=1 \
+    TMPDIR=/tmp \
     RCLONE_CONFIG=/tmp/rclone.conf \
     HOST_PID_FILE=/tmp/ballot-host.pid
 USER ballot

@@ -24,6 +24,7 @@ ADDRESS = "192.0.2.1"
 """This machine, as containers reach it. The address exists only in the test's own network namespace."""
 IDLE_LIMIT_MB = 500
 ADA, BOB, CY = VOTERS
+BEHIND_PROXY = ("--behind-proxy=80", "--proxy-address=0.0.0.0", "--trusted-proxy=172.16.0.0/12,192.168.0.0/16")
 PROXY = f"""{{
   admin off
   auto_https off
@@ -137,8 +138,7 @@ class Life:
         quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
         proxy = subprocess.Popen([shutil.which("caddy"), "run"], cwd=folder, env={"HOME": str(folder)}, **quiet)
         self._ending.callback(self._ending.enter_context(proxy).terminate)
-        trusted = "172.16.0.0/12,192.168.0.0/16"
-        self.ballot_host("install", "--behind-proxy", "80", "--proxy-address", "0.0.0.0", "--trusted-proxy", trusted)
+        self.ballot_host("install", *BEHIND_PROXY)
         wait_for("the site", lambda: self.status_of("/api/_diag/ready") == 200)
         assert self.status_of("/api/_diag/metrics") != 200
 
@@ -161,7 +161,9 @@ class Life:
         self.project.compose("up", "--detach")
         newest = max((self.project.path / "copies").glob("*.age")).read_bytes()
         self.project.run("sh", "-c", "cat > /tmp/backup.age", typed=newest.decode(errors="surrogateescape"))
+        self.ballot_host("backup", "--check", "/tmp/backup.age", typed=f"{self.key}\n")
         self.ballot_host("restore", "--yes", "/tmp/backup.age", typed=f"{self.key}\n")
+        self.ballot_host("install", *BEHIND_PROXY)
 
         async def go_on(club):
             assert (await club.organiser.wait_for(self.election, ["tallied"], 60))["cast"] == len(VOTERS)
