@@ -2,6 +2,7 @@
 
 import inspect
 import re
+from enum import EnumType
 from functools import reduce
 from importlib import import_module
 from pathlib import Path
@@ -42,7 +43,7 @@ def flaw(line):
     module, path, parameters = re.fullmatch(r"python ([\w.]+):([\w.]+)(?:\((.*)\))?", line).groups()
     try:
         thing = reduce(getattr, path.split("."), import_module(module))
-        if parameters is None:
+        if parameters is None or isinstance(thing, EnumType):  # An enum's signature changes with Python's version.
             return ""
         translations = aliases.ARGUMENTS.get(module, {})
         if path in translations or f"{path}.__init__" in translations:
