@@ -15,6 +15,7 @@ from tests.support.hosting import needs_partners, outside_world
 from tests.support.ledgers import ballot_at
 from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.postgres import files_with
+from tests.support.shortcuts import shortcuts
 from tests.support.town import refusal, running_town
 from tests.support.waiting import until
 
@@ -83,9 +84,9 @@ async def test_no_file_holds_what_was_erased(server):
 
 
 def tables(node):
-    """Without those that a node's own jobs go on changing."""
+    """Without those that a node's own jobs go on changing, and `enrolled_keys`, which every start fills anew."""
     moving = {"commands", "ledger_applied", "ledger_tile", "offered_keys", "known_keys", "cluster_members"}
-    names = {*FOLDED, *SUMS} - moving
+    names = {*FOLDED, *SUMS} - moving - {"enrolled_keys"}
     return {name: query(node, f"select row::text from {name} as row order by 1") for name in names}
 
 
@@ -152,7 +153,7 @@ def test_a_host_purges_and_rebuilds(monkeypatch):
             assert await club.count(running) == 1
             await club.audit()
 
-    monkeypatch.setenv("BALLOT_PURGE_S", "1")
+    monkeypatch.setattr("tests.support.hosting.shortcuts", lambda: shortcuts() | {"BALLOT_PURGE_S": "1"})
     with outside_world() as outside:
         outside.take_shortcuts()
         machine = outside.machine("host")

@@ -1,0 +1,47 @@
+"""The database of every earlier format is taken over without a rebuild, and a rebuild gives it the same tables."""
+
+import tarfile
+
+import pytest
+from psycopg.conninfo import make_conninfo
+
+from ballot.ledger.store.migrate import migrate
+from ballot.ledger.store.vault import Vault
+from ballot.projections.machine import ElectionMachine
+from ballot.projections.rebuild import rebuild
+from ballot.projections.upkeep import prepare_tables
+from tests.promises.test_stored import KEPT, format_of
+from tests.support.postgres import postgres_tool
+from tests.support.views import connect, rows
+
+pytestmark = [pytest.mark.cluster, pytest.mark.long]
+
+
+async def tables_at_start(dsn, vault):
+    """Without `at`, which migrations could only estimate."""
+    machine = ElectionMachine(dsn, vault)
+    await machine.open()
+    await machine.close()
+    async with await connect(dsn) as connection:
+        found = await rows(connection)
+    return {name: {key: row | {"at": 0} for key, row in table.items()} for name, table in found.items()}
+
+
+@pytest.mark.parametrize("file", KEPT, ids=format_of)
+async def test_it_has_the_same_rows_afterwards(superuser, dsn, file, caplog):
+    with tarfile.open(file) as archive:
+        dump, key = (archive.extractfile(f"./{name}").read() for name in ("database", "cluster/keys/shared/data_key"))
+    async with await connect(superuser) as root:
+        await root.execute("create database earlier owner ballot")
+        try:
+            earlier, vault = make_conninfo(dsn, dbname="earlier"), Vault(key)
+            postgres_tool("pg_restore", earlier, "--no-owner", "--exit-on-error", feed=dump)
+            migrate(earlier)
+            await prepare_tables(earlier, vault)
+            assert "skipped entries" not in caplog.text
+            before = await tables_at_start(earlier, vault)
+            await rebuild(earlier, vault, lambda applied, target: None)
+            after = await tables_at_start(earlier, vault)
+            assert [name for name in before if after[name] != before[name]] == []
+        finally:
+            await root.execute("drop database earlier with (force)")
