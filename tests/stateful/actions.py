@@ -264,6 +264,15 @@ async def write_notes(club: Club, by):
     assert saved.json()["notes"] == notes | {item["id"]: text}
 
 
+@action(by=turns, may_race=False)
+async def write_remarks(club: Club, by):
+    """The minutes can be written in any state, and have the newest remarks."""
+    api, path = club.organiser(by).api, f"/api/elections/{b64(club.election)}"
+    text, version = f"Remarks {next(club.town.numbers)}", (await api.ask("GET", f"{path}/remarks")).json()["version"]
+    await api.ask("PUT", f"{path}/remarks", {"remarks": {"text": text}, "version": version})
+    assert text in str((await api.ask("GET", f"{path}/minutes")).json())
+
+
 @action(2, by=turns, age=ages, who=somebody, excluded=st.sampled_from([True, True, False]), may_race=False)
 async def exclude(club: Club, by, age, who, excluded):
     if not club.is_meeting or club.vote == club.election:

@@ -42,10 +42,10 @@ WEIGHTS = {"Spain": 6}
 NOTICE = "It should say £45."
 
 
-def in_order(text, *parts):
-    """Each part comes after the one before."""
+def in_order(text, parts):
+    """Each part comes after the one before. Bars and line ends separate them."""
     rest = " ".join(text.split())
-    for part in parts:
+    for part in map(str.strip, re.split(r"[|\n]", parts.strip())):
         assert part in rest, (part, rest)
         rest = rest.partition(part)[2]
 
@@ -104,10 +104,12 @@ async def test_an_election_has_its_decisions_first_and_named_signatories_in_ever
     for form in (" ".join(sheets), word, await minutes_text(town.organiser, election)):
         in_order(
             form,
-            *("Minutes: Annual vote", "Decisions", "Ben Okafor is elected.", "(2 years)", f"{closed:%Y, %H:%M} JST"),
-            *("3 of 5 (60%). 1 more voter began", "The ballot was secret.", "1. Who shall chair?", "She moves."),
-            *("Meek’s method", "3. Change the statutes?", "five members", "At least 2/3 was needed.", "Total 3"),  # noqa: RUF001
-            *("4. Raise the fee", NOTICE, "Carried.", "deadline was moved", REMARKS, "Sue Price", "Technical annex"),
+            f"""
+            Minutes: Annual vote | Decisions | Ben Okafor is elected. | (2 years) | {closed:%Y, %H:%M} JST
+            3 of 5 (60%). 1 more voter began | The ballot was secret. | 1. Who shall chair? | She moves. | Meek
+            3. Change the statutes? | five members | At least 2/3 was needed. | Total 3 | 4. Raise the fee
+            {NOTICE} | Carried. | deadline was moved | {REMARKS} | Sue Price | Technical annex
+            """,
         )
         assert form.count(NOTICE) == 2
     assert all(f"Page {number} / {len(sheets)}" in sheet for number, sheet in enumerate(sheets, 1))
@@ -119,7 +121,12 @@ async def test_an_election_has_its_decisions_first_and_named_signatories_in_ever
     assert await refusal(voters[0].account.api.ask("GET", f"{path}/remarks")) == "NotOrganiser"
     assert "Sue Price" not in str((await voters[0].account.api.ask("GET", f"{path}/minutes")).json())
     mail = (await office.ask("GET", f"{path}/mail/preview?kind=result")).json()["text"]
-    in_order(mail, "Result: Ben Okafor", "Anna Müller declined.", "not finished (1)", "£54?", NOTICE, "Yes: 3 · No: 0")
+    in_order(
+        mail,
+        f"""
+        Result: Ben Okafor | Anna Müller declined. | not finished (1) | £54? | {NOTICE} | Yes: 3 · No: 0
+        """,
+    )
     async with club.at(f"/e/#{b64(election)}", "phone") as page:
         await expect(page.locator(".winner").first).to_have_text("Ben Okafor is elected.")
         await expect(page.locator(".result").last).to_contain_text(NOTICE)
@@ -176,10 +183,12 @@ async def test_a_meeting_follows_its_invitation_with_the_weights_of_the_time(clu
     for form in (" ".join(sheets), word, await minutes_text(organiser, chair.meeting)):
         in_order(
             form,
-            *("Decisions", "2.1 Amendment", "Not carried.", "2 Raise the fee?", "Carried.", "The hall", "due notice"),
-            *("1. Welcome", "2. Raise the fee?", "The treasurer explained.", "2.1 Amendment", "The vote was by name."),
-            *("Total 8", "Émile Yes 1 Spain No 6 Zoe Yes 1", "Vote on item 2", "Spain Yes 4 Zoe No 1", "Zoe objected."),
-            *("3. Mend the roof?", "No vote was held", "Ute Kern", "Annex: who was present", "for 2.1: 6", "for 2: 4"),
+            """
+            Decisions | 2.1 Amendment | Not carried. | 2 Raise the fee? | Carried. | The hall | due notice
+            1. Welcome | 2. Raise the fee? | The treasurer explained. | 2.1 Amendment | The vote was by name.
+            Total 8 | Émile Yes 1 Spain No 6 Zoe Yes 1 | Vote on item 2 | Spain Yes 4 Zoe No 1 | Zoe objected.
+            3. Mend the roof? | No vote was held | Ute Kern | Annex: who was present | for 2.1: 6 | for 2: 4
+            """,
         )
     assert b64(roof) in (await office.ask("GET", f"{path}/remarks")).json()["invited"]
     await in_other_languages(town, chair.meeting, {"de": ["Max Roth, Protokollführung"], "fr": ["Vote sur le point 2"]})
@@ -226,20 +235,11 @@ async def test_hands_a_casting_vote_and_a_second_round_end_in_one_list_of_decisi
         sheets = await printed(ute.page, "Protokoll drucken", folder_for(tmp_path) / "meeting-de.pdf")
     in_order(
         " ".join(sheets),
-        *(
-            "Nicht angenommen.",
-            "TOP 3 Neuer Zaun Angenommen. Es gab einen Gleichstand.",
-            "Ben Okafor ist gewählt.",
-            "Die Versammlung",
-        ),
-        *(
-            "Unterbrochen",
-            "Fortgesetzt",
-            "TOP 1 Begrüßung TOP 2",
-            "Davon 14 per Handzeichen.",
-            "11 von 16 anwesenden Stimmen",
-            "nötig waren 12",
-        ),
-        *("Stichentscheid", "TOP 4", "Niemand ist gewählt.", "4.1 ", "Ben Okafor ist gewählt.", "Versammlungsleitung"),
+        """
+        Nicht angenommen. | TOP 3 Neuer Zaun Angenommen. Es gab einen Gleichstand. | Ben Okafor ist gewählt.
+        Die Versammlung | Unterbrochen | Fortgesetzt | TOP 1 Begrüßung TOP 2 | Davon 14 per Handzeichen.
+        11 von 16 anwesenden Stimmen | nötig waren 12 | Stichentscheid | TOP 4 | Niemand ist gewählt. | 4.1 TOP 4
+        Ben Okafor ist gewählt. | Versammlungsleitung
+        """,
     )
     assert "Server" not in " ".join(sheets[:-1]) and "ankommen" not in " ".join(sheets)

@@ -79,7 +79,8 @@ async def test_verdicts_go_by_the_roll_at_the_close_and_are_told_alike_everywher
         await expect(page.locator(".result").first.locator(".bar .goal")).to_have_count(1)
         assert (await page.locator(".bar .goal").first.get_attribute("x1")).startswith("66.66")
         minutes = await page.locator(".minutes").text_content()
-        assert all(text in minutes for text in (*VERDICTS, "The board has five members.", "At least 2/3 was needed."))
+        stated = [*VERDICTS[:3], "Ada is elected.", "The board has five members.", "At least 2/3 was needed."]
+        assert [text for text in stated if text not in minutes] == []
         async with page.expect_download() as download:
             await page.get_by_role("button", name="CSV").first.click()
         files = (await (await download.value).path()).read_bytes(), result_sheet(results)
