@@ -84,6 +84,31 @@ async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of
         await expect(page.locator(".minutes")).to_contain_text("Took part: 3 of 3 (100%). Of these, 2 voted by show of")
 
 
+async def test_the_chair_is_warned_before_hands_leave_one_phone_alone_and_before_a_repeat(club):
+    town = club.town
+    chair, [ann] = await called(town, 1)
+    await town.organiser.upload_roll(chair.meeting, [RollMember(name=f"Hand {number}") for number in range(5)])
+    await chair.add_vote(motion())
+    await chair.begin()
+    async for member in town.organiser.voters(chair.meeting):
+        await chair.mark(unb64(member["id"]), present=True)
+    async with club.hands(f"/manage/#{b64(chair.meeting)}") as sue:
+        page = sue.page
+        await page.click("text=Open the vote for 6 member")
+        await cast(ann, 1)
+        await says(page, "Voted: 1 of 6")
+        await press(page, "Take this vote by show of hands")
+        await expect(page.locator("#all-hands")).to_contain_text("the result may show the online votes")
+        await look(page, "hands-expose-a-phone")
+        await confirm(page, "Count hands")
+        await page.get_by_role("textbox", name="Yes", exact=True).fill("5")
+        await press(page, "Record the hands")
+        await expect(page.locator(".winner")).to_contain_text("Carried")
+        await page.click("#annul summary")
+        await says(page, "the two results can show how they voted")
+        await look(page, "repeat-exposes")
+
+
 async def test_ranked_and_graded_papers_are_printed_and_entered_one_by_one(club, tmp_path):
     town = club.town
     board = Question("Who shall sit on the board?", "stv", NAMES, 3, write_ins=1)

@@ -1,7 +1,8 @@
 // @ts-check
 // Annuls the vote at hand, open or over, and makes its repeat the next vote.
 
-import { button, field } from "../../ui/components.mjs";
+import { isNamed } from "../../lib/scheme/name.mjs";
+import { button, field, notice } from "../../ui/components.mjs";
 import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -42,6 +43,7 @@ export class Annulling {
     return html`<details class="rare" id="annul"><summary>${t("agenda.annul")}</summary>
       <form novalidate @submit=${(/** @type {Event} */ event) => this.#annul(event, vote)}>
         <p>${t("agenda.annul.text", { title: vote.title })}</p>
+        ${vote.status === "tallied" && !isNamed(vote) ? notice({ kind: "warn", text: t("secrecy.counted") }) : nothing}
         ${input("reason", 1000)} ${others.length ? nothing : input("wording", 2000)}
         ${!others.length && (first.method === "motion" || first.full_text) ? input("full", 20_000) : nothing}
         <p>${button(t("agenda.annul.yes"), { kind: "danger", type: "submit", busy: desk.busy })}</p>

@@ -13,6 +13,7 @@ import { memberName } from "../paper/summary.mjs";
 import { isSingleChoice } from "../paper/typing.mjs";
 import { PaperVotes } from "../paper/votes.mjs";
 import { wholeRoll } from "../roll-pages.mjs";
+import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
 import { adoptHands, partOf, shareHand } from "./hand-notes.mjs";
 
 /** @import { Schemas } from "#api" */
@@ -42,6 +43,8 @@ export class Hands {
   #unsent = {};
   /** By member: the answer that was last tapped on this device. @type {Map<string, string>} */
   #tapped = new Map();
+  /** The votes on phones that would stand out if all others were by hand. @type {Schemas["SecrecyWarning"][]} */
+  #exposed = [];
 
   /**
    * @param {import("../desk.mjs").Desk} desk
@@ -137,11 +140,12 @@ export class Hands {
         .slice(0, SHOWN)
         .map((member) => this.#line(form, member))}</details>`;
     const onYes = () => this.#takeAll(form);
+    const text = html`<p>${t("hands.all.text")}</p>${secrecyNotice(this.#exposed)}`;
     return html`<section class="card" id="hands">
       ${due.length ? html`<h2>${t("hands.title")}</h2><p class="hint">${t("hands.hint")}</p>` : nothing}
       ${due.map((member) => this.#line(form, member))} ${others.length ? more : nothing}
-      <p>${button(t("hands.all"), { kind: "quiet", onClick: () => ask("all-hands") })}</p>
-      ${dialog({ id: "all-hands", title: t("hands.all"), text: t("hands.all.text"), yes: t("hands.all.yes"), no: t("chair.back"), onYes })}
+      <p>${button(t("hands.all"), { kind: "quiet", onClick: () => this.#askAll(form) })}</p>
+      ${dialog({ id: "all-hands", title: t("hands.all"), text, yes: t("hands.all.yes"), no: t("chair.back"), onYes })}
     </section>`;
   }
 
@@ -228,6 +232,13 @@ export class Hands {
     delete this.#unsent[member.id];
     if (Object.keys(this.#unsent).length) keep(unsentName(form), this.#unsent);
     else forget(unsentName(form));
+  }
+
+  /** @param {PaperForm} form */
+  async #askAll({ votes }) {
+    await this.settled();
+    const read = async () => (this.#exposed = await readSecrecy(votes.election, { after: "hands" }));
+    if ((await this.desk.try(read)) && document.getElementById("all-hands")) ask("all-hands");
   }
 
   /** Everybody who has not voted yet does so by hand. @param {PaperForm} form */
