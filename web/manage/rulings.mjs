@@ -90,12 +90,20 @@ export class Rulings {
     };
     /** @param {Partial<ReturnType<typeof blank>>} changes */
     const change = (changes) => this.#change({ ...asked, ...changes });
+    const newVote = choice({
+      name: "ruling-new-vote",
+      value: "yes",
+      type: "checkbox",
+      label: t("rulings.new_vote"),
+      checked: asked.newVote,
+      onChange: (checked) => change({ newVote: checked }),
+    });
     return html`
         <form novalidate @submit=${submit}>
           ${titles.length > 1 ? this.#field("question", { value: String(question), options: titles, onInput: (value) => change({ question: Number(value), chosen: [] }) }) : nothing}
           ${this.#field("kind", { value: kind, options: kinds.map((value) => [value, t(`rulings.kind.${value}`)]), onInput: (value) => change({ kind: value }) })}
           ${kind === "tie" ? this.#tied(people, asked.chosen, change) : this.#field(kind === TAKE_BACK ? "which" : "who", { value: who, options: people, onInput: (value) => change({ who: value }) })}
-          ${isVacancy(decisions[question], asked) ? choice({ name: "ruling-new-vote", value: "yes", type: "checkbox", label: t("rulings.new_vote"), checked: asked.newVote, onChange: (newVote) => change({ newVote }) }) : nothing}
+          ${isVacancy(decisions[question], asked) ? html`<div class="field"><div>${newVote}</div></div>` : nothing}
           ${this.#field("reason", { value: asked.reason, hint: t("rulings.reason.hint"), maxlength: MOST_LETTERS, onInput: (reason) => this.#change({ ...asked, reason }, this.#changes) })}
           ${this.#changes ? notice({ kind: "warn", title: t("rulings.preview.title"), text: this.#changes.join(" ") }) : nothing}
           <div class="actions">${button(t(this.#changes ? "rulings.record" : "rulings.preview"), { type: "submit", busy: this.desk.busy })}</div>

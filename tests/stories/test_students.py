@@ -1,0 +1,115 @@
+"""A students' society elects three officers and three ordinary members, in French.
+
+One seat is reserved for first-years, one person wins two offices, one declines, and a tie goes to a second round.
+"""
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.ledger.format.base64url import b64, unb64
+from ballot.voting.definitions.question import Question
+from tests.stories import console, crowd
+from tests.stories.people import press, says
+from tests.support.minutes import minutes_text
+from tests.web.console import signed_in
+from tests.web.shots import profile
+from tests.web.test_chair import look
+
+pytestmark = pytest.mark.cluster
+
+FRENCH = "localStorage.language = 'fr'"
+QUESTIONS = [
+    Question("Présidence", "irv", ["Léa", "Marc"], 2),
+    Question("Trésorerie", "irv", ["Léa", "Omar", "Paul"], 3),
+    Question("Secrétariat", "irv", ["Noé", "Zoé"], 2),
+    Question("Bureau", "stv", ["Alice", "Bilal", "Clara", "Emma", "Farid"], 5, {"seats": 3}),
+]
+ANSWERS = [
+    7 * [["Léa"]] + 5 * [["Marc"]],
+    4 * [["Léa", "Omar"]] + 3 * [["Omar", "Léa"]] + 5 * [["Paul"]],
+    6 * [["Noé"]] + 6 * [["Zoé"]],
+    4 * [["Alice", "Emma"]] + 4 * [["Bilal"]] + 3 * [["Clara"]] + [["Farid"]],
+]
+STUDENTS = [f"etudiant{number}@bde.example" for number in range(12)]
+
+
+async def enter_the_statutes(page):
+    for number in range(len(QUESTIONS)):
+        part = page.locator("section.pair").nth(number)
+        await part.get_by_text("Majorité, quorum").click()
+        await part.locator(f"[name=none-{number}]").check()
+        await part.locator(f"#ties-{number}").select_option("open")
+    await page.get_by_label("Un seul poste par personne").check()
+    await expect(page.get_by_role("group", name="Qui se présente plusieurs fois").get_by_label("Léa")).to_be_checked()
+    await part.get_by_text("Plafonds, mandats et remplacements").click()
+    await part.get_by_role("button", name="Plafonner ou réserver des sièges").click()
+    await part.get_by_label("Pour qui").fill("Première année")
+    await part.locator(".limit").get_by_label("Farid").check()
+    await part.get_by_label("Nombre de sièges réservés").fill("2")
+    await page.click("form .button.main")
+    await expect(page.locator("#limit-at_least-3-0-error")).to_contain_text(
+        "plus de sièges réservés que de candidatures"
+    )
+    await part.get_by_label("Nombre de sièges réservés").fill("1")
+    await expect(part.locator(".example")).to_contain_text("Sièges pour Première année (Farid) : au moins 1.")
+    await look(page, "students-rules")
+    await page.click("form .button.main")
+    await page.wait_for_url("**/voters")
+
+
+async def hold(stage, election, ballots):
+    await stage.town.organiser.open(election)
+    await stage.town.caught_up()
+    voters = [crowd.by_mail(stage, email) for email in STUDENTS[: len(ballots)]]
+    await crowd.votes(stage, b64(election), voters, ballots)
+    await stage.town.counted(election)
+
+
+async def record_that_alice_declines(page):
+    await page.get_by_text("Consigner une acceptation, un refus ou une démission").click()
+    await page.get_by_label("Quelle question").select_option(label="Bureau")
+    await page.get_by_label("est-il passé").select_option(label="Refuse le poste")
+    await page.locator("#ruling-who").select_option("Alice")
+    await press(page, "Voir ce qui changerait")
+    await says(page, "Pas encore consigné", "Bilal, Farid, Emma")
+    await press(page, "Consigner")
+    await says(page, "Indiquez un motif.")
+    await page.get_by_label("Motif", exact=True).fill("Elle part en Erasmus.")
+    await look(page, "students-ruling")
+    await press(page, "Consigner")
+    await says(page, "La décision est consignée.")
+
+
+async def test_one_decision_says_who_holds_each_office(stage):
+    town = stage.town
+    first = await town.organiser.draft("Élections du BDE", QUESTIONS, language="fr", audience="everyone")
+    await town.organiser.upload_roll(first, STUDENTS)
+    async with profile(stage.chromium, "desktop") as context:
+        await context.add_init_script(f"if (location.host) {{ {FRENCH}; {signed_in(town.organiser_account)} }}")
+        page = await context.new_page()
+        await page.goto(f"{stage.url}/manage/#{b64(first)}/questions")
+        await enter_the_statutes(page)
+        await hold(stage, first, list(zip(*ANSWERS, strict=True)))
+
+        await page.goto(f"{stage.url}/manage/#{b64(first)}/results")
+        await record_that_alice_declines(page)
+        await press(page, "Préparer un second tour")
+        await page.wait_for_url("**/open")
+        await hold(stage, unb64(console.election_on(page)), [[["Zoé"]], [["Zoé"]], [["Noé"]]])
+        await page.goto(f"{stage.url}/e/#{b64(first)}")
+        await says(
+            page,
+            "Tours de scrutin",
+            "Alice",
+            "a refusé le mandat",
+            "ayant déjà un autre mandat",
+            "Elle part en Erasmus",
+        )
+        await look(page, "students-result")
+
+    decisions = (await town.organiser.results(first))["decision"]
+    holders = [[seat["name"] for seat in decision["seats"]] for decision in decisions]
+    assert holders == [["Léa"], ["Omar"], ["Zoé"], ["Bilal", "Farid", "Emma"]]
+    minutes = await minutes_text(town.organiser, first, "fr")
+    assert all(words in minutes for words in ("Omar", "Zoé", "Emma", "a refusé le mandat", "Tours de scrutin"))
+    await stage.audited()

@@ -1,0 +1,67 @@
+"""The console: counting options in the editor, and a casting vote on the result page."""
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.ledger.format.base64url import b64
+from ballot.voting.definitions.question import Question
+from tests.web.test_chair import look
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+
+async def test_the_editor_takes_counting_options_and_subtracts_sitting_members(town, console):
+    names = ["Ada", "Bo", "Cy"]
+    questions = [Question("Board?", "schulze", names, 3, {"seats": 2}), Question("Prize?", "borda", names, 3)]
+    election = await town.organiser.draft("Foundation", questions)
+    async with console.at(f"{b64(election)}/questions") as sue:
+        board, prize = [sue.page.locator("section.pair").nth(number) for number in range(2)]
+        await board.get_by_text("Majority, quorum, ties and more").click()
+        await board.get_by_label("means “no opinion”").check()
+        await expect(board.locator(".example")).to_contain_text("you give no opinion on them")
+        await board.get_by_text("Limits, terms and replacements").click()
+        await board.get_by_role("button", name="Limit or reserve seats").click()
+        await board.get_by_label("For whom?").fill("Acme")
+        for name in names[:2]:
+            await board.locator(".limit").get_by_label(name, exact=True).check()
+        await board.get_by_label("at most this many seats").fill("2")
+        await board.get_by_label("already sit on the body").fill("1")
+        await board.get_by_label("Term of seat 1").fill("2 years")
+        await prize.get_by_text("Majority, quorum, ties and more").click()
+        await prize.get_by_label("Points for each rank").fill("5, 2")
+        await expect(prize.locator(".example")).to_contain_text("Points by rank: 5, 2.")
+        await sue.page.click("form .button.main")
+        await expect(sue.page.locator("#term-0-1-error")).to_contain_text("give every seat a term")
+        await look(sue.page, "editor-rules")
+        await board.get_by_label("Term of seat 2").fill("1 year")
+        await sue.page.click("form .button.main")
+        await sue.page.wait_for_url("**/voters")
+    saved = (await town.organiser.election(election))["questions"]
+    limits = [{"name": "Acme", "candidates": ["Ada", "Bo"], "at_most": 1}]
+    assert saved[0]["rules"] == {"seats": 2, "unranked": "no_opinion", "limits": limits, "terms": ["2 years", "1 year"]}
+    assert (saved[1]["rules"], saved[1]["max_choices"]) == ({"points": [5, 2]}, 2)
+
+
+async def test_a_casting_vote_is_recorded_and_taken_back(town, console):
+    voters = [await town.voter() for _ in range(2)]
+    motion = Question("Raise the dues?", "motion", ["Yes", "No"], 1, {"ties": "decide"})
+    election = await town.open_for([voter.account.email for voter in voters], [motion], scheme="open")
+    for answer, voter in enumerate(voters):
+        await town.vote(voter, await voter.fetch_election(election), [answer])
+    await town.counted(election)
+    async with console.at(f"{b64(election)}/results") as sue:
+        form = sue.page.locator("#rulings")
+
+        async def record(preview, reason):
+            await form.get_by_label("Reason").fill(reason)
+            await form.get_by_role("button", name="Show what would change").click()
+            await expect(form).to_contain_text(f"Raise the dues? → {preview}")
+            await look(sue.page, "ruling")
+            await form.get_by_role("button", name="Record the ruling").click()
+            await expect(sue.page.locator("main")).to_contain_text(reason)
+            await expect(form).to_contain_text("The ruling is recorded.")
+            return (await town.organiser.results(election))["decision"][0]["verdict"]
+
+        await form.get_by_role("radio", name="Yes").check()
+        assert await record("Carried.", "The casting vote of the chair.") == "carried"
+        assert await record("Tied.", "The chair had left.") == "tied"
