@@ -154,12 +154,18 @@ def _check_further_rounds(question: Question) -> None:
 
 def limits_among(limits: Sequence[SeatLimit], standing: set[str], seated: set[str], seats: int) -> list[SeatLimit]:
     """What is left of the limits for a new ballot, on which those `standing` compete for the other `seats`."""
+
+    def left(limit: SeatLimit, bound: int) -> int:
+        return max(0, bound - len(seated.intersection(limit.candidates)))
+
+    caps = [(set(cap.candidates), left(cap, cap.at_most)) for cap in limits if cap.at_most is not msgspec.UNSET]
     remaining: list[SeatLimit] = []
     for limit in limits:
-        names, taken = [name for name in limit.candidates if name in standing], len(seated & set(limit.candidates))
-        at_most = limit.at_most if limit.at_most is msgspec.UNSET else max(0, limit.at_most - taken)
+        names = [name for name in limit.candidates if name in standing]
+        at_most = limit.at_most if limit.at_most is msgspec.UNSET else left(limit, limit.at_most)
         unreserved = seats - sum(other.at_least or 0 for other in remaining)
-        at_least = max(0, min((limit.at_least or 0) - taken, len(names), unreserved))
+        possible = (len(set(names) - capped) + most for capped, most in caps)
+        at_least = min(left(limit, limit.at_least or 0), len(names), unreserved, *possible)
         if names and (at_least or at_most is not msgspec.UNSET):
             remaining.append(SeatLimit(limit.name, names, at_most, at_least or msgspec.UNSET))
     return remaining

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from ..definitions.question import Question, Rules
 from .conditions import MOTION
-from .irv import InstantRunoff
+from .irv import OVERVOTED, SKIPPED, InstantRunoff
 from .lot import Lot
 from .marks import Approval
 from .method import Answer, Form, Method, Result, is_blank
@@ -81,13 +81,18 @@ def count_without(
     standing = [option for option in range(len(question.candidates)) if option not in withdrawn]
     places = {option: place for place, option in enumerate(standing)}
     remaining, lost = [], 0
-    for answer, weight in ballots:
-        rest = _without(method, answer, places)
-        lost += weight if is_blank(rest) and not is_blank(answer) else 0
-        if isinstance(method, InstantRunoff):
-            # The rank is not skipped. It goes to an option that is not in the count, like one that was eliminated.
-            rest = tuple(mark if mark < 0 else places.get(mark, len(places) + mark) for mark in answer)
-        remaining.append((rest, weight))
+    if isinstance(method, InstantRunoff):
+        # The rank is not skipped. It goes to an option that is not in the count, like one that was eliminated.
+        marks = {mark: places.get(mark, len(places) + mark) for mark in range(len(question.candidates))}
+        renumber, void = (marks | {SKIPPED: SKIPPED, OVERVOTED: OVERVOTED}).__getitem__, {SKIPPED, *withdrawn}
+        for answer, weight in ballots:
+            lost += weight if void.issuperset(answer) and not is_blank(answer) else 0
+            remaining.append((tuple(map(renumber, answer)), weight))
+    else:
+        for answer, weight in ballots:
+            rest = _without(method, answer, places)
+            lost += weight if is_blank(rest) and not is_blank(answer) else 0
+            remaining.append((rest, weight))
     drawn = tuple(places[option] for option in lot if option in places)
     counted = _renumbered(method.count(_among(question, places), remaining, drawn), question, standing)
     if isinstance(method, Approval):
