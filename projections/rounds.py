@@ -1,30 +1,41 @@
-"""Finds an election's second round.
+"""Finds the rounds that follow an election.
 
 A second round's id follows from that of the first, and an id is drafted only once. So the leader allows no second draft
-of it, without reading any: they are sealed. Once one is deleted, cancelled or annulled, the next id takes its place.
+of it, without reading any: they are sealed. Once that round is over, or its draft deleted, the next id takes its place.
 """
 
 from itertools import count
+from typing import NamedTuple
 
 from ..ledger.format.frame import frame_hash, u64
-from ..voting.life_cycle import CANCELLED
+from ..voting.life_cycle import CANCELLED, Status
 from . import corrections, queries
 from .rows import Connection, column
 
 # Earlier versions drew the id at random, and so does the repeat of an annulled round. A definition has one spelling.
 _OPENED = """
 select election from elections
-where drafted_at > %b and status <> 'cancelled' and annulled_at is null and position(%b in definition) > 0
-order by drafted_at limit 1"""
+where drafted_at > %b and meeting is not distinct from %b::bytea and position(%b in definition) > 0"""
 
 
-async def second_round_id(connection: Connection, first: queries.ElectionRow) -> tuple[bytes, bool]:
-    """The id that the second round has or will have, and whether it exists."""
+class LaterRounds(NamedTuple):
+    """`rounds` are neither cancelled nor annulled, the oldest first. `next_id` is the only one that can be drafted."""
+
+    rounds: list[queries.ElectionRow]
+    next_id: bytes
+
+
+async def later_rounds(connection: Connection, first: queries.ElectionRow) -> LaterRounds:
+    found: dict[bytes, queries.ElectionRow] = {}
     for attempt in count():
-        second = frame_hash("second-round", first.election, u64(attempt))[:16]
-        if (row := await queries.election(connection, second)) is None:
+        next_id = frame_hash("second-round", first.election, u64(attempt))[:16]
+        if row := await queries.election(connection, next_id):
+            found[next_id] = row
+        if row is None or row.status not in (CANCELLED, Status.TALLIED):
             break
-        if row.status is not CANCELLED and await corrections.annulment(connection, second) is None:
-            return second, True
-    opened = await column(connection, _OPENED, (first.drafted_at, f'"first_round":"{first.election.hex()}"'.encode()))
-    return (opened[0], True) if opened else (second, False)
+    naming = f'"first_round":"{first.election.hex()}"'.encode()
+    for election in await column(connection, _OPENED, (first.drafted_at, first.meeting, naming)):
+        if election not in found and (row := await queries.election(connection, election)):
+            found[election] = row
+    rows = sorted((row for row in found.values() if row.status is not CANCELLED), key=lambda row: row.drafted_at)
+    return LaterRounds([row for row in rows if await corrections.annulment(connection, row.election) is None], next_id)

@@ -9,6 +9,9 @@ from msgspec import UNSET, Meta, Struct, UnsetType
 from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
+from ...ledger.format.base64url import b64
+from ...projections.contacts import current_contact
+from ...projections.rounds import later_rounds
 from ...projections import code_keys, corrections, queries
 from ...projections.decisions import decisions_of
 from ...voting import commands as c
@@ -100,8 +103,9 @@ async def draft_second_round(
             raise Refused("NoSecondRound", f"{nomination.name!r} is nominated for a question without an open seat")
         nominated.setdefault(nomination.question, []).append(nomination.name)
     questions = further_round(first.questions, tally, decided, body.plan, nominated)
+    second = await _second_round_id(services, row, has_vacancy=bool(questions and row.rulings))
     if not (questions or any(decision.by_ruling for decision in decided)):
-        questions = second_round(first.questions, tally, body.best)  # Another round has filled the seats already.
+        questions = second_round(first.questions, tally, body.best)
     if not questions:
         raise Refused(
             "NoSecondRound", "no seat stayed open that a candidate is left for: nominate one, or copy it instead"
@@ -110,11 +114,30 @@ async def draft_second_round(
     draft = replace(
         first, title=title, questions=questions, first_round=election.hex(), one_office=_one_office(first, questions)
     )
-    if row.meeting is not None:
-        second = await add_to_agenda(services, req, user, row.meeting, amended_vote(draft, body))
-        await copy_exclusions(services, user, row.meeting, election, second)
-        return second
-    return await _copy(services, req, user, row, amended(draft, body), voters=True, same_committee=True)
+    try:
+        if row.meeting is None:
+            return await _copy(services, req, user, row, amended(draft, body), voters=True, second=second)
+        await add_to_agenda(services, req, user, row.meeting, amended_vote(draft, body), second)
+    except Refused as refused:
+        raise _exists(second) if refused.refusal == "IdempotencyKeyReused" else refused from None
+    await copy_exclusions(services, user, row.meeting, election, second)
+    return second
+
+
+async def _second_round_id(services: Services, first: queries.ElectionRow, *, has_vacancy: bool) -> bytes:
+    """If it is drafted already, the same request goes on where it stopped. After a counted round, only a seat that a
+    ruling has freed gets another. Raises Refused.
+    """
+    rounds, next_id = await services.ask(later_rounds, first)
+    for later in rounds:
+        is_this_draft = later.election == next_id and later.status is Status.DRAFT
+        if not (is_this_draft or (has_vacancy and later.status is Status.TALLIED)):
+            raise _exists(later.election)
+    return next_id
+
+
+def _exists(second: bytes) -> Refused:
+    return Refused("SecondRoundExists", f"it is {b64(second)}: go on with that one, or delete or cancel it first")
 
 
 def _one_office(source: ElectionDraft, questions: Sequence[Question]) -> OneOffice | UnsetType:
@@ -136,7 +159,9 @@ async def _source(services: Services, row: queries.ElectionRow) -> ElectionDraft
     draft, now_us = row.with_dates(await services.ask(services.draft, row)), system_time_us()
     opens_us, closes_us = (moment if moment > now_us else 0 for moment in (draft.opens_us, draft.closes_us))
     counts_us = draft.counts_us and (draft.counts_us if draft.counts_us >= max(now_us, closes_us) else 0)
-    return replace(draft, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us)
+    corrected = (await services.ask(corrections.of, [row.election]))[row.election]
+    contact = await services.ask(current_contact, services.private, row, draft.contact, corrected)
+    return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us)
 
 
 async def _copy(
@@ -147,18 +172,19 @@ async def _copy(
     draft: ElectionDraft,
     *,
     voters: bool,
-    same_committee: bool = False,
+    second: bytes = b"",
 ) -> bytes:
+    """`second`: the id of the copy, if it is one. It then has the same committee."""
     if "organiser" not in req.context.roles:
         raise Refused("RoleMissing", "a new election needs the role organiser: ask this election's own organiser")
     refuse_past(draft)
     if voters and await services.ask(code_keys.has_names, row.election):
         refuse_names(draft, "copy it without its voters")
     bare = replace(draft, attachments=UNSET, private_attachments=UNSET)
-    copy, made = derive_id(req, user), await encoded(bare, unfinished=True)
-    owner = row.organiser if same_committee else user
+    copy, made = second or derive_id(req, user), await encoded(bare, unfinished=True)
+    owner = row.organiser if second else user
     refuse_other_draft(await services.record(c.DraftElection(copy, owner, made)), made)
-    if same_committee:
+    if second:
         await _carry_over(services, req, user, row, copy)
     await copy_attachments(services, user, row, copy, draft)
     if voters:
@@ -167,8 +193,9 @@ async def _copy(
     if not has_trustees(draft.scheme):
         return copy
     keeps_key = await actions_of(draft.scheme).uses_earlier_key(services, copy, draft)
+    invited = {trustee.email for trustee in (await trustees.invited(services, copy, draft)).invited} if second else ()
     for one in (await trustees.invited(services, row.election, draft)).invited:
-        if one.email is not None:
+        if one.email is not None and one.email not in invited:
             await trustees.invite(services, derive_id(req, user, one.email), user, copy, one.email, one.trustee.name)
             if not keeps_key:
                 trustees.mail_invitation(services, copy, draft, one.email, one.trustee.name)

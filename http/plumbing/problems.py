@@ -102,6 +102,7 @@ REFUSALS: dict[str, tuple[int, str]] = {
     "NotOpen": (409, "The election is not open"),
     "DraftChanged": (409, "The draft changed"),
     "RollChanged": (409, "The roll changed"),
+    "SecondRoundExists": (409, "The election has a second round already"),
     "NoSecondRound": (409, "There is nothing for a second round to decide"),
     "TooLate": (409, "It is too late for this"),
     "UpgradeNeeded": (409, "Not every node supports this feature yet"),

@@ -1,5 +1,6 @@
 """Copies of elections, and second rounds."""
 
+import asyncio
 from datetime import UTC, datetime, timedelta
 from typing import Any
 from unittest.mock import ANY
@@ -75,7 +76,14 @@ async def test_a_quorum_is_watched_and_a_second_round_is_between_the_best(town: 
     await town.organiser.close(first)
     assert (await town.attested(first))["outcome"][0]["verdict"] == "no_majority"
 
+    drafts = await asyncio.gather(*(town.organiser.second_round(first) for _ in range(2)))
+    assert drafts[0]["id"] == drafts[1]["id"] == (await town.organiser.election(first))["second_round"]
+    assert await refusal(town.organiser.second_round(first, title="Another")) == "SecondRoundExists"
+    assert (await town.ask("GET", f"/api/elections/{b64(first)}", voters[0].account)).json["second_round"] is None
+    await town.organiser.cancel(unb64(drafts[0]["id"]))
     second = await town.organiser.open(unb64((await town.organiser.second_round(first))["id"]))
+    assert await refusal(town.organiser.second_round(first)) == "SecondRoundExists"
+    assert (await town.organiser.election(first))["second_round"] == second["id"] != drafts[0]["id"]
     assert second["status"] == "open"  # It does not wait for the day on which the first was to begin.
     definition = decode_definition(unb64(second["definition"]))
     assert (definition.first_round, second["first_round"], second["roll_size"]) == (first.hex(), b64(first), 3)

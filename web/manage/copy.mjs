@@ -99,11 +99,14 @@ export const leavesSeatOpen = (results) => undecidedQuestions(results).length > 
 
 /** The offer of a second round, if the result leaves something for it to decide. */
 export function secondRound(desk, results) {
-  if ((desk.isObserver && !desk.election.second_round) || !leavesSeatOpen(results) || results.annulled) return nothing;
-  const { second_round: second } = desk.election;
-  if (second) return html`<p class="no-print"><a class="button" href="#${second}">${t("second.open")}</a></p>`;
+  const { first_round: first, second_round: second, second_round_status: status } = desk.election;
+  const link = (id, label) => (id ? html`<a class="button" href="#${id}">${t(label)}</a>` : nothing);
+  const links = first || second ? html`<div class="actions no-print">${link(second, "second.open")}${link(first, "second.first")}</div>` : nothing;
+  // After a counted second round, only a ruling can free a seat of this one.
+  const isTaken = second && !(status === "tallied" && results.rulings?.length);
+  if (desk.isObserver || isTaken || !leavesSeatOpen(results) || results.annulled) return links;
   const draft = () => draftFrom(desk, "second-round", roundBody(desk.election.id), "open");
-  return html`
+  return html`${links}
     <section class="card no-print"><h2>${t("second.title")}</h2>
       <p>${t("second.text")}</p>
       ${roundFields(desk.election.id, results, () => desk.page.update())}

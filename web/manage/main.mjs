@@ -13,7 +13,7 @@ import { forgetAll, stopKeeping } from "./keep.mjs";
 import { meetingStages, meetingStep } from "./meeting/stages.mjs";
 import { nextStep } from "./next.mjs";
 import { address, NEW, readRoute, welcomeIn } from "./route.mjs";
-import { isOver, stages } from "./stages.mjs";
+import { isOver, mayDraft, stages } from "./stages.mjs";
 import { WelcomeLink } from "./welcome.mjs";
 
 const SCREENS = {
@@ -104,7 +104,8 @@ function view() {
 }
 
 function links() {
-  if (!api.user) return nothing;
+  // The link in her mail may be used up, which only trying it shows.
+  if (!api.user) return welcome.isWaiting ? html`<a href="#">${t("welcome.signin")}</a>` : nothing;
   return html`<a href="#">${t("manage.elections")}</a>`;
 }
 
@@ -165,7 +166,7 @@ function followOtherTab() {
 
 async function load({ id, screen }, isOvertaken) {
   try {
-    await desk.open(id);
+    await Promise.all([desk.open(id), mayDraft() || readRoles()]);
     if (isOvertaken()) return null;
     // A vote that waits is handled on its meeting's agenda.
     if (desk.election?.meeting && !desk.meeting && !desk.election.eid)
@@ -178,6 +179,13 @@ async function load({ id, screen }, isOvertaken) {
     if (isSignedOut(error)) return new Entry(desk, "", turn);
     return { view: () => html`<h1>${t("manage.title")}</h1>${desk.failed(error)}${again()}` };
   }
+}
+
+/** A hand-over makes somebody an organiser while they are signed in. */
+async function readRoles() {
+  const user = api.user && (await api.get("/api/auth/me").catch(() => null));
+  const login = api.keep.load();
+  if (user?.roles.includes("organiser") && login?.user?.id === user.id) api.keep.save({ ...login, user });
 }
 
 /** An address that names no screen, or one that is over, leads to what the election needs next. */

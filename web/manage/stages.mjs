@@ -39,7 +39,7 @@ function sides({ election, isObserver }) {
 }
 
 /** A seat on a committee is not enough to make a new election. */
-export const mayDraft = () => api.user.roles.includes("organiser");
+export const mayDraft = () => Boolean(api.user?.roles.includes("organiser"));
 
 /** A named vote has none. A meeting may need them for its secret votes. */
 export const skipsTrustees = (election) => isNamed(election) && !election.meeting && !election.trustees.length;

@@ -113,7 +113,7 @@ function describe() {
   const { title = "", organised_by: name = "", contact = "" } = booth.definition ?? booth.shown ?? {};
   const isUnsent = ["choose", "review", "sending"].includes(booth.screen);
   page.title = isUnsent ? `${t("vote.unsent")} · ${title}` : title;
-  page.help = { name, contact };
+  page.help = { name, contact: booth.shown?.current_contact ?? contact };
 }
 
 function dialogs() {
