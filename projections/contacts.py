@@ -1,24 +1,19 @@
 """Whom voters ask. An election's contact is signed with it, so after a hand-over the successor's is derived here."""
 
-from collections.abc import Sequence
 
 from ..mail.address import address_within
 from ..voting.events import PrivateAddress
 from . import queries
-from .corrections import CorrectionRow
 from .private import PrivateReader, named_in
-from .rows import Connection
+from .rows import Connection, column
 
 
 async def current_contact(
-    connection: Connection,
-    private: PrivateReader,
-    row: queries.ElectionRow,
-    contact: str,
-    corrected: Sequence[CorrectionRow],
+    connection: Connection, private: PrivateReader, row: queries.ElectionRow, contact: str
 ) -> str:
     """The organiser's address, if `contact` has that of an earlier organiser. An office's contact stays as it is."""
-    hand_overs = [correction.made_at for correction in corrected if correction.kind == "handed_over"]
+    query = "select made_at from corrections where election = %b and kind = 'handed_over'"
+    hand_overs = await column(connection, query, (row.election,)) if "@" in contact else []
     if not hand_overs or not (address := address_within(contact)):
         return contact
     entries = [await queries.entry(connection, index) for index in (row.drafted_at, *hand_overs)]

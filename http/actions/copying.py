@@ -10,10 +10,10 @@ from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
 from ...ledger.format.base64url import b64
-from ...projections.contacts import current_contact
-from ...projections.rounds import later_rounds
 from ...projections import code_keys, corrections, queries
+from ...projections.contacts import current_contact
 from ...projections.decisions import decisions_of
+from ...projections.rounds import later_rounds
 from ...voting import commands as c
 from ...voting.counting.seat_rules import Field, FurtherRound
 from ...voting.counting.second_round import further_round, second_round, second_title
@@ -159,8 +159,7 @@ async def _source(services: Services, row: queries.ElectionRow) -> ElectionDraft
     draft, now_us = row.with_dates(await services.ask(services.draft, row)), system_time_us()
     opens_us, closes_us = (moment if moment > now_us else 0 for moment in (draft.opens_us, draft.closes_us))
     counts_us = draft.counts_us and (draft.counts_us if draft.counts_us >= max(now_us, closes_us) else 0)
-    corrected = (await services.ask(corrections.of, [row.election]))[row.election]
-    contact = await services.ask(current_contact, services.private, row, draft.contact, corrected)
+    contact = await services.ask(current_contact, services.private, row, draft.contact)
     return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us)
 
 

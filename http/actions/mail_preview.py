@@ -13,7 +13,7 @@ from ...mail.message import read_sender
 from ...mail.notices import occasion_of
 from ...mail.provider import Trouble
 from ...mail.transport import Cause, State
-from ...projections import corrections, history, mail_views
+from ...projections import history, mail_views
 from ...projections.agenda import announced
 from ...projections.branding import current_branding
 from ...projections.contacts import current_contact
@@ -89,10 +89,7 @@ async def _letter(services: Services, election: bytes, user: bytes, kind: Shown)
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
         draft = row.with_dates(await services.draft(connection, row))
-        corrected = (await corrections.of(connection, [election]))[election]
-        draft = replace(
-            draft, contact=await current_contact(connection, services.private, row, draft.contact, corrected)
-        )
+        draft = replace(draft, contact=await current_contact(connection, services.private, row, draft.contact))
         at_opening = await history.other_verdicts(connection, row)
         branding = await current_branding(connection)
     # Invitations go out when the election opens, which it does at once unless it has a time.

@@ -19,13 +19,18 @@ from .amending import encoded, refuse_other_draft, under_current_draft
 from .meeting_sync import follow, in_meeting, pass_on
 
 
-async def add_to_agenda(services: Services, req: Request, user: bytes, meeting: bytes, words: ElectionDraft, vote: bytes = b"") -> bytes:
+async def add_to_agenda(
+    services: Services, req: Request, user: bytes, meeting: bytes, words: ElectionDraft, vote: bytes = b""
+) -> bytes:
     """Drafts a vote, and returns its id, which is new unless it is given. Raises Refused, DefinitionError."""
     listed = await services.ask(own_meeting, meeting, user)
     if listed.status is not DRAFT:
         raise Refused("MeetingEnded", "the meeting has ended")
     command = frame_hash("agenda", vote)[:16] if vote else derive_id(req, user, "agenda")
-    vote, draft = vote or derive_id(req, user), await encoded(in_meeting(await services.ask(services.draft, listed), words))
+    vote, draft = (
+        vote or derive_id(req, user),
+        await encoded(in_meeting(await services.ask(services.draft, listed), words)),
+    )
     refuse_other_draft(await services.record(c.DraftElection(vote, listed.organiser, draft)), draft)
     await services.record(c.AddVote(command, meeting, user, vote))
     await follow(services, listed, await services.ask(own_election, vote, listed.organiser))

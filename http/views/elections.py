@@ -14,7 +14,9 @@ from ...ledger.format.frame import read_u64, u64
 from ...mail.letter import Language
 from ...projections import code_keys, corrections, proxies, queries
 from ...projections.anonymity import sets_of
+from ...projections.contacts import current_contact
 from ...projections.corrections import CorrectionRow
+from ...projections.rounds import later_rounds
 from ...projections.rows import Connection
 from ...projections.trustees import TrusteeRow
 from ...projections.trustees import of as trustees_of
@@ -37,7 +39,7 @@ from ...voting.definitions.way import Way
 from ...voting.election.book import definition_of
 from ...voting.election.committee import Seat
 from ...voting.election.count_gate import WaitReason
-from ...voting.life_cycle import OPEN, UNCOUNTED
+from ...voting.life_cycle import OPEN, UNCOUNTED, Status
 from ...voting.merging import LARGE_CLASS
 from ...voting.scheme import DEFAULT_SCHEME, SchemeName
 from ...voting.tables import Orders, ProxyCount
@@ -141,6 +143,9 @@ class ElectionView(msgspec.Struct, frozen=True):
         bool,
         doc("It has `epochs` and several weights or groups, so ballots are published only after the close."),
     ] = False
+    current_contact: Annotated[str, doc("`contact`, or after a hand-over the successor's address. Not in lists.")] = ""
+    second_round: Annotated[B64 | None, doc("The newest one. Only the committee sees a draft. Not in lists.")] = None
+    second_round_status: StatusWord | None = None
     orders: Annotated[OrdersView | None, doc("Null without an `organiser_key`, like the next two.")] = None
     codes_added: Annotated[int | None, doc("Counted from the opening on.")] = None
     codes_replaced: Annotated[int | None, doc("Counted from the opening on.")] = None
@@ -298,6 +303,20 @@ async def _forecast(connection: Connection, services: Services, election: bytes)
     return await sets_of(connection, row, await services.draft(connection, row), with_earlier=False)
 
 
+async def _with_successors(services: Services, shown: ElectionView, row: queries.ElectionRow) -> ElectionView:
+    """Adds what came after the election was signed: another contact, and a second round."""
+    contact = shown.contact
+    if any(correction.kind == "handed_over" for correction in shown.corrections):
+        contact = await services.ask(current_contact, services.private, row, contact)
+    shown = msgspec.structs.replace(shown, current_contact=contact)
+    if row.status is not Status.TALLIED:
+        return shown
+    rounds = (await services.ask(later_rounds, row)).rounds
+    if later := next((later for later in reversed(rounds) if later.eid or shown.seat), None):
+        return msgspec.structs.replace(shown, second_round=B64(later.election), second_round_status=later.status.value)
+    return shown
+
+
 async def election_view(services: Services, election: bytes, user: bytes) -> ElectionView:
     """A whole hall asks for it in the same moment. Raises Refused(UnknownElection)."""
     seen, draft, voters = await services.peek(_as_user_sees_it, services, election, user)
@@ -306,7 +325,7 @@ async def election_view(services: Services, election: bytes, user: bytes) -> Ele
     if voters and _may_hide_among_few(seen.election, min(one.alike for one in voters), corrected, counted):
         voters = with_anonymity(voters, await services.shared.ask(_forecast, services, election))
     own = min(voters, key=lambda one: (one.credential_issued, one.id), default=None)
-    shown = view(seen, trustees, draft, corrected)
+    shown = await _with_successors(services, view(seen, trustees, draft, corrected), seen.election)
     group, alike = (own.group, own.alike) if own else (None, None)
     shown = msgspec.structs.replace(shown, voters=voters, group=group, alike=alike)
     if counted:

@@ -115,7 +115,11 @@ async def test_the_contact_follows_a_hand_over_and_a_cancellation_gives_its_reas
     [mail] = town.letters(to="voter@handed.example")
     text = mail.get_body(("plain",)).get_content()
     assert (mail["Reply-To"], gone.email in text) == (successor.email, False)
-    assert (await after.election(election))["current_contact"] == (await after.copy(election))["contact"] == successor.email
+    assert (
+        (await after.election(election))["current_contact"]
+        == (await after.copy(election))["contact"]
+        == successor.email
+    )
     assert "The reason: It should say £45." in text and "could not be counted" not in text
 
 

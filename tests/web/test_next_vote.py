@@ -71,7 +71,8 @@ async def test_the_opening_asks_for_the_organisation_and_paper_is_offered_in_its
         await page.fill("#cancel-reason", "Eva fehlt.")
         assert await flaws(page) == []
         await page.click("dialog[open] button.danger")
-        await expect(page.locator(".dashboard .card button.main")).to_have_text("Correct and send again")
+        await expect(page.get_by_role("button", name="Correct and send again")).to_be_visible()
+        await expect(page.get_by_role("button", name="See the result")).to_have_count(0)
 
 
 async def test_late_voters_get_their_group_from_the_same_column_as_before(club, console):

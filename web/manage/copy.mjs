@@ -101,7 +101,10 @@ export const leavesSeatOpen = (results) => undecidedQuestions(results).length > 
 export function secondRound(desk, results) {
   const { first_round: first, second_round: second, second_round_status: status } = desk.election;
   const link = (id, label) => (id ? html`<a class="button" href="#${id}">${t(label)}</a>` : nothing);
-  const links = first || second ? html`<div class="actions no-print">${link(second, "second.open")}${link(first, "second.first")}</div>` : nothing;
+  const links =
+    first || second
+      ? html`<div class="actions no-print">${link(second, "second.open")}${link(first, "second.first")}</div>`
+      : nothing;
   // After a counted second round, only a ruling can free a seat of this one.
   const isTaken = second && !(status === "tallied" && results.rulings?.length);
   if (desk.isObserver || isTaken || !leavesSeatOpen(results) || results.annulled) return links;
