@@ -1,6 +1,5 @@
 """Whom voters ask. An election's contact is signed with it, so after a hand-over the successor's is derived here."""
 
-
 from ..mail.address import address_within
 from ..voting.events import PrivateAddress
 from . import queries

@@ -42,7 +42,7 @@ class Copies(Routes):
         """Draft a second round, with the same voters, organiser, committee and date until which records are kept.
 
         It has the questions whose verdict is `no_majority` or `tied`, for the seats that stayed open. In a meeting it
-        comes at the end of the agenda. There is one at a time: asked again in the same way, this returns the same draft.
+        comes at the end of the agenda. There is one at a time: the same request returns the same draft.
         """
         second = await draft_second_round(self._services, req, user, election, body)
         return await election_view(self._services, second, user)

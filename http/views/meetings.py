@@ -10,6 +10,7 @@ from msgspec.structs import asdict, replace
 from ...ledger.format.base64url import b64
 from ...projections import meetings, proxies, queries
 from ...projections.agenda import agenda_at
+from ...projections.contacts import current_contact
 from ...projections.meetings import MeetingRow, State
 from ...projections.rows import Connection
 from ...voting.codes import fingerprint_in
@@ -24,7 +25,7 @@ from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.access import may_see
-from ..signin.permissions import meeting_row, require_audience, seen_election
+from ..signin.permissions import known_election, meeting_row, require_audience, seen_election
 from .agenda import AgendaView, agenda_view
 from .elections import ElectionView, views_of
 from .electors import elector_views
@@ -140,7 +141,9 @@ async def meeting_list(services: Services, req: Request, user: bytes, *, only_ow
 async def meeting_status(services: Services, election: bytes) -> MeetingStatus:
     async with services.reading() as connection:
         meeting = await meeting_row(connection, election)
-        return status_of(meeting, await settings_of(services, connection, meeting))
+        draft, listed = await settings_of(services, connection, meeting), await known_election(connection, election)
+        contact = await current_contact(connection, services.private, listed, draft.contact)
+        return status_of(meeting, msgspec.structs.replace(draft, contact=contact))
 
 
 async def vote_view(connection: Connection, services: Services, vote: bytes, user: bytes) -> ElectionView:

@@ -36,7 +36,7 @@ async function load() {
   try {
     const [election, results] = await Promise.all([api.get(path), api.get(`${path}/results`)]);
     Object.assign(state, { election, results, asksWho: false, problem: "" });
-    page.help = { name: election.organised_by, contact: election.contact };
+    page.help = { name: election.organised_by, contact: election.current_contact };
     page.title = election.title;
     if (!ENDED.includes(election.status) || results.attestations.length < state.servers) setTimeout(load, AGAIN_MS);
   } catch (error) {
@@ -94,6 +94,7 @@ function electionView(election) {
       ${isNamed(election) ? html`<p>${t("e.named")}</p>` : nothing}
       ${warnings(election)}
       ${election.first_round ? html`<p><a href="/e/#${election.first_round}">${t("e.first")}</a></p>` : nothing}
+      ${election.second_round && election.second_round_status !== "draft" ? html`<p><a href="/e/#${election.second_round}">${t("e.second")}</a></p>` : nothing}
       ${mainButton(election)}
       ${lines(election.description)} ${attachmentList(page, id, election.attachments)}
     </header>
