@@ -163,7 +163,7 @@ class VoteWriter:
         yield from paragraph(report.method(), *report.minor_lots(), style="detail")
         yield from report.tables()
         yield from roll_call_table(words, self.record, vote, number)
-        yield from self._rulings(vote, number) if is_last_round(vote, decision) else ()
+        yield from self._rulings(vote, number)
 
     def _report(self, vote: VoteRecord, number: int) -> CountReport:
         results, tally = vote.results, vote.results.tally
@@ -185,7 +185,7 @@ class VoteWriter:
     def _rulings(self, vote: VoteRecord, number: int) -> Iterator[Block]:
         words = self.words
         for ruling in vote.results.rulings:
-            if ruling.question != number:
+            if (ruling.election, ruling.question) != (vote.election.id, number):
                 continue
             names, chosen = words.join(ruling.candidates), words.join(ruling.chosen)
             key = {"tie": "ruling.tie", "accepted": "decision.accepted"}.get(ruling.kind)

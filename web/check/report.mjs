@@ -89,16 +89,24 @@ const result = ({
   corrections,
   at_opening,
   decision,
+  meeting,
   scheme,
   trustees,
   audited,
 }) => html`
   ${tally && title === questions[0].text ? nothing : html`<h3>${asWritten(title)}</h3>`}
-  ${tally ? storiesOf({ annulled: corrections.find(({ kind }) => kind === "annulled")?.text, questions, tally, outcome, at_opening, decision }).map((story) => questionResult(story, { title, brief: true })) : nothing}
+  ${tally ? storiesOf({ annulled: corrections.find(({ kind }) => kind === "annulled")?.text, questions, tally, outcome, at_opening, decision, notices: standingNotices(corrections), in_meeting: Boolean(meeting) }).map((story) => questionResult(story, { title, brief: true })) : nothing}
   ${tally ? proofs(traitsOf({ scheme }).trust, trustees, audited) : nothing}
   ${unheard.map((node) => html`<p class="soft">${t("check.unheard", { node })}</p>`)}
   ${correctionList(corrections)}
 `;
+
+/** The notices that were not taken off the ballot again. */
+function standingNotices(corrections) {
+  const start = corrections.map(({ kind }) => kind).lastIndexOf("back_to_draft") + 1;
+  const notices = corrections.slice(start).filter(({ kind }) => kind === "notice");
+  return notices.filter(({ text }, at) => text && (at === notices.length - 1 || notices[at + 1].text));
+}
 
 /** What was checked beside the count, and which wrong steps the servers refused on the way. */
 function proofs({ proven = "" }, trustees, { rejected_steps: rejected = [] }) {

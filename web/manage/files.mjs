@@ -41,7 +41,9 @@ function rowsOf(story) {
   const { outcome, result } = story;
   const written = ({ name, votes }) => ({ option: name, votes, note: t("sheet.written") });
   const paper = outcome.paper ? [paperSentence(outcome.paper)] : [];
-  const said = [headline(story), ...remarks(story), countedSentence(outcome), ...paper].join(" ");
+  const said = [...(story.notices ?? []), headline(story), ...remarks(story), countedSentence(outcome), ...paper].join(
+    " ",
+  );
   return [
     ...outcome.rounds.flatMap((round) => roundRows(story, round)),
     { votes: outcome.blank, note: t("sheet.blank") },

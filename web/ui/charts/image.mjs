@@ -20,7 +20,7 @@ export function resultImage({ title, story, note }) {
   const heading = wrapped(headline(story), 44, 700);
   const asked = wrapped(`${title} · ${story.question.text}`, 26, 400);
   const bars = lastBars(story);
-  const foot = [...remarks(story), note].flatMap((said) => wrapped(said, 22, 400));
+  const foot = [...(story.notices ?? []), ...remarks(story), note].flatMap((said) => wrapped(said, 22, 400));
   const top = MARGIN + 40 * asked.length + 58 * heading.length + 30;
   const height = top + 76 * bars.length + 40 + 30 * foot.length;
   return standing(
@@ -36,7 +36,7 @@ export function resultImage({ title, story, note }) {
 }
 
 /** The round that decided; with grades, everybody's votes for their majority grade or a better one. */
-function lastBars({ question, result: { majority, grades, winners }, order, names, deciding }) {
+function lastBars({ question, result: { majority, grades, winners }, order, names, deciding, decision }) {
   const graded = (option) => {
     const { grade, above } = majority[option];
     return { option, votes: above + grades[option][grade], label: question.grades[grade] };
@@ -44,10 +44,12 @@ function lastBars({ question, result: { majority, grades, winners }, order, name
   const counted = ({ option, votes, percent }) => {
     return { option, votes, label: [figure(votes, deciding.digits), perCent(percent)].filter(Boolean).join(" · ") };
   };
+  const hasWon = (option) =>
+    decision?.seats.length || decision?.open_seats
+      ? decision.seats.some(({ name }) => name === names[option])
+      : winners.includes(option);
   const bars = majority?.length ? order.map(graded) : deciding.bars.map(counted);
-  return bars
-    .slice(0, MOST_BARS)
-    .map((bar) => ({ ...bar, name: names[bar.option], won: winners.includes(bar.option) }));
+  return bars.slice(0, MOST_BARS).map((bar) => ({ ...bar, name: names[bar.option], won: hasWon(bar.option) }));
 }
 
 function barLine({ name, votes, label, won }, y, most) {
