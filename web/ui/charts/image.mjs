@@ -36,7 +36,7 @@ export function resultImage({ title, story, note }) {
 }
 
 /** The round that decided; with grades, everybody's votes for their majority grade or a better one. */
-function lastBars({ question, result: { majority, grades, winners }, order, names, deciding, decision }) {
+function lastBars({ question, result: { majority, grades, winners }, order, names, deciding, decision = null }) {
   const graded = (option) => {
     const { grade, above } = majority[option];
     return { option, votes: above + grades[option][grade], label: question.grades[grade] };
