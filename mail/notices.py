@@ -155,12 +155,15 @@ def moment(us: int, zone: tzinfo, language: Language) -> str:
 
     >>> moment(1_813_357_800_000_000, zone_of("Europe/Berlin"), "de")
     'Samstag, 19. Juni 2027, 00:30 (Mitteleuropäische Sommerzeit)'
+    >>> moment(1_798_800_000_000_000, zone_of("Europe/Paris"), "fr").split()[:3]
+    ['vendredi', '1er', 'janvier']
     """
     if (time := to_time(us)) is None:
         return ""
     local, locale = time.astimezone(zone), Locale.parse(LOCALES.get(language, language))
     pattern = str(get_datetime_format("full", locale)).replace("'", "")  # Its words are in quotes.
-    written = pattern.format(f"{local:%H:%M}", format_date(local.date(), "full", locale))
+    day = format_date(local.date(), "full", locale)
+    written = pattern.format(f"{local:%H:%M}", day.replace(" 1 ", " 1er ") if language == "fr" else day)
     name = get_timezone_name(local, locale=locale) if "/" in str(zone) else local.tzname()
     return f"{written} ({name})"
 

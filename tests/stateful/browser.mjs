@@ -10,7 +10,7 @@ import { Connection } from "./connection.mjs";
 import { LIT, readScreen } from "./screen.mjs";
 
 const WEB = new URL("../../web/", import.meta.url);
-/** Pauses between attempts pass this much faster. Time limits never pass, so that the machine's speed decides nothing. */
+/** The random pauses between attempts pass this much faster. Time limits never pass, so that the machine's speed decides nothing. */
 const [HURRY, TIME_LIMIT_MS] = [20, 10_000];
 
 const faults = [];
@@ -94,7 +94,8 @@ class Tab {
       crypto: { subtle, randomUUID: () => crypto.randomUUID(), getRandomValues: (to) => crypto.getRandomValues(to) },
       indexedDB: indexedDatabase(disk.records),
       fetch: (url, options) => this.connection.fetch(url, options),
-      setTimeout: (work, ms = 0) => (ms < TIME_LIMIT_MS ? this.#timer(setTimeout, work, ms / HURRY) : 0),
+      setTimeout: (work, ms = 0) =>
+        ms < TIME_LIMIT_MS ? this.#later(work, Number.isInteger(ms) ? ms : ms / HURRY) : 0,
       setInterval: () => 0,
       addEventListener: this.#events.addEventListener.bind(this.#events),
       dispatchEvent: this.#events.dispatchEvent.bind(this.#events),
@@ -119,8 +120,8 @@ class Tab {
     };
   }
 
-  #timer(set, work, ms) {
-    const timer = this.#isClosed ? 0 : set(work, ms);
+  #later(work, ms) {
+    const timer = this.#isClosed ? 0 : setTimeout(work, ms);
     this.#timers.add(timer);
     return timer;
   }

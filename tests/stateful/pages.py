@@ -6,7 +6,6 @@ They run their real modules in `browser.mjs`. In an election the phone has the b
 import asyncio
 import difflib
 import json
-import os
 import re
 import subprocess
 from contextlib import suppress
@@ -57,8 +56,6 @@ class Browser:
 def lasting(lines):
     if lines[:1] == [MESSAGES["vote.recorded"]]:
         return lines[:1]  # From then on a ballot's page does not say who its voter is, and so learns nothing of them.
-    if MESSAGES["vote.stopped.closed"] in lines[:2]:
-        lines = lines[lines.index(MESSAGES["vote.stopped.closed"]) :]  # A page that never saw it open has no title.
     lines = [SAID_ONCE.sub("", line).strip() for line in lines if not line.startswith(MESSAGES["vote.receipt"])]
     return [line for line in lines if line]
 
@@ -117,7 +114,7 @@ class OpenPage:
             return shown["open"] == shown["reloaded"] and shows_the_truth(shown["open"])
 
         with suppress(TimeoutError):
-            await until(are_equal, float(os.environ.get("PP", 120)))
+            await until(are_equal)
         await reloaded.close()
         difference = "\n".join(difflib.unified_diff(*shown.values(), *shown, lineterm=""))
         assert not difference, f"the open {self.name} differs from a reloaded one:\n{difference}"

@@ -51,6 +51,7 @@ export class RollList {
     this.onChanged = onChanged;
     this.desk = desk;
     this.isWaiting = isWaiting;
+    if (desk.election.roll_size <= 1.5 * SHOWN) this.#shown *= 1.5; // No button for the last few.
   }
 
   /** The names of those on the roll. */

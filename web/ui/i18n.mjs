@@ -124,10 +124,11 @@ function worth(point) {
 export function moment(time) {
   const date = new Date(time);
   const year = date.getFullYear() === new Date().getFullYear() ? undefined : "numeric";
-  return date.toLocaleString(locale(), {
+  const written = date.toLocaleString(locale(), {
     ...{ weekday: "long", day: "numeric", month: "long", year },
     ...{ hour: "numeric", minute: "2-digit" },
   });
+  return language === "fr" ? written.replace(/ 1 (?=\p{L}{3})/u, " 1er ") : written;
 }
 
 /** Speaks it now and on the next visit. */

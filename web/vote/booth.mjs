@@ -297,8 +297,10 @@ export class Booth extends Paper {
     if (!hasChanged) return;
     if (this.screen === "recorded") {
       if (["cancelled", "draft"].includes(fresh.status)) this.show("stopped");
+    } else if (this.screen === "stopped" && !this.hasSent) {
+      this.shown = await api.get(`/api/elections/${this.id}`).catch(() => this.shown); // A draft showed no title.
+      await this.begin();
     } else if (!this.#isDue) this.show("stopped");
-    else if (this.screen === "stopped") await this.begin();
   }
 
   /** A request with the login would link a reserved or cast ballot to its voter. */
