@@ -18,6 +18,7 @@ from ..voting.events import (
     read_private,
 )
 from ..voting.life_cycle import CANCELLED
+from ..voting.notice import item_wording
 from . import meetings, queries
 from .private import PrivateReader
 from .rows import Connection, column, select
@@ -41,17 +42,18 @@ def is_dropped(vote: queries.ElectionRow) -> bool:
 
 
 async def announced(connection: Connection, private: PrivateReader, meeting: bytes) -> tuple[Agenda, Sequence[str]]:
-    """The agenda, and the titles of its items and votes in their order."""
+    """The agenda, and its items and votes in their order, each with its title and its wording."""
     row, votes = await meetings.meeting(connection, meeting), await queries.votes_of(connection, meeting)
     agenda = await agenda_at(connection, private, row.written_at if row else 0)
     sealed = await private.entries(connection, (vote.draft_at or 0 for vote in votes if vote.draft is None))
     drafts = {index: entry.private for index, entry in sealed.items()}
-    titles = {
-        vote.election: decode_draft(vote.draft or drafts.get(vote.draft_at or 0) or b"").title
-        for vote in votes
-        if not is_dropped(vote)
-    }
-    return agenda, [title for item in agenda.with_votes(titles).items if (title := titles.get(item.id, item.title))]
+    wording = {item.id: item_wording(item.title, item.text) for item in agenda.items if not item.is_vote}
+    standing = [vote for vote in votes if not is_dropped(vote)]
+    for vote in standing:
+        draft = decode_draft(vote.draft or drafts.get(vote.draft_at or 0) or b"")
+        wording[vote.election] = item_wording(draft.title, draft.description, draft.questions)
+    items = agenda.with_votes(vote.election for vote in standing).items
+    return agenda, [wording[item.id] for item in items if wording.get(item.id)]
 
 
 async def exclusions(connection: Connection, private: PrivateReader, meeting: bytes) -> list[Exclusion]:

@@ -135,6 +135,8 @@ def _read_table(
     for row in rows:
         cells = {look(row.cell(at)) for at in places if row.cell(at)} if table.is_grid and not row.is_hidden else set()
         if not (word := next((word for word in words if word in cells), "")):
+            if not hints.is_ranked and (strange := [cell for cell in sorted(cells) if not _is_mark(cell)]):
+                raise BallotFileError(row.line, f"{strange[0]!r} is no mark: write x, or {SPOILT} or {BLANK}")
             marked.append(row)
         elif len(cells) > 1:
             raise BallotFileError(row.line, f"a ballot that is {word} has no other marks")
@@ -145,6 +147,11 @@ def _read_table(
         return BallotFile("", [], 0), owners, without_answer
     rest, form = replace(table.sheet, rows=iter(marked)), METHODS[question.method].form
     return read_table(rest, form, question.grades, replace(hints, columns=table.ballot)), owners, without_answer
+
+
+def _is_mark(cell: str) -> bool:
+    known = labels.MARKS | labels.NO_MARKS | labels.SKIPS | {labels.NO_OPINION}
+    return cell in map(look, known) or labels.rank_in(cell) is not None
 
 
 def _owners(rows: Sequence[sheet.Row], places: Mapping[str, int], known: Set[Decimal]) -> dict[int, Owner]:

@@ -98,7 +98,17 @@ async def test_several_members_are_picked_by_their_surname_and_excluded(club, co
     names = "Anna Müller", "Jo Müller", "Kai Roth"
     await club.town.organiser.upload_roll(chair.meeting, [RollMember(name=name) for name in names])
     await chair.add_vote(
-        {"questions": [{"text": "Discharge?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}]}
+        {
+            "questions": [
+                {
+                    "text": "Discharge?",
+                    "full_text": "For the year 2026.",
+                    "method": "motion",
+                    "options": ["Yes", "No"],
+                    "max_choices": 1,
+                }
+            ]
+        }
     )
     await club.town.caught_up()
     async with console.at(f"{b64(chair.meeting)}/agenda") as sue:
@@ -110,3 +120,8 @@ async def test_several_members_are_picked_by_their_surname_and_excluded(club, co
             await page.get_by_label(name).check()
         await page.get_by_role("button", name="Exclude from this vote").click()
         await expect(page.get_by_text("They are the board.")).to_have_count(2)
+    preview = f"/api/elections/{b64(chair.meeting)}/mail/preview?kind=invitation"
+    assert (
+        "1. Discharge?\nFor the year 2026."
+        in (await club.town.organiser_account.api.ask("GET", preview)).json()["text"]
+    )

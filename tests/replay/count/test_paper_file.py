@@ -89,6 +89,11 @@ def test_a_weight_is_read_as_the_list_of_members_had_it(tmp_path, written, on_ro
     assert [line.owner.weight for line in read(tmp_path, MOTION, text, weights=set(weights))] == weights
 
 
+def test_a_stray_word_in_a_grid_is_refused_on_its_own_line(tmp_path):
+    with pytest.raises(BallotFileError, match="line 3: 'spoiled' is no mark"):
+        read(tmp_path, Question("?", "approval", NAMES, 2), "count,Ada,Bo,Cy\n2,x,x,\n1,spoiled,,\n")
+
+
 def test_numbered_ballots_are_read_and_advice_names_no_missing_option(tmp_path):
     lines = read(tmp_path, Question("?", "irv", NAMES, 3), "Ballot,1st,2nd\n1,Ada,Bo\n2,Bo,\n")
     assert [(line.answer, line.ballots) for line in lines] == [((0, 1), 1), ((1,), 1)]
