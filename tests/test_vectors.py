@@ -22,12 +22,14 @@ ROOT = Path(__file__).parents[1]
 INTERNAL = {
     *("agree", "change-members", "code-challenge", "code-login", "command", "device", "node-record"),
     *(
+        "agenda",
         "member-tag",
         "one-time-code",
         "order",
         "personal-link",
         "proxy-accepted",
         "repeat",
+        "second-round",
         "sent-letter",
         "state-row",
         "trustee-enrolment",
