@@ -10,6 +10,8 @@ from ballot.ledger.store.vault import Vault
 from ballot.projections.machine import ElectionMachine
 from ballot.projections.rebuild import rebuild
 from ballot.projections.upkeep import prepare_tables
+from ballot.voting.state import Scope
+from ballot.voting.tables import TABLES
 from tests.promises.test_stored import KEPT, format_of
 from tests.support.postgres import postgres_tool
 from tests.support.views import connect, rows
@@ -42,6 +44,10 @@ async def test_it_has_the_same_rows_afterwards(superuser, dsn, file, caplog):
             before = await tables_at_start(earlier, vault)
             await rebuild(earlier, vault, lambda applied, target: None)
             after = await tables_at_start(earlier, vault)
-            assert [name for name in before if after[name] != before[name]] == []
+            for name, table in TABLES.items():  # Later rules have tables that no migration filled for old elections.
+                kept = (
+                    {key: after[name].get(key) for key in before[name]} if table.scope is Scope.RULES else after[name]
+                )
+                assert kept == before[name], name
         finally:
             await root.execute("drop database earlier with (force)")
