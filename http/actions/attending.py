@@ -72,23 +72,23 @@ async def mark_member(services: Services, user: bytes, election: bytes, voter: b
     return await _mark(services, c.MarkAttendance(secrets.token_bytes(16), election, user, voter, present))
 
 
-async def adjourn_meeting(services: Services, user: bytes, election: bytes) -> None:
+async def adjourn_meeting(services: Services, req: Request, user: bytes, election: bytes) -> None:
     """Everybody is marked as gone. If that breaks off, asking again finishes it, and so does resuming."""
     await services.ask(own_meeting, election, user)
-    await services.record(c.AdjournMeeting(secrets.token_bytes(16), election, user, True))
+    await services.record(c.AdjournMeeting(derive_id(req, user), election, user, True))
     await _clear_the_room(services, user, election)
 
 
-async def resume_meeting(services: Services, user: bytes, election: bytes) -> None:
+async def resume_meeting(services: Services, req: Request, user: bytes, election: bytes) -> None:
     await services.ask(own_meeting, election, user)
-    await services.position.ask_majority()
-    if (await services.ask(meeting_row, election)).adjourned_us:
-        await _clear_the_room(services, user, election)
-    await services.record(c.AdjournMeeting(secrets.token_bytes(16), election, user, False))
+    await _clear_the_room(services, user, election)
+    await services.record(c.AdjournMeeting(derive_id(req, user), election, user, False))
 
 
 async def _clear_the_room(services: Services, user: bytes, election: bytes) -> None:
     await services.position.ask_majority()
+    if not (await services.ask(meeting_row, election)).adjourned_us:
+        return  # A request that comes again after the meeting was resumed.
     present = [row.voter for row in await services.ask(meetings.attendance, election) if row.present]
     for start in range(0, len(present), MARKS_AT_ONCE):
         voters = present[start : start + MARKS_AT_ONCE]

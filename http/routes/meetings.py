@@ -167,13 +167,13 @@ class Meetings(Routes):
 
         Everybody is marked as gone, and nobody can arrive until it is resumed. The agenda and the proxies stay.
         """
-        await adjourn_meeting(self._services, user, election)
+        await adjourn_meeting(self._services, req, user, election)
         return await meeting_view(self._services, req, election, user)
 
     @route(f"POST {MEETING}/resume", "organiser", "MeetingNotBegun MeetingEnded", appends=True)
     async def resume_meeting(self, req: Request, user: bytes, election: bytes, body: Nothing) -> MeetingView:
         """Resume an adjourned meeting: members can arrive again."""
-        await resume_meeting(self._services, user, election)
+        await resume_meeting(self._services, req, user, election)
         return await meeting_view(self._services, req, election, user)
 
     @route(f"POST {MEETING}/end", "organiser", "VoteRunning", appends=True)
