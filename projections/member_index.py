@@ -102,8 +102,10 @@ class _People:
         self._same, self._similar = IdentityIndex[RollRecord](), Lookalikes[bytes]()
         self._waiting: dict[str, list[RollRecord]] = {}
         self._indexed: set[RollRecord] = set()
+        self._is_all_indexed = True
 
     def add(self, record: RollRecord) -> None:
+        self._is_all_indexed = False
         for key in record.keys:
             self._waiting.setdefault(key, []).append(record)
 
@@ -128,7 +130,9 @@ class _People:
         return frozenset(self._similar.alike(record) if self._index(record.keys) else ())
 
     def sharing(self, record: RollRecord) -> frozenset[bytes]:
-        self._index(self._waiting)
+        if not self._is_all_indexed:
+            self._index(self._waiting)
+            self._is_all_indexed = True
         return frozenset(self._similar.sharing(record))
 
 
