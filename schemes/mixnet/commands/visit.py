@@ -47,9 +47,8 @@ class Visit:
     passphrase: str
     yes: bool
     waits: bool
-    _voting: list[MixTrustee] = field(
-        default_factory=list
-    )  # In the meeting's latest vote, whose ballots it reads ahead.
+    _voting: list[MixTrustee] = field(default_factory=list)
+    """The trustee in the meeting's latest vote, whose ballots it reads ahead."""
 
     async def join(self) -> dict[str, Any]:
         """Makes the key file if there is none, enrols, and takes part in each round."""
@@ -132,8 +131,8 @@ class Visit:
                 if name in ("turnout", "presence", "opening"):
                     continue
                 meeting = await Chair(self.account.api, self.election).show()
-                for vote in meeting["votes"]:
-                    if vote["scheme"] == "mixnet" and vote["status"] == "open":
+                for vote in (vote for vote in meeting["votes"] if vote["scheme"] == "mixnet"):
+                    if vote["status"] == "open":
                         self._voting[:] = [self._trustee(unb64(vote["id"]), key)]
                     if (
                         _awaits_trustees(vote)
@@ -202,7 +201,7 @@ class Visit:
 
 def _awaits_trustees(vote: Mapping[str, Any]) -> bool:
     is_annulled = any(correction["kind"] == "annulled" for correction in vote["corrections"])
-    return vote["scheme"] == "mixnet" and vote["status"] == "published" and not is_annulled
+    return vote["status"] == "published" and not is_annulled
 
 
 def _show(approval: CountApproval) -> str:
