@@ -6,6 +6,7 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.voting.definitions.question import Question
+from tests.web.console import signed_in
 from tests.web.shots import flaws
 from tests.web.test_console import club as club
 
@@ -125,3 +126,11 @@ async def test_several_members_are_picked_by_their_surname_and_excluded(club, co
         "1. Discharge?\nFor the year 2026."
         in (await club.town.organiser_account.api.ask("GET", preview)).json()["text"]
     )
+
+
+async def test_a_new_role_works_without_signing_in_again_and_a_used_link_leads_to_the_sign_in(club):
+    async with club.at("/manage/", script=signed_in(club.town.organiser_account, "none yet")) as page:
+        await expect(page.locator(".headline a.main")).to_be_visible()
+    async with club.at(f"/manage/#welcome={'A' * 22}.000000") as page:
+        await page.get_by_role("link", name="Sign in").click()
+        await expect(page.get_by_text("can no longer sign you in")).to_be_visible()
