@@ -26,6 +26,7 @@ LOG_EVERY = 10_000
 REMEDY = "run `ballot node rebuild`, or on a single server `ballot host rebuild`"
 
 _APPLIED = "select coalesce(max(index), 0) from ledger_applied"
+_DATE_CLEARING = "update ledger_cleared set cleared_at = (" + _APPLIED + ") where cleared_at is null"
 _TAKE_OVER = """
 insert into ledger_projection (version, inherited) values (%s, %s)
 on conflict (one) do update set version = excluded.version, inherited = excluded.inherited"""
@@ -35,7 +36,7 @@ _UNKNOWN_KINDS = "select kind, count(*) from skipped_entries where reason = %s g
 async def prepare_tables(dsn: str, vault: Vault) -> None:
     """Before a node starts: finishes a rebuild, or does one if an earlier version skipped entries."""
     async with await AsyncConnection.connect(with_options(dsn, BY_KEY), autocommit=True) as connection:
-        await connection.execute(f"update ledger_cleared set cleared_at = ({_APPLIED}) where cleared_at is null")
+        await connection.execute(_DATE_CLEARING)
         if await is_under_way(connection):
             log.warning("finishing the rebuild of the tables")
         elif skipped := await _skipped_before_upgrade(connection, vault):

@@ -14,6 +14,7 @@ from tests.cluster.test_commands import QuickShell
 from tests.cluster.test_powers import organiser
 from tests.support.services import StubLedger, make_deps
 from tests.support.town import FRUIT, refusal
+from tests.support.waiting import PATIENCE_S
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -117,6 +118,6 @@ async def test_a_nightly_job_runs_the_commands_with_a_key(town, tmp_path, monkey
     await job.run("open", election, "--yes", "--no-mail")
     await job.run("results", election, "--wait", "--timeout", "0", status=1)
     await job.run("close", election, "--yes")
-    assert (await job.json("results", election, "--wait"))["status"] == "tallied"
+    assert (await job.json("results", election, "--wait", "--timeout", str(int(PATIENCE_S))))["status"] == "tallied"
     assert "Nightly list" in (await job.run("acts", election))[0]
     assert key not in "".join(path.read_text() for path in (tmp_path / "job").iterdir())

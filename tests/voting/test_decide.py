@@ -47,15 +47,15 @@ def test_the_same_command_again_is_the_same_entry() -> None:
     for number, command in enumerate(commands):
         accepted(made, command)
         index[number] = made.entries[-1].index
-        # To erase some ballots a second time harms nobody.
-        is_repeated = isinstance(command, c.EraseCasts) and not command.final
+        # To erase some ballots a second time harms nobody. A script's request is known by the command that it wraps.
+        is_repeated = isinstance(command, c.WithApiKey) or (isinstance(command, c.EraseCasts) and not command.final)
         assert is_repeated or made.submit(command) == Known(index[number]), type(command).__name__
     undone = Life("dropped", opens_us=CLOSES_US - 1)  # Its opening was taken back, and a key dropped.
     for number, command in enumerate(commands):
         if getattr(command, "election", b"") == stuff(16, "disputed"):
             continue  # Its attempt to make a key has ended.
         # A copy's corrections are compared with its roll anew each time, and so only while it is a draft.
-        if not isinstance(command, c.CastBallot | c.CopyCorrections) and command not in (
+        if not isinstance(command, c.CastBallot | c.CopyCorrections | c.WithApiKey) and command not in (
             undone.open(),
             undone.trustee(1),
         ):

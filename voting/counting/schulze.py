@@ -88,7 +88,7 @@ class Schulze(NumberMethod):
         options, dropped = range(len(pairwise)), _dropped(question, pairwise)
         standing = [option for option in options if option not in dropped]
         paths = _paths_among(pairwise, standing)
-        drawn = [option for option in lot if option not in dropped]
+        drawn = [option for option in lot if option in standing]
         winners, tie = _elect(layers(paths, drawn), seats_of(question)) if total > blank else ([], None)
         beaten = {a: sum(_is_better(paths, a, b) for b in options) for a in options}
         rounds = [round_entry(1, beaten, elected=winners, eliminated=dropped, tie=tie)]

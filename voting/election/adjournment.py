@@ -6,7 +6,7 @@ from .. import tables as t
 from ..life_cycle import IN_MEETING
 from ..state import Place, View, put
 from .book import Changes, Decided, Violation, change, decision, happens, organised_by, rule
-from .meetings import AttendanceChanged, meeting_of, require_no_open_vote, require_running
+from .meetings import meeting_of, require_no_open_vote, require_running
 from .messages import Cause, Command, Event, Id
 from .topic import Topic
 
@@ -63,13 +63,6 @@ def a_meeting_is_adjourned_between_votes(view: View, event: MeetingAdjourned, no
 def only_an_adjourned_meeting_is_resumed(view: View, event: MeetingResumed, now_us: int) -> None:
     if not meeting_of(view, event.election).adjourned_us:
         raise Violation("InvalidAdjournment", "the meeting is not adjourned")
-
-
-@rule(lambda event: [t.Meeting.place(event.election)])
-def nobody_arrives_at_an_adjourned_meeting(view: View, event: AttendanceChanged, now_us: int) -> None:
-    meeting = view.get(t.Meeting, event.election)
-    if event.present and meeting and meeting.adjourned_us:
-        raise Violation("InvalidAdjournment", "the meeting is adjourned", refusal="MeetingAdjourned")
 
 
 @change

@@ -356,6 +356,13 @@ def members_come_and_go_while_the_meeting_runs(view: View, event: AttendanceChan
         raise Violation("NotOnRoll", "the voter is not on the list of this meeting", refusal="NotOnRoll")
 
 
+@rule(lambda event: [t.Meeting.place(event.election)])
+def nobody_arrives_at_an_adjourned_meeting(view: View, event: AttendanceChanged, now_us: int) -> None:
+    meeting = view.get(t.Meeting, event.election)
+    if event.present and meeting and meeting.adjourned_us:
+        raise Violation("InvalidAdjournment", "the meeting is adjourned", refusal="MeetingAdjourned")
+
+
 @change
 def attendance_changed(event: AttendanceChanged, entry: Entry) -> Changes:
     yield put(t.Attendance, event.election, event.voter, present=event.present, since_us=entry.time_us)
