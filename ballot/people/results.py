@@ -28,7 +28,7 @@ def took_part(results: Results) -> int:
 
 def result_text(results: Results) -> str:
     cast, roll = took_part(results), results["accounting"]["roll"]
-    lines = [*_decisions(results), f"{cast} of {roll} have voted ({percent(cast, roll) or 0} %)"]
+    lines = [*decision_lines(results), f"{cast} of {roll} have voted ({percent(cast, roll) or 0} %)"]
     if results["disputed"] or not results["final"]:
         lines.append("DISPUTED: a server found another result." if results["disputed"] else "NOT FINAL yet.")
     for number, (question, _, outcome) in enumerate(counted_questions(results)):
@@ -38,7 +38,7 @@ def result_text(results: Results) -> str:
     return "\n".join(lines)
 
 
-def _decisions(results: Results) -> Iterator[str]:
+def decision_lines(results: Results) -> Iterator[str]:
     """An earlier server has none."""
     if not results.get("decision") or results.get("annulled"):
         return

@@ -1,0 +1,254 @@
+"""The minutes as version 0.3 laid them out, in English, from the facts that `minutes --json` prints.
+
+Programs call these functions, and the commands use them with a server that cannot word the minutes itself.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import datetime
+from fractions import Fraction
+from math import floor
+from typing import Any
+
+from msgspec.structs import replace
+
+from ..replay.audit.show import WAYS
+from ..replay.corrections import correction_words, period
+from ..voting.counting.conditions import MOTION, Share, read_share, rule_of
+from ..voting.counting.outcome import Counted, OptionLine, QuestionOutcome, with_point
+from ..voting.counting.words import figure_of, headline, remarks
+from ..voting.definitions.moment import zone_of
+from ..voting.definitions.question import Question
+from .named_votes import is_named, named_lines
+from .proxy_words import proxy_lines
+from .results import Results, at_opening, counted_questions, decision_lines, standing, took_part
+
+Fields = Mapping[str, Any]
+SIGNATURES = ("Place and date", "Chair of the meeting", "Secretary")
+VOTED_YES = {"roll": "of all eligible votes were Yes", "members": "of all members' votes were Yes"}
+HALF = Fraction(1, 2)
+METHOD_NAMES = {
+    "approval": "approval voting",
+    "irv": "instant runoff",
+    "stv": "single transferable vote (STV), Scottish rules",
+    "meek": "single transferable vote (STV), Meek's method",
+    "schulze": "Schulze method",
+    "majority_judgement": "majority judgement",
+    "score": "score voting",
+    "star": "STAR voting",
+}
+
+
+def election_minutes(election: Fields, results: Results, proxies: Fields | None = None) -> str:
+    """`proxies`: what GET …/proxies answers the committee."""
+    facts = [f"Opened: {_dated(results['began'], election)}", f"Closed: {_dated(results['ended'], election)}"]
+    facts += [f"Voted by proxy: {election['proxies_used']}"] if election.get("proxies") else []
+    return _sheet(
+        election, [*facts, *_vote(election, results, ""), *_proxies(proxies)], [f"Reference: {election['eid']}"]
+    )
+
+
+def meeting_minutes(minutes: Fields, proxies: Fields | None = None) -> str:
+    """`minutes`: what GET /api/meetings/ID/minutes answers."""
+    meeting = minutes["meeting"]
+    settings, votes = meeting["list"], {one["id"]: one for one in meeting["votes"]}
+    lines, references = list(_meeting_facts(meeting, minutes["attended"])), []
+    for number, held in enumerate(minutes["held"], 1):
+        results, vote = held["results"], votes[held["id"]]
+        began, ended = (_dated(results[name], settings) for name in ("began", "ended"))
+        lines += ["", f"Vote {number}: {results['title']}"]
+        lines += [f"From {began} to {ended}" if results["ended"] else f"Opened: {began}"]
+        lines += _presence(held["presence"], meeting["quorum_by"])
+        lines += [f"Voted by proxy: {held['by_proxy']}"] if vote["proxies"] else []
+        own = [one for one in vote["corrections"] if not one.get("on_list")]
+        lines += _vote({**vote, "corrections": own}, results, f"{number}.")
+        references.append(f"Reference of vote {number}: {vote['eid']}")
+    return _sheet({**settings, "title": meeting["title"]}, lines + _proxies(proxies), references)
+
+
+def _meeting_facts(meeting: Fields, attended: int) -> Iterator[str]:
+    settings, members, weight = meeting["list"], meeting["presence"]["members"], meeting["presence"]["members_weight"]
+    is_cancelled = meeting["state"] == "ended" and not meeting["ended_at"]
+    yield f"Began: {_dated(meeting['began_at'], settings)}"
+    yield "The meeting was cancelled." if is_cancelled else f"Ended: {_dated(meeting['ended_at'], settings)}"
+    yield f"Members: {members}, of whom {attended} came"
+    if weight != members:
+        yield f"Their votes together: {figure_of(weight)}"
+    if lost_at := meeting.get("code_file_lost_at"):
+        yield f"The code file was declared lost on {_dated(lost_at, settings)}."
+        yield "From then on, votes were opened and closed without its signature."
+    yield from _corrections(settings)
+
+
+def _presence(presence: Fields, quorum_by: str) -> Iterator[str]:
+    weight, whole, needed = presence["present_weight"], presence["members_weight"], presence["needed"]
+    is_weighted = (weight, whole) != (presence["present"], presence["members"])
+    is_of_shares = is_weighted and needed is not None and quorum_by == "weight"
+    yield f"Present or represented: {presence['present']} of {presence['members']} members"
+    if is_weighted:
+        share = _percent(weight, whole, [_fraction(needed, whole)] if is_of_shares else [])
+        yield f"Shares present: {figure_of(weight)} of {figure_of(whole)} ({figure_of(share)} %)"
+    if needed is not None:
+        verdict = "Quorum reached" if presence["has_quorum"] else "No quorum"
+        yield f"{verdict}." if is_of_shares else f"{verdict} (needed: {figure_of(needed)})."
+
+
+def _fraction(part: float | str, whole: float) -> Fraction:
+    return Fraction(str(part)) / Fraction(str(whole)) if whole else Fraction(0)
+
+
+def _percent(part: float | str, whole: float, limits: Iterable[Fraction] = ()) -> float:
+    """To one decimal, or to as many as it takes to tell it from none, half, all, and each of the `limits`.
+
+    >>> _percent(2, 3), _percent(4997, 10000), _percent(1333, 2000, [Fraction(2, 3)])
+    (66.7, 49.97, 66.65)
+    """
+    share, scale = _fraction(part, whole), 10
+    others = {Fraction(0), HALF, Fraction(1), *limits} - {share}
+    while floor(100 * scale * share + HALF) in {floor(100 * scale * limit + HALF) for limit in others}:
+        scale *= 10
+    return floor(100 * scale * share + HALF) / scale
+
+
+def _proxies(shown: Fields | None) -> list[str]:
+    listed = proxy_lines(shown) if shown else []
+    return ["", f"Proxies: {len(listed)}", *(f"   {line}" for line in listed)] if listed else []
+
+
+def _sheet(election: Fields, lines: list[str], references: list[str]) -> str:
+    head = [*filter(None, [election["organised_by"]]), f"Minutes: {election['title']}", ""]
+    signatures = [f"\n{name}: {'_' * 40}" for name in SIGNATURES]
+    return "\n".join([*head, *lines, *signatures, "", *_annex(election), *references])
+
+
+def _annex(election: Fields) -> Iterator[str]:
+    trustees = ", ".join(trustee["name"] for trustee in election["trustees"] if not trustee["node"])
+    yield "Annex: how to verify the result"
+    yield f"Anybody can count again: on the page /check/#{election['id']}, or with `ballot replay audit SERVER`."
+    yield f"Voters signed in {WAYS[election['way']]}."
+    if not is_named(election):
+        yield f"Keys to the ballots: {trustees or 'held by the voting service'}"
+    if election["fingerprint"]:
+        yield f"Fingerprint of the organiser's key: {election['fingerprint']}"
+
+
+def _on_paper(results: Results) -> Iterator[str]:
+    if paper := results.get("paper"):
+        count, second = results["accounting"]["on_paper"], " and confirmed by another" * paper["confirmed"]
+        yield f"By hand: {count}" if paper["by_hand"] else f"On paper: {count}, entered by one organiser{second}"
+        if paper["exposed"]:
+            yield f"Paper ballots that were too few to be sure of their secrecy: {paper['exposed']}"
+
+
+def _vote(election: Fields, results: Results, numbered: str) -> Iterator[str]:
+    figures = results["accounting"]
+    yield from ["Named vote"] if is_named(election) else []
+    yield f"Entitled: {figures['roll']}"
+    yield f"Took part: {took_part(results)} ({figure_of(_percent(took_part(results), figures['roll']))} %)"
+    yield from _on_paper(results)
+    if results["tally"] is None:
+        yield f"Not counted: it is {results['status']}."
+    else:
+        which = "Online ballots" if results.get("paper") else "Ballots"
+        yield f"{which}: {figures['valid']} valid, {figures['invalid']} invalid"
+        yield from [] if results["final"] else ["Provisional result: the count is not confirmed yet."]
+        yield from _secrecy(results.get("exposed", 0), results.get("alone", 0))
+        yield from _decisions(results, numbered)
+    yield from _count_wait(election)
+    yield from _corrections(election)
+
+
+def _count_wait(election: Fields) -> Iterator[str]:
+    if time := election.get("counts_at"):
+        yield f"Count: set for {_dated(time, election)}"
+    elif election.get("count_waits"):
+        yield "Count: held back until an organiser started it"
+
+
+def _secrecy(exposed: int, alone: int) -> Iterator[str]:
+    if alone:
+        yield f"Votes that were not secret: {alone}. Nobody else who took part had the same weight and group."
+    if few := exposed - alone:
+        yield f"Votes that may not have been secret: {few}. Fewer than five took part with their weight and group."
+
+
+def _corrections(election: Fields) -> Iterator[str]:
+    for one in election["corrections"]:
+        before, after = (one[name] and _local(one[name], election) for name in ("from", "to"))
+        words = correction_words(one["kind"], one["text"] or "", before, after, one.get("count") or 0)
+        last = _dated(one["last_at"], election) if one.get("last_at") else None
+        yield f"Corrected on {period(_dated(one['at'], election), last)}: {words}"
+
+
+def _decisions(results: Results, numbered: str) -> Iterator[str]:
+    if any(decision["differs"] or decision["by_ruling"] for decision in results.get("decision") or ()):
+        yield from ("", *decision_lines(results), "By the count alone:")
+    for number, (question, result, outcome) in enumerate(counted_questions(results)):
+        yield from ("", f"{numbered}{number + 1}. {question.text}")
+        yield from (f"   > {line}" for line in question.full_text.splitlines())
+        caveats = at_opening(results, number)
+        if question.method == MOTION:
+            lines = [headline(question, outcome), *_majority(question, outcome), *caveats]
+            lines += remarks(question, replace(outcome, needed=None))
+        else:
+            precise = _with_precise_shares(question, outcome)
+            lines = [headline(question, precise), *caveats, *standing(question, precise), *remarks(question, precise)]
+            lines.append(" ".join(_method(question, result)))
+        lines += named_lines(question, number, results.get("named", []))
+        yield from (f"   {line}" for line in lines)
+
+
+def _needed_share(question: Question) -> Share:
+    return read_share("needs", rule_of(question, "needs"))
+
+
+def _majority(question: Question, outcome: QuestionOutcome) -> Iterator[str]:
+    """Why a motion was carried or not, in per cent."""
+    whole, (yes, _, *abstentions) = outcome.deciding.whole, outcome.deciding.standing
+    if not whole or outcome.verdict == "no_quorum":
+        return
+    needs, of = _needed_share(question), rule_of(question, "of")
+    limit = Fraction(needs.part, needs.whole)
+    is_at_limit = _fraction(yes.votes, whole) == limit
+    # No percentage says that exactly two thirds voted Yes.
+    is_endless = is_at_limit and (1000 * limit).denominator > 1
+    share = str(limit) if is_endless else f"{figure_of(_percent(yes.votes, whole, [limit]))} %"
+    leaves_out = of == "yes_no" and any(line.votes for line in abstentions)
+    voted = VOTED_YES.get(of, "voted Yes, leaving out abstentions" if leaves_out else "voted Yes")
+    if is_at_limit and not needs.is_more and outcome.verdict == "not_carried":
+        yield f"{share} {voted}. A tie is not enough."
+    else:
+        needed = f"{'More than' if needs.is_more else 'At least'} {'half' if limit == HALF else limit}"
+        yield f"{share} {voted}. {'100 %' if limit == 1 else needed} was needed."
+
+
+def _with_precise_shares(question: Question, outcome: QuestionOutcome) -> QuestionOutcome:
+    """The outcome in which no rounded percentage seems to reach a majority that was missed."""
+    if "needs" not in question.rules:
+        return outcome
+    needs = _needed_share(question)
+
+    def precise(line: OptionLine, whole: float) -> OptionLine:
+        limits = [Fraction(needs.part, needs.whole)]
+        return line if line.percent is None else replace(line, percent=_percent(line.votes, whole, limits))
+
+    rounds = [
+        replace(entry, standing=[precise(line, entry.whole) for line in entry.standing]) for entry in outcome.rounds
+    ]
+    return replace(outcome, rounds=rounds)
+
+
+def _method(question: Question, result: Counted) -> Iterator[str]:
+    yield f"Method: {METHOD_NAMES.get(question.method, question.method)}."
+    yield f"Seats: {question.rules.get('seats', 1)}."
+    quotas = [one["threshold"] for one in result["rounds"] if float(one["threshold"])]
+    if quotas and question.method in ("stv", "meek"):
+        first, last = (figure_of(with_point(quotas[at], result.get("decimals", 0)) or 0) for at in (0, -1))
+        yield f"Quota: {first}." if first == last else f"Quota: {first} at first, {last} in the last round."
+
+
+def _local(time: str, election: Fields) -> datetime:
+    return datetime.fromisoformat(time).astimezone(zone_of(election["time_zone"] or "UTC"))
+
+
+def _dated(time: str | None, election: Fields) -> str:
+    return f"{_local(time, election):%Y-%m-%d %H:%M %Z}" if time else "-"
