@@ -109,25 +109,25 @@ class ElectionMachine:
     def _decoded(self, command: bytes) -> c.Command:
         return (self._prepared.get(command) or _unwrapped(command))[0]
 
-    def _with_api_key(self, command: bytes, decision: Decision, now_us: int) -> Decision:
-        """If a script sent the command, its key must still be valid, and an entry before the others names it."""
-        _, api_key = self._prepared.get(command) or _unwrapped(command)
-        if api_key is None or isinstance(decision, Refusal | Known):
+    def _with_api_key(self, asked: c.Command, api_key: WithApiKey, now_us: int) -> Decision:
+        """A script's key must still be valid. Its entry comes first, so the command's own are a microsecond later."""
+        decision = decide(self._ahead, asked, now_us + 1)
+        if isinstance(decision, Refusal | Known):
             return decision
         used = decide(self._ahead, replace(api_key, entries=len(decision)), now_us)
         return used if isinstance(used, Refusal | Known) else [*used, *decision]
 
     def decide(self, command: bytes, now_us: int) -> Decision:
         try:
-            asked = self._decoded(command)
+            asked, api_key = self._prepared.get(command) or _unwrapped(command)
         except CommandError as error:
             return Refusal("MalformedCommand", str(error))
         if isinstance(asked, c.AddVoters | c.EditRoll):
             asked = replace(asked, matches=self._members.matches(asked))
-        decision = decide(self._ahead, asked, now_us)
+        decision = self._with_api_key(asked, api_key, now_us) if api_key else decide(self._ahead, asked, now_us)
         if command in self._taking_others and not isinstance(decision, Refusal | Known):
             return Refusal("MalformedCommand", "an erasure takes what others need, or a person whom an election needs")
-        return self._with_api_key(command, decision, now_us)
+        return decision
 
     def decide_forwarded(self, command: bytes, now_us: int) -> Decision:
         """What only the leader does by itself is refused, and so is whatever lacks a signature."""

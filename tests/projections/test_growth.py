@@ -160,6 +160,7 @@ QUESTIONS: dict[str, Callable[[Connection], Awaitable[object]]] = {
     "lines": lambda line: roll_views.lines(line, TAGS[0][:16], [TAGS[5][:16], TAGS[6][:16]]),
     "former": lambda line: roll_views.former(line, Everybody(VAULT), TAGS[0][:16], [TAGS[5][:16]]),
     "holders": lambda line: mail_due.holders(line, TAGS[0][:16], [TAGS[5][:16]]),
+    "having_voted": lambda line: rolls.having_voted(line, TAGS[0][:16], [tag[:16] for tag in TAGS]),
     "version": lambda line: rolls.version(line, TAGS[0][:16]),
     "a page of the roll": lambda line: roll_views.page(line, TAGS[0][:16], Wanted(), START, 100),
     "search": lambda line: roll_views.search(
@@ -207,7 +208,7 @@ QUESTIONS: dict[str, Callable[[Connection], Awaitable[object]]] = {
 FEW_ROWS = {
     *("applied", "roles", "tag_of", "invited_as", "election", "election_by_eid", "attestations", "entry", "votes_of"),
     *("membership_entries", "newest_members", "checkpoint_note", "newest_witnessed", "witness_lines"),
-    *("voting_nodes", "majority_of_nodes"),
+    *("voting_nodes", "majority_of_nodes", "has_voting_begun"),
     *("of", "bucket", "is_for_everyone", "attesting", "pages", "is_known_to_voters"),
 }
 """Queries on one table, by its key, or on tables that do not grow with the voters."""

@@ -15,7 +15,8 @@ SECOND_ROUND = """async () => {
   const { render } = await import("/ui/vendor/lit-html.js");
   const { secondRound } = await import("/manage/copy.mjs");
   const offer = document.createElement("div");
-  render(secondRound({ election: {} }, { outcome: [{ verdict: "tied" }] }), offer);
+  const results = { questions: [{ method: "plurality", options: [], rules: {} }], outcome: [{ verdict: "tied" }] };
+  render(secondRound({ election: {} }, results), offer);
   return offer.textContent;
 }"""
 

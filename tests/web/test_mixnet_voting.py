@@ -120,6 +120,6 @@ async def test_in_a_meeting_one_key_serves_each_vote_and_a_holder_has_two_ballot
         await town.organiser.cancel(first)
         await town.organiser.open(second)
         await vote(phone, "No")
-        await expect(phone.locator(".below")).to_contain_text("✓ Your own vote")
+        await expect(phone.locator(".below").last).to_contain_text("✓ Your own vote")
     assert [await town.cast_count(election) for election in (first, second)] == [2, 1]
     await town.organiser.cancel(second)

@@ -83,6 +83,7 @@ SHOW_BALLOT = """async ([id, options]) => {
   await (await import("/ui/i18n.mjs")).speak("en", ["vote"]);
   const definition = { title: "Roof", questions: [{ text: "Mend it?", method: "motion", options, rules: {} }] };
   const paper = { id, definition, asked: [0], marks: [unmarked()], errors: {}, shown: { voters: [{ alike: 1 }] } };
+  paper.shown.voters[0].exposure = "class";
   paper.withdrawnFrom = () => [];
   const ballot = document.createElement("div");
   render(BALLOT_SCREENS.choose(paper, {}), ballot);

@@ -38,7 +38,7 @@ async def test_a_voter_gets_the_questions_of_the_group_and_is_told_that_the_shar
         await sue.page.get_by_role("button", name="Send the trial").click()
         await expect(sue.page.get_by_text("The trial is open")).to_be_visible()
         await sue.show(f"{name}/open")
-        await expect(sue.page.get_by_text("2 voters have that in common with nobody")).to_be_visible()
+        await expect(sue.page.get_by_text("There are fewer than five voters")).to_be_visible()
     await town.organiser.open(election)
     await town.caught_up()
 

@@ -94,6 +94,7 @@ TOPIC_ORDER = (
     "election.erasing",
     "mixnet.counting",
     "election.count",
+    "election.rulings",
     "*",
     "election.acts",
     "election.ordering",

@@ -34,6 +34,7 @@ class Leader:
         failed_at = Gauge("failed_at", "", registry=None)
         self.metrics = SimpleNamespace(duty_failures=failures, duty_failed_at=failed_at, disputes=disputes)
         self.forwarder = self.table = self
+        self.damage = ""
 
     async def forward(self, command: bytes, **options: Any) -> Verdict:
         before = len(self.ledger.entries)
