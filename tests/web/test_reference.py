@@ -11,6 +11,7 @@ async def test_the_reference_shows_a_route_and_tries_it(pages):
         page.on("request", lambda request: asked.append(request.url))
         await page.goto(f"{pages.url}/api")
         assert page.url == f"{pages.url}/api/reference/"
+        await page.get_by_placeholder("Filter by tag").fill("/api/nodes")
         await page.click("[data-path='/api/nodes']")
         await page.click("text=Try it out")
         await page.click("button:text-is('Execute')")
@@ -20,7 +21,7 @@ async def test_the_reference_shows_a_route_and_tries_it(pages):
 
 
 async def test_the_viewer_is_no_part_of_the_voting_pages(pages):
-    manifest = (await pages.town.ask("GET", "/pages.json")).json()
+    manifest = (await pages.town.ask("GET", "/pages.json")).json
     assert not [name for name in manifest["files"] if "swagger" in name]
     assert "require-trusted-types-for 'script'" in manifest["default_csp"]
-    assert (await pages.town.ask("GET", "/api/reference/vendor/other.js")).json()["refusal"] == "NotFound"
+    assert (await pages.town.ask("GET", "/api/reference/vendor/other.js")).json["refusal"] == "NotFound"
