@@ -10,6 +10,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import lru_cache
+from itertools import permutations
 from typing import Generic, TypeVar
 
 from ..voting.identity import folded
@@ -55,6 +56,21 @@ def shorter_keys(name: str) -> list[str]:
     return [" ".join(words[:at] + words[at + 1 :]) for at in places]
 
 
+def _joined(name: str) -> list[str]:
+    """The name without spaces, beginning at each of its words. So "Lund, Annemarie" meets "Anne-Marie Lund"."""
+    words = _without_titles(_words(name))
+    return ["".join(words[at:] + words[:at]) for at in range(len(words))] if len(words) < 8 else []
+
+
+def _parts(name: str) -> list[str]:
+    """Full names that are alike have one of these in common: their letters, or a word with the initial of another.
+    A name with a number in it, such as "Flat 12", has none.
+    """
+    words = name_key(name).split()[:8]
+    pairs = [f"{word} {other[0]}" for word, other in permutations(words, 2) if len(word) > 1]
+    return [] if re.search("[0-9]", name) else [*_joined(name), *pairs]
+
+
 def first_name(name: str) -> str:
     """It follows a last name that has a comma after it, or is in capitals. "Mr Berg" has none."""
     after_comma = name.partition(",")[2].split()
@@ -65,11 +81,13 @@ def first_name(name: str) -> str:
 
 
 def are_alike(name: str, other: str) -> bool:
-    """Whether one name has all words of the other, or their initials, and both are of one generation."""
+    """Whether one name has all words of the other, or their initials, or only other spaces. Both must be of one
+    generation.
+    """
     these, those = name_key(name).split(), name_key(other).split()
     if set(filter(_GENERATION.fullmatch, these)) != set(filter(_GENERATION.fullmatch, those)):
         return False
-    return _is_within(these, those) or _is_within(those, these)
+    return _is_within(these, those) or _is_within(those, these) or not set(_joined(name)).isdisjoint(_joined(other))
 
 
 def _is_within(words: list[str], others: list[str]) -> bool:
@@ -86,6 +104,7 @@ class Lookalikes(Generic[T]):
         self._in_crowd: dict[tuple[str, str], list[tuple[Named, T]]] = defaultdict(list)
         self._by_name: dict[str, list[T]] = defaultdict(list)
         self._by_shorter_name: dict[str, list[T]] = defaultdict(list)
+        self._by_part: dict[str, list[tuple[Named, T]]] = defaultdict(list)
         self._unsorted: list[tuple[Named, T]] = []  # Names are indexed only when `sharing` needs them.
 
     def add(self, person: Named, value: T) -> None:
@@ -112,11 +131,13 @@ class Lookalikes(Generic[T]):
                 yield value
 
     def sharing(self, person: Named) -> Iterator[T]:
-        """Those who have this person's number, address or name."""
+        """Those who have this person's number, address or name, or a name that is alike."""
         for other, value in self._unsorted:
             self._by_name[name_key(other.name)].append(value)
             for key in shorter_keys(other.name):
                 self._by_shorter_name[key].append(value)
+            for part in _parts(other.name):
+                self._by_part[part].append((other, value))
         self._unsorted.clear()
         yield from (value for _, value in self._by_number.get(unpadded(person.number), ()))
         yield from (value for _, value in self._by_email.get(person.email.lower(), ()))
@@ -124,3 +145,5 @@ class Lookalikes(Generic[T]):
             for key in (name_key(person.name), *shorter_keys(person.name)):
                 yield from self._by_name.get(key, ())
             yield from self._by_shorter_name.get(name_key(person.name), ())
+            similar = (record for part in _parts(person.name) for record in self._by_part.get(part, [])[:HOUSEHOLD])
+            yield from (value for other, value in similar if are_alike(person.name, other.name))

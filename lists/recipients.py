@@ -13,10 +13,13 @@ from itertools import pairwise
 
 from .cells import is_address, name_and_address
 from .members import searchable
-from .words import PASTED
+from .words import PASTED, REWRITTEN
 
 _FIELD = re.compile(rf"\s*(?:{PASTED['field']}) ?[:\uff1a]\s*", re.IGNORECASE)
-_MARK = re.compile(rf"\s*(?:{PASTED['mark']})\s+(?=\S)")
+_MARK = re.compile(rf"\s*(?:(?:{PASTED['mark']})\s+|{PASTED['bullet']}\s*|[0-9]{{1,4}}[.)](?=[^\s@0-9]+ ))(?=\S)")
+_NUMBER = re.compile(r" *([0-9]{1,4}) (?=[^0-9,;|\t]+@)")
+_REWRITTEN = [(re.compile(pattern), plain) for pattern, plain in REWRITTEN.items()]
+_BARE_ADDRESS = re.compile(r"[\w.+-]+@[\w.-]+", re.ASCII)
 _QUOTED = r""""(?:[^"\\<>]|\\.){0,300}"|"[^"]{0,300}>"(?=\s*<)|\([^()<>]{0,300}\)"""
 _ENTRY = re.compile(rf"((?:{_QUOTED}|<(?![^<>]{{0,300}}>)|[^,;<])*(?:<[^<>]*>(?: ?\([^()<>@]*\))?)?)\s*([,;]?)")
 _COMMENT_AFTER = re.compile(r"(?<=>) ?\([^()<>]*\)$")
@@ -31,13 +34,26 @@ def has_field(line: str) -> bool:
 
 def unwrapped(text: str) -> str:
     """The text without "To:" and the marks of a list. A recipient that is broken over two lines moves to the second."""
-    lines = [_without(_MARK, _without(_FIELD, line)) for line in re.split(r"\r\n|\n|\r", text)]
+    lines = _unnumbered([_without(_MARK, _without(_FIELD, _rewritten(line))) for line in re.split(r"\r\n|\n|\r", text)])
     for above, below in pairwise(range(len(lines))):
         if "<" in lines[below] and _continues(lines[above], lines[below]):
             start = max(found.start() for found in _ENTRY.finditer(lines[above]) if found[1].strip())
             start = lines[above].rfind('"') if lines[above].count('"') % 2 else start
             lines[above], lines[below] = lines[above][:start], f"{lines[above][start:].strip()} {lines[below].strip()}"
     return "\n".join(_SEPARATOR_AT_END.sub(">", line) for line in lines)
+
+
+def _rewritten(line: str) -> str:
+    for pattern, plain in () if _BARE_ADDRESS.fullmatch(line) else _REWRITTEN:
+        line = pattern.sub(plain, line)
+    return line
+
+
+def _unnumbered(lines: list[str]) -> list[str]:
+    """A bare number before a name is a mark only if it counts the lines."""
+    numbers = (_NUMBER.match(line) for line in lines if "@" in line)
+    are_counted = all(found and int(found[1]) == count for count, found in enumerate(numbers, 1))
+    return [_without(_NUMBER, line) for line in lines] if are_counted else lines
 
 
 def _without(start: re.Pattern[str], line: str) -> str:

@@ -40,7 +40,8 @@ class TableReader:
         self._number_suffix = ".0" if "number" in self._places and all(is_float) else ""
         # A column that was said to count the rows tells nobody apart.
         counters = [one for one in upload.columns if chosen.number == NONE and means(one.heading, "vague number")]
-        self._unread_places = [one.number - 1 for one in upload.columns if not one.role and one not in counters]
+        unread = None, "other_name"  # A second name is read only in place of the first.
+        self._unread_places = [one.number - 1 for one in upload.columns if one.role in unread and one not in counters]
         self._unread: dict[int, str] = {}
         self._repeated: dict[str, RollMember] = {}
         self._households: dict[str, list[RollMember]] = {}

@@ -88,6 +88,29 @@ NAMES = {
 """Words beside a name, without their accents. Titles are plain words, and make no other person."""
 PASTED = {
     "field": "to|cc|bcc|from|an|von|kopie|à|pour|cci|copie|para|cco|aan|van|till|til|do|dw|kime|кому|收件人|抄送|宛先",
-    "mark": r"[0-9]{1,4}[.)]|\([0-9]{1,4}\)|[-*+\u00b7\u2013\u2014\u2022\u2023\u25aa\u25cb\u25cf\u25e6\uf0b7]",
+    "mark": r"[0-9]{1,4}(?:[.)]| [-\u2013])|\([0-9]{1,4}\)|#[0-9]{1,4}|[a-z]\)|[-*+\u00b7\u2013\u2014]",
+    "bullet": r"[\u2022\u2023\u2043\u2190-\u21ff\u25a0-\u25ff\u2610-\u2612\u2700-\u27bf\uf0a7-\uf0fc]\ufe0f?",
+    "and": "&|and|und|et|y|e|en|och|og|i|ve",
 }
-"""What may begin a pasted line: the name of a mail's field, or the mark of a list's item."""
+"""What may begin a pasted line: the name of a mail's field, the mark of a list's item, or a bullet, which needs no
+space after it. And the word before the last item.
+"""
+_ADDRESS = r"[^\s@<>()\[\]:,;]{1,64}@[^\s@<>()\[\]:,;&]{1,255}"
+REWRITTEN = {
+    r"^(?: ?>){1,9} ?": "",
+    rf"\[([^\[\]]{{1,200}})\]\(mailto:({_ADDRESS})\)": r"\1 <\2>",
+    rf"({_ADDRESS}) ?<mailto:\1>": r"\1",
+    rf"(?:[\[\u2039\uff1c]|&lt;|<(?=mailto:))(?:mailto:)?({_ADDRESS})(?:[\]>\u203a\uff1e]|&gt;)": r"<\1>",
+    r"[\u201c\u201e\u00ab] ?([^\u201c\u201d\u00bb<>]{1,200}?) ?[\u201c\u201d\u00bb] ?<": r'"\1" <',
+    rf"^([^@<>(),;\t]{{1,200}} \([^@<>()]{{1,80}}\))[ :\u2013-]{{1,3}}({_ADDRESS})$": r"\1 <\2>",
+    r"([a-z>]) ?[\uff0c\u3001\u060c] ?(?=[^@]{1,200}@)": r"\1, ",
+    r"([a-z>]) ?[\uff1b\u061b] ?": r"\1; ",
+    rf"(@[^\s@,;]{{1,255}}),? (?:{PASTED['and']}) (?=[^@,;\t]{{1,200}}@)": r"\1, ",
+    rf"(@[^\s@,;]{{1,255}}) / (?={_ADDRESS})": r"\1, ",
+    r'^[^@<>",;:\t]{1,40}[:\uff1a] *;?,? *(?=[^:\t@]{1,200}@[^:\t@]{1,300}@[^:\t]{1,300})': "",
+    rf"(@[^@]{{1,300}}[,;] {_ADDRESS})\.$": r"\1",
+}
+"""How programs and people write recipients, and the plain form of that. In order: a quoted mail; a link in Markdown;
+one in Outlook; other brackets; other quotes; a remark after the name; other commas and semicolons; "and"; slashes;
+any label before several recipients; the full stop after them.
+"""

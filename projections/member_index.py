@@ -36,7 +36,11 @@ _CONDITIONS = {
 }
 _CANDIDATES = " union all ".join(_BY.format(asked=asked, condition=sql) for asked, sql in _CONDITIONS.items())
 # This reads the whole roll. An index would slow down every upload, for the few voters who come late.
-_NAMESAKES = "select voter, tag, address_at from roll_tags where election = %b and name_tag = any(%b::bytea[])"
+_NAMESAKES = """
+select voter, tag, address_at from roll_tags where election = %(election)b and (name_tag = any(%(names)b::bytea[])
+    or name_tag is not null and (select roll_size from elections where election = %(election)b) <= %(small)s)"""
+SMALL_ROLL = 500
+"""No tag finds a longer name, or one with initials. On a roll up to this size, a late voter is compared with all."""
 _SET_TAGS = """
 update roll_tags set number_tag = new.number, name_tag = new.name, unpadded_tag = new.unpadded
 from unnest(%b::bytea[], %b::bytea[], %b::bytea[], %b::bytea[]) as new (tag, number, name, unpadded)
@@ -180,7 +184,8 @@ class MemberIndex:
         if self._has_begun:
             keys = {key for new in voters if new.name for key in (name_key(new.name), *shorter_keys(new.name))}
             names = [_name_tag(self._address_tag, self._election, key) for key in keys]
-            rows += await select(connection, _NAMESAKES, (self._election, BytesArray(names)))
+            asked = {"election": self._election, "names": BytesArray(names), "small": SMALL_ROLL if names else 0}
+            rows += await select(connection, _NAMESAKES, asked)
         # Mostly a list is sent again as it was, and no private part needs to be opened.
         by_tag = {new.tag: new for new in voters}
         self.add(RollRecord.of(voter, by_tag[tag]) for voter, tag, _ in rows if tag in by_tag)

@@ -60,8 +60,9 @@ async def test_any_detail_of_somebody_who_has_voted_needs_an_answer(town):
     await town.organiser.open(roll.election)
     await vote_as(town, account, roll.election)
     sharing = members(f"21|Evi Holm|{account.email}", "22|LUND Eva Maria|new@x.example", "7|E. Holm|holm@x.example")
+    sharing += members("25|Lund, E.|e@x.example", "26|Eva van der Lund|")
     answer = await roll.upload(*sharing, *members("23|Ina Roth|max@x.example"))
-    assert (answer["accepted"], causes(answer)) == (1, ["alike"] * 3)
+    assert (answer["accepted"], causes(answer)) == (1, ["alike"] * 5)
     assert "who has voted" in answer["refused"][0]["reason"]
     partner = {"number": "24", "name": "Per Lund", "email": account.email}
     assert await refusal(roll.ask("POST", "/changes", {"add": [partner]})) == "MayBeOnRoll"

@@ -41,6 +41,8 @@ CASES = {
             ("Eva Lund", "Lund, E."),
             ("Max Roth", "Dr. Max Roth"),
             ("Hofrat Max Roth", "Roth, Max"),
+            ("Anne-Marie Lund", "Lund, Annemarie"),
+            ("张 伟", "张伟"),
             ("Jose Nunez", "José Núñez"),
             ("Jörg Müller", "Mueller Joerg"),
             ("Łukasz O'Neil", "ONeil, Lukasz"),
@@ -66,6 +68,24 @@ CASES = {
         ["|Eva Lund|a@x"],
         ["|Eva Maria Lund|b@x"],
         ["new |Eva Maria Lund|b@x", "gone |Eva Lund|a@x", "doubt |Eva Lund|a@x"],
+    ),
+    **{
+        f"{after} at a new address may be {before}": (
+            [f"|{before}|a@x voted"],
+            [f"|{before}|a@x", f"|{after}|b@x"],
+            [f"new |{after}|b@x", f"doubt |{before}|a@x"],
+        )
+        for before, after in (
+            ("Eva Lund", "Lund, E."),
+            ("E. M. Lund", "Eva Maria Lund"),
+            ("Jan van der Berg", "Berg, Jan"),
+            ("Ian Mc Donald", "McDonald, Ian"),
+        )
+    },
+    "a relative of somebody who has voted": (
+        ["|Eva Lund|a@x voted"],
+        ["||a@x", "|Erik Lund|b@x"],
+        ["new |Erik Lund|b@x"],
     ),
     "a title and a partner": (
         ["|Paul Roth|a@x"],

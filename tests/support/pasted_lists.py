@@ -39,8 +39,29 @@ RECIPIENTS = {
             f"1. Eva Lund \u2013 {EVA}\n2. Max Roth \u2013 {MAX}\n3. Ines Diaz <{INES}>",
             f"- Eva Lund, {EVA}\n- Max Roth, {MAX}\n- Ines Diaz, {INES}",
             f"•\tEva Lund <{EVA}>\n•\tMax Roth <{MAX}>\n•\tInes Diaz <{INES}>",
+            f"Eva Lund [mailto:{EVA}]; Max Roth [{MAX}]; Ines Diaz <mailto:{INES}>",
+            f"Eva Lund <{EVA}<mailto:{EVA}>>; Max Roth &lt;{MAX}&gt;; [Ines Diaz](mailto:{INES})",
+            f"> To: Eva Lund <{EVA}>, Max Roth\n> <{MAX}>, Ines Diaz <{INES}>",
+            f"Committee: Eva Lund <{EVA}>, Max Roth <{MAX}> and Ines Diaz <{INES}>;",
+            f"“Eva Lund” <{EVA}>\uff0c« Max Roth » <{MAX}>\uff1b„Ines Diaz“ \uff1c{INES}\uff1e",
+            f"1 Eva Lund {EVA}\n2 Max Roth {MAX}\n3 Ines Diaz {INES}",
+            f"1.Eva Lund - {EVA}\n2 - Max Roth - {MAX}\nc) Ines Diaz <{INES}>",
+            f"☐ Eva Lund <{EVA}>\n➢Max Roth <{MAX}>\n#3 Ines Diaz <{INES}>",
         )
     },
+    **{
+        f"the pasted text {text!r}": naming(text, *BARE[:3])
+        for text in (
+            f"Members: {EVA}, {MAX} and {INES}.",
+            f"undisclosed-recipients:;, {EVA}<mailto:{EVA}>, {MAX} / {INES}",
+            f"{EVA}\u3001{MAX}\u060c {INES}",
+            f"•{EVA}\n•{MAX}\n•{INES}",
+        )
+    },
+    "a remark after a name": naming(
+        f"Eva Lund (Flat 2) {EVA}\nMax Roth {MAX}", f"|Eva Lund (Flat 2)|{EVA}|1||", NAMED[1]
+    ),
+    "addresses that begin like marks": naming(f"1.{EVA}\n2.{MAX}", f"||1.{EVA}|1||", f"||2.{MAX}|1||"),
     "surnames first, between commas": naming(f"Lund, Eva <{EVA}>, Roth, Max <{MAX}>", *TURNED),
     "a break inside quotes": naming(f'"Lund, Eva" <{EVA}>, "Roth,\nMax" <{MAX}>', *TURNED),
     "plain addresses in two fields": naming(f"To: {EVA}, {MAX}\nCc: {INES}", *BARE[:3]),
@@ -64,6 +85,12 @@ EXPORTS = {
     ),
     "names under an unknown heading": naming(
         f"Jäsen,E-mail\nEva,{EVA}\nPer,{EVA}", BARE[0], f"|(2)|{EVA}|1||", asks="apart", apart="all"
+    ),
+    "namesakes who differ only in their company": naming(
+        f"Name,Company,E-mail\nBo,A,{MAX}\nBo,B,{MAX}",
+        *(f"|Bo|{MAX}|1||", f"|Bo (2)|{MAX}|1||"),
+        asks="apart",
+        apart="all",
     ),
     "a family under one number": naming(
         f"Member no,Surname,Known as,E-mail\n7,Lund,Eva,{EVA}\n7,Lund,Per,{EVA}",

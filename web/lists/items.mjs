@@ -3,7 +3,7 @@
 
 import { PASTED } from "./words.mjs";
 
-const MARK = new RegExp(String.raw`^(?:(?:${PASTED.mark})\s+|[\u2022\u25aa\u25cf\uf0b7])(?=\S)`);
+const MARK = new RegExp(String.raw`^(?:(?:${PASTED.mark})\s+|${PASTED.bullet}\s*)(?=\S)`);
 
 /**
  * Without bullets and numbers. A number is a mark only if all lines are numbered in a row, so "1. FC Köln" keeps its.

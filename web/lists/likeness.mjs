@@ -29,13 +29,14 @@ const wordsOf = (name) =>
     .replace(/([aou])e/g, "$1")
     .match(WORD) ?? [];
 
-/** The same in any order, and with any titles and accents. @param {string} name @returns {string} */
-export function nameKey(name) {
-  const words = wordsOf(name);
+/** In "Mrs Berg" the title is all that tells her from "Mr Berg", so it stays. @param {string[]} words */
+function withoutTitles(words) {
   const kept = words.filter((word) => !TITLE.test(word));
-  // In "Mrs Berg" the title is all that tells her from "Mr Berg", so it stays.
-  return (kept.length > 1 ? kept : words).sort().join(" ") || folded(name);
+  return kept.length > 1 ? kept : words;
 }
+
+/** The same in any order, and with any titles and accents. @param {string} name @returns {string} */
+export const nameKey = (name) => withoutTitles(wordsOf(name)).sort().join(" ") || folded(name);
 
 /** @param {string} name */
 const keyWords = (name) => nameKey(name).split(" ").filter(Boolean);
@@ -45,6 +46,29 @@ function shorterKeys(name) {
   const words = keyWords(name);
   if (words.length < 3 || words.length > 7) return [];
   return words.flatMap((word, at) => (GENERATION.test(word) ? [] : words.filter((_, other) => other !== at).join(" ")));
+}
+
+/**
+ * The name without spaces, beginning at each of its words. So "Lund, Annemarie" meets "Anne-Marie Lund".
+ * @param {string} name
+ */
+function joined(name) {
+  const words = withoutTitles(wordsOf(name));
+  return words.length < 8 ? words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join("")) : [];
+}
+
+/**
+ * Full names that are alike have one of these in common: their letters, or a word with the initial of another.
+ * A name with a number in it, such as "Flat 12", has none.
+ * @param {string} name
+ */
+function partsOf(name) {
+  if (/\d/.test(name)) return [];
+  const words = keyWords(name).slice(0, 8);
+  const pairs = words.flatMap((word, at) =>
+    word.length > 1 ? words.filter((_, place) => place !== at).map((other) => `${word} ${other[0]}`) : [],
+  );
+  return [...joined(name), ...pairs].map((part) => `part ${part}`);
 }
 
 /** It follows a last name that has a comma after it, or is in capitals. "Mr Berg" has none. @param {string} name */
@@ -58,13 +82,14 @@ export function firstName(name) {
 }
 
 /**
- * Whether one name has all words of the other, or their initials, and both are of one generation.
+ * Whether one name has all words of the other, or their initials, or only other spaces. Both must be of one generation.
  * @param {string} name @param {string} other
  */
 export function areAlike(name, other) {
   const [these, those] = [keyWords(name), keyWords(other)];
   const generation = (/** @type {string[]} */ words) => words.filter((word) => GENERATION.test(word)).join();
-  return generation(these) === generation(those) && (isWithin(these, those) || isWithin(those, these));
+  if (generation(these) !== generation(those)) return false;
+  return isWithin(these, those) || isWithin(those, these) || joined(name).some((text) => joined(other).includes(text));
 }
 
 /** @param {string[]} words @param {string[]} others */
@@ -91,6 +116,7 @@ export class Lookalikes {
         key && `name ${key}`,
         key && `both ${email} ${key}`,
         ...shorterKeys(person.name).map((shorter) => `shorter ${shorter}`),
+        ...partsOf(person.name),
       ];
       for (const detail of details.filter(Boolean)) {
         if (!this.#index.has(detail)) this.#index.set(detail, []);
@@ -118,14 +144,15 @@ export class Lookalikes {
     );
   }
 
-  /** Some of those who have this person's number, address or name. @param {Named} person */
+  /** Some of those who have this person's number, address or name, or a name that is alike. @param {Named} person */
   sharing({ number, name, email }) {
     const names = [nameKey(name), ...shorterKeys(name)].map((key) => `name ${key}`);
-    return this.#with(
+    const exact = this.#with(
       `number ${unpadded(number)}`,
       `email ${email.toLowerCase()}`,
       ...names,
       `shorter ${nameKey(name)}`,
     );
+    return exact.length ? exact : this.#with(...partsOf(name)).filter((other) => areAlike(name, other.name));
   }
 }

@@ -4,10 +4,15 @@
 
 import { isAddress, nameAndAddress } from "./cells.mjs";
 import { count } from "./members.mjs";
-import { PASTED } from "./words.mjs";
+import { PASTED, REWRITTEN } from "./words.mjs";
 
 const FIELD = new RegExp(String.raw`^\s*(?:${PASTED.field}) ?[:\uff1a]\s*`, "i");
-const MARK = new RegExp(String.raw`^\s*(?:${PASTED.mark})\s+(?=\S)`);
+const MARK = new RegExp(String.raw`^\s*(?:(?:${PASTED.mark})\s+|${PASTED.bullet}\s*|\d{1,4}[.)](?=[^\s@\d]+ ))(?=\S)`);
+const NUMBER = /^ *(\d{1,4}) (?=[^\d,;|\t]+@)/;
+const REWRITES = Object.entries(REWRITTEN).map(([pattern, plain]) => ({
+  pattern: new RegExp(pattern, "g"),
+  plain: plain.replaceAll("\\", "$"),
+}));
 const QUOTED = String.raw`"(?:[^"\\<>]|\\.){0,300}"|"[^"]{0,300}>"(?=\s*<)|\([^()<>]{0,300}\)`;
 const ENTRY = new RegExp(
   String.raw`((?:${QUOTED}|<(?![^<>]{0,300}>)|[^,;<])*(?:<[^<>]*>(?: ?\([^()<>@]*\))?)?)\s*([,;]?)`,
@@ -24,7 +29,9 @@ export const hasField = (line) => FIELD.test(line);
  * @param {string} text
  */
 export function unwrapped(text) {
-  const lines = text.split(/\r\n|\n|\r/).map((line) => line.replace(FIELD, "").replace(MARK, ""));
+  const lines = unnumbered(
+    text.split(/\r\n|\n|\r/).map((line) => rewritten(line).replace(FIELD, "").replace(MARK, "")),
+  );
   for (let at = 1; at < lines.length; at += 1) {
     const [above, below] = [lines[at - 1], lines[at]];
     if (!below.includes("<") || !continues(above, below)) continue;
@@ -32,6 +39,16 @@ export function unwrapped(text) {
     [lines[at - 1], lines[at]] = [above.slice(0, start), `${above.slice(start).trim()} ${below.trim()}`];
   }
   return lines.map((line) => line.replace(/> ?[,;] *$/, ">")).join("\n");
+}
+
+/** @param {string} line */
+const rewritten = (line) => REWRITES.reduce((text, { pattern, plain }) => text.replace(pattern, plain), line);
+
+/** A bare number before a name is a mark only if it counts the lines. @param {string[]} lines */
+function unnumbered(lines) {
+  const addressed = lines.filter((line) => line.includes("@"));
+  const areCounted = addressed.every((line, at) => Number(NUMBER.exec(line)?.[1]) === at + 1);
+  return areCounted ? lines.map((line) => line.replace(NUMBER, "")) : lines;
 }
 
 /** @param {string} text */

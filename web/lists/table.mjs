@@ -37,9 +37,10 @@ export class TableReader {
     this.chosen = chosen;
     this.postal = postalLines(reading.postal);
     this.places = Object.values(reading.roles).flatMap((column) => (column ? [column.number - 1] : []));
-    // A column that was said to count the rows tells nobody apart.
+    // A column that was said to count the rows tells nobody apart. A second name is read only in place of the first.
     this.unreadPlaces = reading.columns
-      .filter((column) => !this.places.includes(column.number - 1) && !reading.postal.includes(column))
+      .filter((column) => column === reading.roles.other_name || !this.places.includes(column.number - 1))
+      .filter((column) => !reading.postal.includes(column))
       .filter(({ heading }) => !(chosen.number === NONE && means(heading, "vague number")))
       .map(({ number }) => number - 1);
     this.weightPlace = (reading.roles.weight?.number ?? 0) - 1;
