@@ -14,6 +14,7 @@ from ..voting.definitions.definition import Definition, Roll, decode_definition,
 from ..voting.definitions.meeting import Excluded, Guest, InMeeting, census
 from ..voting.definitions.way import Way
 from ..voting.franchise import Franchise, decimals_of
+from ..voting.merging import class_for
 from ..voting.orders import MOST_ORDERED
 from ..voting.roll_leaf import roll_leaf
 from ..voting.weight import Weight, in_units, normal_weight, split
@@ -160,14 +161,14 @@ class CodeKeeper:
 
         If a meeting's list was compared, name the `vote` to open.
         """
-        prepared = await self.organiser.prepare_opening(vote or compared.id)
+        prepared = await self.organiser.prepare_opening(vote or compared.id, merge=True)
         present = {line["id"] async for line in self.organiser.voters(vote)} if vote else None
         with doubting("the opening shown does not parse"):
             document, digests = unb64(prepared["definition"]), unb64(prepared["digests"])
             definition = decode_definition(document)
         if (definition.organiser_key, definition.way or "mail") != (self._key.public.hex(), compared.election["way"]):
             raise Untrusted("the opening names another key or way than the code file")
-        roll = compared.roll
+        roll = compared.roll if vote else _as_merged(compared.roll, definition)
         if definition.meeting and definition.meeting.entitled is not msgspec.UNSET:
             roll = [msgspec.structs.replace(line, weight=Decimal(1)) for line in roll]
         if definition.roll != _frozen([line for line in roll if present is None or line.id in present], digests):
@@ -209,6 +210,16 @@ def _meeting(compared: ComparedRoll, definition: Definition, present: set[str]) 
         [Excluded(name, *terms(line)) for name, line in people if name in barred] or msgspec.UNSET,
         census(terms(line) for line in compared.roll if line.id in present) if is_by_heads else msgspec.UNSET,
     )
+
+
+def _as_merged(roll: Sequence[OnRoll], definition: Definition) -> list[OnRoll]:
+    """A voter may be in another class only if every question counts its ballots in the same way."""
+    classes, listed = definition.franchises(), [Franchise(line.weight, line.group or "") for line in roll]
+    moves = {franchise: class_for(definition.questions, classes, franchise) for franchise in set(listed)}
+    return [
+        msgspec.structs.replace(line, weight=Decimal(moves[franchise].weight), group=moves[franchise].group)
+        for line, franchise in zip(roll, listed, strict=True)
+    ]
 
 
 def _has_classes_for(roll: Sequence[OnRoll], definition: Definition) -> bool:

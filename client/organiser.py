@@ -16,9 +16,12 @@ from ..lists.members import RollMember
 from ..voting import orders
 from ..voting.counting.decision import Ruling
 from ..voting.cryptography.ed25519 import SigningKey
+from ..voting.definitions.definition import Definition, decode_definition
 from ..voting.definitions.moment import from_time
 from ..voting.definitions.question import Question
 from ..voting.election.roll import MOST_VOTERS
+from ..voting.franchise import Franchise
+from ..voting.merging import class_for
 from ..voting.orders import MOST_ORDERED, tidy_words
 from ..voting.paper import PaperBatch, encode_paper, paper_digest
 from ..voting.weight import Weight, as_number
@@ -109,20 +112,22 @@ class Organiser:
         if isinstance(voters, Mapping):
             voters = (RollMember(email=address, weight=weight) for address, weight in voters.items())
         members = [RollMember(email=one) if isinstance(one, str) else one for one in voters]
-        if self.key and (await self.election(election))["status"] != "draft":
-            return await self._add_by_order(election, members, told)
+        if self.key and (shown := await self.election(election))["status"] != "draft" and shown["definition"]:
+            return await self._add_by_order(election, decode_definition(unb64(shown["definition"])), members, told)
         listed = list(map(roll_line, members))
         if len(listed) > ROLL_PIECE:
             await self._check_roll(election, listed)
         return await self._send_roll(election, "/roll", listed, told)
 
     async def _add_by_order(
-        self, election: bytes, members: Sequence[RollMember], told: Callable[[int], None]
+        self, election: bytes, definition: Definition, members: Sequence[RollMember], told: Callable[[int], None]
     ) -> dict[str, Any]:
         whole: dict[str, Any] = {"accepted": 0, "already": 0, "refused": []}
+        classes = definition.franchises()
         for sent in range(0, len(members), MOST_ORDERED):
             piece = [replace(one, id=one.id or secrets.token_bytes(16)) for one in members[sent : sent + MOST_ORDERED]]
-            act = orders.adding((one.id, one.weight, one.group, one.key) for one in piece)
+            joined = (class_for(definition.questions, classes, Franchise(new.weight, new.group)) for new in piece)
+            act = orders.adding((new.id, *franchise, new.key) for new, franchise in zip(piece, joined, strict=True))
             answer = await self._order(election, act, "/roll", {"voters": list(map(roll_line, piece))})
             whole |= {"accepted": whole["accepted"] + answer["accepted"], "roll_size": answer["roll_size"]}
             told(sent + len(piece))
@@ -262,9 +267,11 @@ class Organiser:
         """As `invite_trustee`."""
         return await self._ask("GET", election, "/trustees")
 
-    async def prepare_opening(self, election: bytes) -> dict[str, Any]:
-        """{definition, digests} of an opening that is to be signed. `CodeKeeper.prepare_opening` checks them."""
-        return await self._ask("POST", election, "/opening", {}, long_s=OPENING_S)
+    async def prepare_opening(self, election: bytes, *, merge: bool = False) -> dict[str, Any]:
+        """{definition, digests} of an opening that is to be signed. `CodeKeeper.prepare_opening` checks them.
+        `merge`: weights and groups that no question tells apart become one.
+        """
+        return await self._ask("POST", election, "/opening?merge=1" if merge else "/opening", {}, long_s=OPENING_S)
 
     async def open(self, election: bytes, eid: bytes = b"", *, version: int | None = None) -> dict[str, Any]:
         """Freezes the roll and the questions, and starts the voting. Returns the election.
@@ -275,7 +282,7 @@ class Organiser:
         if eid:
             return await self._order(election, orders.opening(eid), "/open", {"eid": b64(eid)}, long_s=OPENING_S)
         body = {} if version is None else {"version": version}
-        return await self._ask("POST", election, "/open", body, long_s=OPENING_S)
+        return await self._ask("POST", election, "/open?merge=1", body, long_s=OPENING_S)
 
     async def close(self, election: bytes) -> dict[str, Any]:
         """Ends the voting. Returns the election."""

@@ -9,7 +9,6 @@ from ..voting.election.annulment import repeat_of
 from ..voting.election.roll_call import drops_weights
 from ..voting.franchise import Franchise
 from ..voting.life_cycle import BEFORE_CLOSE, TALLIED
-from ..voting.merging import merges
 from ..voting.weight import joined
 from . import franchises, meetings, proxies, queries
 from .queries import ElectionRow
@@ -42,13 +41,18 @@ async def sets_of(
     candidate: tuple[int, int] = (0, -1),
     *,
     with_earlier: bool = True,
+    moves: Mapping[Franchise, Franchise] | None = None,
 ) -> list[AnonymitySet]:
-    """Before the close it assumes that everybody who still can will vote online. A named vote has no sets."""
+    """Before the close it assumes that everybody who still can will vote online. A named vote has no sets.
+    `moves` are those that the opening of a draft will make.
+    """
     if draft.is_named:
         return []
     earlier = await _earlier(connection, row, draft) if with_earlier else None
     if row.eid is None:
-        return anonymity_sets(await _expected(connection, row, draft, all_named=bool(earlier)), (), earlier)
+        return anonymity_sets(
+            await _expected(connection, row, draft, moves or {}, all_named=bool(earlier)), (), earlier
+        )
     changes = await _candidacies(connection, row, draft)
     is_forecast = action is None and row.status in BEFORE_CLOSE
     if is_forecast and not (changes or earlier or draft.proxies or row.voted_offline):
@@ -76,7 +80,12 @@ async def _on_roll(
 
 
 async def _expected(
-    connection: Connection, row: ElectionRow, draft: ElectionDraft, *, all_named: bool
+    connection: Connection,
+    row: ElectionRow,
+    draft: ElectionDraft,
+    moves: Mapping[Franchise, Franchise],
+    *,
+    all_named: bool,
 ) -> list[Ballots]:
     """The ballots of a vote that opens now. Before a meeting has begun, all its members are expected."""
     source, holders = row.meeting or row.election, await _holders(connection, row) if draft.proxies else {}
@@ -87,11 +96,8 @@ async def _expected(
         found = await _read(connection, source, None, list(entitled) or None, named, [])
     else:
         found = [Ballots(*pair) for pair in (await franchises.listed(connection, source)).items()]
-    moves: Mapping[Franchise, Franchise] = {}
-    if not row.meeting:
-        moves = merges(draft, await franchises.listed(connection, source))
-    elif drops_weights(draft):
-        moves = {part.franchise: Franchise(1, part.franchise.group) for part in found}
+    if row.meeting and drops_weights(draft):
+        moves = {part.franchise: Franchise(1, moves.get(part.franchise, part.franchise).group) for part in found}
     return [
         part._replace(franchise=moves.get(part.franchise, part.franchise), holder=holders.get(part.voter, b""))
         for part in found

@@ -8,7 +8,7 @@ from ..voting.weight import joined, split
 from .rows import Connection, select
 
 _CLASSES = """select voter, weight, decimals, "group", listed_weight, listed_decimals, listed_group
-from roll where election = %(election)b and weight is not null"""
+from roll where election = %(election)b and weight is not null and guest is not true"""
 _MAY_MOVE = f"""{_CLASSES} and listed_weight is not null
 union {_CLASSES} and cardinality(%(groups)s::text[]) > 0 and (weight, coalesce(decimals, 0), coalesce("group", '')) in (
     select * from unnest(%(weights)s::bigint[], %(decimals)s::bigint[], %(groups)s::text[]))"""
@@ -31,7 +31,7 @@ async def listed(connection: Connection, election: bytes) -> Counter[Franchise]:
     """As `on_roll`, by the weights and groups of the organiser's list, before any were merged."""
     query = """select weight, coalesce(decimals, 0), coalesce("group", ''), listed_weight, listed_decimals,
                       listed_group, count(*)
-               from roll where election = %b and listed_weight is not null and weight is not null
+               from roll where election = %b and listed_weight is not null and weight is not null and guest is not true
                group by 1, 2, 3, 4, 5, 6"""
     voters = await on_roll(connection, election)
     for *classes, moved in await select(connection, query, (election,)):

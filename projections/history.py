@@ -11,7 +11,7 @@ from ..voting import events as e
 from ..voting import tables as t
 from ..voting.counting.at_opening import OtherVerdict, depends_on_roll, verdicts_at_opening
 from ..voting.definitions.definition import decode_definition
-from ..voting.election.roll import franchise_of
+from ..voting.election.roll import listed_columns, listed_franchise_of
 from ..voting.franchise import Franchise
 from ..voting.history import Correction, Subject, corrections_in
 from ..voting.weight import joined
@@ -74,12 +74,13 @@ async def roll_at_opening(connection: Connection, election: bytes) -> Counter[Fr
 
 
 # Whoever was added or changed after the entry, as they are now.
-_DIFFERING = """
-select voter, case when guest is not true then weight end, coalesce(decimals, 0), coalesce("group", ''), added_at
-from roll where election = %(election)b and added_at > %(index)s
+_LISTED = """voter, case when guest is not true and weight is not null then coalesce(listed_weight, weight) end,
+coalesce(case when listed_weight is null then decimals else listed_decimals end, 0),
+coalesce(case when listed_weight is null then "group" else listed_group end, ''), added_at"""
+_DIFFERING = f"""
+select {_LISTED} from roll where election = %(election)b and added_at > %(index)s
 union
-select voter, case when guest is not true then weight end, coalesce(decimals, 0), coalesce("group", ''), added_at
-from history join roll using (election, voter) where election = %(election)b and made_at > %(index)s"""
+select {_LISTED} from history join roll using (election, voter) where election = %(election)b and made_at > %(index)s"""
 _ENTRIES = """
 select header, public from ledger_entry where index = any(%(added)s::bigint[] || array(
     select made_at from history where election = %(election)b and made_at < %(index)s and voter = any(%(voters)b)))
@@ -88,7 +89,7 @@ order by index"""
 
 async def _roll_at(connection: Connection, election: bytes, index: int) -> Counter[Franchise]:
     """Begins with the roll as it is, so that the work grows with the changes and not with the roll."""
-    roll, place = await franchises.on_roll(connection, election), {"election": election, "index": index}
+    roll, place = await franchises.listed(connection, election), {"election": election, "index": index}
     differing = await select(connection, _DIFFERING, place)
     roll -= Counter(Franchise(joined(weight, decimals), group) for _, weight, decimals, group, _ in differing if weight)
     added_at = {voter: at for voter, *_, at in differing if at < index}
@@ -101,7 +102,8 @@ async def _roll_at(connection: Connection, election: bytes, index: int) -> Count
             case e.VoterChanged():
                 given = {"weight": event.weight, "decimals": event.decimals, "group": event.group}
                 changes = {name: value for name, value in given.items() if value is not UNSET}
+                changes |= listed_columns(event.listed)
                 voters[event.voter] = replace(voters[event.voter], **changes)
             case e.GuestMarked():
                 voters[event.voter] = replace(voters[event.voter], guest=event.guest)
-    return roll + Counter(franchise_of(voter) for voter in voters.values() if voter.weight and not voter.guest)
+    return roll + Counter(listed_franchise_of(voter) for voter in voters.values() if voter.weight and not voter.guest)

@@ -4,13 +4,16 @@
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 
 from .counting.conditions import rule_of
 from .counting.heads import is_by_heads
 from .definitions.draft import ElectionDraft
 from .definitions.question import Question
 from .franchise import Franchise
+
+Moves = Mapping[Franchise, Franchise]
+"""The class into which each class is merged."""
 
 MAX_MOVED = 5000
 """Each voter who changes class takes an entry, and the opening waits for them."""
@@ -35,16 +38,38 @@ def _uses_weights(question: Question) -> bool:
 
 def merges(draft: ElectionDraft, voters: Mapping[Franchise, int]) -> dict[Franchise, Franchise]:
     """The class into which the opening moves each class that it moves. This is not for a meeting's vote, whose roll
-    must have the groups of the meeting's list. Nor can it change a roll that the organiser's code file vouches for.
+    must have the groups of the meeting's list.
+
+    With a code file all classes that are alike merge, or none. So whoever signs finds each voter's with `class_for`.
     """
-    if draft.is_named or draft.organiser_key or not draft.questions:
+    if draft.is_named or not draft.questions:
         return {}
+    return _merges(voters, lambda listed: essential(draft.questions, listed), in_part=not draft.organiser_key)
+
+
+def meeting_merges(
+    meeting: ElectionDraft, votes: Sequence[ElectionDraft], members: Mapping[Franchise, int]
+) -> dict[Franchise, Franchise]:
+    """The same for a meeting's list, whose groups serve all its `votes`. The weights stay, for the quorum. A list that
+    the chair's code file vouches for is not merged.
+    """
+    if meeting.way or all(vote.is_named for vote in votes):
+        return {}
+    questions = [question for vote in votes for question in vote.questions]
+    return _merges(members, lambda listed: listed._replace(group=essential(questions, listed).group), in_part=True)
+
+
+def _merges(
+    voters: Mapping[Franchise, int], needed: Callable[[Franchise], Franchise], *, in_part: bool
+) -> dict[Franchise, Franchise]:
     alike: dict[Franchise, list[Franchise]] = defaultdict(list)
     for franchise in sorted(voters, key=lambda franchise: (voters[franchise], franchise)):
-        alike[essential(draft.questions, franchise)].append(franchise)
+        alike[needed(franchise)].append(franchise)
     moves = {old: new for new, classes in alike.items() if len(classes) > 1 for old in classes if old != new}
     if sum(voters[old] for old in moves) <= MAX_MOVED:
         return moves
+    if not in_part:
+        return {}
     to_largest = {old: classes[-1] for classes in alike.values() for old in classes[:-1] if voters[old] < LARGE_CLASS}
     moves, moved = {}, 0
     for old in sorted(to_largest, key=lambda franchise: (voters[franchise], franchise)):
@@ -62,7 +87,7 @@ def merged(voters: Mapping[Franchise, int], moves: Mapping[Franchise, Franchise]
 
 
 def class_for(questions: Sequence[Question], classes: Collection[Franchise], listed: Franchise) -> Franchise:
-    """The class of an opened election that a late voter joins. `listed` itself if none is like it."""
+    """The class of an opened election that a voter of the `listed` one is in. `listed` itself if none is like it."""
     if listed in classes:
         return listed
     wanted = essential(questions, listed)

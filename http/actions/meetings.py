@@ -17,6 +17,7 @@ from ..signin.permissions import own_election, own_meeting
 from .agenda import set_details, tidy_details
 from .amending import encoded, refuse_other_draft, under_current_draft
 from .meeting_sync import follow, in_meeting, pass_on
+from .merging import merge_as_planned
 
 
 async def add_to_agenda(
@@ -56,7 +57,10 @@ async def set_quorum(services: Services, user: bytes, election: bytes, body: Quo
 
 
 async def begin_meeting(services: Services, req: Request, user: bytes, election: bytes) -> None:
-    draft = await services.ask(services.draft, await services.ask(own_meeting, election, user))
+    row = await services.ask(own_meeting, election, user)
+    draft = await services.ask(services.draft, row)
+    if row.status is DRAFT:
+        await merge_as_planned(services, row, user, draft)  # From now on, a change of the list is a correction.
     await services.record(c.BeginMeeting(derive_id(req, user), election, user, draft.title))
 
 

@@ -35,7 +35,7 @@ from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election
 from .amending import at_least_version
-from .merging import merge_classes
+from .merging import merge_as_planned, merge_classes
 from .roll_call import call_roll, state_meeting
 from .scheme import actions_of
 
@@ -81,12 +81,14 @@ async def list_roll(
     return tree, part
 
 
-async def open_election(services: Services, req: Request, user: bytes, election: bytes, version: int | None) -> None:
+async def open_election(
+    services: Services, req: Request, user: bytes, election: bytes, version: int | None, *, may_merge: bool = False
+) -> None:
     """Opens an election that needs no order. Raises as `prepare`, and what the leader refuses."""
     row = await services.ask(own_election, election, user)
     is_repeated = await _was_asked(services, req, user, row)
     try:
-        make, leaves = await prepare(services, row, user, version, is_signed=False)
+        make, leaves = await prepare(services, row, user, version, is_signed=False, may_merge=may_merge)
 
         async def record() -> None:
             await services.record(await make())
@@ -127,17 +129,18 @@ async def with_free_keys(attempt: Callable[[], Awaitable[T]]) -> T:
 
 
 async def prepare(
-    services: Services, row: queries.ElectionRow, user: bytes, version: int | None, *, is_signed: bool
+    services: Services, row: queries.ElectionRow, user: bytes, version: int | None, *, is_signed: bool, may_merge: bool
 ) -> tuple[Callable[[], Awaitable[OpeningCommand]], Leaves]:
     """Does all that an opening needs. Returns what makes its command, with the keys that are free then, and the roll.
     `version` is that of the draft which was reviewed. Nothing of the roll is recorded before all checks have passed.
+    `may_merge`: the program with the code file, if there is one, can sign for a roll whose classes are merged.
 
     Raises Refused (NotADraft, AlreadyOpened, DraftChanged, OrderMissing, RollEmpty, RollChanged, TrusteeMissing,
     BadDefinition, CodesMissing, KeysNotReady, and as `call_roll`), DefinitionError, Unavailable.
     """
     if version is not None and row.eid is None:
         row = await at_least_version(services, row, version)
-    called = await call_roll(services, row)
+    called = await call_roll(services, row, user)
     if called is None:
         draft, salt = (await services.ask(services.documents, [row]))[row.election]
     else:
@@ -148,7 +151,10 @@ async def prepare(
     if drafted.way and not is_signed and not await _is_code_file_lost(services, row):
         raise Refused("OrderMissing", "with voting codes the opening is prepared first, and signed with the code file")
     if row.meeting is None and row.status is DRAFT:
-        await merge_classes(services, row, user, drafted)
+        if may_merge or not drafted.organiser_key:
+            await merge_as_planned(services, row, user, drafted)
+        else:
+            await merge_classes(services, row, user, {})
     # Read before the leaves, so that these are not older.
     roll_version = None if called or drafted.way else await services.ask(rolls.version, row.election)
     leaves = called.leaves if called else await _own_leaves(services, row)
@@ -195,7 +201,7 @@ async def check_opening(
     async with services.reading() as connection:
         invited = (await trustees_of(connection, [row.election]))[row.election]
         expected = await franchises.to_come(connection, row.election)
-        listed = Counter[Franchise]() if row.meeting else await franchises.listed(connection, row.election)
+        listed = await franchises.listed(connection, row.meeting or row.election)
         given = await proxies.in_force(connection, row.meeting or row.election)
     refuse_past(drafted)
     check_questions(drafted.questions)
@@ -209,7 +215,7 @@ async def check_opening(
     voters = expected | on_roll
     if len(voters) > MAX_WEIGHT_CLASSES:
         raise Refused("BadDefinition", f"an election has at most {MAX_WEIGHT_CLASSES} different weights")
-    check_voters(drafted.questions, expected if row.meeting else listed)
+    check_voters(drafted.questions, listed)
     return voters
 
 

@@ -1,6 +1,7 @@
 """The roll call of a meeting's vote: who is entitled now, and which settings the vote takes from its meeting.
 
-This only reads. `voting/election/vote_opening.py` has the one decision that records it all and opens the vote.
+Apart from merging the groups of the meeting's list, this only reads. `voting/election/vote_opening.py` has the
+one decision that records it all and opens the vote.
 """
 
 import asyncio
@@ -28,6 +29,7 @@ from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election, meeting_row
 from .meeting_sync import follow_people, in_meeting
+from .merging import merge_as_planned
 
 LONGEST_VOTE_US = 86_400_000_000
 """With codes a vote needs a closing time, to end even without the code file."""
@@ -63,7 +65,7 @@ class RollCall:
         return c.OpenMeetingVote(opening.election, opening.organiser, self.meeting_version, roll, opening)
 
 
-async def call_roll(services: Services, row: queries.ElectionRow) -> RollCall | None:
+async def call_roll(services: Services, row: queries.ElectionRow, user: bytes) -> RollCall | None:
     """None unless this is a meeting's vote that waits to be opened.
 
     Raises Refused (IsAMeeting, MeetingNotBegun, MeetingEnded, VoteRunning, RollEmpty, RollTooLarge, DraftChanged),
@@ -89,7 +91,10 @@ async def call_roll(services: Services, row: queries.ElectionRow) -> RollCall | 
     vote = await services.ask(known_election, row.election)
     draft, salt = await _draft(services, listed, vote)
     voters = await _voters(services, listed.election, vote.election, entitled)
-    if drops_weights(decode_draft(draft)):
+    drafted = decode_draft(draft)
+    if moves := await merge_as_planned(services, listed, user, drafted):
+        voters = await in_turns(lambda new: replace(new, group=moves.get(new.franchise, new.franchise).group), voters)
+    if drops_weights(drafted):
         voters = await in_turns(lambda voter: replace(voter, weight=1), voters)
     leaves = Leaves()
     await in_turns(lambda new: leaves.add(new.voter, new.weight, new.salt, new.address, new.group, new.key), voters)

@@ -5,7 +5,7 @@ import json
 import sys
 from collections.abc import Iterable
 from functools import cache
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any, Literal, TypeVar
 
 import msgspec
 from falcon import parse_header
@@ -33,6 +33,10 @@ BODY_TIMEOUT_S = 30.0
 MOST_EXACT = 2**53
 
 S = TypeVar("S", bound=msgspec.Struct)
+
+
+Flag = Literal["0", "1"]
+"""A switch in a query."""
 
 
 class Input(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

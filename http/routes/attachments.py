@@ -1,19 +1,18 @@
 """/api/elections/{election}/attachments: the PDFs that come with an election or a meeting."""
 
-from typing import Annotated, Literal
+from typing import Annotated
 
 from falcon.asgi import Request, Response
 
 from ...voting.definitions.attachment import MAX_ATTACHMENT_BYTES
 from ..actions.attachments import attach, detach, download, set_private
 from ..plumbing.describe import ELECTION, Media, route
-from ..plumbing.parse import PDF, Text, matching, read_body
+from ..plumbing.parse import PDF, Flag, Text, matching, read_body
 from ..services import Routes
 from ..views.elections import ElectionView, election_view
 
 UPLOAD_TIMEOUT_S = 300.0
 
-Flag = Literal["0", "1"]
 Sha256 = Annotated[str, matching("^[0-9a-f]{64}$", "a SHA-256 hash in lower-case hex")]
 
 

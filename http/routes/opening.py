@@ -14,7 +14,7 @@ from ..actions.signed_opening import PreparedOpening, open_prepared, prepare_ope
 from ..actions.texts import tidy_text
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.order_parameter import OrderParameter, order_in
-from ..plumbing.parse import B64, Input, Nothing
+from ..plumbing.parse import B64, Flag, Input, Nothing
 from ..services import Routes
 from ..views.elections import ElectionView, election_view
 
@@ -50,12 +50,16 @@ class OpeningAndClosing(Routes):
         "CodesMissing TooLarge KeysNotReady IsAMeeting MeetingNotBegun MeetingEnded VoteRunning RollTooLarge "
         "ProxyGiven ExclusionOutdated",
     )
-    async def prepare_opening(self, user: bytes, election: bytes, body: PrepareBody) -> PreparedOpening:
+    async def prepare_opening(
+        self, user: bytes, election: bytes, body: PrepareBody, merge: Flag | None = None
+    ) -> PreparedOpening:
         """Prepare an opening that is to be signed.
 
-        Nothing is frozen yet. Compare the definition with what you mean to open, and open within an hour.
+        Nothing is frozen yet. Compare the definition with what you mean to open, and open within an hour. With
+        `merge=1`, weights and groups that no question tells apart are merged, as they are without a code file. An order
+        for a late voter then signs the merged weight and group.
         """
-        return await prepare_opening(self._services, user, election, body.version)
+        return await prepare_opening(self._services, user, election, body.version, may_merge=merge == "1")
 
     @route(
         f"POST {ELECTION}/open",
@@ -66,16 +70,23 @@ class OpeningAndClosing(Routes):
         appends=True,
     )
     async def open_election(
-        self, req: Request, user: bytes, election: bytes, body: OpenBody, order: OrderParameter = UNSET
+        self,
+        req: Request,
+        user: bytes,
+        election: bytes,
+        body: OpenBody,
+        order: OrderParameter = UNSET,
+        merge: Flag | None = None,
     ) -> ElectionView:
         """Freeze the roll and open.
 
-        A vote in a meeting opens for those who are present. Asked again, it stays as it is.
+        A vote in a meeting opens for those who are present. Asked again, it stays as it is. `merge` is as in
+        the preparation, for an election that has a code file and opens without an order.
         """
         if body.eid is not None or order is not UNSET:
             await open_prepared(self._services, user, election, bytes(body.eid or b""), order_in(order))
         else:
-            await open_election(self._services, req, user, election, body.version)
+            await open_election(self._services, req, user, election, body.version, may_merge=merge == "1")
         return await election_view(self._services, election, user)
 
     @route(f"POST {ELECTION}/close", "organiser", "NotOpen", appends=True)

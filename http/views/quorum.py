@@ -48,7 +48,7 @@ async def quorum_list(services: Services, user: bytes, election: bytes) -> Quoru
         if not any("quorum" in question.rules for question in questions):
             return QuorumList([])
         voters = await franchises.on_roll(connection, election)
-        members = await franchises.to_come(connection, election)
+        members = await franchises.listed(connection, row.meeting) if row.meeting else voters
         began = await franchises.voted(connection, election, only_online=True)
         on_paper = await franchises.voted(connection, election) - began if row.voted_offline else Counter()
     decimals, unfinished = decimals_of(voters | members), began.total() - row.cast_count

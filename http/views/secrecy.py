@@ -5,13 +5,18 @@ from typing import Annotated
 
 import msgspec
 
+from ...projections import franchises, queries
 from ...projections.anonymity import Action, sets_of
+from ...projections.rows import Connection
 from ...voting.anonymity import WARNINGS, AnonymitySet, Cause, exposure, small
+from ...voting.definitions.draft import ElectionDraft
+from ...voting.life_cycle import Status
+from ...voting.merging import Moves, meeting_merges, merges
 from ...voting.weight import as_number
 from ..plumbing.parse import doc
 from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.permissions import own_election
+from ..signin.permissions import known_election, own_election
 
 
 class SecrecyWarning(msgspec.Struct, frozen=True):
@@ -44,6 +49,22 @@ def warning_views(sets: Iterable[AnonymitySet]) -> list[SecrecyWarning]:
     ]
 
 
+async def planned_moves(
+    services: Services, connection: Connection, row: queries.ElectionRow, draft: ElectionDraft
+) -> Moves:
+    """What the opening will merge on this draft's roll. For a meeting or one of its votes, on the meeting's list."""
+    if row.eid is not None:
+        return {}
+    listed = await franchises.listed(connection, row.meeting or row.election)
+    if row.meeting is None:
+        return merges(draft, listed)
+    if len({franchise.group for franchise in listed}) < 2:
+        return {}
+    meeting, votes = await known_election(connection, row.meeting), await queries.votes_of(connection, row.meeting)
+    agenda = [await services.draft(connection, vote) for vote in votes if vote.eid or vote.status is Status.DRAFT]
+    return meeting_merges(await services.draft(connection, meeting), agenda, listed)
+
+
 async def secrecy_view(
     services: Services, user: bytes, election: bytes, action: Action | None, question: int, option: int | None
 ) -> SecrecyView:
@@ -52,5 +73,6 @@ async def secrecy_view(
         draft = await services.draft(connection, row)
         if action == "withdraw" and question >= len(draft.questions):
             raise Refused("UnknownCandidate", "there is no such question")
-        sets = await sets_of(connection, row, draft, action, (question, -1 if option is None else option))
+        moves = await planned_moves(services, connection, row, draft)
+        sets = await sets_of(connection, row, draft, action, (question, -1 if option is None else option), moves=moves)
     return SecrecyView(*exposure(sets), warning_views(sets))

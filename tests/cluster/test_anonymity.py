@@ -5,9 +5,13 @@ import itertools
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 
+import msgspec
 import psycopg
 import pytest
 
+from ballot.client.code_file import CodeHolder, new_code_file, new_voter_id
+from ballot.client.code_keeper import CodeKeeper
+from ballot.client.organiser import Organiser
 from ballot.client.trustee import Annulled
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
@@ -299,3 +303,54 @@ async def test_weights_that_no_question_uses_are_dropped_and_come_back_with_one_
     await town.organiser.open(election)
     assert await classes(town, election) == [("", 1), ("", Decimal("2.5"))]
     await town.organiser.cancel(election)
+
+
+@pytest.mark.parametrize("way", ["code", "mail"])
+async def test_a_code_file_signs_for_merged_classes_and_for_a_late_voter_who_joins_one(town, way):
+    organiser, questions = Organiser(town.organiser_account.api), motion(count_by="heads")["questions"]
+    election = await organiser.draft("Owners", questions, closes_at="2099-01-01T00:00:00Z", late_voters=True)
+    file = new_code_file(election)
+    terms = [("1", "North")] * 4 + [("2.5", "South")] * 2
+    file.members.extend(
+        CodeHolder(voter=new_voter_id(), number=f"{at}", weight=weight, group=group)
+        for at, (weight, group) in enumerate(terms)
+    )
+    keeper = CodeKeeper(organiser, file)
+    await keeper.adopt(election, way)
+    await keeper.enrol(await keeper.compare(election), file.members[:-1])
+    assert await warnings(town, election) == []
+    eid = (await keeper.prepare_opening(await keeper.compare(election))).eid if way == "code" else b""
+    await organiser.open(election, eid)
+    assert await classes(town, election) == [("", 1)]
+    assert (await keeper.enrol(await keeper.compare(election), file.members[-1:]))["accepted"] == 1
+    assert (await keeper.compare(election)).differences == []
+    await organiser.cancel(election)
+
+
+async def test_a_meeting_keeps_only_the_groups_that_its_agenda_uses(town):
+    chair = await town.organiser.call_meeting("Students")
+    sizes = {"L1": 5, "L2": 5, "M1": 1}
+    members = [RollMember(number=f"{year}{at}", group=year) for year, size in sizes.items() for at in range(size)]
+    await town.organiser.upload_roll(chair.meeting, members)
+    before = await listed(town, chair.meeting)
+
+    async def hold(vote):
+        await town.organiser.open(vote)
+        await town.organiser.cancel(vote)
+        return await classes(town, vote)
+
+    first = await chair.add_vote(motion())
+    assert await warnings(town, first) == []
+    await chair.begin()
+    async for member in town.organiser.voters(chair.meeting):
+        await chair.mark(unb64(member["id"]), present=True)
+    assert await hold(first) == [("", 1)]
+    assert (await town.organiser.election(first))["corrections"] == []
+    speaker = Question("First years' speaker?", "plurality", ["Noé", "Zoé"], 1, groups=["L1"])
+    from_the_floor = await chair.add_vote({"title": "Speaker", "questions": msgspec.to_builtins([speaker])})
+    assert await hold(from_the_floor) == [("", 1), ("L1", 1)]
+    assert await listed(town, from_the_floor) == [("", 1)] * 6 + [("L1", 1)] * 5
+    assert await listed(town, chair.meeting) == before
+    await chair.end()
+    report = await town.audit()
+    assert report.passed, report.findings

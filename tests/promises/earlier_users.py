@@ -8,11 +8,16 @@ import sys
 from pathlib import Path
 from types import SimpleNamespace
 
+from ballot.client.code_file import CodeHolder, new_code_file, new_voter_id
+from ballot.client.code_keeper import CodeKeeper
+from ballot.client.organiser import Organiser
 from ballot.keys.make import load_genesis
+from ballot.ledger.format.base64url import unb64
+from ballot.lists.members import RollMember
 from ballot.local.cluster import read_environment
 from ballot.node.config import read_settings
 from ballot.node.operator import change_role
-from tests.promises.stored import hold_meeting, vote_for_all
+from tests.promises.stored import MOTION, hold_meeting, vote_for_all
 from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.town import FRUIT, Town
 from tests.support.waiting import PATIENCE_S
@@ -58,6 +63,38 @@ class Users(Town):
         for voter in voters:
             await self.vote(voter, await voter.fetch_election(election))
         await count_mixnet(self, election, trustees)
+
+    async def merge(self):
+        """The upgraded servers merge groups that no question uses, unless these programs have to sign the roll."""
+        *voters, late = self.people[:4]
+        listed = [RollMember(email=voter.account.email, group=name) for voter, name in zip(voters, "ABC", strict=True)]
+        mixnet, trustees = await open_mixnet(self, listed, n=1)
+        blind = await self.open_for(listed, late_voters=True)
+        await self.organiser.upload_roll(blind, [RollMember(email=late.account.email, group="A")])
+        chair = await self.organiser.call_meeting("Meeting")
+        await self.organiser.upload_roll(chair.meeting, listed)
+        in_meeting = await chair.add_vote(MOTION)
+        await chair.begin()
+        async for member in self.organiser.voters(chair.meeting):
+            await chair.mark(unb64(member["id"]), present=True)
+        await self.organiser.open(in_meeting)
+        await self.caught_up()
+        for voter, election in ((voters[0], mixnet), (voters[0], blind), (late, blind), (voters[0], in_meeting)):
+            opened = await voter.fetch_election(election)
+            assert opened.definition.franchises() == [(1, "")]
+            await self.vote(voter, opened)
+        await count_mixnet(self, mixnet, trustees)
+        await self.counted(blind)
+        await self.counted(in_meeting)
+
+        organiser = Organiser(self.organiser_account.api)
+        signed = await organiser.draft("Codes", [FRUIT], closes_at="2099-01-01T00:00:00Z")
+        file = new_code_file(signed)
+        file.members.extend(CodeHolder(voter=new_voter_id(), name=name, group=name) for name in "AB")
+        keeper = CodeKeeper(organiser, file)
+        await keeper.adopt(signed, "code")
+        await keeper.enrol(await keeper.compare(signed), file.members)
+        await organiser.open(signed, (await keeper.prepare_opening(await keeper.compare(signed))).eid)
 
     async def end(self):
         await self.counted(self.long.id)

@@ -116,6 +116,7 @@ def test_voters_and_organisers_keep_working(cluster, users):
             return [(await status(node))["cluster_version"] for node in cluster.nodes] == [VERSION] * 3
 
         await until(all_know)
+        await users("merge", *cluster.nodes)
         await users("end", *cluster.nodes)  # With the audit of 0.3.0.
         for node in cluster.nodes:
             assert "skipped entries" not in node.log.read_text()

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from ballot.voting.definitions.draft import ElectionDraft
 from ballot.voting.definitions.question import Question
 from ballot.voting.franchise import Franchise
-from ballot.voting.merging import MAX_MOVED, class_for, merged, merges
+from ballot.voting.merging import MAX_MOVED, class_for, meeting_merges, merged, merges
 
 CHAIR = Question("Chair?", "plurality", ["Ada", "Bo"], 1)
 BY_HEADS = Question("Shall we?", "motion", ["Yes", "No"], 1, {"count_by": "heads"})
@@ -45,15 +45,26 @@ def test_weights_go_only_if_nothing_is_counted_by_them():
     }
 
 
-def test_nothing_changes_in_a_single_class_a_named_vote_or_a_signed_roll():
+def test_nothing_changes_in_a_single_class_or_a_named_vote():
     assert classes([BY_HEADS], {Franchise(3, "North"): 9}) == {(3, "North"): 9}
-    for settings in ({"scheme": "open"}, {"organiser_key": "00" * 32}):
-        assert len(classes([CHAIR], YEARS, **settings)) == len(YEARS)
+    assert len(classes([CHAIR], YEARS, scheme="open")) == len(YEARS)
+
+
+def test_a_meeting_keeps_its_weights_and_the_groups_that_its_agenda_uses():
+    def after(*questions, **settings):
+        votes = [ElectionDraft("Vote", [question], 0, 0) for question in questions]
+        members = YEARS | {Franchise(2, "L2"): 1, Franchise(2, "L3"): 1}
+        return merged(members, meeting_merges(ElectionDraft("Meeting", [], 0, 0, **settings), votes, members))
+
+    assert after(BY_HEADS) == {(1, ""): 24, (2, ""): 2}
+    assert after(BY_HEADS, replace(CHAIR, groups=["L1"])) == {(1, "L1"): 8, (1, ""): 16, (2, ""): 2}
+    assert len(after(CHAIR, way="code")) == len(after()) == 6
 
 
 def test_on_a_large_roll_only_the_small_classes_move():
     voters = {Franchise(1, "North"): MAX_MOVED, Franchise(1, "South"): 200, Franchise(1, "Abroad"): 2}
     assert classes([CHAIR], voters) == {(1, "North"): MAX_MOVED + 2, (1, "South"): 200}
+    assert len(classes([CHAIR], voters, organiser_key="00" * 32)) == 3
 
 
 def test_a_late_voter_joins_the_class_with_the_same_questions():

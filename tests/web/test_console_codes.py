@@ -16,6 +16,7 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.voting.definitions import document
+from ballot.voting.definitions.definition import decode_definition
 from tests.support.coded import in_days
 from tests.support.paper import scanned
 from tests.support.town import FRUIT
@@ -45,6 +46,14 @@ async def drafted(club):
     election = await club.town.organiser.draft("Board", [FRUIT], **about, late_voters=True)
     await club.town.caught_up()
     return b64(election)
+
+
+def in_groups(text):
+    """No question uses them, so the opening merges them, and the late voter joins a merged class."""
+    head, *lines = text.splitlines()
+    return "\n".join(
+        [f"{head};Group", *(f"{line};{'North' if line[:4] in ('7002', '7003', '7099') else 'South'}" for line in lines)]
+    )
 
 
 async def saved(page, work):
@@ -143,6 +152,7 @@ async def test_with_codes_alone_no_request_names_a_member_and_a_deputy_goes_on_w
         await page.wait_for_selector("table >> text=Zofia Quistlate")
         page.remove_listener("request", listen)
     assert (shown["roll_size"], shown["cast"], shown["codes_replaced"], shown["orders"]["number"]) == (13, 2, 1, 5)
+    assert {group for _, group in decode_definition(unb64(shown["definition"])).franchises()} == {""}
     assert not [request for request in sent if any(word in request.lower() for word in ("quist", "oxbridge", "quay"))]
 
 
@@ -150,7 +160,7 @@ async def make_codes_for_the_list(page):
     await choose_way(page, "code")
     await page.wait_for_selector("text=This list is read on this computer")
     assert await flaws(page) == []
-    await send_list(page, LIST)
+    await send_list(page, in_groups(LIST))
     await page.wait_for_selector("#again")
     assert await flaws(page) == []
     file = await make_file(page)
@@ -196,7 +206,7 @@ async def remind_and_replace_a_code(page, first):
 async def add_a_late_voter(page):
     """Returns the link in the letter."""
     await go(page, "voters")
-    newer = await saved(page, send_list(page, LATE))
+    newer = await saved(page, send_list(page, in_groups(LATE)))
     assert unseal_codes(newer, PASSPHRASE).members[-1].name == "Zofia Quistlate"
     await page.click("text=Letters and lost codes")
     await page.wait_for_selector("text=Print 1 letter")

@@ -104,17 +104,17 @@ def as_listed(franchise: Franchise) -> ListedClass:
     return split(franchise.weight), franchise.group
 
 
-def _listed_columns(listed: ListedClass | UnsetType) -> dict[str, Any]:
+def listed_columns(listed: ListedClass | UnsetType) -> dict[str, Any]:
     (weight, decimals), group = listed or ((None, None), None)
     return {"listed_weight": weight, "listed_decimals": decimals, "listed_group": group}
 
 
 def late_class(election: t.Election, listed: Franchise) -> Franchise:
-    """The class of a voter who comes onto this roll now. An order would sign the listed one, so then it stays."""
+    """The class of a voter who comes onto this roll now. An order signs that one, and not the listed one."""
     if election.status not in RUNNING or not listed.weight:
         return listed
     definition = definition_of(election.definition)
-    if definition.organiser_key or is_named_vote(definition.scheme):
+    if is_named_vote(definition.scheme):
         return listed
     return class_for(definition.questions, definition.franchises(), listed)
 
@@ -343,7 +343,7 @@ def add_voters(view: View, cmd: AddVoters, now_us: int) -> list[Happening]:
         if any(classes[new.franchise] != new.franchise for new in added):
             merged = [replace(new, **classes[new.franchise]._asdict()) for new in added]
             listed = [as_listed(new.franchise) for new in added]
-            event = replace(VotersAdded.of(cmd.command, cmd.election, merged), listed=listed)
+            event = replace(VotersAdded.of(cmd.command, cmd.election, merged), listed=listed, order=event.order)
         enforce(view, event, now_us)
         _require_able_to_vote(election, set(classes.values()), now_us)
     require_free_keys(view, cmd.election, ((new.voter, new.key) for new in added if new.key), cmd.key_holders)
@@ -435,7 +435,7 @@ def voters_added(event: VotersAdded, entry: Entry) -> Changes:
     for place, (voter, weight) in enumerate(event.voters):
         more = {column: items[place] for column, items in columns}
         if event.listed and place < len(event.listed):
-            more |= _listed_columns(event.listed[place])
+            more |= listed_columns(event.listed[place])
         yield put(t.Voter, event.election, voter, weight=weight, added_at=entry.index, **more)
     yield put(t.Election, event.election, roll_listed=None, roll_size=Plus(len(event.voters)))
     yield from addresses_stored(entry, event.election)
@@ -449,7 +449,7 @@ def voter_changed(event: VoterChanged, entry: Entry) -> Changes:
     if event.group is not UNSET:
         voter |= put(t.Voter, event.election, event.voter, group=event.group)
     if event.weight:
-        voter |= put(t.Voter, event.election, event.voter, **_listed_columns(event.listed))
+        voter |= put(t.Voter, event.election, event.voter, **listed_columns(event.listed))
     yield voter
     yield put(t.Election, event.election, roll_listed=None, roll_size=Plus(event.step))
 

@@ -6,14 +6,14 @@ import msgspec
 
 from ....http.services import Services
 from ....http.signin.permissions import own_election
-from ....http.views.secrecy import SecrecyWarning, warning_views
+from ....http.views.secrecy import SecrecyWarning, planned_moves, warning_views
 from ....projections import franchises
 from ....projections.anonymity import sets_of
 from ....voting.anonymity import exposure
 from ....voting.election.preparing import unknown_groups
 from ....voting.election.roll_call import drops_weights
 from ....voting.franchise import unweighted
-from ....voting.merging import merged, merges
+from ....voting.merging import merged
 from ..projections import registrar_keys
 
 
@@ -47,12 +47,11 @@ async def registrars_view(services: Services, user: bytes, election: bytes) -> R
         row = await own_election(connection, election, user)
         draft = await services.draft(connection, row)
         listed = await franchises.listed(connection, election if row.eid else row.meeting or election)
-        voters = await franchises.on_roll(connection, election) if row.eid else listed
-        sets = await sets_of(connection, row, draft)
+        moves = await planned_moves(services, connection, row, draft)
+        voters = await franchises.on_roll(connection, election) if row.eid else merged(listed, moves)
+        sets = await sets_of(connection, row, draft, moves=moves)
         if row.meeting and drops_weights(draft):
             voters = unweighted(voters)
-        elif not (row.meeting or row.eid):
-            voters = merged(listed, merges(draft, listed))
         wanted = 0 if draft.scheme else len(voters)  # Other schemes have no registrars.
         ready = wanted if row.eid else min(wanted, await registrar_keys.count(connection))
     questions, sizes = draft.questions, Counter[str]()

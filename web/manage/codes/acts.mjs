@@ -46,7 +46,9 @@ export async function act(desk, name, body = {}, election = desk.election) {
     const version = body.version === undefined ? "" : `${query ? "&" : "?"}version=${body.version}`;
     return api.delete(`${path}/roll/${body.voter}${query}${version}`);
   }
-  return (name === "open" ? patiently : api.post)(`${path}/${name}${query}`, body);
+  if (name === "open")
+    return patiently(`${path}/open${query || (election.organiser_key && !body.eid ? "?merge=1" : "")}`, body);
+  return api.post(`${path}/${name}${query}`, body);
 }
 
 /** As `api.post`, for the opening. */

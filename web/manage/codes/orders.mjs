@@ -1,11 +1,16 @@
 // The orders that an organiser signs with the key in the code file.
 
+import { readDefinition } from "../../lib/definitions/definition.mjs";
 import { base64url, unbase64url } from "../../lib/format/bytes.mjs";
 import * as orders from "../../lib/format/orders.mjs";
 import { paperDigest } from "../../lib/format/paper.mjs";
 import { api } from "../../ui/api.mjs";
+import { merging } from "./merging.mjs";
 
-/** What is signed, by the name of the route. It is made from the request, and never from what a node says. */
+/**
+ * What is signed, by the name of the route. It is made from the request, and never from what a node says.
+ * Only a late voter's class comes from the definition. The nodes refuse an order for any other class.
+ */
 const ACTS = {
   open: ({ eid }) => orders.opening(unbase64url(eid)),
   start: () => orders.STARTING,
@@ -23,7 +28,8 @@ const ACTS = {
   annul: ({ reason }) => orders.annulling(tidy(reason)),
   rulings: (ruling) => orders.ruling({ ...ruling, reason: tidy(ruling.reason) }),
   "rulings/take-back": ({ number, reason }) => orders.takingRulingBack(number, tidy(reason)),
-  roll: ({ voters }) => orders.adding(voters.map(added)),
+  roll: ({ voters }, definition) =>
+    orders.adding(voters.map(merging(readDefinition(unbase64url(definition)))).map(added)),
   remove: ({ voter }) => orders.removing(unbase64url(voter)),
   codes: ({ codes }) => orders.givingCodes(codes.map(({ voter, key }) => [unbase64url(voter), unbase64url(key)])),
 };
@@ -44,9 +50,12 @@ export function digitsOf(weight) {
 
 /** The signed order for a request, as its query has it. Throws Stopped, Refused, NoAnswer. */
 export async function orderFor(desk, { id }, name, body) {
-  const what = ACTS[name](body);
   const key = await desk.codes.key();
   // Read now: a deputy may have signed one since this screen was opened.
-  const { number, hash } = (await api.get(`/api/elections/${id}`)).orders;
+  const {
+    orders: { number, hash },
+    definition,
+  } = await api.get(`/api/elections/${id}`);
+  const what = ACTS[name](body, definition);
   return base64url(await orders.signOrder(key, unbase64url(id), what, { number, hash: unbase64url(hash) }));
 }

@@ -18,6 +18,7 @@ import { loadScheme } from "../scheme.mjs";
 import { fingerprintList } from "../trustee-keys.mjs";
 import { act, patiently } from "./acts.mjs";
 import { compared } from "./compared.mjs";
+import { canMerge, merging } from "./merging.mjs";
 import { someOf } from "./names.mjs";
 import { digitsOf } from "./orders.mjs";
 import { Prompt, Stopped } from "./prompt.mjs";
@@ -32,12 +33,14 @@ export async function openSigned(desk, shown) {
   const { holders, leftOut, doubt } = await compared(desk);
   if (holders.some(({ key }) => !key)) throw new Stopped(t("refused.CodesMissing"));
   if (doubt) throw new Stopped(`${doubt} ${t("codes.unsigned")}`);
-  const prepared = await patiently(`${path}/opening`, {});
+  const listed = holders.map(({ member }) => member);
+  const query = !desk.meeting && canMerge(shown.questions, listed) ? "?merge=1" : "";
+  const prepared = await patiently(`${path}/opening${query}`, {});
   const data = unbase64url(prepared.definition);
   const definition = readDefinition(data);
   const scheme = await loadScheme(definition);
   const entitled = desk.meeting ? await presentOf(holders, desk, path) : holders;
-  const voting = (people) => (definition.meeting?.entitled ? people.map(withOneVote) : people);
+  const voting = (people) => asOnRoll(people, definition);
   const roll = { size: entitled.length, root: rootOf(voting(entitled), unbase64url(prepared.digests)) };
   const draft = desk.meeting ? inMeeting(desk.election, shown, definition) : shown;
   const { guests = [], excluded = [] } = definition.meeting ?? {};
@@ -62,8 +65,12 @@ async function fingerprintsIn({ fingerprintsInDefinition }, { id }, definition) 
   return fingerprints;
 }
 
-/** As the roll of a secret vote by heads has a member. */
-const withOneVote = (holder) => ({ ...holder, member: { ...holder.member, weight: 1 } });
+/** An election merges weight classes, and a meeting's secret vote by heads gives everybody one vote. */
+function asOnRoll(holders, definition) {
+  const withOneVote = (member) => (definition.meeting.entitled ? { ...member, weight: 1 } : member);
+  const classify = definition.meeting ? withOneVote : merging(definition);
+  return holders.map((holder) => ({ ...holder, member: classify(holder.member) }));
+}
 
 const idOf = ({ id }) => hex(unbase64url(id));
 

@@ -1,0 +1,45 @@
+// @ts-check
+// The class that a member is in once the opening has merged those that no question tells apart. Whoever signs works it
+// out, and does not take a node's word for it. This is `class_for` in `voting/merging.py`.
+
+import { isFor } from "../../lib/counting/conditions.mjs";
+import { weightClassesOf } from "../../schemes/definitions.mjs";
+
+/**
+ * @typedef {{weight: number | string, group?: string}} Franchise
+ * @typedef {{groups?: string[], rules?: {count_by?: string, quorum_by?: string}}} Question
+ */
+
+/** @param {Question} question */
+const usesWeights = ({ rules = {} }) => rules.count_by !== "heads" || rules.quorum_by === "weight";
+
+/** All that the count needs to know of a class. @param {Question[]} questions @param {Franchise} franchise */
+function essential(questions, { weight, group = "" }) {
+  const asked = questions.map((question) => isFor(question, group));
+  const isWeighed = questions.some((question, at) => asked[at] && usesWeights(question));
+  return [isWeighed ? Number(weight) : 1, ...asked].join();
+}
+
+/** @param {Franchise} franchise */
+const name = ({ weight, group = "" }) => `${Number(weight)} ${group}`;
+
+/** Whether there is anything to merge. @param {Question[]} questions @param {Franchise[]} members */
+export const canMerge = (questions, members) =>
+  new Set(members.map((member) => essential(questions, member))).size < new Set(members.map(name)).size;
+
+/**
+ * Returns a function that gives a member the weight and group of their class.
+ * @param {{scheme?: string, decimals?: number, questions: Question[]}} definition
+ */
+export function merging(definition) {
+  const { questions, decimals = 0 } = definition;
+  /** @type {Franchise[]} */
+  const classes = weightClassesOf(definition).map((/** @type {Franchise} */ { weight, group = "" }) => ({
+    weight: Number(`${weight}e-${decimals}`),
+    group,
+  }));
+  const known = new Set(classes.map(name));
+  const byEssential = new Map(classes.reverse().map((franchise) => [essential(questions, franchise), franchise]));
+  return /** @template {Franchise} Member @param {Member} member */ (member) =>
+    known.has(name(member)) ? member : { ...member, ...byEssential.get(essential(questions, member)) };
+}
