@@ -19,6 +19,7 @@ import os
 from ballot.node.config import read_settings
 from ballot.node.serve import http_command
 command = http_command(read_settings())
+os.chdir("/")  # Otherwise gunicorn prefers the code in the current folder.
 os.execv(command[0], command)
 """
 
