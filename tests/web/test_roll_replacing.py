@@ -55,6 +55,28 @@ async def test_this_years_list_replaces_last_years_and_a_spouse_is_added(club, c
     assert roll == {one: address(one) for one in kept} | dict.fromkeys(("Ada Berg", "Joon Berg"), "ada@new.example")
 
 
+async def test_a_stale_tab_does_not_put_back_whom_another_organiser_has_taken_off(club, console):
+    listed = [address(who) for who in LAST_YEAR[:3]]
+    name, organiser = await club.draft(*listed), club.town.organiser
+    ids = {voter["email"]: unb64(voter["id"]) async for voter in organiser.voters(unb64(name))}
+    async with console.at(f"{name}/voters") as sue:
+        page = sue.page
+        await page.fill("#roll", "\n".join([*listed, address("Jo Sand")]))
+        add_one = page.get_by_role("button", name="Put 1 voter on the roll")
+        await expect(add_one).to_be_visible()
+        await page.route("**/api/**", lambda route: route.abort())
+        await add_one.click()
+        await expect(page.get_by_text("No connection")).to_be_visible()
+        await expect(page.locator("button.busy")).to_have_count(0)
+        await page.unroute_all()
+        await organiser.remove_voter(unb64(name), ids[listed[0]])
+        await club.town.caught_up()
+        await add_one.click()
+        await expect(page.get_by_text("Somebody changed the roll meanwhile")).to_be_visible()
+        await expect(page.locator(".comparison summary")).to_have_text(["New: 2"])
+    assert (await organiser.election(unb64(name)))["roll_size"] == 2
+
+
 async def test_a_new_line_at_the_address_of_somebody_who_leaves_needs_an_answer(club, console):
     name, organiser = await club.draft(), club.town.organiser
     before = {"Lund, Eva": "lund", "Roth, Max": "roth", "Ines Diaz": "diaz"}

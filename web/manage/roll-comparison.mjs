@@ -8,6 +8,7 @@ import { asWritten, button, choice, notice, progress } from "../ui/components.mj
 import { locale, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { lacksNames } from "./codes/names.mjs";
+import { Stopped } from "./codes/prompt.mjs";
 import { wholeRoll } from "./roll-pages.mjs";
 import { rollVersion } from "./roll-sending.mjs";
 
@@ -61,6 +62,13 @@ export class RollComparison {
   /** Reads a small roll, if that has not happened yet. Throws Stopped, Refused, NoAnswer. */
   async prepare() {
     if (this.desk.election.roll_size && this.#isSmall) await this.#load();
+  }
+
+  /** A list must not put back whom another organiser has just taken off. Throws Stopped, Refused, NoAnswer. */
+  async requireCurrent() {
+    const compared = this.#roll?.version;
+    if (compared !== undefined && compared !== (await rollVersion(this.desk)))
+      throw new Stopped(t("refused.RollChanged"));
   }
 
   async #load() {

@@ -152,7 +152,10 @@ export class Screen {
     const { withheld } = comparison;
     const members = comparison.answered(this.list.voters.filter((member) => !withheld.has(member)));
     const sent = { ...nothingSent(members.length), withheld: withheld.size, isReplaced: false };
-    await this.#send(sent, comparison.accepted?.add.length ?? members.length, () => addVoters(desk, members, sent));
+    await this.#send(sent, comparison.accepted?.add.length ?? members.length, async () => {
+      await comparison.requireCurrent();
+      await addVoters(desk, members, sent);
+    });
   }
 
   /** @param {import("./roll-comparison.mjs").Accepted} accepted */
@@ -176,7 +179,8 @@ export class Screen {
       sent.refused = [...refused, ...sent.refused].sort((one, other) => one.line - other.line);
     } else if (sent.done === 0 || sent.isReplaced) this.#sent = null;
     const { problem } = desk;
-    this.comparison.forget();
+    // Without a connection the comparison stays, so that the same button can be pressed again.
+    if (done) this.comparison.forget();
     await desk.try(async () => {
       await desk.reload();
       await this.load();
