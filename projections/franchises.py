@@ -40,6 +40,10 @@ async def listed(connection: Connection, election: bytes) -> Counter[Franchise]:
     return +voters
 
 
+async def are_merged(connection: Connection, election: bytes) -> bool:
+    return await listed(connection, election) != await on_roll(connection, election)
+
+
 async def misplaced(connection: Connection, election: bytes, moves: Mapping[Franchise, Franchise]) -> list[bytes]:
     """The voters who are not in the class that `moves` has for their listed one, or else in that one."""
     weights = [split(old.weight) for old in moves]

@@ -22,6 +22,7 @@ from ..voting.counting.irv import OVERVOTED
 from ..voting.counting.method import NO_NUMBER, Form
 from ..voting.definitions.question import Question
 from ..voting.franchise import Franchise
+from ..voting.merging import class_for
 from ..voting.orders import MOST_ORDERED
 from ..voting.paper import Answer, PaperBatch
 from ..voting.scheme import is_named_vote
@@ -106,7 +107,7 @@ def ballots(
         questions, is_named = msgspec.convert(shown["questions"], list[Question]), is_named_vote(shown.get("scheme"))
         if len(files) != len(questions) and (files or state["voters"]):
             raise NotReady(f"give one file for each question, in their order: {len(questions)}, not {len(files)}")
-        piles = _Piles(state["voters"], await _finder(held, shown), is_named=is_named)
+        piles = _Piles(state["voters"], questions, await _finder(held, shown), is_named=is_named)
         for number, (path, question) in enumerate(zip(files, questions, strict=False)):
             try:
                 piles.add(number, question, read_paper_file(path, question, written, encoding, piles.weights(question)))
@@ -189,7 +190,10 @@ def _class_of(voter: Fields) -> Franchise:
 class _Piles:
     """The lines of all files, sorted by weight and group, or in a named vote by member."""
 
-    def __init__(self, ticked: Sequence[Fields], find: Finder, *, is_named: bool) -> None:
+    def __init__(
+        self, ticked: Sequence[Fields], questions: Sequence[Question], find: Finder, *, is_named: bool
+    ) -> None:
+        self._questions = questions
         self._ticked, self._find, self._is_named = {voter["id"]: voter for voter in ticked}, find, is_named
         self._members: dict[object, list[Fields]] = defaultdict(list)
         for voter in ticked:
@@ -227,7 +231,14 @@ class _Piles:
             voter = self._ticked.get(self._find(member)["id"])
             return [self._pile_of(voter)] if voter and self._pile_of(voter) in piles else []
         classes = {pile: _class_of(voters[0]) for pile, voters in piles.items()}
-        return [pile for pile, own in classes.items() if weight in (None, own.weight) and group in (None, own.group)]
+        stated = {
+            pile: Franchise(weight or own.weight, own.group if group is None else group)
+            for pile, own in classes.items()
+        }
+        if (exact := [pile for pile, own in classes.items() if own == stated[pile]]) or self._is_named:
+            return exact
+        # The file has the weight and group of the list, and the opening has merged them.
+        return [pile for pile, own in classes.items() if class_for(self._questions, [own], stated[pile]) == own]
 
     def batches(self, questions: int) -> list[PaperBatch]:
         return [

@@ -3,10 +3,16 @@
 from collections.abc import Sequence
 
 from falcon.asgi import Request
+from msgspec.structs import replace
 
 from ...ledger.format.entry import decode_map
+from ...projections import franchises
 from ...voting import commands as c
+from ...voting.definitions.definition import Definition, decode_definition
+from ...voting.franchise import Franchise
+from ...voting.merging import class_for
 from ...voting.paper import PaperBatch, PaperError, encode_paper
+from ...voting.weight import in_units, joined
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election
@@ -32,7 +38,10 @@ async def enter_ballots(
     version: int | None,
     order: bytes | None,
 ) -> None:
-    eid = (await services.ask(own_election, election, user)).eid or b""
+    row = await services.ask(own_election, election, user)
+    eid = row.eid or b""
+    if order is None and row.definition and await services.ask(franchises.are_merged, row.meeting or election):
+        batches = _in_merged_classes(decode_definition(row.definition), batches)
     try:
         document = encode_paper(batches)
     except PaperError as error:
@@ -40,6 +49,15 @@ async def enter_ballots(
     command = c.EnterPaperBallots(derive_id(req, user), election, user, eid, document, version, order)
     await _record(services, command, "document")
     await HandNotes(services, election).clear()
+
+
+def _in_merged_classes(definition: Definition, batches: Sequence[PaperBatch]) -> list[PaperBatch]:
+    """A program may state the weights and groups of its own list."""
+    classes, decimals, found = definition.franchises(), definition.decimals or 0, []
+    for batch in batches:
+        weight, group = class_for(definition.questions, classes, Franchise(joined(batch.weight, decimals), batch.group))
+        found.append(replace(batch, weight=in_units(weight, decimals), group=group))
+    return found
 
 
 async def _record(services: Services, command: c.TickPaperVoters | c.EnterPaperBallots, field: str) -> None:

@@ -16,6 +16,8 @@ from ballot.client.trustee import Annulled
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
+from ballot.people.paper_cli import _Piles
+from ballot.replay.count.paper_file import Owner, PaperLine
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.schemes.mixnet.commands.visit import _show
 from ballot.voting.definitions.definition import decode_definition
@@ -325,6 +327,23 @@ async def test_a_code_file_signs_for_merged_classes_and_for_a_late_voter_who_joi
     assert (await keeper.enrol(await keeper.compare(election), file.members[-1:]))["accepted"] == 1
     assert (await keeper.compare(election)).differences == []
     await organiser.cancel(election)
+
+
+async def test_paper_ballots_may_state_the_groups_and_weights_of_the_list(town):
+    terms = [("North", 2), ("South", 3)]
+    members = [RollMember(number=group, group=group, weight=weight) for group, weight in terms]
+    election = await town.open_for(members, motion(count_by="heads")["questions"], paper=True)
+    ids = {voter["group"]: voter["id"] async for voter in town.organiser.voters(election)}
+    state = await town.organiser.tick_paper_voters(election, list(map(unb64, ids.values())))
+    await town.organiser.close(election)
+    yes = [QuestionCount(answers=[AnswerCount(answer=[0], ballots=1)], spoilt=0)]
+    batches = [PaperBatch(voters=[ids[group]], weight=weight, group=group, questions=yes) for group, weight in terms]
+    assert (await town.organiser.enter_paper_ballots(election, batches))["entered"]["final"]
+
+    [question] = decode_definition(unb64((await town.organiser.election(election))["definition"])).questions
+    piles = _Piles(state["voters"], [question], None, is_named=False)
+    piles.add(0, question, [PaperLine(2, Owner(Decimal(weight), group), (0,), 1) for group, weight in terms])
+    assert [(batch.weight, batch.group, batch.questions[0].ballots) for batch in piles.batches(1)] == [(1, "", 2)]
 
 
 async def test_a_meeting_keeps_only_the_groups_that_its_agenda_uses(town):

@@ -71,7 +71,9 @@ async def test_the_chair_is_told_before_a_vote_who_is_alone_among_those_present(
     chair = await town.organiser.call_meeting("Meeting")
     members = [RollMember(number=f"{at}", group="North" if at < 5 else "South") for at in range(10)]
     await town.organiser.upload_roll(chair.meeting, members)
-    vote, api = await chair.add_vote(motion()), town.organiser_account.api
+    [for_all] = motion()["questions"]
+    vote = await chair.add_vote(motion() | {"questions": [for_all, for_all | {"groups": ["North"]}]})
+    api = town.organiser_account.api
 
     async def exposed(election: bytes) -> tuple[int, int, int]:
         shown = (await api.ask("GET", f"/api/elections/{b64(election)}/registrars")).json()
