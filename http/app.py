@@ -46,6 +46,7 @@ from .routes import (
     mail,
     meetings,
     minutes,
+    nominations,
     opening,
     own_proxies,
     pages,
@@ -81,6 +82,7 @@ ROUTES: tuple[type[Routes], ...] = (
     *(meetings.Meetings, agenda.Agendas, attendance.Attendances, live.Live, minutes.Minutes),
     *(paper.PaperVotes, proxies.CommitteeProxies, own_proxies.OwnProxies),
     *(copies.Copies, quorum.Quorums, host.Host, branding.BrandingRoutes, earlier.IdentityKeys),
+    *(nominations.Nominations, nominations.OwnNominations),
     secrecy.Secrecy,
 )
 

@@ -42,6 +42,9 @@ Kind = Literal[
     "counted",
     "organiser_role",
     "admin_role",
+    "nominations",
+    "proposed",
+    "nomination",
 ]
 
 LANGUAGES: tuple[Language, ...] = get_args(Language)

@@ -9,7 +9,14 @@ from babel import Locale
 from babel.dates import format_date, get_datetime_format, get_timezone_name
 
 from ..reports.catalogue import LOCALES, Catalogue, catalogue
-from ..reports.decisions import decision_by_count, explanations, option_names, seat_label, verdict_sentence
+from ..reports.decisions import (
+    decision_by_count,
+    explanations,
+    option_names,
+    seat_label,
+    unopposed_sentences,
+    verdict_sentence,
+)
 from ..voting.agenda import NO_AGENDA, Agenda
 from ..voting.counting.at_opening import OtherVerdict
 from ..voting.counting.conditions import rule_of
@@ -22,6 +29,7 @@ from ..voting.election.branding import NO_BRANDING, Branding
 from .letter import ANYBODY, Addressee, Kind, Language, Letter, Letterhead, letter, placeholders, word
 
 PAGES = {
+    "nominations": "nominate",
     "meeting": "meeting",
     "result": "e",
     "trustee": "trustee",
@@ -62,6 +70,7 @@ class Occasion(NamedTuple):
     decisions: Sequence[Decision] = ()  # Without them, the count alone is told.
     notices: Sequence[str] = ()  # Those that stand beside the result.
     unfinished: Sequence[int] = ()  # For each question, the unfinished votes if they could have changed it.
+    positions: Sequence[str] = ()  # For which members may nominate.
 
     def values(self, kind: Kind, language: Language) -> dict[str, str]:
         """What the election gives to a letter of this kind."""
@@ -85,7 +94,8 @@ class Occasion(NamedTuple):
             "begins": moment(draft.opens_us, zone, language),
             "closes": moment(draft.closes_us, zone, language) or by_hand,
             "count": self._count_wait(zone, language),
-            "outcome": "\n\n".join([*told, *named]),
+            "positions": "\n".join(self.positions),
+            "outcome": "\n\n".join([*told, *unopposed_sentences(catalogue(language), draft.unopposed or ()), *named]),
         }
         return {name: value for name, value in known.items() if name in placeholders(kind, language)}
 
@@ -122,7 +132,7 @@ class Occasion(NamedTuple):
 
     def has_personal_link(self, kind: Kind) -> bool:
         """A result that needs no sign-in has the plain link, so that people can pass it on."""
-        is_for_voters = PAGES.get(kind, "vote") in ("vote", "meeting")
+        is_for_voters = PAGES.get(kind, "vote") in ("vote", "meeting", "nominate")
         needs_sign_in = is_for_voters or (kind == "result" and self.draft.audience == "signed-in")
         return bool(self.draft.personal_links) and needs_sign_in
 

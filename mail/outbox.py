@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 
 from ..voting.election.branding import Branding
 from .connections import MailConnections, without_address
-from .letter import NO_HEAD, Kind, Language, Letter, Letterhead, letter
+from .letter import ANYBODY, NO_HEAD, Addressee, Kind, Language, Letter, Letterhead, letter
 from .message import MailMessage, compose
 from .provider import Provider
 from .transport import Delivery, MailDown
@@ -54,6 +54,7 @@ class Outbox:
         kind: Kind,
         language: Language,
         pretend: bool = False,
+        to: Addressee = ANYBODY,
         /,
         *,
         head: Letterhead = NO_HEAD,
@@ -68,7 +69,7 @@ class Outbox:
             return
 
         async def write_and_post() -> None:
-            message = compose(self._sender, address, letter(kind, language, await self._branded(head), **values))
+            message = compose(self._sender, address, letter(kind, language, await self._branded(head), to, **values))
             await self._post(None if pretend else message, kind, unsent)
 
         task = asyncio.ensure_future(write_and_post())

@@ -12,8 +12,10 @@ from ..ledger.machine import Erased
 from ..ledger.store.vault import Vault
 from ..voting.commands import EraseUser
 from ..voting.election.mail import REPEATED
+from ..voting.election.nominations import TEXT_KIND
 from ..voting.events import EventError, ListedAddress, PrivateErased, person_erased, read_event
 from .attachments import is_in_use
+from .nominations import is_text_in_use
 from .private import PrivateReader, addresses_in, named_in
 from .retention import kept_until_us
 from .rows import Connection, column, select
@@ -23,7 +25,7 @@ log = logging.getLogger("ballot.rules")
 
 OWN = ("UserRegistered", "PasswordChanged", "TrusteeInvited")
 ROLLS = ("VotersAdded", "VotersKept", "AddressesKept")
-DRAFTS = ("ElectionDrafted", "ElectionAmended", "AttachmentStored")
+DRAFTS = ("ElectionDrafted", "ElectionAmended", "AttachmentStored", "NominationsCalled")
 MAIL = ("MailClaimed", "MailReported", "MailBounced")
 ABOUT_A_MEMBER = ("ExclusionChanged", "HolderInstructed")
 
@@ -136,21 +138,24 @@ class Erasures:
         about = dict.fromkeys(OWN, ("user", ids)) | dict.fromkeys(DRAFTS, ("election", organised))
         about |= dict.fromkeys(MAIL, ("election", part_in))
         about |= dict.fromkeys(ABOUT_A_MEMBER, ("voter", ids))
-        about |= dict.fromkeys(("AgendaWritten", "RemarksWritten"), ("election", part_in + organised))
+        about |= dict.fromkeys(("AgendaWritten", "RemarksWritten", TEXT_KIND), ("election", part_in + organised))
         found = set()
         for index, kind, public in await select(connection, _NAMED, ([index for index, _ in named],)):
             if (index, kind) not in named:
                 continue
             if kind in about:
                 field, theirs = about[kind]
-                is_theirs = named_in(public, field) in theirs or await self._is_removed_file(connection, kind, public)
+                is_theirs = named_in(public, field) in theirs or await self._is_removed(connection, index, kind, public)
             else:
                 is_theirs = kind in ROLLS and await self._are_kept(connection, index, ids, kept)
             if is_theirs:
                 found.add((index, kind))
         return found
 
-    async def _is_removed_file(self, connection: Connection, kind: str, public: bytes) -> bool:
+    async def _is_removed(self, connection: Connection, index: int, kind: str, public: bytes) -> bool:
+        """Whether it is a file or a nomination's text that nothing refers to any more."""
+        if kind == TEXT_KIND:
+            return not await is_text_in_use(connection, named_in(public, "election") or b"", index)
         if kind != "AttachmentStored":
             return False
         election, file = named_in(public, "election") or b"", named_in(public, "file") or b""

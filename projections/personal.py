@@ -4,10 +4,12 @@ from msgspec.structs import astuple
 
 from ..ledger.errors import Unavailable
 from ..voting import commands as c
+from ..voting.election.nominations import TEXT_KIND
 from ..voting.events import ListedAddress, PrivateAddresses
 from .attachments import unerased_entries
 from .erasing import is_needed
 from .identities import tags_of
+from .nominations import texts_about
 from .private import PrivateReader, named_in
 from .queries import tag_of
 from .rows import Connection, column, select
@@ -24,6 +26,7 @@ where {kinds} and position(%b in public) > 0
 _PEOPLE = _parts_of("kind in ('UserRegistered', 'PasswordChanged')")
 _INVITED = _parts_of("kind = 'TrusteeInvited'")
 _DRAFTS = _parts_of("kind in ('ElectionDrafted', 'ElectionAmended')")
+_CALLS = _parts_of("kind = 'NominationsCalled'")
 _MAIL = _parts_of("kind in ('MailClaimed', 'MailReported', 'MailBounced')")
 _AGENDAS = _parts_of("(kind = 'AgendaWritten' or kind = 'RemarksWritten')")
 _ABOUT_A_MEMBER = _parts_of("kind in ('ExclusionChanged', 'HolderInstructed')")
@@ -58,6 +61,7 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
         found.organises.extend(await column(connection, _ORGANISED, (user,)))
     for election in found.organises:
         found.parts.extend(await _naming(connection, _DRAFTS, "election", election))
+        found.parts.extend(await _naming(connection, _CALLS, "election", election))
         found.parts.extend(await _naming(connection, _AGENDAS, "election", election))
         found.parts.extend(c.Part(index, "AttachmentStored") for index in await unerased_entries(connection, election))
     for election, user, is_over in await select(connection, _INVITATIONS, (tag,)):
@@ -70,6 +74,8 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
         found.rolls.append(_kept(address_at, election, hidden.addresses if hidden else [], voter))
         found.parts.append(c.Part(address_at, kind))
         found.parts.extend(await _naming(connection, _ABOUT_A_MEMBER, "voter", voter))
+        texts = await texts_about(connection, election, voter, unmatched=not is_off_a_draft)
+        found.parts.extend(c.Part(index, TEXT_KIND) for index in texts)
         if is_off_a_draft:
             found.taken_off.append((election, voter))
         else:

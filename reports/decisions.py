@@ -3,13 +3,14 @@
 `web/ui/charts/decision.mjs` says the same on pages.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from ..voting.counting.conditions import MOTION, none_of
 from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import QuestionOutcome
 from ..voting.counting.seating import Seat
 from ..voting.definitions.question import Question
+from ..voting.definitions.unopposed import Unopposed
 from .catalogue import Catalogue
 
 SEAT_RULES = {"limits", "terms", "replacement"}
@@ -61,6 +62,15 @@ def explanations(words: Catalogue, question: Question, decision: Decision) -> It
 
 def decision_sentences(words: Catalogue, question: Question, decision: Decision) -> list[str]:
     return [verdict_sentence(words, question, decision), *explanations(words, question, decision)]
+
+
+def unopposed_sentence(words: Catalogue, seats: Unopposed) -> str:
+    return words("decision.unopposed", names=words.join(seats.names))
+
+
+def unopposed_sentences(words: Catalogue, elected: Iterable[Unopposed]) -> list[str]:
+    """Each position, and below it who takes it without a vote."""
+    return [f"{seats.position}\n{unopposed_sentence(words, seats)}" for seats in elected]
 
 
 def decision_by_count(question: Question, outcome: QuestionOutcome) -> Decision:

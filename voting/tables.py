@@ -7,6 +7,8 @@ of an entry, one that ends in `_us` microseconds since 1970; both are 0 or None 
 comes last, because the digest follows their order, and needs a file in `projections/migrations/`.
 """
 
+from importlib import import_module
+
 from .life_cycle import Status
 from .scheme import DEFAULT_SCHEME, import_from_schemes
 from .state import TABLES as TABLES
@@ -586,4 +588,5 @@ class Mail(TableRow, frozen=True):
     reason: str = ""
 
 
+import_module(f"{__package__}.nomination_tables")
 import_from_schemes("tables")

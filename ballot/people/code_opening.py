@@ -83,6 +83,8 @@ def _counting(definition: Definition) -> Iterator[str]:
         yield f"one office each for: {'; '.join(' = '.join(names) for names in definition.one_office)}"
     elif definition.one_office:
         yield "one office each, and equal names are one person"
+    for seats in definition.unopposed or ():
+        yield f"elected without a vote as {seats.position}: {', '.join(seats.names)}"
     if definition.needs_quorum:
         yield "without the meeting's quorum it decides nothing"
     if definition.first_round:

@@ -160,7 +160,7 @@ async def _source(services: Services, row: queries.ElectionRow) -> ElectionDraft
     opens_us, closes_us = (moment if moment > now_us else 0 for moment in (draft.opens_us, draft.closes_us))
     counts_us = draft.counts_us and (draft.counts_us if draft.counts_us >= max(now_us, closes_us) else 0)
     contact = await services.ask(current_contact, services.private, row, draft.contact)
-    return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us)
+    return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us, unopposed=UNSET)
 
 
 async def _copy(

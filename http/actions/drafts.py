@@ -1,6 +1,7 @@
 """Creates, amends and deletes drafts."""
 
 import secrets
+from contextlib import suppress
 from functools import partial
 
 from falcon.asgi import Request
@@ -22,6 +23,7 @@ from ...voting.definitions.draft import (
     draft_of,
 )
 from ...voting.election.mail import CANCELLATION
+from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import known_election, own_election
 from .amending import Version, at_least_version, encoded, on_newest_draft, refuse_other_draft
@@ -29,6 +31,7 @@ from .attachments import removal_of_all
 from .mailing import notify_voters
 from .meeting_sync import follow_scheme, pass_on
 from .new_voters import refuse_names
+from .nominations import erase_nominations
 from .opening import refuse_past
 
 
@@ -66,6 +69,8 @@ async def delete_draft(services: Services, req: Request, user: bytes, election: 
 
     recorded = await on_newest_draft(services, attempt)
     await pass_on(services, election, user)
+    with suppress(Refused):  # The election may keep its records.
+        await erase_nominations(services, user, election)
     if recorded.new and await services.ask(mail_views.is_known_to_voters, election):
         await notify_voters(services, req, user, election, CANCELLATION)
 

@@ -6,6 +6,7 @@ from itertools import chain
 
 from ...ledger.format.base64url import b64
 from ...reports.catalogue import Catalogue, catalogue
+from ...reports.decisions import unopposed_sentence
 from ...reports.document import (
     Block,
     Cell,
@@ -38,7 +39,7 @@ def write_minutes(record: MinutesRecord, language: str, attendance: bool | None 
     words = catalogue(language)
     if record.meeting:
         return _MeetingSheet(words, record, record.meeting, attendance).document()
-    return _ElectionSheet(words, record).document()
+    return (_ElectionSheet if record.votes else _UnopposedSheet)(words, record).document()
 
 
 class _Sheet(VoteWriter):
@@ -78,6 +79,9 @@ class _Sheet(VoteWriter):
             decided, *more = [*self.verdict(vote, number), *self.warnings(vote, number)]
             verdict = "\n".join(filter(None, [decided, " ".join(more)]))
             rows.append([label, "\n".join([subject, *self.notices(vote, number)]), verdict])
+        rows += [
+            ["", seats.position, unopposed_sentence(self.words, seats)] for seats in self.record.election.unopposed
+        ]
         columns = [TableColumn(self.words(f"minutes.summary.{name}")) for name in ("number", "subject", "decision")]
         return self.section("decision.title", [TableBlock(columns, rows)] if rows else [])
 
@@ -125,6 +129,18 @@ class _Sheet(VoteWriter):
             yield "minutes.secrecy", words("minutes.exposed.repeat")
         if results.accounting.silent and results.outcome and not any(results.accounting.silent_could_change):
             yield "minutes.unfinished.label", words("minutes.unfinished.harmless")
+
+
+class _UnopposedSheet(_Sheet):
+    """No ballot was needed, so there is nothing to put into an annex."""
+
+    def document(self) -> MinutesDocument:
+        self.title = self.record.election.title
+        signatories = [SignatureLine(self.words(f"minutes.{role}")) for role in ("officer", "secretary")]
+        return self.assemble(self.summary([]), signatories)
+
+    def _technical_annex(self) -> Iterator[Block]:
+        return iter(())
 
 
 class _ElectionSheet(_Sheet):

@@ -27,6 +27,8 @@ from .problems import REFUSALS, Refused
 ELECTION = "/api/elections/{election:b64(16)}"
 MEETING = "/api/meetings/{election:b64(16)}"
 """The id is also that of the meeting's list of members, whose committee chairs it."""
+NOMINATIONS = "/api/nominations/{election:b64(16)}"
+"""The id is that of the draft that they feed."""
 
 Who = Literal["anyone", "nobody", "reader", "guest", "user", "organiser", "admin"]
 """`anyone`: no token is needed. `nobody`: nothing that identifies the client may be sent. `guest`: a token is not

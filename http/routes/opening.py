@@ -46,6 +46,7 @@ class OpeningAndClosing(Routes):
     @route(
         f"POST {ELECTION}/opening",
         "organiser",
+        "NominationsPending "
         "NotADraft AlreadyOpened RollEmpty RollChanged DraftChanged TrusteeMissing BadDefinition NodeKeysMissing "
         "CodesMissing TooLarge KeysNotReady IsAMeeting MeetingNotBegun MeetingEnded VoteRunning RollTooLarge "
         "ProxyGiven ExclusionOutdated",
@@ -64,6 +65,7 @@ class OpeningAndClosing(Routes):
     @route(
         f"POST {ELECTION}/open",
         "organiser",
+        "NominationsPending "
         "NotADraft AlreadyOpened RollEmpty RollChanged DraftChanged TrusteesChanged TrusteeMissing BadDefinition "
         "NodeKeysMissing KeysNotReady IsAMeeting MeetingNotBegun MeetingEnded VoteRunning RollTooLarge "
         "NotPrepared KeyReused CodesMissing ProxyGiven ExclusionOutdated",

@@ -10,7 +10,7 @@ from ...ledger.format.frame import read_u64
 from ...projections import api_keys, code_keys, people, personal_links, queries
 from ...projections.api_keys import ApiKeyRow
 from ...projections.committee import COMMITTEE
-from ..plumbing.describe import MEETING, Operation
+from ..plumbing.describe import MEETING, NOMINATIONS, Operation
 from ..plumbing.problems import Refused
 from .api_keys import PREFIX, current_key, read_key, require_allowed
 from .tokens import Bearer
@@ -121,7 +121,7 @@ class Access:
             refusal = "NotOrganiser" if operation.who == "organiser" and election else "RoleMissing"
             why = ", and this login is only for voting: sign in with the password" if bearer.voting else ""
             raise Refused(refusal, f"this needs the role {operation.who}{why}")
-        if election and person.has_drafts and not operation.path.startswith(MEETING):  # Those routes decide.
+        if election and person.has_drafts and not operation.path.startswith((MEETING, NOMINATIONS)):  # They decide.
             seen = await self._ask(queries.seen, election, bearer.user)
             if seen is not None and not may_see(req, seen):
                 raise Refused("UnknownElection", "there is no such election")

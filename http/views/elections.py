@@ -35,6 +35,7 @@ from ...voting.definitions.draft import (
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.one_office import OneOffice
 from ...voting.definitions.question import Question
+from ...voting.definitions.unopposed import Unopposed
 from ...voting.definitions.way import Way
 from ...voting.election.book import definition_of
 from ...voting.election.committee import Seat
@@ -143,6 +144,7 @@ class ElectionView(msgspec.Struct, frozen=True):
         bool,
         doc("It has `epochs` and several weights or groups, so ballots are published only after the close."),
     ] = False
+    unopposed: Annotated[list[Unopposed], doc("Who is elected without a vote.")] = []
     current_contact: Annotated[str, doc("`contact`, or after a hand-over the successor's address. Not in lists.")] = ""
     second_round: Annotated[B64 | None, doc("The newest one. Only the committee sees a draft. Not in lists.")] = None
     second_round_status: StatusWord | None = None
@@ -188,6 +190,7 @@ def _drafted(draft: ElectionDraft) -> dict[str, Any]:
         "personal_links": bool(draft.personal_links),
         "paper": bool(draft.paper),
         "one_office": draft.one_office or False,
+        "unopposed": draft.unopposed or [],
         "needs_quorum": bool(draft.needs_quorum),
         "proxies": draft.proxies or 0,
         "time_zone": draft.time_zone or None,

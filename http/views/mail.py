@@ -12,7 +12,9 @@ from ..plumbing.parse import B64, VOTER_BYTES
 from ..services import Services
 from ..signin.permissions import own_election
 
-Kind = Literal["invitation", "reminder", "result", "issued", "release", "dates", "notice", "cancellation"]
+Kind = Literal[
+    "invitation", "reminder", "result", "issued", "release", "dates", "notice", "cancellation", "nominations"
+]
 KINDS = get_args(Kind)
 State = Literal["queued", "sending", "sent", "deferred", "bounced", "unknown"]
 

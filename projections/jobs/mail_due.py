@@ -68,6 +68,7 @@ from mail join elections using (election)
 left join mail_orders as orders on orders.election = mail.election and orders.kind = mail.kind
 where mail.state in ('deferred', 'held') and mail.retry_us <= %b
   and case mail.kind when 'invitation' then elections.status in ('draft', 'frozen', 'scheduled', 'open')
+                     when 'nominations' then elections.status = 'draft'
                      when 'reminder' then elections.status = 'open' and mail.round = orders.round
                      when 'dates' then elections.status in ('scheduled', 'open') and mail.round = orders.round
                      when 'notice' then elections.status in ('scheduled', 'open') and mail.round = orders.round

@@ -21,8 +21,8 @@ from ...mail.provider import Provider
 from ...mail.transport import Delivery
 from ...voting.definitions.draft import decode_draft
 from ...voting.election.addresses import NOBODY, ListedAddress
-from ...voting.election.mail import CANCELLATION, MailOrdered
-from .. import corrections, history, personal_links, queries
+from ...voting.election.mail import CANCELLATION, NOMINATIONS, MailOrdered
+from .. import corrections, history, nominations, personal_links, queries
 from ..agenda import announced
 from ..branding import current_branding
 from ..contacts import current_contact
@@ -110,6 +110,10 @@ class Writer:
         at_opening = await history.other_verdicts(connection, row) if tally else []
         occasion = occasion_of(self._post.site, b64(due.election), dated, due.status, tally, at_opening)
         occasion = await with_result_notes(connection, row, occasion)
+        if due.kind == NOMINATIONS and (call := await nominations.call(connection, due.election)):
+            text = await nominations.call_text(connection, private, call)
+            period = replace(dated, opens_us=call.opens_us, closes_us=call.closes_us, description=text.instructions)
+            occasion = occasion._replace(draft=period, positions=[position.title for position in text.positions])
         if row.is_meeting:
             agenda, items = await announced(connection, private, due.election)
             occasion = occasion._replace(agenda=agenda, items=items)

@@ -18,6 +18,7 @@ from tests.world.keys import long_key, offered
 from tests.world.life import CLOSES_US, EPOCHS, OPENS_US, VOTING_US, Ledger, Life, stuff
 from tests.world.meeting import Vote
 from tests.world.named import NamedLife
+from tests.world.nominations import filled, nominating
 from tests.world.paper import PaperLife, on_paper
 from tests.world.waiting import WaitingLife, waiting
 
@@ -76,6 +77,7 @@ def everything() -> list[c.Command]:
         *(dropped.open(), dropped.take_back(), dropped.lose_key(1)),
         *in_committee(Life("committee")),
         *with_api_key(Life("script")),
+        *nominating(Life("nominating")),
         *ruled(NamedLife()),
         *on_paper(PaperLife("paper")),
         *waiting(WaitingLife()),
@@ -98,8 +100,9 @@ def everything() -> list[c.Command]:
     made = Ledger(*commands)
     judged = until_judged(Life("judged", attested=True, opens_us=OPENS_US), made)
     mixed = mixnet.every_command(made)
+    nominated = filled(Life("filled"), made)
     made.record_all([offer := offered(1, long_key(4))])
-    return [*commands, *judged, *mixed, offer, other.erase_user("organiser", made.state)]
+    return [*commands, *judged, *mixed, *nominated, offer, other.erase_user("organiser", made.state)]
 
 
 def beside_the_vote(vote: Vote) -> list[c.Command]:

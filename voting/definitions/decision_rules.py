@@ -2,13 +2,16 @@
 older program answers "written by a newer version" instead of calling it wrong.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 import msgspec
 
 from ..counting.seat_rules import SEAT_RULES
+from .question import About
 
+SHORT_STATEMENT = 2000
+"""Version 0.3 takes no more characters about an option."""
 _NEWER_RULES = frozenset(
     (*SEAT_RULES, "min_yes", "abstention_ceiling", "quota_required", "unranked", "default_option", "points")
 )
@@ -17,6 +20,7 @@ _NEWER_RULES = frozenset(
 class _Question(msgspec.Struct):
     method: str = ""
     rules: dict[str, Any] = {}
+    about: list[About] = []
 
 
 class _Document(msgspec.Struct):
@@ -30,6 +34,10 @@ def are_newer(method: str, rules: Mapping[str, object]) -> bool:
     return method == "borda" or rules.get("ties") == "decide" or not _NEWER_RULES.isdisjoint(rules)
 
 
+def has_long_statement(about: Iterable[About]) -> bool:
+    return any(len(entry.text) > SHORT_STATEMENT for entry in about)
+
+
 def has_decision_rules(document: bytes) -> bool:
     """Whether a draft or a definition has any. False for what is neither."""
     try:
@@ -37,4 +45,6 @@ def has_decision_rules(document: bytes) -> bool:
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
         return False
     is_marked = bool(read.one_office) or read.needs_quorum or read.decision_rules
-    return is_marked or any(are_newer(question.method, question.rules) for question in read.questions)
+    return is_marked or any(
+        are_newer(question.method, question.rules) or has_long_statement(question.about) for question in read.questions
+    )

@@ -28,11 +28,13 @@ from ..scheme import DEFAULT_SCHEME, scheme_named
 from ..weight import MOST_DECIMALS, in_units, joined
 from . import document
 from .attachment import MAX_ATTACHMENT_BYTES, MAX_ATTACHMENTS, Attachment
+from .decision_rules import has_long_statement
 from .meeting import InMeeting
 from .one_office import OneOffice, check_one_office
 from .question import About as About
 from .question import DefinitionError as DefinitionError
 from .question import Question as Question
+from .unopposed import Unopposed
 from .way import SignedWay
 
 VERSION = 1
@@ -44,6 +46,8 @@ into one entry.
 """
 MAX_TITLE = 200
 MAX_TEXT = 2000
+MAX_ABOUT = 12_000
+"""A statement of 10,000 characters, and the details that stand above it."""
 MAX_NAME = 200
 MAX_DESCRIPTION = 5000
 MAX_FULL_TEXT = 20_000
@@ -82,7 +86,7 @@ class CommonDefinition(msgspec.Struct, frozen=True, forbid_unknown_fields=True, 
     `decimals`: the number of decimal places in each weight. `paper`: members may also vote on paper.
     `counts_us`: the count waits until then; with 0, until an organiser starts it.
     `one_office`: see `.one_office`. `needs_quorum`: without its meeting's quorum, this vote decides nothing.
-    `decision_rules`: see `.decision_rules`.
+    `decision_rules`: see `.decision_rules`. `unopposed`: who is elected without a vote.
     """
 
     version: int = VERSION
@@ -111,6 +115,7 @@ class CommonDefinition(msgspec.Struct, frozen=True, forbid_unknown_fields=True, 
     one_office: OneOffice | msgspec.UnsetType = msgspec.UNSET
     needs_quorum: bool | msgspec.UnsetType = msgspec.UNSET
     decision_rules: bool | msgspec.UnsetType = msgspec.UNSET
+    unopposed: list[Unopposed] | msgspec.UnsetType = msgspec.UNSET
 
 
 class Definition(CommonDefinition, frozen=True, kw_only=True):
@@ -201,6 +206,7 @@ def check_definition(definition: Definition) -> None:
     _check_words(definition)
     _check_attachments(definition)
     check_questions(definition.questions)
+    _check_nominees(definition)
     if definition.one_office is not msgspec.UNSET:
         check_one_office(definition.one_office, definition.questions)
     if not 0 <= definition.opens_us <= document.MAX_INTEGER:
@@ -258,9 +264,24 @@ def _check_attachments(definition: Definition) -> None:
             raise DefinitionError(f"an attachment has 1 to {MAX_ATTACHMENT_BYTES} bytes")
 
 
+def _check_nominees(definition: Definition) -> None:
+    if not definition.decision_rules and any(has_long_statement(question.about) for question in definition.questions):
+        raise DefinitionError(f"what is said of an option is longer than {MAX_TEXT} characters")
+    if definition.unopposed is msgspec.UNSET:
+        return
+    if not 1 <= len(definition.unopposed) <= MAX_QUESTIONS:
+        raise DefinitionError(f"unopposed has 1 to {MAX_QUESTIONS} positions, or is left out")
+    for seats in definition.unopposed:
+        _check_text("a position", seats.position, MAX_NAME)
+        if not 1 <= len(seats.names) <= MAX_OPTIONS:
+            raise DefinitionError(f"1 to {MAX_OPTIONS} candidates are unopposed for a position")
+        for name in seats.names:
+            _check_text("an unopposed candidate", name, MAX_NAME)
+
+
 def _check_about(about: About) -> None:
     if about.text:
-        _check_text("what is said of an option", about.text, MAX_TEXT, lines=True)
+        _check_text("what is said of an option", about.text, MAX_ABOUT, lines=True)
     if about.link:
         _check_text("a link", about.link, MAX_LINK)
         # Other links could run code in the page that shows them.

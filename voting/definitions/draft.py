@@ -10,13 +10,14 @@ from ..scheme import DEFAULT_SCHEME, SchemeName, is_named_vote, named_scheme, sc
 from ..trustee import MOST_TRUSTEES, threshold
 from . import document
 from .attachment import Attachment
-from .decision_rules import are_newer
+from .decision_rules import are_newer, has_long_statement
 from .definition import CommonDefinition, DefinitionError, Question, Roll, check_definition, check_questions
 from .entering import as_defined
 from .language import Language
 from .looks import check_looks, check_shown
 from .moment import from_time, offset_of, zone_of
 from .one_office import OneOffice
+from .unopposed import Unopposed
 from .way import SignedWay, Way
 
 MINUTE_US = 60_000_000
@@ -33,7 +34,7 @@ MOST_DRAFT_BYTES = 1_000_000
 """Every voter loads all of it. It holds two hundred statements of the greatest length, in Ukrainian."""
 CLAIMS_S = 7 * 86_400
 AS_THEY_ARE = ("title", "language", "claims_s", "k", "audience", "organised_by", "contact", "late_voters")
-_LEFT_OUT_IF_EMPTY = ("organiser_key", "proxies", "personal_links", "paper", "one_office", "needs_quorum")
+_LEFT_OUT_IF_EMPTY = ("unopposed", "organiser_key", "proxies", "personal_links", "paper", "one_office", "needs_quorum")
 
 _NAMED = """Whether it is a named vote; for a meeting, whether its votes are by default. Unlike `scheme`, it leaves a
 meeting its ballot scheme for secret votes, and a secret vote follows that."""
@@ -140,6 +141,9 @@ class DraftChange(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     named: Annotated[bool, msgspec.Meta(description=_NAMED)] | msgspec.UnsetType = msgspec.UNSET
     one_office: OneOffice | msgspec.UnsetType = msgspec.UNSET
     needs_quorum: bool | msgspec.UnsetType = msgspec.UNSET
+    unopposed: (
+        Annotated[list[Unopposed], msgspec.Meta(description="Who is elected without a vote.")] | msgspec.UnsetType
+    ) = msgspec.UNSET
 
 
 class ElectionDraft(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -174,6 +178,7 @@ class ElectionDraft(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     named_votes: bool | msgspec.UnsetType = msgspec.UNSET  # Of a meeting whose `scheme` is only for its secret votes.
     one_office: OneOffice | msgspec.UnsetType = msgspec.UNSET
     needs_quorum: bool | msgspec.UnsetType = msgspec.UNSET
+    unopposed: list[Unopposed] | msgspec.UnsetType = msgspec.UNSET
 
     @property
     def is_named(self) -> bool:
@@ -336,5 +341,7 @@ def common_definition(
         counts_us=draft.counts_us,
         one_office=draft.one_office,
         needs_quorum=draft.needs_quorum,
-        decision_rules=any(are_newer(question.method, question.rules) for question in draft.questions) or msgspec.UNSET,
+        decision_rules=any(are_newer(it.method, it.rules) or has_long_statement(it.about) for it in draft.questions)
+        or msgspec.UNSET,
+        unopposed=draft.unopposed,
     )

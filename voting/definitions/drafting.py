@@ -13,6 +13,7 @@ BOUND = (
     "counts_us",
     "one_office",
     "needs_quorum",
+    "unopposed",
 )
 
 

@@ -16,7 +16,7 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import BEFORE_CLOSE, RUNNING, Status
 from ..state import Place, Plus, View, put
-from ..versions import Since
+from ..versions import Since, needs_version
 from .book import Changes, Decided, Denied, Happening, change, decision, happens, organised_by
 from .messages import Cause, Command, Count, Event, Id, Name, Number, PrivatePart, Text, read_private
 from .roll import weight_of
@@ -33,7 +33,9 @@ TOPIC = Topic(
 
 INVITATION, REMINDER, RESULT, ISSUED, RELEASE = "invitation", "reminder", "result", "issued", "release"
 DATES, NOTICE, CANCELLATION = "dates", "notice", "cancellation"
+NOMINATIONS = "nominations"
 ORDERED = {
+    NOMINATIONS: frozenset({Status.DRAFT}),
     INVITATION: BEFORE_CLOSE,
     REMINDER: frozenset({Status.OPEN}),
     DATES: RUNNING,
@@ -97,6 +99,11 @@ class MailOrdered(Event, frozen=True, kw_only=True):
         """Only if the organiser has written something into the mail, such as why a vote is cancelled."""
 
         text: str
+
+
+@needs_version(5)
+def is_call_for_nominations(message: OrderMail) -> bool:
+    return message.kind == NOMINATIONS
 
 
 def _order_rows(cmd: OrderMail) -> list[Place]:

@@ -13,6 +13,7 @@ from ..definitions.definition import election_id
 from ..definitions.drafting import differences
 from ..definitions.moment import to_time
 from ..life_cycle import DRAFT, FROZEN, OPEN, RUNNING, SCHEDULED, Status, When
+from ..nomination_tables import NominationCall
 from ..scheme import DEFAULT_SCHEME, scheme_named
 from ..state import Place, View, put
 from ..trustee import asked_threshold
@@ -114,7 +115,7 @@ def _opening_rows(said: OpenElection | ElectionOpened) -> list[Place]:
     return places + scheme_named(definition.scheme).key_rows(definition)
 
 
-@decision(_opening_rows, leaf_rows, lambda cmd: [t.RollVersion.place(cmd.election)])
+@decision(_opening_rows, leaf_rows, lambda cmd: [row.place(cmd.election) for row in (t.RollVersion, NominationCall)])
 def open_election(view: View, cmd: OpenElection, now_us: int) -> Decided:
     """A change of the leader may part the entries. Then the roll is frozen already."""
     election, eid = organised_by(view, cmd.election, cmd.organiser), election_id(cmd.definition)
@@ -122,6 +123,8 @@ def open_election(view: View, cmd: OpenElection, now_us: int) -> Decided:
         return Known(election.opened_at)
     require_unopened(election.status, election.eid)
     _require_unchanged(view, election, cmd)
+    if (call := view.get(NominationCall, cmd.election)) and not (call.is_on_ballot or call.is_erased):
+        raise Denied("NominationsPending", "put the accepted candidates on the ballot first, or erase the nominations")
     definition = definition_of(cmd.definition)
     require_time_to_vote(definition.closes_us, now_us)
     scheme_named(definition.scheme).refuse_used_keys(view, definition)

@@ -61,7 +61,7 @@ function telling(question, number, at, change, desk) {
     change({ tells: true, about: spliced(about, at, 1, { ...about[at], ...changes }) });
   };
   const text = field({
-    ...{ name: `about-${number}-${at}`, label: t("options.text"), value: own.text, lines: true, maxlength: 2000 },
+    ...{ name: `about-${number}-${at}`, label: t("options.text"), value: own.text, lines: true, maxlength: 12_000 },
     onInput: (value) => set({ text: value }),
   });
   const link = field({

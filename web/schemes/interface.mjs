@@ -34,6 +34,7 @@
  * @property {string} [first_round]
  * @property {boolean | string[][]} [one_office]
  * @property {boolean} [needs_quorum]
+ * @property {{position: string, names: string[]}[]} [unopposed]
  * @property {boolean} [decision_rules]
  * @property {"code" | "both"} [way]
  * @property {string} [organiser_key]

@@ -18,6 +18,7 @@ export { DefinitionError };
 
 const [MAX_QUESTIONS, MAX_OPTIONS, MAX_FIGURES] = [50, 200, 200_000];
 const [MAX_TITLE, MAX_TEXT] = [200, 2000];
+const MAX_ABOUT = 12_000;
 const MAX_DECIMALS = 9;
 const MAX_PROXIES = 1000;
 const FIELDS = "version title questions opens_us closes_us roll origin genesis".split(" ");
@@ -44,6 +45,7 @@ const LATER = [
   "decision_rules",
   "one_office",
   "needs_quorum",
+  "unopposed",
 ];
 const OPTIONAL = {
   grades: (grades) => grades.length > 0,
@@ -91,6 +93,7 @@ export function readDefinition(data) {
   checkAttachments(value);
   const read = questions.map(readQuestion);
   demand(read.reduce((sum, question) => sum + question.candidates.length ** 2, 0) <= MAX_FIGURES, "too many options");
+  checkNominees(value);
   demand(value.one_office === undefined || isOneOffice(value.one_office, read), "one office each");
   demand(isInt(opens) && opens >= 0 && isInt(closes), "a time is no number");
   demand(closes === 0 || opens < closes, "the election closes before it opens");
@@ -156,6 +159,16 @@ function checkAttachments({ attachments }) {
   demand(fits && attachments.every(isAttachment), "the attachments");
 }
 
+function checkNominees({ questions, decision_rules: isNewFormat, unopposed }) {
+  const isShort = ({ about = [] }) => about.every(({ text }) => [...text].length <= MAX_TEXT);
+  demand(isNewFormat || questions.every(isShort), "what is said of an option");
+  const isName = (name) => isText(name) && isShown(name, MAX_NAME);
+  const isList = (list, most, fits) => Array.isArray(list) && list.length >= 1 && list.length <= most && list.every(fits);
+  const fits = (seats) =>
+    hasExactly(seats, ["position", "names"]) && isName(seats.position) && isList(seats.names, MAX_OPTIONS, isName);
+  demand(unopposed === undefined || isList(unopposed, MAX_QUESTIONS, fits), "the unopposed candidates");
+}
+
 function checkWay({ way, organiser_key: key, closes_us: closes }) {
   demand(key === undefined || (isHex(key, 32) && isSound(unhex(key))), "the organiser's key");
   demand(way === undefined || (["code", "both"].includes(way) && key !== undefined && closes !== 0), "the way");
@@ -207,7 +220,7 @@ function checkAbout(about, options) {
     const { photo, ...said } = isObject(one) ? one : { photo: undefined };
     demand(hasExactly(said, ["text", "link"]) && isText(one.text) && isText(one.link), "what is said of an option");
     demand(photo === undefined || (isText(photo) && photo.length <= MAX_PHOTO && PHOTO.test(photo)), "a photo");
-    demand(one.text === "" || isShown(one.text, MAX_TEXT, true), "what is said of an option");
+    demand(one.text === "" || isShown(one.text, MAX_ABOUT, true), "what is said of an option");
     demand(one.link === "" || (isShown(one.link, MAX_LINK) && /^https?:\/\/[^ ]*$/.test(one.link)), "a link");
   }
 }

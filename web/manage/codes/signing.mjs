@@ -191,8 +191,9 @@ function difference(scheme, definition, draft, roll, members) {
         definition.attachments ?? [],
         definition.one_office ?? false,
         definition.needs_quorum ?? false,
+        definition.unopposed ?? [],
       ],
-      [draft.questions, draft.attachments ?? [], draft.one_office ?? false, draft.needs_quorum ?? false],
+      [draft.questions, draft.attachments ?? [], draft.one_office ?? false, draft.needs_quorum ?? false, draft.unopposed ?? []],
     ],
     times: [
       [

@@ -21,6 +21,7 @@ const BOUND = [
   "counts_us",
   "one_office",
   "needs_quorum",
+  "unopposed",
 ];
 /** It takes over these too, if its ballot scheme has them. */
 const BOUND_IN_SOME = ["claims_s", "epochs"];

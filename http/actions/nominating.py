@@ -1,0 +1,166 @@
+"""What members do in nominations: propose, consent, support, withdraw and erase."""
+
+import asyncio
+import secrets
+from dataclasses import dataclass
+from typing import Annotated, Any
+
+from falcon.asgi import Request, Response
+from msgspec import UNSET, Meta
+
+from ...ledger.format.base64url import b64
+from ...lists.photo import check_photos
+from ...projections import nominations
+from ...voting import nomination_tables as n
+from ...voting.definitions.definition import MAX_NAME, check_questions
+from ...voting.definitions.looks import check_apart
+from ...voting.definitions.question import About, DefinitionError, Question
+from ...voting.election.nominations import ChangeNomination, NominationChanged, Step
+from ...voting.nominations import MAX_DETAIL, MAX_STATEMENT, Position, Profile, require_details
+from ..plumbing.limits import Limit
+from ..plumbing.parse import Input
+from ..plumbing.problems import Refused
+from ..services import Services, derive_id
+from ..views.nominations import Call, read_call
+from .amending import on_newest_draft
+from .member_lookup import member_named, own_elector
+from .nomination_mail import mail_news
+from .texts import tidy_line, tidy_text
+
+STEPS = Limit(200, 3600)
+"""By one member, so that nobody fills the log."""
+
+PositionNumber = Annotated[int, Meta(ge=0, lt=1000)]
+
+
+class ProposalBody(Input, frozen=True):
+    """`nominee`: a member's name, email address or number."""
+
+    nominee: str
+    position: PositionNumber = 0
+
+
+class ProfileBody(Input, frozen=True):
+    """`name`: as on the ballot. `statement`: up to 10,000 characters. `photo`: a data URL, as in a question.
+
+    `details`: an answer for each of the position's details, by its label.
+    """
+
+    name: str
+    position: PositionNumber = 0
+    statement: str = ""
+    photo: str = ""
+    details: dict[str, str] = {}
+
+
+class ConsentBody(ProfileBody, frozen=True):
+    """`listed`: all members may see it before it is accepted. Otherwise only those do whom the nominee gives its id."""
+
+    listed: bool = False
+
+
+@dataclass(frozen=True)
+class Actor:
+    """An organiser, or a member with the id that she has in the nominations and the one on the roll."""
+
+    call: Call
+    command: bytes
+    organiser: bytes = b""
+    member: bytes = b""
+    voter: bytes = b""
+
+
+async def member_of(services: Services, req: Request, user: bytes, election: bytes, voter: bytes | None) -> Actor:
+    """Raises Refused(NoNominations, MailboxNeeded, NotOnRoll, WhoseVote)."""
+    call = await read_call(services, election)
+    if req.context.bearer.by_code and call.draft.way == "both":
+        raise Refused("MailboxNeeded", "in this election the code is not enough: sign in with the mailbox")
+    voter = (await services.ask(own_elector, election, user, voter)).voter
+    return Actor(call, derive_id(req, user), b"", await services.ask(nominations.participant, election, voter), voter)
+
+
+async def count_step(services: Services, resp: Response, actor: Actor) -> None:
+    await services.limits.take(resp, STEPS, "nominating", b64(actor.call.id + actor.member))
+
+
+async def take_step(services: Services, actor: Actor, step: Step, position: int, nominee: bytes, **more: Any) -> None:
+    """Records it, and sends the mails that the leader found due."""
+    who = actor.call.id, actor.organiser, actor.member, actor.voter
+    recorded = await services.record(ChangeNomination(actor.command, *who, step, position, nominee, **more))
+    if not recorded.new or step == "erase":
+        return
+    changed = await services.ask(services.private.read, recorded.index, NominationChanged.Private)
+    if changed and changed.news:
+        await mail_news(services, actor.call, changed.row.nomination, changed.news)
+
+
+async def nomination_named(services: Services, election: bytes, nomination: bytes) -> n.Nomination:
+    found = next((row for row in await services.ask(nominations.of, election) if row.nomination == nomination), None)
+    if found is None:
+        raise Refused("UnknownNomination", "there is no such nomination")
+    return found
+
+
+def limited(text: str, what: str, limit: int, *, lines: bool = False, required: bool = False) -> str:
+    """Tidied. Raises Refused(BadNomination)."""
+    try:
+        text = (tidy_text if lines else tidy_line)(text, what)
+    except (DefinitionError, Refused) as error:
+        raise Refused("BadNomination", getattr(error, "detail", str(error))) from error
+    if len(text) > limit:
+        raise Refused("BadNomination", f"{what} has {len(text)} characters, and may have {limit}")
+    if required and not text:
+        raise Refused("BadNomination", f"{what} is empty")
+    return text
+
+
+async def encoded_profile(position: Position, body: ProfileBody) -> bytes:
+    """Whatever passes here can be put on a ballot. Raises Refused(BadNomination)."""
+    if unknown := body.details.keys() - {detail.label for detail in position.details}:
+        raise Refused("BadNomination", f"this position does not ask for {min(unknown)[:MAX_DETAIL]!r}")
+    profile = Profile(
+        limited(body.name, "the name", MAX_NAME, required=True),
+        limited(body.statement, "the statement", MAX_STATEMENT, lines=True),
+        body.photo,
+        {label: limited(answer, repr(label), MAX_DETAIL) for label, answer in body.details.items()},
+    )
+    trial = [Question("?", "plurality", [profile.name], 1, about=[About(photo=profile.photo or UNSET)])]
+    try:
+        require_details(position, profile)
+        check_apart("two names", [profile.name])
+        check_questions(trial)
+        await asyncio.to_thread(check_photos, trial)
+    except DefinitionError as error:
+        raise Refused("BadNomination", str(error).removeprefix("question 1: ")) from error
+    return profile.encode()
+
+
+async def propose(services: Services, actor: Actor, body: ProposalBody) -> None:
+    """The answer and the public log are the same whether or not the nominee is on the roll."""
+    typed, election = limited(body.nominee, "the nominee", MAX_NAME, required=True), actor.call.id
+    is_name = not any(char == "@" or char.isdigit() for char in typed)
+    try:
+        voter = await member_named(services, election, typed, by_name=is_name)
+    except Refused:
+        voter = secrets.token_bytes(16)  # The committee sees what was typed, and can ask that person.
+    nominee = await services.ask(nominations.participant, election, voter)
+    await take_step(services, actor, "propose", body.position, nominee, text=Profile(typed).encode())
+
+
+async def consent(services: Services, actor: Actor, body: ConsentBody) -> None:
+    text = await encoded_profile(actor.call.position(body.position), body)
+    await take_step(services, actor, "consent", body.position, actor.member, text=text, is_listed=body.listed)
+
+
+async def step_on(services: Services, actor: Actor, step: Step, nomination: bytes, **more: Any) -> None:
+    row = await nomination_named(services, actor.call.id, nomination)
+    await take_step(services, actor, step, row.position, row.nominee, **more)
+
+
+async def erase_nomination(services: Services, actor: Actor, nomination: bytes) -> None:
+    async def attempt() -> None:
+        row = await nomination_named(services, actor.call.id, nomination)
+        parts = tuple(await services.ask(nominations.texts_of, nomination))
+        await take_step(services, actor, "erase", row.position, row.nominee, version=row.at, parts=parts)
+
+    await on_newest_draft(services, attempt)

@@ -1,0 +1,273 @@
+"""/api/nominations/{id}: the nominations that feed the draft with this id."""
+
+from typing import Annotated
+
+from falcon.asgi import Request, Response
+from msgspec import UNSET, UnsetType
+
+from ...ledger.format.base64url import unb64
+from ...voting import commands as c
+from ...voting.election.mail import NOMINATIONS as CALL_MAIL
+from ..actions.nominating import (
+    Actor,
+    ConsentBody,
+    ProposalBody,
+    consent,
+    count_step,
+    erase_nomination,
+    member_of,
+    propose,
+    step_on,
+)
+from ..actions.nominations import (
+    CallBody,
+    PaperBody,
+    VerdictBody,
+    call_for_nominations,
+    decide_nomination,
+    enter_nomination,
+    erase_nominations,
+    organiser_of,
+    put_on_ballot,
+)
+from ..plumbing.describe import NOMINATIONS, route
+from ..plumbing.parse import Nothing, b64_pattern, matching
+from ..services import Routes, derive_id
+from ..signin.permissions import own_election
+from ..views.electors import VoterId
+from ..views.mail import MailList, mail_totals
+from ..views.nominations import (
+    CallView,
+    NominationList,
+    OwnMembers,
+    call_view,
+    committee_list,
+    member_list,
+    own_members,
+    read_call,
+)
+
+ENTRY = f"{NOMINATIONS}/entries/{{nomination:b64(16)}}"
+OWN = f"{NOMINATIONS}/own"
+OWN_ENTRY = f"{OWN}/{{nomination:b64(16)}}"
+AS_MEMBER = "NoNominations NotOnRoll WhoseVote MailboxNeeded"
+IN_PERIOD = f"{AS_MEMBER} NominationsNotOpen NominationsClosed BadNomination TooManyRequests"
+ENTERING = "NoNominations NominationsClosed BadNomination NominationChanged UnknownVoter AmbiguousMember"
+SUPPORTING = f"{IN_PERIOD} UnknownNomination NominationDecided"
+
+NominationId = Annotated[str, matching(b64_pattern(16), "the id of a nomination")]
+Voter = VoterId | UnsetType
+
+
+class Nominations(Routes):
+    @route(
+        f"PUT {NOMINATIONS}",
+        "organiser",
+        "NotADraft InAMeeting DraftChanged BadDefinition BadNomination",
+        appends=True,
+        example={"positions": [{"title": "Treasurer"}], "closes_at": "2099-05-01T18:00:00Z", "unopposed": "yes_no"},
+    )
+    async def call_for_nominations(self, req: Request, user: bytes, election: bytes, body: CallBody) -> NominationList:
+        """Call for nominations, or change the call.
+
+        The draft's roll says who may take part, and its committee decides. The draft cannot open until the ballot is
+        filled, or the nominations are erased.
+        """
+        await call_for_nominations(self._services, req, user, election, body)
+        return await committee_list(self._services, election)
+
+    @route(f"GET {NOMINATIONS}", "organiser", "NoNominations", etag=True)
+    async def nominations(self, user: bytes, election: bytes) -> NominationList:
+        """All nominations, with their supporters."""
+        await self._ask(own_election, election, user)
+        return await committee_list(self._services, election)
+
+    @route(f"DELETE {NOMINATIONS}", "organiser", "NominationsKept DraftChanged")
+    async def erase_nominations(self, user: bytes, election: bytes) -> None:
+        """End the call, and erase all nominations.
+
+        What was put on the ballot stays there.
+        """
+        await self._ask(own_election, election, user)
+        await erase_nominations(self._services, user, election)
+
+    @route(f"POST {NOMINATIONS}/mail", "organiser", "NoNominations NotOpen RollEmpty MailInProgress", status=202)
+    async def mail_call(self, req: Request, user: bytes, election: bytes, body: Nothing) -> MailList:
+        """Mail the call to the members who do not have it yet."""
+        await organiser_of(self._services, req, user, election)
+        await self._record(c.OrderMail(derive_id(req, user), election, user, CALL_MAIL))
+        return await self._ask(mail_totals, election)
+
+    @route(f"POST {NOMINATIONS}/entries", "organiser", ENTERING, appends=True, long_body=True, example={"name": "Ada"})
+    async def enter_nomination(self, req: Request, user: bytes, election: bytes, body: PaperBody) -> NominationList:
+        """Enter a nomination that was made on paper.
+
+        This is possible after the deadline too: the committee judges whether the paper came in time.
+        """
+        await enter_nomination(self._services, await organiser_of(self._services, req, user, election), body)
+        return await committee_list(self._services, election)
+
+    @route(f"PUT {ENTRY}", "organiser", f"{ENTERING} UnknownNomination", appends=True, long_body=True)
+    async def correct_nomination(
+        self, req: Request, user: bytes, election: bytes, nomination: bytes, body: PaperBody
+    ) -> NominationList:
+        """Correct a nomination, add supporters who signed on paper, or record a consent on paper.
+
+        Its position and its nominee stay.
+        """
+        actor = await organiser_of(self._services, req, user, election)
+        await enter_nomination(self._services, actor, body, nomination)
+        return await committee_list(self._services, election)
+
+    @route(
+        f"POST {ENTRY}/decision",
+        "organiser",
+        "NoNominations UnknownNomination NominationsClosed NominationChanged ConsentMissing SupportMissing BadNomination",
+        appends=True,
+    )
+    async def decide_nomination(
+        self, req: Request, user: bytes, election: bytes, nomination: bytes, body: VerdictBody
+    ) -> NominationList:
+        """Accept a nomination, or reject it with a reason."""
+        actor = await organiser_of(self._services, req, user, election)
+        await decide_nomination(self._services, actor, nomination, body)
+        return await committee_list(self._services, election)
+
+    @route(f"DELETE {ENTRY}", "organiser", "NoNominations UnknownNomination NominationsKept DraftChanged")
+    async def erase_nomination(self, req: Request, user: bytes, election: bytes, nomination: bytes) -> NominationList:
+        """Erase the texts and the photo of a nomination that does not stand."""
+        await erase_nomination(self._services, await organiser_of(self._services, req, user, election), nomination)
+        return await committee_list(self._services, election)
+
+    @route(
+        f"POST {NOMINATIONS}/ballot",
+        "organiser",
+        "NoNominations NominationsPending NotADraft BadDefinition DraftChanged",
+    )
+    async def fill_ballot(self, user: bytes, election: bytes, body: Nothing) -> NominationList:
+        """Put the accepted candidates into the draft, once nominations have closed.
+
+        Each contested position becomes a question, with statements, photos and limits. A question with the position's
+        title keeps its method and rules, so this can be repeated.
+        """
+        await put_on_ballot(self._services, user, election)
+        return await committee_list(self._services, election)
+
+
+class OwnNominations(Routes):
+    """`voter` is needed if the login has several members."""
+
+    async def _actor(self, req: Request, resp: Response, user: bytes, election: bytes, voter: Voter) -> Actor:
+        actor = await member_of(self._services, req, user, election, unb64(voter) if voter else None)
+        await count_step(self._services, resp, actor)
+        return actor
+
+    @route(f"GET {NOMINATIONS}/call", "anyone", "NoNominations")
+    async def nomination_call(self, election: bytes) -> CallView:
+        """The call for nominations, for anybody who has its link."""
+        return call_view(await read_call(self._services, election))
+
+    @route(f"GET {OWN}", "user", AS_MEMBER, etag=True, by_code=True)
+    async def own_nominations(
+        self, req: Request, user: bytes, election: bytes, voter: Voter = UNSET, shared: NominationId | UnsetType = UNSET
+    ) -> NominationList:
+        """A member's own nominations, the accepted ones, and those that seek her support.
+
+        `shared` is the id of a nomination that its nominee has passed on.
+        """
+        actor = await member_of(self._services, req, user, election, unb64(voter) if voter else None)
+        return await member_list(self._services, election, actor.member, unb64(shared) if shared else None)
+
+    @route(f"GET {NOMINATIONS}/members", "user", "NoNominations", by_code=True)
+    async def own_members(self, user: bytes, election: bytes) -> OwnMembers:
+        """The members of this login. There are several if they share a mailbox."""
+        return await own_members(self._services, user, election)
+
+    @route(f"PUT {OWN}", "user", IN_PERIOD, appends=True, long_body=True, by_code=True, example={"name": "Ada Berg"})
+    async def consent_to_nomination(
+        self, req: Request, resp: Response, user: bytes, election: bytes, body: ConsentBody, voter: Voter = UNSET
+    ) -> NominationList:
+        """Stand for a position, consent to a proposal, or change one's nomination.
+
+        After a change, the committee decides again.
+        """
+        await consent(self._services, actor := await self._actor(req, resp, user, election, voter), body)
+        return await member_list(self._services, election, actor.member, None)
+
+    @route(
+        f"POST {NOMINATIONS}/proposals",
+        "user",
+        f"{IN_PERIOD} TooManyProposals",
+        status=202,
+        appends=True,
+        by_code=True,
+        example={"nominee": "Ada Berg"},
+    )
+    async def propose_nominee(
+        self, req: Request, resp: Response, user: bytes, election: bytes, body: ProposalBody, voter: Voter = UNSET
+    ) -> CallView:
+        """Propose another member, who is asked by mail to consent.
+
+        The answer is the same whether or not that person is on the roll.
+        """
+        await propose(self._services, actor := await self._actor(req, resp, user, election, voter), body)
+        return call_view(actor.call)
+
+    @route(f"PUT {OWN_ENTRY}/support", "user", SUPPORTING, by_code=True)
+    async def support_nomination(
+        self,
+        req: Request,
+        resp: Response,
+        user: bytes,
+        election: bytes,
+        nomination: bytes,
+        body: Nothing,
+        voter: Voter = UNSET,
+    ) -> NominationList:
+        """Support a nomination. Each member counts once."""
+        actor = await self._actor(req, resp, user, election, voter)
+        await step_on(self._services, actor, "support", nomination)
+        return await member_list(self._services, election, actor.member, nomination)
+
+    @route(f"DELETE {OWN_ENTRY}/support", "user", SUPPORTING, by_code=True)
+    async def retract_support(
+        self, req: Request, resp: Response, user: bytes, election: bytes, nomination: bytes, voter: Voter = UNSET
+    ) -> NominationList:
+        """Take one's support back, until the committee has decided."""
+        actor = await self._actor(req, resp, user, election, voter)
+        await step_on(self._services, actor, "retract", nomination)
+        return await member_list(self._services, election, actor.member, nomination)
+
+    @route(
+        f"POST {OWN_ENTRY}/withdrawal",
+        "user",
+        f"{AS_MEMBER} UnknownNomination NominationsClosed TooManyRequests",
+        by_code=True,
+    )
+    async def withdraw_nomination(
+        self,
+        req: Request,
+        resp: Response,
+        user: bytes,
+        election: bytes,
+        nomination: bytes,
+        body: Nothing,
+        voter: Voter = UNSET,
+    ) -> NominationList:
+        """Decline a proposal, or withdraw, until the election opens."""
+        actor = await self._actor(req, resp, user, election, voter)
+        await step_on(self._services, actor, "withdraw", nomination)
+        return await member_list(self._services, election, actor.member, None)
+
+    @route(
+        f"DELETE {OWN_ENTRY}",
+        "user",
+        f"{AS_MEMBER} UnknownNomination NominationsKept DraftChanged TooManyRequests",
+        by_code=True,
+    )
+    async def erase_own_nomination(
+        self, req: Request, resp: Response, user: bytes, election: bytes, nomination: bytes, voter: Voter = UNSET
+    ) -> NominationList:
+        """Erase the texts and the photo of one's own nomination, once it is withdrawn or rejected."""
+        await erase_nomination(self._services, actor := await self._actor(req, resp, user, election, voter), nomination)
+        return await member_list(self._services, election, actor.member, None)

@@ -1,0 +1,243 @@
+"""What the leader holds to in nominations, and the ballot that follows from them."""
+
+import pytest
+from hypothesis import settings
+from hypothesis import strategies as st
+from hypothesis.stateful import RuleBasedStateMachine, invariant, rule
+from msgspec.structs import replace
+
+from ballot.ledger.decision import Known, Refusal
+from ballot.voting import nomination_tables as n
+from ballot.voting.definitions.definition import DefinitionError, Question, check_questions, encode_definition
+from ballot.voting.definitions.question import About
+from ballot.voting.definitions.unopposed import Unopposed
+from ballot.voting.election.messages import read_private
+from ballot.voting.election.nominations import MAX_PROPOSAL_MAILS, MAX_PROPOSALS, NominationChanged
+from ballot.voting.nominations import BallotWords, CallText, Detail, Position, Profile, fill_ballot
+from tests.world.election import define
+from tests.world.life import VOTING_US, Life
+from tests.world.nominations import DEADLINE_US, Nominating
+
+ADA, BO, CY = MEMBERS = Life().voters
+WORDS = BallotWords("Yes", "No", lambda name: f"Elect {name}?")
+
+
+class Called(Nominating):
+    """A draft with three members and an open call."""
+
+    def __init__(self, supporters: int = 0, positions: int = 1, opens_us: int = 0) -> None:
+        super().__init__(Life(), supporters, positions)
+        self.log = self.life.until("draft")
+        self.log.record_all([self.call(opens_us)])
+
+    def row(self, nominee: str, position: int = 0) -> n.Nomination | None:
+        return self.log.state.get(n.Nomination, self.life.election, position, self.life.listed(nominee))
+
+    @property
+    def call_row(self) -> n.NominationCall:
+        return self.log.state.get(n.NominationCall, self.life.election)
+
+    def submit(self, command, now_us: int = VOTING_US) -> str:
+        """The name of the refusal, or ""."""
+        decision = self.log.submit(command, now_us)
+        return decision.name if isinstance(decision, Refusal) else ""
+
+    def do(self, who: str, step: str, nominee: str, position: int = 0, now_us: int = VOTING_US, **more) -> str:
+        if row := self.row(nominee, position):
+            more.setdefault("version", row.at if step == "erase" else row.profile_at)
+        return self.submit(self.step(who, step, nominee, position, **more), now_us)
+
+    def fill_now(self, now_us: int = DEADLINE_US) -> str:
+        return self.submit(self.fill(self.call_row.changes, self.call_row.written_at), now_us)
+
+    def changes(self) -> list[NominationChanged.Private]:
+        entries = [entry for entry in self.log.entries if entry.kind == "NominationChanged"]
+        return [read_private(entry, NominationChanged.Private) for entry in entries]
+
+
+def test_members_act_only_within_the_period_but_withdraw_later_too() -> None:
+    call = Called(opens_us=VOTING_US + 10)
+    assert call.do(ADA, "consent", ADA) == "NominationsNotOpen"
+    assert call.do(ADA, "consent", ADA, now_us=DEADLINE_US - 1) == ""
+    for who, step in ((ADA, "consent"), (BO, "support"), (BO, "propose")):
+        assert call.do(who, step, ADA, now_us=DEADLINE_US) == "NominationsClosed"
+    assert call.do("committee", "enter", BO, now_us=DEADLINE_US) == ""
+    assert call.do(ADA, "withdraw", ADA, now_us=DEADLINE_US) == ""
+
+
+def test_acceptance_needs_consent_enough_supporters_and_the_text_that_was_read() -> None:
+    call = Called(supporters=2)
+    assert call.do(BO, "propose", ADA) == ""
+    assert call.do("committee", "accept", ADA) == "ConsentMissing"
+    assert call.do(BO, "consent", ADA) == call.do(CY, "support", ADA) == "UnknownNomination"
+    assert call.do(ADA, "consent", ADA) == ""
+    assert call.do(ADA, "support", ADA) == "BadNomination"
+    assert call.do("stranger", "support", ADA) == "NotOnRoll"
+    assert call.do(BO, "support", ADA) == call.do("committee", "enter", ADA, supporters=(call.life.listed(BO),)) == ""
+    assert call.do("committee", "accept", ADA) == "SupportMissing"
+    assert call.do(CY, "support", ADA) == ""
+    assert call.do("committee", "accept", ADA, version=1) == "NominationChanged"
+    assert call.do(CY, "accept", ADA) == "NotOrganiser"
+    assert call.do("committee", "accept", ADA) == ""
+    assert call.do(CY, "retract", ADA) == "NominationDecided"
+    assert call.do(ADA, "erase", ADA) == "NominationsKept"
+    assert call.do(ADA, "consent", ADA) == "" and call.row(ADA).state == "consented"
+
+
+def test_proposals_cause_few_mails_and_look_alike_in_public() -> None:
+    call = Called(positions=10)
+    for attempt in range(MAX_PROPOSALS):
+        assert call.do(BO, "propose", ADA if attempt % 3 else "stranger", attempt % 10) == ""
+    assert call.do(BO, "propose", CY) == call.do(BO, "propose", "stranger") == "TooManyProposals"
+    to_ada = [change for change in call.changes() if change.row.nominee == call.life.listed(ADA) and change.news]
+    assert len(to_ada) == MAX_PROPOSAL_MAILS
+    public = {(entry.kind, *entry.fields) for entry in call.log.entries[-2 * MAX_PROPOSALS :]}
+    assert public == {("NominationTextStored", "election"), ("NominationChanged", "command", "election")}
+
+
+def test_a_repeated_command_is_the_same_entry() -> None:
+    call = Called()
+    command = call.step(BO, "propose", ADA)
+    call.log.submit(command)
+    assert call.log.submit(command) == Known(len(call.log.entries))
+
+
+def test_the_election_opens_only_with_the_accepted_candidates_on_the_ballot() -> None:
+    call = Called()
+
+    def opening() -> str:
+        return call.submit(call.life.open(draft_changes=call.log.row("elections", call.life.election)["draft_changes"]))
+
+    assert call.do(ADA, "consent", ADA) == call.do("committee", "accept", ADA) == ""
+    assert opening() == call.fill_now(VOTING_US) == "NominationsPending"
+    assert call.submit(call.fill(0, call.call_row.written_at), DEADLINE_US) == "DraftChanged"
+    assert call.fill_now() == call.do(ADA, "withdraw", ADA) == ""
+    assert opening() == "NominationsPending"
+    assert call.fill_now() == opening() == ""
+    assert call.do("committee", "enter", BO) == "NominationsClosed"
+
+
+class RandomNominations(RuleBasedStateMachine):
+    """Members, a stranger and the committee take any step, before and after the deadline."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.call, self.now_us, self.ballot = Called(supporters=1), VOTING_US, None
+        self.consented, self.supporters = set(), {name: set() for name in MEMBERS}
+
+    def _accepted(self) -> dict[str, int]:
+        rows = {name: self.call.row(name) for name in MEMBERS}
+        return {name: row.profile_at for name, row in rows.items() if row and row.state == "accepted"}
+
+    @rule(
+        who=st.sampled_from([*MEMBERS, "stranger"]),
+        step=st.sampled_from(["propose", "support", "retract"]),
+        nominee=st.sampled_from(MEMBERS),
+    )
+    def back_somebody(self, who, step, nominee) -> None:
+        if not self.call.do(who, step, nominee, now_us=self.now_us):
+            assert self.now_us < DEADLINE_US and who not in ("stranger", nominee)
+            (self.supporters[nominee].discard if step == "retract" else self.supporters[nominee].add)(who)
+
+    @rule(step=st.sampled_from(["consent", "consent", "withdraw", "erase"]), nominee=st.sampled_from(MEMBERS))
+    def act_as_nominee(self, step, nominee) -> None:
+        if not self.call.do(nominee, step, nominee, now_us=self.now_us):
+            assert step != "consent" or self.now_us < DEADLINE_US
+            (self.consented.add if step == "consent" else self.consented.discard)(nominee)
+
+    @rule(step=st.sampled_from(["accept", "accept", "reject"]), nominee=st.sampled_from(MEMBERS))
+    def decide(self, step, nominee) -> None:
+        self.call.do("committee", step, nominee, now_us=self.now_us)
+
+    @rule(nominee=st.sampled_from(MEMBERS), signer=st.sampled_from(MEMBERS))
+    def enter_from_paper(self, nominee, signer) -> None:
+        signed = (self.call.life.listed(signer),) * 2
+        if not self.call.do("committee", "enter", nominee, now_us=self.now_us, supporters=signed):
+            self.consented.add(nominee)
+            self.supporters[nominee].add(signer)
+
+    @rule(is_late=st.booleans())
+    def fill_the_ballot(self, is_late) -> None:
+        self.now_us = DEADLINE_US if is_late and len(self.call.changes()) > 8 else self.now_us
+        if not self.call.fill_now(self.now_us):
+            assert self.now_us >= DEADLINE_US
+            self.ballot = self._accepted()
+
+    @invariant()
+    def each_supporter_counts_once(self) -> None:
+        assert all(getattr(self.call.row(name), "supporters", 0) == len(self.supporters[name]) for name in MEMBERS)
+
+    @invariant()
+    def the_accepted_have_consented_and_are_supported(self) -> None:
+        assert all(name in self.consented and self.supporters[name] for name in self._accepted())
+
+    @invariant()
+    def a_ballot_that_may_open_is_current(self) -> None:
+        assert not self.call.call_row.is_on_ballot or self.ballot == self._accepted()
+
+    @invariant()
+    def members_alone_cannot_cause_the_same_mail_twice(self) -> None:
+        for name in MEMBERS:
+            own = [change for change in self.call.changes() if change.row.nominee == self.call.life.listed(name)]
+            news, decisions = [it for change in own for it in change.news], sum(not change.member for change in own)
+            assert all(news.count(kind) <= 1 + decisions for kind in news)
+
+
+RandomNominations.TestCase.settings = settings(max_examples=25, stateful_step_count=40, deadline=None)
+TestRandomNominations = RandomNominations.TestCase
+
+
+def ballot(position: Position, *profiles: Profile, unopposed: str = "elected", questions=()):
+    filled, elected = fill_ballot(questions, CallText([position], unopposed), [profiles], WORDS)
+    if filled:
+        check_questions(filled)
+    return filled, elected
+
+
+def employed(name: str, employer: str) -> Profile:
+    return Profile(name, f"I am {name}.", details={"Employer": employer})
+
+
+def test_unopposed_candidates_are_elected_or_face_yes_and_no() -> None:
+    board, people = Position("Board", 3), (Profile("Bo"), Profile("Ada", "Hello."))
+    assert ballot(board, *people) == ([], [Unopposed("Board", ["Ada", "Bo"])])
+    questions, elected = ballot(board, *people, unopposed="yes_no")
+    assert [(it.text, it.method, it.options) for it in questions] == [
+        (f"Board: Elect {name}?", "motion", ["Yes", "No"]) for name in ("Ada", "Bo")
+    ]
+    assert questions[0].about[0].text == "Hello." and not elected
+    assert ballot(board, people[1], unopposed="yes_no", questions=questions)[0] == questions[:1]
+    assert ballot(board, questions=questions) == ([], [])
+
+
+def test_a_limit_counts_those_who_sit_and_makes_a_contest_of_few_candidates() -> None:
+    board = Position("Board", 3, [Detail("Employer", 2, ["ACME"])])
+    [question], elected = ballot(board, employed("Ada", "Acme"), employed("Bo", "acme"), employed("Cy", "Initech"))
+    assert question.rules["limits"] == [{"name": "Employer: Acme", "candidates": ["Ada", "Bo"], "at_most": 1}]
+    assert question.about[2].text == "Employer: Initech\n\nI am Cy." and not elected
+    with pytest.raises(DefinitionError, match="'Ada' lacks the detail 'Employer'"):
+        ballot(board, Profile("Ada"))
+
+
+def test_reserved_seats_go_to_those_who_say_yes() -> None:
+    board = Position("Board", 2, [Detail("First year", at_least=1)])
+    [question], _ = ballot(board, Profile("Ada"), Profile("Bo"), Profile("Cy", details={"First year": "yes"}))
+    assert question.rules["limits"] == [{"name": "First year", "candidates": ["Cy"], "at_least": 1}]
+
+
+def test_filling_again_keeps_what_the_organiser_chose() -> None:
+    rules = {"seats": 2, "unranked": "no_opinion", "terms": ["long", "short"], "none_of_these": 2}
+    chosen, other = (
+        Question("Board", "schulze", ["X", "Y", "Nobody"], 3, rules),
+        Question("Fee?", "motion", ["Y", "N"], 1),
+    )
+    filled, _ = ballot(Position("Board", 2), *map(Profile, ["Ada", "Bo", "Cy"]), questions=[chosen, other])
+    options = ["Ada", "Bo", "Cy", "Nobody"]
+    assert filled == [replace(chosen, options=options, max_choices=4, rules=rules | {"none_of_these": 3}), other]
+
+
+def test_only_a_definition_of_the_new_format_has_a_long_statement() -> None:
+    questions = [Question("Who?", "plurality", ["Ada"], 1, about=[About("x" * 10_000)])]
+    assert encode_definition(define(questions=questions, decision_rules=True))
+    with pytest.raises(DefinitionError, match="longer than 2000"):
+        encode_definition(define(questions=questions))
