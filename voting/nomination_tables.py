@@ -1,9 +1,9 @@
-"""The tables of nominations (`election/nominations.py`). They follow from private parts, so only nodes have them."""
+"""The tables of nominations (`election/nominations.py`). All but the first follow from private parts."""
 
 from .state import Scope, TableRow, table
 
 
-@table("nomination_calls", Scope.NODES)
+@table("nomination_calls", Scope.RULES)
 class NominationCall(TableRow, frozen=True):
     election: bytes
     opens_us: int = 0

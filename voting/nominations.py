@@ -37,7 +37,7 @@ class Detail(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     at_least: Seats = 0
 
 
-class Position(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+class OpenPosition(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """An office or a body. Its `title` becomes the text of a question."""
 
     title: str
@@ -45,12 +45,12 @@ class Position(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     details: Annotated[list[Detail], Meta(max_length=MAX_DETAILS)] = []
 
 
-Positions = Annotated[list[Position], Meta(min_length=1, max_length=MAX_QUESTIONS)]
+Positions = Annotated[list[OpenPosition], Meta(min_length=1, max_length=MAX_QUESTIONS)]
 UnopposedRule = Literal["elected", "yes_no"]
 
 
 class CallText(PrivatePart, frozen=True):
-    positions: list[Position]
+    positions: list[OpenPosition]
     unopposed: UnopposedRule
     instructions: str = ""
 
@@ -61,7 +61,7 @@ class Profile(PrivatePart, frozen=True):
     name: str = ""
     statement: str = ""
     photo: str = ""
-    details: dict[str, str] = {}
+    details: dict[str, str] = msgspec.field(default_factory=dict)
 
 
 class Reason(PrivatePart, frozen=True):
@@ -76,7 +76,7 @@ class BallotWords(NamedTuple):
     question: Callable[[str], str]
 
 
-def require_details(position: Position, profile: Profile) -> None:
+def require_details(position: OpenPosition, profile: Profile) -> None:
     """Raises DefinitionError."""
     for detail in position.details:
         answer = profile.details.get(detail.label, "")
@@ -111,14 +111,14 @@ def fill_ballot(
     return filled, unopposed
 
 
-def _is_about(question: Question, position: Position, words: BallotWords) -> bool:
+def _is_about(question: Question, position: OpenPosition, words: BallotWords) -> bool:
     if question.method != MOTION:
         return question.text == position.title
     before, after = f"{position.title}: {words.question(chr(0))}".split(chr(0))
     return question.text.startswith(before) and question.text.endswith(after)
 
 
-def _is_contested(position: Position, candidates: Sequence[Profile]) -> bool:
+def _is_contested(position: OpenPosition, candidates: Sequence[Profile]) -> bool:
     """Whether somebody must lose, for lack of seats or because of a limit."""
     reserved = sum(
         max(0, detail.at_least - sum(bool(candidate.details.get(detail.label)) for candidate in candidates))
@@ -128,7 +128,7 @@ def _is_contested(position: Position, candidates: Sequence[Profile]) -> bool:
     return bool(candidates) and (len(candidates) > position.seats - reserved or is_capped)
 
 
-def _limits(position: Position, candidates: Sequence[Profile]) -> Iterator[SeatLimit]:
+def _limits(position: OpenPosition, candidates: Sequence[Profile]) -> Iterator[SeatLimit]:
     """Only those that can change a result."""
     for detail in position.details:
         groups: dict[str, list[Profile]] = {}
@@ -144,20 +144,20 @@ def _limits(position: Position, candidates: Sequence[Profile]) -> Iterator[SeatL
                 yield SeatLimit(f"{detail.label}: {group[0].details[detail.label]}", names, at_most=room)
 
 
-def _about(position: Position, candidate: Profile) -> About:
+def _about(position: OpenPosition, candidate: Profile) -> About:
     answers = ((detail, candidate.details.get(detail.label)) for detail in position.details)
     lines = [detail.label if detail.at_least else f"{detail.label}: {answer}" for detail, answer in answers if answer]
     text = "\n\n".join(filter(None, ["\n".join(lines), candidate.statement]))
     return About(text, photo=candidate.photo or UNSET)
 
 
-def _confirmation(position: Position, candidate: Profile, words: BallotWords) -> Question:
+def _confirmation(position: OpenPosition, candidate: Profile, words: BallotWords) -> Question:
     about = _about(position, candidate)
     text = f"{position.title}: {words.question(candidate.name)}"
     return Question(text, MOTION, [words.yes, words.no], 1, about=[about, About()] if about != About() else [])
 
 
-def _contest(position: Position, candidates: Sequence[Profile], template: Question | None) -> Question:
+def _contest(position: OpenPosition, candidates: Sequence[Profile], template: Question | None) -> Question:
     options, about = [candidate.name for candidate in candidates], [_about(position, it) for it in candidates]
     seats = min(position.seats, len(options))
     template = template or Question(position.title, "stv" if seats > 1 else "irv", options, len(options))

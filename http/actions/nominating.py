@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Annotated, Any
 
 from falcon.asgi import Request, Response
-from msgspec import UNSET, Meta
+from msgspec import UNSET, Meta, field
 
 from ...ledger.format.base64url import b64
 from ...lists.photo import check_photos
@@ -16,7 +16,7 @@ from ...voting.definitions.definition import MAX_NAME, check_questions
 from ...voting.definitions.looks import check_apart
 from ...voting.definitions.question import About, DefinitionError, Question
 from ...voting.election.nominations import ChangeNomination, NominationChanged, Step
-from ...voting.nominations import MAX_DETAIL, MAX_STATEMENT, Position, Profile, require_details
+from ...voting.nominations import MAX_DETAIL, MAX_STATEMENT, OpenPosition, Profile, require_details
 from ..plumbing.limits import Limit
 from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
@@ -50,7 +50,7 @@ class ProfileBody(Input, frozen=True):
     position: PositionNumber = 0
     statement: str = ""
     photo: str = ""
-    details: dict[str, str] = {}
+    details: dict[str, str] = field(default_factory=dict)
 
 
 class ConsentBody(ProfileBody, frozen=True):
@@ -114,7 +114,7 @@ def limited(text: str, what: str, limit: int, *, lines: bool = False, required: 
     return text
 
 
-async def encoded_profile(position: Position, body: ProfileBody) -> bytes:
+async def encoded_profile(position: OpenPosition, body: ProfileBody) -> bytes:
     """Whatever passes here can be put on a ballot. Raises Refused(BadNomination)."""
     if unknown := body.details.keys() - {detail.label for detail in position.details}:
         raise Refused("BadNomination", f"this position does not ask for {min(unknown)[:MAX_DETAIL]!r}")

@@ -4,7 +4,7 @@ import secrets
 from typing import Annotated
 
 from falcon.asgi import Request
-from msgspec import UNSET, Meta
+from msgspec import UNSET, Meta, field
 from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
@@ -23,7 +23,7 @@ from ...voting.nominations import (
     BallotWords,
     CallText,
     Detail,
-    Position,
+    OpenPosition,
     Positions,
     Reason,
     UnopposedRule,
@@ -67,12 +67,12 @@ class PaperBody(ProfileBody, frozen=True):
     """
 
     member: str = ""
-    supporters: Annotated[list[str], Meta(max_length=MAX_SUPPORTERS)] = []
+    supporters: Annotated[list[str], Meta(max_length=MAX_SUPPORTERS)] = field(default_factory=list)
     version: Version = 0
 
 
 class VerdictBody(Input, frozen=True):
-    """`version`: that of the nomination as it was read. A rejection needs a `reason`, which is mailed to the nominee."""
+    """`version`: that of the nomination as it was read. A rejection needs a `reason` for the nominee."""
 
     accept: bool
     version: Version
@@ -84,7 +84,7 @@ async def organiser_of(services: Services, req: Request, user: bytes, election: 
     return Actor(await read_call(services, election), derive_id(req, user), user)
 
 
-def _tidied(position: Position) -> Position:
+def _tidied(position: OpenPosition) -> OpenPosition:
     details = [
         Detail(
             limited(detail.label, "a detail's label", MAX_DETAIL, required=True),
@@ -99,7 +99,7 @@ def _tidied(position: Position) -> Position:
         raise Refused("BadDefinition", "a detail has at_most or at_least, but not both")
     if sum(detail.at_least for detail in details) > position.seats:
         raise Refused("BadDefinition", f"{position.title[:MAX_NAME]!r} reserves more seats than it has")
-    return Position(limited(position.title, "a position's title", MAX_NAME, required=True), position.seats, details)
+    return OpenPosition(limited(position.title, "a position's title", MAX_NAME, required=True), position.seats, details)
 
 
 async def call_for_nominations(services: Services, req: Request, user: bytes, election: bytes, body: CallBody) -> None:

@@ -122,7 +122,8 @@ class Nominations(Routes):
     @route(
         f"POST {ENTRY}/decision",
         "organiser",
-        "NoNominations UnknownNomination NominationsClosed NominationChanged ConsentMissing SupportMissing BadNomination",
+        "NoNominations UnknownNomination NominationsClosed NominationChanged ConsentMissing SupportMissing "
+        "BadNomination",
         appends=True,
     )
     async def decide_nomination(

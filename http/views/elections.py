@@ -12,7 +12,7 @@ from falcon.asgi import Request
 from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.frame import read_u64, u64
 from ...mail.letter import Language
-from ...projections import code_keys, corrections, proxies, queries
+from ...projections import code_keys, corrections, nominations, proxies, queries
 from ...projections.anonymity import sets_of
 from ...projections.contacts import current_contact
 from ...projections.corrections import CorrectionRow
@@ -145,6 +145,9 @@ class ElectionView(msgspec.Struct, frozen=True):
         doc("It has `epochs` and several weights or groups, so ballots are published only after the close."),
     ] = False
     unopposed: Annotated[list[Unopposed], doc("Who is elected without a vote.")] = []
+    nominations: Annotated[
+        Literal["pending", "done"] | None, doc("For the committee, if it has any. Not in lists.")
+    ] = None
     current_contact: Annotated[str, doc("`contact`, or after a hand-over the successor's address. Not in lists.")] = ""
     second_round: Annotated[B64 | None, doc("The newest one. Only the committee sees a draft. Not in lists.")] = None
     second_round_status: StatusWord | None = None
@@ -331,6 +334,9 @@ async def election_view(services: Services, election: bytes, user: bytes) -> Ele
     shown = await _with_successors(services, view(seen, trustees, draft, corrected), seen.election)
     group, alike = (own.group, own.alike) if own else (None, None)
     shown = msgspec.structs.replace(shown, voters=voters, group=group, alike=alike)
+    if seen.seat and not seen.election.meeting and (call := await services.ask(nominations.call, election)):
+        state: Literal["pending", "done"] = "done" if call.is_on_ballot else "pending"
+        shown = shown if call.is_erased else msgspec.structs.replace(shown, nominations=state)
     if counted:
         shown = msgspec.structs.replace(shown, proxies_given=counted.given, proxies_used=counted.used)
     if ordered is None:

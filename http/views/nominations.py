@@ -1,4 +1,4 @@
-"""How the API shows nominations: the call to anybody, all of them to the committee, and to a member what she may see."""
+"""How the API shows nominations: the call to anybody, all to the committee, and to a member what she may see."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -20,7 +20,7 @@ from ...voting.definitions.way import Way
 from ...voting.election.messages import read_private
 from ...voting.election.nominations import ACCEPTED, CONSENTED
 from ...voting.life_cycle import DRAFT
-from ...voting.nominations import CallText, Position, Profile, Reason, UnopposedRule
+from ...voting.nominations import CallText, OpenPosition, Profile, Reason, UnopposedRule
 from ..plumbing.parse import B64, doc
 from ..plumbing.problems import Refused
 from ..services import Services
@@ -43,7 +43,7 @@ class CallView(msgspec.Struct, frozen=True):
     period: Literal["scheduled", "open", "closed"]
     opens_at: datetime | None
     closes_at: datetime | None
-    positions: list[Position]
+    positions: list[OpenPosition]
     supporters: Annotated[int, doc("How many a nomination needs.")]
     unopposed: UnopposedRule
     instructions: str
@@ -92,7 +92,7 @@ class Call:
     def id(self) -> bytes:
         return self.election.election
 
-    def position(self, number: int) -> Position:
+    def position(self, number: int) -> OpenPosition:
         if number >= len(self.text.positions):
             raise Refused("BadNomination", f"there are {len(self.text.positions)} positions, numbered from 0")
         return self.text.positions[number]

@@ -100,6 +100,8 @@ def test_every_post_that_appends_takes_an_idempotency_key_except_a_cast(operatio
         *("callMeeting", "addVote", "beginMeeting", "endMeeting", "attend", "declareCodeFileLost"),
         *("addItem", "annulVote", "repeatVote", "adjournMeeting", "resumeMeeting"),
         "castNamedBallot",
+        *("callForNominations", "enterNomination", "correctNomination", "decideNomination"),
+        *("consentToNomination", "proposeNominee"),
         *("withdrawCandidate", "startCount", "makeRuling", "takeRulingBack"),
         *("tickPaperVoters", "enterPaperBallots", "confirmPaperBallots"),
         *(

@@ -27,6 +27,9 @@ VALUES = {
     "why": "The sum was wrong.",
     "closes": "2030-01-01 12:00 UTC",
     "name": "Ada (Verein)",
+    "positions": "Chair\nBoard",
+    "position": "Treasurer",
+    "news": "Ada stands.",
     "outcome": "Who?\nAda",
 }
 

@@ -37,7 +37,7 @@ KINDS = {entry.kind for entry in WHOLE}
 
 def test_every_event_that_changes_the_tables_is_tried_here() -> None:
     folded = {kind for kind, said in events.KINDS.items() if said in CHANGES}
-    assert folded - set(CONF_KINDS) == KINDS - {"ApiKeyUsed"}
+    assert folded - set(CONF_KINDS) == KINDS - {"ApiKeyUsed", "NominationTextStored"}
 
 
 @pytest.mark.parametrize("kind", sorted(KINDS))

@@ -13,7 +13,7 @@ from ballot.voting.definitions.question import About
 from ballot.voting.definitions.unopposed import Unopposed
 from ballot.voting.election.messages import read_private
 from ballot.voting.election.nominations import MAX_PROPOSAL_MAILS, MAX_PROPOSALS, NominationChanged
-from ballot.voting.nominations import BallotWords, CallText, Detail, Position, Profile, fill_ballot
+from ballot.voting.nominations import BallotWords, CallText, Detail, OpenPosition, Profile, fill_ballot
 from tests.world.election import define
 from tests.world.life import VOTING_US, Life
 from tests.world.nominations import DEADLINE_US, Nominating
@@ -92,7 +92,10 @@ def test_proposals_cause_few_mails_and_look_alike_in_public() -> None:
     to_ada = [change for change in call.changes() if change.row.nominee == call.life.listed(ADA) and change.news]
     assert len(to_ada) == MAX_PROPOSAL_MAILS
     public = {(entry.kind, *entry.fields) for entry in call.log.entries[-2 * MAX_PROPOSALS :]}
-    assert public == {("NominationTextStored", "election"), ("NominationChanged", "command", "election")}
+    assert public == {
+        ("NominationTextStored", "election"),
+        ("NominationChanged", "command", "election", "changes_ballot"),
+    }
 
 
 def test_a_repeated_command_is_the_same_entry() -> None:
@@ -187,7 +190,7 @@ RandomNominations.TestCase.settings = settings(max_examples=25, stateful_step_co
 TestRandomNominations = RandomNominations.TestCase
 
 
-def ballot(position: Position, *profiles: Profile, unopposed: str = "elected", questions=()):
+def ballot(position: OpenPosition, *profiles: Profile, unopposed: str = "elected", questions=()):
     filled, elected = fill_ballot(questions, CallText([position], unopposed), [profiles], WORDS)
     if filled:
         check_questions(filled)
@@ -199,7 +202,7 @@ def employed(name: str, employer: str) -> Profile:
 
 
 def test_unopposed_candidates_are_elected_or_face_yes_and_no() -> None:
-    board, people = Position("Board", 3), (Profile("Bo"), Profile("Ada", "Hello."))
+    board, people = OpenPosition("Board", 3), (Profile("Bo"), Profile("Ada", "Hello."))
     assert ballot(board, *people) == ([], [Unopposed("Board", ["Ada", "Bo"])])
     questions, elected = ballot(board, *people, unopposed="yes_no")
     assert [(it.text, it.method, it.options) for it in questions] == [
@@ -211,7 +214,7 @@ def test_unopposed_candidates_are_elected_or_face_yes_and_no() -> None:
 
 
 def test_a_limit_counts_those_who_sit_and_makes_a_contest_of_few_candidates() -> None:
-    board = Position("Board", 3, [Detail("Employer", 2, ["ACME"])])
+    board = OpenPosition("Board", 3, [Detail("Employer", 2, ["ACME"])])
     [question], elected = ballot(board, employed("Ada", "Acme"), employed("Bo", "acme"), employed("Cy", "Initech"))
     assert question.rules["limits"] == [{"name": "Employer: Acme", "candidates": ["Ada", "Bo"], "at_most": 1}]
     assert question.about[2].text == "Employer: Initech\n\nI am Cy." and not elected
@@ -220,7 +223,7 @@ def test_a_limit_counts_those_who_sit_and_makes_a_contest_of_few_candidates() ->
 
 
 def test_reserved_seats_go_to_those_who_say_yes() -> None:
-    board = Position("Board", 2, [Detail("First year", at_least=1)])
+    board = OpenPosition("Board", 2, [Detail("First year", at_least=1)])
     [question], _ = ballot(board, Profile("Ada"), Profile("Bo"), Profile("Cy", details={"First year": "yes"}))
     assert question.rules["limits"] == [{"name": "First year", "candidates": ["Cy"], "at_least": 1}]
 
@@ -231,7 +234,7 @@ def test_filling_again_keeps_what_the_organiser_chose() -> None:
         Question("Board", "schulze", ["X", "Y", "Nobody"], 3, rules),
         Question("Fee?", "motion", ["Y", "N"], 1),
     )
-    filled, _ = ballot(Position("Board", 2), *map(Profile, ["Ada", "Bo", "Cy"]), questions=[chosen, other])
+    filled, _ = ballot(OpenPosition("Board", 2), *map(Profile, ["Ada", "Bo", "Cy"]), questions=[chosen, other])
     options = ["Ada", "Bo", "Cy", "Nobody"]
     assert filled == [replace(chosen, options=options, max_choices=4, rules=rules | {"none_of_these": 3}), other]
 

@@ -15,6 +15,7 @@ VOTERS = (
     "common",
     "vote",
     "meeting",
+    "nominate",
     "proxy",
     "voting-code",
     "personal-link",

@@ -4,7 +4,7 @@ from itertools import count
 
 from ballot.voting import commands as c
 from ballot.voting.election.nominations import CallForNominations, ChangeNomination, EraseNominations, FillBallot
-from ballot.voting.nominations import CallText, Position, Profile
+from ballot.voting.nominations import CallText, OpenPosition, Profile
 from tests.world.life import VOTING_US, Life
 
 DEADLINE_US = VOTING_US + 1_000_000_000
@@ -20,7 +20,7 @@ class Nominating:
         return self.life.command("nominating", next(self._numbers)), self.life.election
 
     def call(self, opens_us: int = 0, closes_us: int = DEADLINE_US, version: int = 0) -> CallForNominations:
-        text = CallText([Position(f"Office {number}") for number in range(self.positions)], "elected").encode()
+        text = CallText([OpenPosition(f"Office {number}") for number in range(self.positions)], "elected").encode()
         settings = opens_us, closes_us, self.positions, self.supporters, text, version
         return CallForNominations(*self._named(), self.life.organiser, *settings)
 

@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 
 from ..counting.seat_rules import SEAT_RULES
-from .question import About
+from .question import About, Question
 
 SHORT_STATEMENT = 2000
 """Version 0.3 takes no more characters about an option."""
@@ -38,6 +38,10 @@ def has_long_statement(about: Iterable[About]) -> bool:
     return any(len(entry.text) > SHORT_STATEMENT for entry in about)
 
 
+def is_newer(question: Question | _Question) -> bool:
+    return are_newer(question.method, question.rules) or has_long_statement(question.about)
+
+
 def has_decision_rules(document: bytes) -> bool:
     """Whether a draft or a definition has any. False for what is neither."""
     try:
@@ -45,6 +49,4 @@ def has_decision_rules(document: bytes) -> bool:
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
         return False
     is_marked = bool(read.one_office) or read.needs_quorum or read.decision_rules
-    return is_marked or any(
-        are_newer(question.method, question.rules) or has_long_statement(question.about) for question in read.questions
-    )
+    return is_marked or any(map(is_newer, read.questions))

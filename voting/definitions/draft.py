@@ -10,7 +10,7 @@ from ..scheme import DEFAULT_SCHEME, SchemeName, is_named_vote, named_scheme, sc
 from ..trustee import MOST_TRUSTEES, threshold
 from . import document
 from .attachment import Attachment
-from .decision_rules import are_newer, has_long_statement
+from .decision_rules import is_newer
 from .definition import CommonDefinition, DefinitionError, Question, Roll, check_definition, check_questions
 from .entering import as_defined
 from .language import Language
@@ -141,9 +141,7 @@ class DraftChange(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     named: Annotated[bool, msgspec.Meta(description=_NAMED)] | msgspec.UnsetType = msgspec.UNSET
     one_office: OneOffice | msgspec.UnsetType = msgspec.UNSET
     needs_quorum: bool | msgspec.UnsetType = msgspec.UNSET
-    unopposed: (
-        Annotated[list[Unopposed], msgspec.Meta(description="Who is elected without a vote.")] | msgspec.UnsetType
-    ) = msgspec.UNSET
+    unopposed: list[Unopposed] | msgspec.UnsetType = msgspec.UNSET
 
 
 class ElectionDraft(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -341,7 +339,6 @@ def common_definition(
         counts_us=draft.counts_us,
         one_office=draft.one_office,
         needs_quorum=draft.needs_quorum,
-        decision_rules=any(are_newer(it.method, it.rules) or has_long_statement(it.about) for it in draft.questions)
-        or msgspec.UNSET,
+        decision_rules=any(map(is_newer, draft.questions)) or msgspec.UNSET,
         unopposed=draft.unopposed,
     )

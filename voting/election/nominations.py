@@ -164,9 +164,10 @@ class NominationTextStored(Event, frozen=True, kw_only=True):
 
 @TOPIC.event(Cause.NODE, None, correction=None, since=5)
 class NominationChanged(Event, frozen=True, kw_only=True):
-    """A member or the committee took a step. The public part is the same for all of them."""
+    """A member or the committee took a step. In public, it says only whether the accepted candidates changed."""
 
     election: Id
+    changes_ballot: bool
 
     class Private(PrivatePart, frozen=True):
         """`row`: the nomination from now on. `text`: its column that points to the entry before this one, if any.
@@ -180,7 +181,6 @@ class NominationChanged(Event, frozen=True, kw_only=True):
         text: str
         support: list[tuple[bytes, bool]]
         news: list[News]
-        changes_ballot: bool
 
 
 def _nomination_rows(cmd: ChangeNomination) -> list[Place]:
@@ -210,9 +210,11 @@ def change_nomination(view: View, cmd: ChangeNomination, now_us: int) -> Decided
     after = replace(after, told=" ".join(dict.fromkeys([*before.told.split(), *news])))
     text = _TEXT_COLUMNS.get(cmd.step, "")
     changes_ballot = ACCEPTED in (before.state, after.state) and cmd.step not in ("propose", "support")
-    private = NominationChanged.Private(after, cmd.member, cmd.step, text, support, news, changes_ballot)
+    private = NominationChanged.Private(after, cmd.member, cmd.step, text, support, news)
     stored = happens(NominationTextStored(election=cmd.election), cmd.text) if text else []
-    changed = happens(NominationChanged(command=cmd.command, election=cmd.election), private)
+    changed = happens(
+        NominationChanged(command=cmd.command, election=cmd.election, changes_ballot=changes_ballot), private
+    )
     return stored + changed + _texts_erased(cmd.command, cmd.parts if cmd.step == "erase" else ())
 
 
@@ -337,9 +339,12 @@ def _texts_erased(command: bytes, parts: tuple[int, ...]) -> list[Happening]:
 
 @change
 def nomination_changed(event: NominationChanged, entry: Entry) -> Changes:
+    election = event.election
+    counted = put(n.NominationCall, election, changes=Plus(1))
+    yield counted | put(n.NominationCall, election, is_on_ballot=False) if event.changes_ballot else counted
     if (changed := read_private(entry, NominationChanged.Private)) is None:
         return
-    election, row = event.election, changed.row
+    row = changed.row
     columns = {name: value for name, value in asdict(row).items() if name not in ("election", "position", "nominee")}
     del columns["at"]
     if changed.text:
@@ -348,8 +353,6 @@ def nomination_changed(event: NominationChanged, entry: Entry) -> Changes:
     yield put(n.Nomination, election, row.position, row.nominee, **columns)
     if changed.step == "erase":
         yield clear(n.NominationText, nomination=row.nomination)
-    counted = put(n.NominationCall, election, changes=Plus(1))
-    yield counted | put(n.NominationCall, election, is_on_ballot=False) if changed.changes_ballot else counted
     for member, begins in changed.support:
         yield put(n.Support, election, row.position, row.nominee, member, in_force=begins)
     for member in dict.fromkeys(filter(None, [row.nominee, changed.member, *dict(changed.support)])):

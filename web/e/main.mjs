@@ -15,6 +15,7 @@ import { html, nothing, openPage } from "../ui/page.mjs";
 import { worded } from "../ui/rules.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { linked, prose } from "../ui/text.mjs";
+import { unopposedView } from "../ui/unopposed.mjs";
 import { countSentence, methodSentence, stateSentence } from "./state.mjs";
 
 const AGAIN_MS = 20_000;
@@ -98,7 +99,7 @@ function electionView(election) {
       ${mainButton(election)}
       ${lines(election.description)} ${attachmentList(page, id, election.attachments)}
     </header>
-    ${resultView(state.results, { servers: state.servers })}
+    ${unopposedView(election)} ${resultView(state.results, { servers: state.servers })}
     ${isNamed(election) && election.status === "tallied" ? namedVotes.view(id, election.questions) : nothing}
     <div class="sides">
       <section><h2>${t("e.turnout")}</h2>${turnout(election)}</section>

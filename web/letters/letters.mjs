@@ -17,6 +17,7 @@ import { html, nothing, render } from "../ui/vendor/lit-html.js";
  * @property {"A4" | "Letter"} paper
  * @property {"left" | "right"} [window] Where the envelope has it.
  * @property {import("./notice.mjs").Notice | null} [notice] Of a meeting.
+ * @property {string | null} [nominateUntil] While the draft takes nominations.
  * @property {Letter[]} letters
  */
 
@@ -69,7 +70,7 @@ function agendaSheet(words, { election, notice }) {
 }
 
 /** What all letters share is worked out once. @param {Record<string, string>} words @param {Batch} batch */
-function writer(words, { election, branding, fingerprint, notice, kind: usual }) {
+function writer(words, { election, branding, fingerprint, notice, nominateUntil, kind: usual }) {
   const word = (key) => (election.meeting && words[`letter.meeting.${key}`]) || words[`letter.${key}`];
   const say = (key, values = {}) =>
     word(key)
@@ -95,6 +96,7 @@ function writer(words, { election, branding, fingerprint, notice, kind: usual })
       <h2>${say(kind)}</h2>
       <p>${name ? say("greeting.name", { name }) : say("greeting")}</p>
       <p>${say(`${kind}.text`, { title: strong(title) })}</p>
+      ${nominateUntil ? html`<p>${say("nominate", { time: strong(moment(nominateUntil, election)) })}</p>` : nothing}
       <div class="letter-key">
         ${qrCode(link, words["letter.qr"], QR_MASK)}
         <div>

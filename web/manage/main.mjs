@@ -33,6 +33,7 @@ const SCREENS = {
   attendance: () => import("./attendance.mjs"),
   letters: () => import("./codes/letters.mjs"),
   committee: () => import("./committee.mjs"),
+  nominations: () => import("./nominations/screen.mjs"),
   proxies: () => import("./proxies.mjs"),
   paper: () => import("./paper/screen.mjs"),
   results: () => import("./results.mjs"),

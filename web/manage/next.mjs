@@ -22,6 +22,10 @@ export function missing(election) {
   const isShort = election.trustees.length > 0 && election.keys_needed > election.trustees.length;
   const isHigh = ({ rules }) => rules.quorum_by !== "weight" && rules.quorum > election.roll_size;
   return [
+    ...(election.nominations === "pending" ? [{ screen: "nominations", key: "next.nominations" }] : []),
+    ...(election.unopposed?.length && !election.questions.length
+      ? [{ screen: "nominations", key: "next.unopposed" }]
+      : []),
     ...(election.questions.length ? [] : [{ screen: "questions", key: "next.questions" }]),
     ...(election.roll_size ? [] : [{ screen: "voters", key: "next.voters" }]),
     ...(election.roll_size && election.questions.some(isHigh) ? [{ screen: "questions", key: "next.quorum" }] : []),

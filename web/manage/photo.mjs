@@ -19,24 +19,24 @@ async function smallPhoto(file) {
   return canvas.toDataURL("image/jpeg", QUALITY);
 }
 
-/** @param {(photo: string) => void} onChange */
-export function photoField(id, photo, onChange, desk) {
+/** `words`: the key of its messages. @param {(photo: string) => void} onChange */
+export function photoField(id, photo, onChange, desk, words = "photo") {
   if (photo) {
-    const remove = button(t("photo.remove"), { kind: "quiet", onClick: () => onChange("") });
-    return html`<p><img class="photo" src=${photo} alt=${t("photo")} /> ${remove}</p>`;
+    const remove = button(t(`${words}.remove`), { kind: "quiet", onClick: () => onChange("") });
+    return html`<p><img class="photo" src=${photo} alt=${t(words)} /> ${remove}</p>`;
   }
   const picked = async ({ target: { files } }) => {
     if (!files.length) return;
     const made = await smallPhoto(files[0]).catch(() => "");
-    if (!made) return desk.refuse(id, t("photo.wrong"));
+    if (!made) return desk.refuse(id, t(`${words}.wrong`));
     desk.problem = null;
     onChange(made);
   };
   const error = desk.errorAt(id);
   return html`
     <div class="field">
-      <label for=${id}>${t("photo")}</label>
-      <p class="hint" id="${id}-hint">${t("photo.hint")}</p>
+      <label for=${id}>${t(words)}</label>
+      <p class="hint" id="${id}-hint">${t(`${words}.hint`)}</p>
       <input class="input" id=${id} type="file" accept="image/jpeg,image/png,image/webp" aria-describedby="${id}-hint" @change=${picked} />
       ${error ? html`<p class="error" id="${id}-error" role="alert">${error}</p>` : nothing}
     </div>

@@ -26,7 +26,7 @@ const DONE = {
 /** Whether this screen would tell of a draft that is none any more, or is not for an observer. */
 export function isOver({ eid, seat, paper }, screen) {
   if (screen === "paper") return !(paper && eid);
-  if (seat === "observer") return ![...observed(eid), "proxies", "committee"].includes(screen);
+  if (seat === "observer") return ![...observed(eid), "nominations", "proxies", "committee"].includes(screen);
   return Boolean(eid) && BEFORE.includes(screen) && !AFTER.includes(screen);
 }
 
@@ -35,7 +35,13 @@ const observed = (eid) => (eid ? OBSERVED : ["voters"]);
 /** Proxies can be allowed as long as it is a draft. */
 function sides({ election, isObserver }) {
   const hasProxies = election.proxies || (election.status === "draft" && !isObserver);
-  return [...(election.paper && election.eid ? ["paper"] : []), ...(hasProxies ? ["proxies"] : []), "committee"];
+  const hasNominations = election.nominations || (election.status === "draft" && !election.meeting && !isObserver);
+  return [
+    ...(hasNominations ? ["nominations"] : []),
+    ...(election.paper && election.eid ? ["paper"] : []),
+    ...(hasProxies ? ["proxies"] : []),
+    "committee",
+  ];
 }
 
 /** A seat on a committee is not enough to make a new election. */

@@ -63,7 +63,7 @@ export const KINDS = {
   PagesPublished: { digest: hash },
   TermOpened: { node: int },
   BallotFilled: { election: id },
-  NominationChanged: { election: id },
+  NominationChanged: { election: id, changes_ballot: truth },
   NominationTextStored: { election: id },
   NominationsCalled: { election: id, opens_us: count, closes_us: count, positions: count, supporters: count },
   NominationsErased: { election: id },

@@ -38,7 +38,7 @@ async function open(id, asked, given) {
   booth = new Booth(page, id, link.code, startOver);
   await booth.look(await store, asked);
   const mayBeMeeting = !isSingleFile && ["draft", "cancelled"].includes(booth.shown?.status);
-  if (mayBeMeeting && (await (await import("./onward.mjs")).toMeeting(id, given))) return;
+  if (mayBeMeeting && (await (await import("./onward.mjs")).toOwnPage(id, given))) return;
   if (given || booth.shown?.organiser_key)
     booth.door = new (await loadLetter()).LetterDoor(booth, byMail, given, turnTo);
   await booth.begin();

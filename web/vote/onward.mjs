@@ -3,11 +3,20 @@
 import { api } from "../ui/api.mjs";
 import { held } from "./letter.mjs";
 
-/** Goes there, if this is a meeting's id. `given`: the voting code, or the link with one, that the member came with. */
-export async function toMeeting(id, given) {
-  if (!(await api.get(`/api/meetings/${id}/status`).catch(() => null))) return false;
+/** Goes there, if this is the id of a meeting or of a draft with nominations. `given`: the voting code, or the link with one, that the member came with. */
+export async function toOwnPage(id, given) {
+  if (!(await api.get(`/api/meetings/${id}/status`).catch(() => null))) return toNominations(id, given);
   held(id, given || undefined);
   // A link was in the address bar before, and so passes where a browser stores nothing.
   location.replace(`/meeting/#${given?.includes("/") ? given : id}`);
+  return true;
+}
+
+/** Until the vote opens, its letters lead to its nominations. */
+async function toNominations(id, given) {
+  const call = await api.get(`/api/nominations/${id}/call`).catch(() => null);
+  if (call?.status !== "draft") return false;
+  held(id, given || undefined);
+  location.replace(`/nominate/#${id}`);
   return true;
 }

@@ -163,7 +163,8 @@ function checkNominees({ questions, decision_rules: isNewFormat, unopposed }) {
   const isShort = ({ about = [] }) => about.every(({ text }) => [...text].length <= MAX_TEXT);
   demand(isNewFormat || questions.every(isShort), "what is said of an option");
   const isName = (name) => isText(name) && isShown(name, MAX_NAME);
-  const isList = (list, most, fits) => Array.isArray(list) && list.length >= 1 && list.length <= most && list.every(fits);
+  const isList = (list, most, fits) =>
+    Array.isArray(list) && list.length >= 1 && list.length <= most && list.every(fits);
   const fits = (seats) =>
     hasExactly(seats, ["position", "names"]) && isName(seats.position) && isList(seats.names, MAX_OPTIONS, isName);
   demand(unopposed === undefined || isList(unopposed, MAX_QUESTIONS, fits), "the unopposed candidates");

@@ -5,6 +5,7 @@ import { mergeSheet } from "../../letters/merge.mjs";
 import { noticeOf } from "../../letters/notice.mjs";
 import { hex, unbase64url } from "../../lib/format/bytes.mjs";
 import { fingerprint, writeLink } from "../../lib/format/codes.mjs";
+import { api } from "../../ui/api.mjs";
 import { branding } from "../../ui/branding.mjs";
 import { saveFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -24,7 +25,9 @@ async function batchOf({ election, meeting, codes }, holders) {
     link: writeLink(site, { election: id, code, fingerprint: madeBy }),
   });
   const notice = meeting && noticeOf(meeting);
-  return { election, branding, notice, fingerprint: hex(madeBy), letters: holders.map(letter) };
+  const call = election.nominations === "pending" ? await api.get(`/api/nominations/${election.id}/call`) : null;
+  const nominateUntil = call && call.period !== "closed" ? call.closes_at : null;
+  return { election, branding, notice, nominateUntil, fingerprint: hex(madeBy), letters: holders.map(letter) };
 }
 
 /**

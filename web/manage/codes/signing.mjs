@@ -193,7 +193,13 @@ function difference(scheme, definition, draft, roll, members) {
         definition.needs_quorum ?? false,
         definition.unopposed ?? [],
       ],
-      [draft.questions, draft.attachments ?? [], draft.one_office ?? false, draft.needs_quorum ?? false, draft.unopposed ?? []],
+      [
+        draft.questions,
+        draft.attachments ?? [],
+        draft.one_office ?? false,
+        draft.needs_quorum ?? false,
+        draft.unopposed ?? [],
+      ],
     ],
     times: [
       [

@@ -1,0 +1,132 @@
+"""Nominations through the API: who learns what, corrected addresses, erasure, and ballots that need no contest."""
+
+import asyncio
+import json
+from datetime import UTC, datetime, timedelta
+
+import psycopg
+import pytest
+
+from ballot.ledger.format.base64url import unb64
+from tests.support.town import refusal
+from tests.support.waiting import until
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+
+class Called:
+    """A draft without questions, three members, and a call for a treasurer."""
+
+    async def begin(self, town, **call):
+        self.town, self.organiser = town, town.organiser_account
+        self.members = [await town.account() for _ in range(3)]
+        drafted = await self.organiser.api.ask("POST", "/api/elections?unfinished=1", {"title": "AGM", "questions": []})
+        self.id = drafted.json()["id"]
+        await town.organiser.upload_roll(unb64(self.id), [member.email for member in self.members])
+        self.call = {"positions": [{"title": "Treasurer"}], "unopposed": "elected"} | call
+        await self.close_in(timedelta(days=14))
+        return self
+
+    async def close_in(self, time):
+        await self.ask(self.organiser, "PUT", "", self.call | {"closes_at": (datetime.now(UTC) + time).isoformat()})
+
+    async def ask(self, account, method, path="", body=None):
+        reply = await account.api.ask(method, f"/api/nominations/{self.id}{path}", body)
+        return json.loads(reply.body or b"{}")
+
+    async def stand(self, member, **profile):
+        shown = await self.ask(member, "PUT", "/own", {"name": "Ada Berg", "statement": "I can add."} | profile)
+        return next(nomination for nomination in shown["nominations"] if nomination["own"])
+
+    async def elect(self, member):
+        own = await self.stand(member)
+        verdict = {"accept": True, "version": own["version"]}
+        await self.close_in(timedelta(minutes=-1))
+        assert await refusal(self.ask(self.organiser, "POST", "/ballot", {})) == "NominationsPending"
+        await self.ask(self.organiser, "POST", f"/entries/{own['id']}/decision", verdict)
+        await self.ask(self.organiser, "POST", "/ballot", {})
+        return await self.town.organiser.election(unb64(self.id))
+
+    def texts(self):
+        """How many the node still has."""
+        query = """select count(*) from ledger_entry join ledger_private using (index)
+                   where kind = 'NominationTextStored' and position(%b in public) > 0"""
+        with psycopg.connect(self.town.cluster.nodes[0].dsn) as connection:
+            return connection.execute(query, (unb64(self.id),)).fetchone()[0]
+
+
+async def test_a_proposal_shows_nobody_who_is_a_member_and_is_mailed_once(town):
+    call = await Called().begin(town)
+    ada, bo, cy = call.members
+    named = [ada.email, ada.email, "stranger@example.org"]
+    answers = [await call.ask(bo, "POST", "/proposals", {"nominee": nominee}) for nominee in named]
+    await call.ask(cy, "POST", "/proposals", {"nominee": ada.email})
+    assert answers[0] == answers[2] and (await call.ask(bo, "GET", "/own"))["nominations"] == []
+    assert await refusal(call.ask(await town.account(), "POST", "/proposals", {"nominee": "x"})) == "NotOnRoll"
+    assert await refusal(call.ask(bo, "GET")) == "NotOrganiser"
+    listed = (await call.ask(call.organiser, "GET"))["nominations"]
+    assert [(it["name"], it["supporter_count"], bool(it["member"])) for it in listed] == [
+        (ada.email, 2, True),
+        ("stranger@example.org", 1, False),
+    ]
+    await call.stand(ada)
+    await until(
+        lambda: town.letters("News of a nomination: AGM", bo.email) and town.letters("proposed: AGM", ada.email)
+    )
+    assert len(town.letters("proposed: AGM", ada.email)) == 1 and not town.letters(to="stranger@example.org")
+
+
+async def test_a_supporter_counts_once_at_any_moment_and_under_a_corrected_address(town):
+    call = await Called().begin(town, supporters=2)
+    ada, bo, cy = call.members
+    path = f"/own/{(await call.stand(ada))['id']}/support"
+    assert (await call.ask(cy, "GET", "/own"))["nominations"] == []
+    await asyncio.gather(*(call.ask(bo, "PUT", path, {}) for _ in range(5)))
+    moved, voter = await town.account(), (await call.ask(bo, "GET", "/own"))["member"]["id"]
+    await call.organiser.api.ask("PATCH", f"/api/elections/{call.id}/roll/{voter}", {"email": moved.email})
+    await call.ask(moved, "PUT", path, {})
+    [nomination] = (await call.ask(call.organiser, "GET"))["nominations"]
+    assert [supporter["email"] for supporter in nomination["supporters"]] == [moved.email]
+
+
+async def test_what_cannot_go_on_a_ballot_is_refused(town):
+    call = await Called().begin(town)
+    wrong = [{"statement": 10_001 * "ї"}, {"name": " "}, {"photo": "https://x.example/a"}, {"details": {"Age": "9"}}]
+    for profile in [*wrong, {"position": 1}, {"statement": "\0"}]:
+        assert await refusal(call.stand(call.members[0], **profile)) == "BadNomination"
+    assert len((await call.stand(call.members[0], statement=10_000 * "😀"))["statement"]) == 10_000
+    await call.close_in(timedelta(minutes=-1))
+    assert await refusal(call.stand(call.members[1])) == "NominationsClosed"
+
+
+async def test_texts_are_erased_by_the_nominee_with_a_member_and_all_at_once(town):
+    call = await Called().begin(town)
+    ada, bo, cy = call.members
+    own = [await call.stand(member) for member in (ada, ada, bo, cy)][0]
+    assert await refusal(call.ask(ada, "DELETE", f"/own/{own['id']}")) == "NominationsKept"
+    await call.ask(ada, "POST", f"/own/{own['id']}/withdrawal", {})
+    await call.ask(ada, "DELETE", f"/own/{own['id']}")
+    await until(lambda: call.texts() == 2)
+    await town.organiser.cancel(unb64(call.id), mail=False)
+    await bo.erase()
+    await until(lambda: call.texts() == 1)
+    await call.ask(call.organiser, "DELETE")
+    await until(lambda: call.texts() == 0)
+    assert await refusal(call.ask(cy, "GET", "/own")) == "NoNominations"
+
+
+async def test_without_a_contest_the_minutes_say_who_is_elected(town):
+    call = await Called().begin(town)
+    election = await call.elect(call.members[0])
+    assert (election["questions"], election["unopposed"]) == ([], [{"position": "Treasurer", "names": ["Ada Berg"]}])
+    minutes = await call.organiser.api.ask("GET", f"/api/elections/{call.id}/minutes?language=en")
+    assert b"Elected unopposed, without a vote: Ada Berg." in minutes.body
+    assert (await town.organiser.copy(unb64(call.id)))["unopposed"] == []
+
+
+async def test_an_unopposed_candidate_faces_yes_and_no(town):
+    call = await Called().begin(town, unopposed="yes_no")
+    [question] = (await call.elect(call.members[0]))["questions"]
+    assert question["text"] == "Treasurer: Ada Berg is unopposed. Do you elect this candidate?"
+    assert (question["options"], question["about"][0]["text"]) == (["Yes", "No"], "I can add.")
+    assert (await town.organiser.open(unb64(call.id)))["status"] == "open"

@@ -1,0 +1,263 @@
+// @ts-check
+// Nominations for a draft: the call, the committee's decisions, and filling the ballot.
+
+import { nomineeCard, seeksSupport, stateKey } from "../../nominate/profile.mjs";
+import { api, Refused } from "../../ui/api.mjs";
+import { ask, asWritten, button, dialog, field, notice } from "../../ui/components.mjs";
+import { moment, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { Stopped } from "../codes/prompt.mjs";
+import { Minutes } from "../minutes/minutes.mjs";
+import { nameIn } from "../proxy-list.mjs";
+import { address } from "../route.mjs";
+import { CallForm } from "./call-form.mjs";
+import { PaperForm } from "./paper-form.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @import { Nomination, Position } from "../../nominate/profile.mjs"
+ * @typedef {Schemas["NominationList"]} List
+ */
+
+export class Screen {
+  /** @type {List | null} */
+  #list = null;
+  /** @type {CallForm | PaperForm | null} */
+  #form = null;
+  /** The nomination that is being rejected, as it was read. */
+  #rejecting = { id: "", version: 0, reason: "" };
+  #done = "";
+  /** Only where nobody is left to vote on. @type {Minutes | null} */
+  #minutes = null;
+
+  /** @param {import("../desk.mjs").Desk} desk */
+  constructor(desk) {
+    this.desk = desk;
+    /** @type {`/api/nominations/${string}`} */
+    this.path = `/api/nominations/${desk.election.id}`;
+  }
+
+  async load() {
+    const page = /** @type {{learn: (area: string) => Promise<void>}} */ (/** @type {unknown} */ (this.desk.page));
+    await page.learn("nominate");
+    await page.learn("nominations");
+    await this.#read();
+    // Only while nothing waits for a decision: a text must not change under the reader's eyes.
+    const look = async () => (this.#list && !this.#list.nominations.some(this.#isReady) ? api.get(this.path) : null);
+    this.end = this.desk.watch(look, (/** @type {List} */ list) => (this.#list = list));
+  }
+
+  async #read() {
+    const { election } = this.desk;
+    this.#list = election.nominations ? /** @type {List} */ (await api.get(this.path)) : null;
+    this.#form = this.#list || !this.#mayChange ? null : new CallForm(this.desk, null);
+    this.#minutes = election.unopposed?.length && !election.questions.length ? new Minutes(this.desk) : null;
+    await this.#minutes?.load();
+  }
+
+  get #mayChange() {
+    return !this.desk.isObserver && this.desk.election.status === "draft";
+  }
+
+  #isReady = (/** @type {Nomination} */ nomination) =>
+    nomination.state === "consented" && !seeksSupport(nomination, this.#list?.call.supporters ?? 0);
+
+  /** @param {() => Promise<unknown>} work @param {string} [done] Said at the top of the screen. */
+  async #change(work, done = "") {
+    const { desk } = this;
+    this.#done = "";
+    const isDone = await desk.try(async () => {
+      await work().catch(async (error) => {
+        if (error instanceof Refused && error.refusal === "NominationChanged" && !this.#form) await this.#read();
+        const hasOwnWords = error instanceof Refused && /^Bad|Voter|Member|Pending/.test(error.refusal);
+        throw hasOwnWords ? new Stopped(t("nominations.refused", { detail: error.message })) : error;
+      });
+      await desk.reload();
+      await this.#read();
+      [this.#done, this.#rejecting.id] = [done, ""];
+    });
+    if (isDone && done) desk.page.turn();
+  }
+
+  /** @param {CallForm | PaperForm | null} form */
+  #show(form) {
+    [this.#form, this.#done, this.desk.problem] = [form, "", null];
+    this.desk.page.turn();
+  }
+
+  view() {
+    if (this.#form) return this.#formView(this.#form);
+    const list = this.#list;
+    if (!list) return html`<h1>${t("stage.nominations")}</h1><p>${t("refused.NoNominations")}</p>`;
+    return html`<div class="no-print">
+        <h1>${t("stage.nominations")}</h1>
+        ${this.#done ? notice({ kind: "good", text: this.#done }) : nothing} ${this.desk.problems()}
+        ${list.call.period === "closed" ? this.#closed(list) : this.#running(list)}
+        ${list.call.positions.map((position, number) => this.#position(list, position, number))}
+        ${this.desk.isObserver ? nothing : this.#settings(list)}
+      </div>
+      ${this.#minutes?.view() ?? nothing}`;
+  }
+
+  /** @param {CallForm | PaperForm} form */
+  #formView(form) {
+    const isCall = form instanceof CallForm;
+    const submit = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      return this.#change(() => form.save(), t("nominations.saved"));
+    };
+    return html`
+      <h1>${t(isCall ? "stage.nominations" : form.known ? "nominations.correct" : "nominations.paper")}</h1>
+      <p class="lead">${isCall ? t("nominations.why") : asWritten(form.position.title)}</p>
+      <form novalidate @submit=${submit}>
+        ${form.view()} ${this.desk.problems()}
+        <div class="actions">
+          ${button(t(this.#list ? "nominations.save" : "nominations.call"), { kind: "main", type: "submit", busy: this.desk.busy })}
+          ${this.#list ? button(t("nominate.back"), { kind: "quiet", onClick: () => this.#show(null) }) : nothing}
+        </div>
+      </form>`;
+  }
+
+  /** @param {List} list */
+  #running({ call, nominations }) {
+    const { election, mails, busy } = this.desk;
+    const link = new URL(`/nominate/#${election.id}`, document.baseURI).href;
+    const time = moment(call.period === "open" ? call.closes_at : call.opens_at);
+    const mail = button(t("nominations.mail"), {
+      kind: nominations.length ? "plain" : "main",
+      busy,
+      onClick: () => this.#change(() => api.post(`${this.path}/mail`, {}), t("nominations.mailed")),
+    });
+    const to = (/** @type {string} */ screen, /** @type {string} */ kind) =>
+      html`<a class="button ${kind}" href=${address(election.id, screen)}>${t(`nominations.${screen}`)}</a>`;
+    const actions = election.roll_size
+      ? [mails ? mail : nothing, election.organiser_key ? to("letters", "plain") : nothing]
+      : to("voters", "main");
+    return html`<p class="lead">${t(`nominate.period.${call.period}`, { time })}</p>
+      <p class="lines">${t("nominations.link")} <a href=${link} target="_blank">${link}</a></p>
+      ${this.#mayChange ? html`<div class="actions">${actions}</div>` : nothing}`;
+  }
+
+  /** @param {List} list */
+  #closed({ on_ballot: isOnBallot, nominations }) {
+    const { election, busy } = this.desk;
+    const waiting = nominations.filter(this.#isReady).length;
+    const fill = () => this.#change(() => api.post(`${this.path}/ballot`, {}), t("nominations.filled"));
+    if (!this.#mayChange) return html`<p class="lead">${t("nominate.period.closed")}</p>`;
+    if (waiting)
+      return html`<p class="lead">${t("nominate.period.closed")} ${t("nominations.waiting", { count: waiting })}</p>`;
+    if (!isOnBallot)
+      return html`<p class="lead">${t("nominate.period.closed")} ${t("nominations.fill.text")}</p>
+        <div class="actions">${button(t("nominations.fill"), { kind: "main", busy, onClick: fill })}</div>`;
+    const questions = html`<a class="button main" href=${address(election.id, "questions")}>${t("nominations.questions")}</a>`;
+    const state = this.#minutes ? "no_vote" : election.questions.length ? "on_ballot" : "nobody";
+    return html`<p class="lead">${t(`nominations.${state}`)}</p>
+      <div class="actions">${this.#minutes?.buttons("main") ?? questions}</div>`;
+  }
+
+  /** @param {List} list @param {Position} position @param {number} number */
+  #position(list, position, number) {
+    const rank = (/** @type {Nomination} */ nomination) => (this.#isReady(nomination) ? 0 : 1);
+    const own = list.nominations.filter((nomination) => nomination.position === number);
+    const enter = () => this.#show(new PaperForm(this.desk, position, number));
+    const accepted = own.filter(({ state }) => state === "accepted").length;
+    return html`<section class="position">
+      <h2>${asWritten(position.title)}</h2>
+      <p class="soft">${t("nominations.figures", { seats: position.seats, accepted, all: own.length })}</p>
+      <ul class="nominees">${own.sort((a, b) => rank(a) - rank(b)).map((nomination) => this.#card(list, nomination))}</ul>
+      ${this.#mayChange ? html`<div class="actions">${button(t("nominations.paper"), { onClick: enter })}</div>` : nothing}
+    </section>`;
+  }
+
+  /** @param {List} list @param {Nomination} nomination */
+  #card(list, nomination) {
+    const { member, supporters, supporter_count: number, on_paper: isOnPaper } = nomination;
+    const { file } = this.desk.codes;
+    const names = (supporters ?? []).map((supporter) => nameIn(file, supporter)).join(", ");
+    const needed = list.call.supporters;
+    const count = needed ? t("nominate.supporters", { number, needed }) : t("nominations.proposers");
+    const roll = member ? t("nominations.member", { name: nameIn(file, member) }) : t("nominations.unmatched");
+    return nomineeCard(
+      nomination,
+      t(stateKey(nomination, list)),
+      html`<p class="hint">${roll} ${isOnPaper ? t("nominations.on_paper") : ""}</p>
+        ${needed || names ? html`<p><strong>${count}</strong> <span class="soft">${asWritten(names)}</span></p>` : nothing}
+        ${this.#rejecting.id === nomination.id ? this.#rejection() : this.#mayChange ? this.#tools(list, nomination) : nothing}`,
+    );
+  }
+
+  /** @param {List} list @param {Nomination} nomination */
+  #tools({ call }, nomination) {
+    const { id, state, version, position } = nomination;
+    const { desk } = this;
+    const accept = () => this.#change(() => api.post(`${this.path}/entries/${id}/decision`, { accept: true, version }));
+    const reject = () => {
+      this.#rejecting = { id, version, reason: "" };
+      desk.page.update();
+      document.getElementById("reason")?.focus();
+    };
+    const edit = () => this.#show(new PaperForm(desk, call.positions[position], position, nomination));
+    const erase = () => this.#change(() => api.delete(`${this.path}/entries/${id}`));
+    const stands = ["consented", "accepted"].includes(state);
+    const mayPass = ["consented", "rejected"].includes(state) && (nomination.supporter_count ?? 0) >= call.supporters;
+    return html`<div class="actions">
+      ${mayPass ? button(t("nominations.accept"), { busy: desk.busy, onClick: accept }) : nothing}
+      ${stands ? button(t("nominations.reject"), { kind: "quiet", onClick: reject }) : nothing}
+      ${state === "withdrawn" ? nothing : button(t(state === "proposed" ? "nominations.consented" : "nominations.correct"), { kind: "quiet", onClick: edit })}
+      ${stands ? nothing : button(t("nominations.erase"), { kind: "quiet", busy: desk.busy, onClick: erase })}
+    </div>`;
+  }
+
+  #rejection() {
+    const [{ desk }, rejecting] = [this, this.#rejecting];
+    const submit = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      const { id, version, reason } = rejecting;
+      if (!reason.trim()) return desk.refuse("reason", t("nominate.empty"));
+      return this.#change(() => api.post(`${this.path}/entries/${id}/decision`, { accept: false, version, reason }));
+    };
+    const cancel = () => {
+      rejecting.id = "";
+      desk.page.update();
+    };
+    return html`<form novalidate @submit=${submit}>
+      ${field({
+        name: "reason",
+        label: t("nominations.reason"),
+        hint: t("nominations.reason.hint"),
+        value: rejecting.reason,
+        lines: true,
+        maxlength: 2000,
+        error: desk.errorAt("reason"),
+        onInput: (typed) => (rejecting.reason = typed),
+      })}
+      <div class="actions">${button(t("nominations.reject.send"), { kind: "danger", type: "submit", busy: desk.busy })}
+        ${button(t("nominate.back"), { kind: "quiet", onClick: cancel })}</div>
+    </form>`;
+  }
+
+  /** @param {List} list */
+  #settings(list) {
+    const { positions, supporters, unopposed, instructions, version, period } = list.call;
+    const call = { positions, supporters, unopposed, instructions, version, opens_at: list.call.opens_at };
+    // A little earlier, in case this computer's clock is ahead.
+    const closing = () => ({ ...call, closes_at: new Date(Date.now() - 1000).toISOString() });
+    const question = (/** @type {string} */ name, /** @type {() => Promise<unknown>} */ work) => html`
+      ${button(t(`nominations.${name}`), { kind: "quiet", onClick: () => ask(name) })}
+      ${dialog({
+        id: name,
+        title: t(`nominations.${name}`),
+        text: t(`nominations.${name}.text`),
+        yes: t(`nominations.${name}`),
+        no: t("nominate.back"),
+        kind: "danger",
+        onYes: () => this.#change(work, t("nominations.saved")),
+      })}`;
+    const edit = () => this.#show(new CallForm(this.desk, list));
+    return html`<div class="actions position">
+      ${this.#mayChange ? button(t("nominations.edit"), { kind: "quiet", onClick: edit }) : nothing}
+      ${period === "open" ? question("end", () => api.put(this.path, closing())) : nothing}
+      ${question("erase_all", () => api.delete(this.path))}
+    </div>`;
+  }
+}

@@ -1,0 +1,101 @@
+// @ts-check
+// What a nominee says of herself: its fields, and how it is shown. The console uses both too.
+
+import { photoField } from "../manage/photo.mjs";
+import { asWritten, choice, field } from "../ui/components.mjs";
+import { t } from "../ui/i18n.mjs";
+import { html, nothing } from "../ui/page.mjs";
+import { prose } from "../ui/text.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @import { Work } from "../ui/work.mjs"
+ * @typedef {Schemas["NominationView"]} Nomination
+ * @typedef {Schemas["OpenPosition"]} Position
+ * @typedef {Pick<Nomination, "name" | "statement" | "photo" | "details">} Profile
+ */
+
+const [MAX_NAME, MAX_STATEMENT, MAX_DETAIL] = [200, 10_000, 90];
+const TAG_KINDS = { proposed: "", consented: "", accepted: "good", rejected: "bad", withdrawn: "warn" };
+
+/** With only the details that the position asks for. @param {Position} position @param {Partial<Profile>} [known] @returns {Profile} */
+export const profileOf = ({ details: asked = [] }, { name = "", statement = "", photo = "", details = {} } = {}) => ({
+  name,
+  statement,
+  photo,
+  details: Object.fromEntries(asked.map(({ label }) => [label, Object.hasOwn(details, label) ? details[label] : ""])),
+});
+
+/** The id of the first field that must not stay empty. @param {Position} position @param {Profile} profile */
+export function emptyField({ details = [] }, profile) {
+  if (!profile.name.trim()) return "name";
+  const at = details.findIndex(({ label, at_least: isTick }) => !isTick && !profile.details[label].trim());
+  return at < 0 ? "" : `detail-${at}`;
+}
+
+/** The fields change `profile` in place. @param {Position} position @param {Profile} profile @param {Work} work */
+export function profileFields({ details = [] }, profile, work) {
+  /** @param {Schemas["Detail"]} detail @param {number} at */
+  const detailField = ({ label, at_least: isTick }, at) => {
+    const [name, value] = [`detail-${at}`, profile.details[label]];
+    const onInput = (/** @type {string} */ typed) => (profile.details[label] = typed);
+    if (!isTick) return field({ name, label, value, maxlength: MAX_DETAIL, error: work.errorAt(name), onInput });
+    const onChange = (/** @type {boolean} */ isTicked) => onInput(isTicked ? "yes" : "");
+    return html`<div class="field">${choice({ name, value: "yes", label, type: "checkbox", checked: Boolean(value), onChange })}</div>`;
+  };
+  const onPhoto = (/** @type {string} */ photo) => {
+    profile.photo = photo;
+    work.page.update();
+  };
+  return html`
+    ${field({
+      name: "name",
+      label: t("nominate.name"),
+      value: profile.name,
+      maxlength: MAX_NAME,
+      error: work.errorAt("name"),
+      onInput: (typed) => (profile.name = typed),
+    })}
+    ${details.map(detailField)}
+    ${field({
+      name: "statement",
+      label: t("nominate.statement"),
+      hint: t("nominate.statement.hint", { limit: MAX_STATEMENT }),
+      value: profile.statement,
+      lines: true,
+      maxlength: MAX_STATEMENT,
+      onInput: (typed) => (profile.statement = typed),
+    })}
+    ${photoField("photo", profile.photo, onPhoto, work, "nominate.photo")}
+  `;
+}
+
+/** `more` stands below the statement. @param {Nomination} nomination @param {string} state @param {unknown} [more] */
+export function nomineeCard(nomination, state, more = nothing) {
+  const { name, photo, statement, details, reason } = nomination;
+  const answers = Object.entries(details).filter(([, answer]) => answer);
+  const line = (/** @type {string[]} */ [label, answer]) => (answer === "yes" ? label : `${label}: ${answer}`);
+  return html`<li class="card nominee">
+    <header>
+      ${photo ? html`<img class="photo" src=${photo} alt="" />` : nothing}
+      <div><h3>${asWritten(name)}</h3><span class="tag ${TAG_KINDS[nomination.state]}">${state}</span></div>
+    </header>
+    ${answers.length ? html`<p class="soft">${asWritten(answers.map(line).join(" · "))}</p>` : nothing}
+    ${statement ? html`<div class="field">${prose(statement)}</div>` : nothing}
+    ${reason ? html`<p class="lines"><strong>${t("nominate.reason")}</strong> ${asWritten(reason)}</p>` : nothing}
+    ${more}
+  </li>`;
+}
+
+/** Whether it waits for supporters, and not for the committee. @param {Nomination} nomination @param {number} needed */
+export const seeksSupport = ({ state, supporter_count: count }, needed) =>
+  state === "consented" && (count ?? 0) < needed;
+
+/** The message that names its state. @param {Nomination} nomination @param {Schemas["NominationList"]} list */
+export function stateKey(nomination, { call, elected }) {
+  const { title } = call.positions[nomination.position];
+  const isElected = elected.some(({ position, names }) => position === title && names.includes(nomination.name));
+  if (isElected && nomination.state === "accepted") return "nominate.state.elected";
+  if (!seeksSupport(nomination, call.supporters)) return `nominate.state.${nomination.state}`;
+  return call.period === "closed" ? "nominate.state.short" : "nominate.state.seeking";
+}
