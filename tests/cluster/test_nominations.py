@@ -51,7 +51,7 @@ class Called:
         """How many the node still has."""
         query = """select count(*) from ledger_entry join ledger_private using (index)
                    where kind = 'NominationTextStored' and position(%b in public) > 0"""
-        with psycopg.connect(self.town.cluster.nodes[0].dsn) as connection:
+        with psycopg.connect(self.town.cluster.nodes[0].settings.dsn) as connection:
             return connection.execute(query, (unb64(self.id),)).fetchone()[0]
 
 
@@ -102,7 +102,7 @@ async def test_what_cannot_go_on_a_ballot_is_refused(town):
 async def test_texts_are_erased_by_the_nominee_with_a_member_and_all_at_once(town):
     call = await Called().begin(town)
     ada, bo, cy = call.members
-    own = [await call.stand(member) for member in (ada, ada, bo, cy)][0]
+    own, *_ = [await call.stand(member) for member in (ada, ada, bo, cy)]
     assert await refusal(call.ask(ada, "DELETE", f"/own/{own['id']}")) == "NominationsKept"
     await call.ask(ada, "POST", f"/own/{own['id']}/withdrawal", {})
     await call.ask(ada, "DELETE", f"/own/{own['id']}")

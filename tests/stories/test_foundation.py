@@ -201,7 +201,7 @@ class Foundation:
         await form.get_by_label("Reason").fill("Cy has moved abroad.")
         await press(page, "Show what would change")
         await press(page, "Record the ruling")
-        await says(page, "Gus (2 years)", "Elected unopposed, without a vote: Jo.")
+        await says(page, "Gus takes the place of Cy.", "Bo was passed over", "Elected unopposed, without a vote: Jo.")
         await look(page, "nominations-result")
         minutes = " ".join(await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf"))
         assert "Elected unopposed, without a vote: Jo." in minutes and "Gus (2 years)" in minutes

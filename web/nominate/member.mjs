@@ -102,7 +102,7 @@ export class Member extends Work {
     const cards = (/** @type {Nomination[]} */ some) => some.map((nomination) => this.#other(list, nomination));
     return html`<section class="position">
       <h2>${asWritten(position.title)}</h2>
-      ${(position.seats ?? 1) > 1 ? html`<p class="soft">${t("nominate.seats", { number: position.seats })}</p>` : nothing}
+      ${(position.seats ?? 1) > 1 ? html`<p class="soft">${t("nominate.seats", { number: position.seats ?? 1 })}</p>` : nothing}
       <ul class="nominees">${cards(asked)} ${own ? this.#own(list, own) : nothing}</ul>
       ${list.call.period === "open" ? html`<div class="actions">${own ? nothing : stand}${propose}</div>` : nothing}
       <ul class="nominees">${cards(others.filter((nomination) => !asked.includes(nomination)))}</ul>
@@ -147,7 +147,7 @@ export class Member extends Work {
         button(t("nominate.erase"), { kind: "quiet", onClick: () => this.#send("delete", `own/${id}`) }),
     ].filter(Boolean);
     const link = new URL(`/nominate/#${this.id}/for=${id}`, document.baseURI).href;
-    const count = t("nominate.supporters", { number: nomination.supporter_count, needed });
+    const count = t("nominate.supporters", { number: nomination.supporter_count ?? 0, needed });
     const sharing = html`<p>${t("nominate.share")}<br /><a href=${link} dir="ltr">${link}</a></p>`;
     return nomineeCard(
       { ...nomination, name: nomination.name || ownName(list) },

@@ -10,7 +10,7 @@ import { html, nothing } from "./vendor/lit-html.js";
 export function unopposedView({ unopposed = [] }) {
   const lines = unopposed.map(
     ({ position, names }) =>
-      html`<div data-verdict="elected"><dt>${asWritten(position)}</dt><dd><strong>${t("decision.unopposed", { names: listed(names) })}</strong></dd></div>`,
+      html`<p><span class="soft">${asWritten(position)}</span><br /><strong>${t("decision.unopposed", { names: listed(names) })}</strong></p>`,
   );
-  return lines.length ? html`<section class="decisions card"><dl>${lines}</dl></section>` : nothing;
+  return lines.length ? html`<section class="card field">${lines}</section>` : nothing;
 }

@@ -6,6 +6,7 @@ import { api, Refused } from "../../ui/api.mjs";
 import { ask, asWritten, button, dialog, field, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { unopposedView } from "../../ui/unopposed.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
 import { nameIn } from "../proxy-list.mjs";
@@ -50,8 +51,8 @@ export class Screen {
   async #read() {
     const { election } = this.desk;
     this.#list = election.nominations ? /** @type {List} */ (await api.get(this.path)) : null;
-    this.#form = this.#list || !this.#mayChange ? null : new CallForm(this.desk, null);
     this.#minutes = election.unopposed?.length && !election.questions.length ? new Minutes(this.desk) : null;
+    this.#form = this.#list || this.#minutes || !this.#mayChange ? null : new CallForm(this.desk, null);
     await this.#minutes?.load();
   }
 
@@ -69,7 +70,7 @@ export class Screen {
     const isDone = await desk.try(async () => {
       await work().catch(async (error) => {
         if (error instanceof Refused && error.refusal === "NominationChanged" && !this.#form) await this.#read();
-        const hasOwnWords = error instanceof Refused && /^Bad|Voter|Member|Pending/.test(error.refusal);
+        const hasOwnWords = error instanceof Refused && /^Bad|Voter|Member|Pending/.test(error.refusal ?? "");
         throw hasOwnWords ? new Stopped(t("nominations.refused", { detail: error.message })) : error;
       });
       await desk.reload();
@@ -88,7 +89,11 @@ export class Screen {
   view() {
     if (this.#form) return this.#formView(this.#form);
     const list = this.#list;
-    if (!list) return html`<h1>${t("stage.nominations")}</h1><p>${t("refused.NoNominations")}</p>`;
+    if (!list)
+      return html`<div class="no-print"><h1>${t("stage.nominations")}</h1>${this.desk.problems()}
+        <p>${t("nominations.none")}</p>${unopposedView(this.desk.election)}
+        <div class="actions">${this.#minutes?.buttons("main") ?? nothing}</div></div>
+        ${this.#minutes?.view() ?? nothing}`;
     return html`<div class="no-print">
         <h1>${t("stage.nominations")}</h1>
         ${this.#done ? notice({ kind: "good", text: this.#done }) : nothing} ${this.desk.problems()}
@@ -123,6 +128,7 @@ export class Screen {
     const { election, mails, busy } = this.desk;
     const link = new URL(`/nominate/#${election.id}`, document.baseURI).href;
     const time = moment(call.period === "open" ? call.closes_at : call.opens_at);
+    const isVoteTooEarly = Date.parse(election.closes_at ?? "") <= Date.parse(call.closes_at ?? "");
     const mail = button(t("nominations.mail"), {
       kind: nominations.length ? "plain" : "main",
       busy,
@@ -134,6 +140,7 @@ export class Screen {
       ? [mails ? mail : nothing, election.organiser_key ? to("letters", "plain") : nothing]
       : to("voters", "main");
     return html`<p class="lead">${t(`nominate.period.${call.period}`, { time })}</p>
+      ${isVoteTooEarly ? notice({ kind: "warn", text: html`<a href=${address(election.id, "dates")}>${t("nominations.dates")}</a>` }) : nothing}
       <p class="lines">${t("nominations.link")} <a href=${link} target="_blank">${link}</a></p>
       ${this.#mayChange ? html`<div class="actions">${actions}</div>` : nothing}`;
   }
@@ -157,14 +164,13 @@ export class Screen {
 
   /** @param {List} list @param {Position} position @param {number} number */
   #position(list, position, number) {
-    const rank = (/** @type {Nomination} */ nomination) => (this.#isReady(nomination) ? 0 : 1);
     const own = list.nominations.filter((nomination) => nomination.position === number);
     const enter = () => this.#show(new PaperForm(this.desk, position, number));
     const accepted = own.filter(({ state }) => state === "accepted").length;
     return html`<section class="position">
       <h2>${asWritten(position.title)}</h2>
-      <p class="soft">${t("nominations.figures", { seats: position.seats, accepted, all: own.length })}</p>
-      <ul class="nominees">${own.sort((a, b) => rank(a) - rank(b)).map((nomination) => this.#card(list, nomination))}</ul>
+      <p class="soft">${t("nominations.figures", { seats: position.seats ?? 1, accepted, all: own.length })}</p>
+      <ul class="nominees">${own.map((nomination) => this.#card(list, nomination))}</ul>
       ${this.#mayChange ? html`<div class="actions">${button(t("nominations.paper"), { onClick: enter })}</div>` : nothing}
     </section>`;
   }
@@ -175,7 +181,7 @@ export class Screen {
     const { file } = this.desk.codes;
     const names = (supporters ?? []).map((supporter) => nameIn(file, supporter)).join(", ");
     const needed = list.call.supporters;
-    const count = needed ? t("nominate.supporters", { number, needed }) : t("nominations.proposers");
+    const count = needed ? t("nominate.supporters", { number: number ?? 0, needed }) : t("nominations.proposers");
     const roll = member ? t("nominations.member", { name: nameIn(file, member) }) : t("nominations.unmatched");
     return nomineeCard(
       nomination,
