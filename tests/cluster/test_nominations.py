@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import psycopg
 import pytest
 
-from ballot.ledger.format.base64url import unb64
+from ballot.ledger.format.base64url import b64, unb64
 from tests.support.town import refusal
 from tests.support.waiting import until
 
@@ -108,7 +108,7 @@ async def test_texts_are_erased_by_the_nominee_with_a_member_and_all_at_once(tow
     await call.ask(ada, "DELETE", f"/own/{own['id']}")
     await until(lambda: call.texts() == 2)
     await town.organiser.cancel(unb64(call.id), mail=False)
-    await bo.erase()
+    await (await town.admin()).api.ask("POST", f"/api/users/{b64(bo.id)}/erase", {})
     await until(lambda: call.texts() == 1)
     await call.ask(call.organiser, "DELETE")
     await until(lambda: call.texts() == 0)

@@ -10,6 +10,7 @@ from ballot.host.servers import node_settings
 from ballot.ledger.format.base64url import b64
 from ballot.projections.rebuild import FOLDED, SUMS
 from tests.cluster.test_erasure import mailed, private_parts
+from tests.cluster.test_nominations import Called
 from tests.support.club import sitting
 from tests.support.hosting import needs_partners, outside_world
 from tests.support.ledgers import ballot_at
@@ -101,6 +102,12 @@ async def test_a_rebuild_keeps_the_living_and_leaves_out_the_erased(server):
     await server.counted(over.id)
     for voter in (first, second):  # The address that stays is moved twice, and only its last place is left.
         await voter.account.erase()
+    call = await Called().begin(server)
+    declining, standing, supporter = call.members
+    gone, kept = [(await call.stand(member))["id"] for member in (declining, standing)]
+    await call.ask(supporter, "PUT", f"/own/{kept}/support", {})
+    await call.ask(declining, "POST", f"/own/{gone}/withdrawal", {})
+    await call.ask(declining, "DELETE", f"/own/{gone}")
     await server.ready_to_cast(stays, running)
     is_told = "select 1 from mail where election = %s and kind = 'issued' and state = 'sent'"
     unfinished = "select 1 from casts union select 1 from mail_claims where not settled"

@@ -18,7 +18,6 @@ async def test_a_letter_leads_to_the_nominations_and_a_late_entry_keeps_its_text
     town, coded = pages.town, await Coded.drafted(pages.town)
     fingerprint = bytes.fromhex((await coded.ask("GET"))["fingerprint"])
     code = codes.make_code(coded.seed, coded.id, coded.voters[0], 1, fingerprint)
-    await coded.ask("POST", "/roll", {"voters": [{"id": b64(16 * b"v"), "key": b64(codes.voter_key(code).public)}]})
 
     async def close_at(time):
         call = {"positions": [{"title": "Chair"}], "unopposed": "yes_no", "closes_at": time.isoformat()}
