@@ -67,6 +67,12 @@ async def _next_rounds(connection: Connection, row: ElectionRow) -> list[Electio
     return found
 
 
+async def decision_version(connection: Connection, row: ElectionRow) -> int:
+    """The index of the latest count or ruling in any round. 0 before the count."""
+    rounds = await rounds_of(connection, row) if row.tally else []
+    return max((max(counted.tally_at or 0, counted.ruled_at) for counted in rounds), default=0)
+
+
 async def decisions_of(
     connection: Connection, row: ElectionRow, *, adding: Ruling | None = None, without: int = 0
 ) -> list[Decision] | None:

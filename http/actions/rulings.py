@@ -32,6 +32,8 @@ class RulingBody(Input, frozen=True):
     """For a `tie`, `candidates` are all who are tied, and those `chosen` come first; a motion's are its yes and no.
     Any other kind names one candidate. With `new_vote`, the seat waits for a further round instead of being filled by
     the rules. `question` counts from 0. The `reason` is public for good; a preview needs none.
+
+    With the results' `decision_version`, it is refused if the decision has changed since they were read.
     """
 
     kind: Kind
@@ -40,6 +42,7 @@ class RulingBody(Input, frozen=True):
     chosen: Names = msgspec.field(default_factory=list)
     new_vote: bool = False
     reason: Words = ""
+    decision_version: int | None = None
 
     @property
     def ruling(self) -> Ruling:
@@ -47,10 +50,14 @@ class RulingBody(Input, frozen=True):
 
 
 class TakeBackBody(Input, frozen=True):
-    """The `number` of a ruling of this election. The `reason` is public for good; a preview needs none."""
+    """The `number` of a ruling of this election. The `reason` is public for good; a preview needs none.
+
+    With the results' `decision_version`, it is refused if the decision has changed since they were read.
+    """
 
     number: RulingNumber
     reason: Words = ""
+    decision_version: int | None = None
 
 
 class DecisionPreview(msgspec.Struct, frozen=True):
@@ -62,6 +69,7 @@ class DecisionPreview(msgspec.Struct, frozen=True):
 async def preview_ruling(services: Services, user: bytes, election: bytes, body: RulingBody) -> DecisionPreview:
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
+        await _require_version(connection, row, body.decision_version)
         await _require_fit(connection, row, body.ruling)
         return DecisionPreview(await decisions.decisions_of(connection, row, adding=body.ruling) or [])
 
@@ -69,6 +77,7 @@ async def preview_ruling(services: Services, user: bytes, election: bytes, body:
 async def preview_taking_back(services: Services, user: bytes, election: bytes, body: TakeBackBody) -> DecisionPreview:
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
+        await _require_version(connection, row, body.decision_version)
         rulings = await decisions.rulings_of(connection, election)
         if not any(ruling.number == body.number and not ruling.taken_back_us for ruling in rulings):
             raise Refused("NoSuchRuling", "no such ruling is in force")
@@ -83,6 +92,7 @@ async def make_ruling(
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
         if not await column(connection, _IS_DONE, (command,)):  # A repeated request no longer fits, and must succeed.
+            await _require_version(connection, row, body.decision_version)
             await _require_fit(connection, row, ruling)
     fields = ruling.question, ruling.kind, body.candidates, body.chosen, ruling.new_vote, reason
     entry = await services.record(c.MakeRuling(command, election, user, row.ruled_at, *fields, order))
@@ -92,15 +102,24 @@ async def make_ruling(
 async def take_ruling_back(
     services: Services, req: Request, user: bytes, election: bytes, body: TakeBackBody, order: bytes | None
 ) -> None:
-    await services.ask(own_election, election, user)
-    command = c.TakeRulingBack(derive_id(req, user), election, user, body.number, _reason(body.reason), order)
-    _require_same((await services.record(command)).public, number=body.number)
+    command, reason = derive_id(req, user), _reason(body.reason)
+    async with services.reading() as connection:
+        row = await own_election(connection, election, user)
+        if not await column(connection, _IS_DONE, (command,)):
+            await _require_version(connection, row, body.decision_version)
+    entry = await services.record(c.TakeRulingBack(command, election, user, body.number, reason, order))
+    _require_same(entry.public, number=body.number)
 
 
 def _reason(text: str) -> str:
     if not (reason := tidy_text(text, "the reason")):
         raise Refused("BadRuling", "the reason is empty: say who decided this, or why")
     return reason
+
+
+async def _require_version(connection: Connection, row: queries.ElectionRow, version: int | None) -> None:
+    if version is not None and version != await decisions.decision_version(connection, row):
+        raise Refused("DecisionChanged", "a ruling or a further round has changed the decision: read it again")
 
 
 async def _require_fit(connection: Connection, row: queries.ElectionRow, ruling: Ruling) -> None:

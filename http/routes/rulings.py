@@ -33,7 +33,7 @@ class Rulings(Routes):
         await rulings.make_ruling(self._services, req, user, election, body, order_in(order))
         return await self._results(election, user)
 
-    @route(f"POST {ELECTION}/rulings/preview", "organiser", "NotCounted BadRuling", example=_DECLINES)
+    @route(f"POST {ELECTION}/rulings/preview", "organiser", "NotCounted BadRuling DecisionChanged", example=_DECLINES)
     async def preview_ruling(self, user: bytes, election: bytes, body: RulingBody) -> DecisionPreview:
         """See who would move up after a ruling. Nothing is recorded."""
         return await rulings.preview_ruling(self._services, user, election, body)
@@ -41,7 +41,7 @@ class Rulings(Routes):
     @route(
         f"POST {ELECTION}/rulings/take-back",
         "organiser",
-        "NotCounted BadRuling NoSuchRuling BadDefinition IdempotencyKeyReused",
+        "NotCounted BadRuling NoSuchRuling DecisionChanged BadDefinition IdempotencyKeyReused",
         appends=True,
         example=_TAKES_BACK,
     )
@@ -52,7 +52,9 @@ class Rulings(Routes):
         await rulings.take_ruling_back(self._services, req, user, election, body, order_in(order))
         return await self._results(election, user)
 
-    @route(f"POST {ELECTION}/rulings/take-back/preview", "organiser", "NoSuchRuling", example=_TAKES_BACK)
+    @route(
+        f"POST {ELECTION}/rulings/take-back/preview", "organiser", "NoSuchRuling DecisionChanged", example=_TAKES_BACK
+    )
     async def preview_taking_back(self, user: bytes, election: bytes, body: TakeBackBody) -> DecisionPreview:
         """See the decision without a ruling. Nothing is recorded."""
         return await rulings.preview_taking_back(self._services, user, election, body)

@@ -9,7 +9,7 @@ import msgspec
 from ...ledger.format.frame import parse_frame, read_u64
 from ...projections import corrections, franchises, history, paper, queries
 from ...projections.anonymity import sets_of
-from ...projections.decisions import decisions_of
+from ...projections.decisions import decision_version, decisions_of
 from ...projections.result_notes import BallotNotice, most_votes, silent_could_change, silent_voters, standing_notices
 from ...projections.rows import Connection
 from ...replay.audit.report import CAVEAT
@@ -103,6 +103,7 @@ class ResultsView(msgspec.Struct, frozen=True):
     paper: PaperResult | None = None
     secrecy: list[SecrecyWarning] = []
     decision: Annotated[list[Decision] | None, doc("What each question has come to, over all its rounds.")] = None
+    decision_version: Annotated[int, doc("Changes with every ruling and further round. A ruling can name it.")] = 0
     rulings: list[RulingView] = []
     notices: Annotated[list[BallotNotice], doc("They may correct a question, so show them with its verdict.")] = []
     in_meeting: Annotated[bool, doc("It is a vote of a meeting, whose roll has those who were present.")] = False
@@ -145,7 +146,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
     # Before the count is published, nobody can agree with it.
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]
     sets = [] if tally is None else await sets_of(connection, row, draft)
-    decided = await decisions_of(connection, row)
+    version, decided = await decision_version(connection, row), await decisions_of(connection, row)
     corrected = (await corrections.of(connection, [row.election]))[row.election]
     return ResultsView(
         status=row.status.value,
@@ -167,6 +168,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
         annulled=await corrections.annulment(connection, row.election) if row.meeting else None,
         paper=await _paper_result(connection, row) if tally and "paper" in tally else None,
         decision=decided,
+        decision_version=version,
         rulings=await ruling_views(connection, row, decided) if decided else [],
         notices=standing_notices(corrected),
         in_meeting=bool(row.meeting),

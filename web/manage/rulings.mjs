@@ -37,10 +37,10 @@ export class Rulings {
   /** The id of the election that this was typed for. */
   #shown = "";
 
-  /** @param {Desk} desk @param {() => Promise<unknown>} onRecorded Reads the results again. */
-  constructor(desk, onRecorded) {
+  /** @param {Desk} desk @param {() => Promise<unknown>} reload Reads the results again. */
+  constructor(desk, reload) {
     this.desk = desk;
-    this.onRecorded = onRecorded;
+    this.reload = reload;
   }
 
   /** @param {Results} results @param {{id: string}} election The election of these results, or a meeting's vote. */
@@ -150,7 +150,7 @@ export class Rulings {
     if (asked.kind === "tie" && !(asked.chosen.length > 0 && asked.chosen.length < tied.length))
       return this.desk.refuse("ruling-chosen", t("rulings.chosen.wrong"));
     const { route, election, body } = requestFor(results, asked);
-    return this.desk.try(async () => {
+    return this.#try(async () => {
       const { decision } = /** @type {{decision: Decision[]}} */ (
         await api.post(`/api/elections/${election}/${route}/preview`, body)
       );
@@ -163,12 +163,25 @@ export class Rulings {
     const reason = asked.reason.trim();
     if (!reason) return this.desk.refuse("ruling-reason", t("rulings.reason.missing"));
     const { route, election, body } = requestFor(results, asked);
-    return this.desk.try(async () => {
+    return this.#try(async () => {
       await act(this.desk, route, { ...body, reason }, { ...shown, id: election });
-      await this.onRecorded();
       this.#change(blank());
       this.#isRecorded = true;
+      await this.reload();
     });
+  }
+
+  /** If somebody else has changed the decision, the page shows it, and asks for a new preview. @param {() => Promise<void>} work */
+  #try(work) {
+    return this.desk.try(() =>
+      work().catch(async (error) => {
+        if (error.refusal === "DecisionChanged") {
+          this.#changes = null;
+          await this.reload();
+        }
+        throw error;
+      }),
+    );
   }
 }
 
@@ -205,11 +218,11 @@ const isVacancy = ({ seats = [] }, { kind, who }) =>
   DEPARTURES.includes(kind) && seats.some(({ name }) => name === who);
 
 /** It goes to the round of the tie, or to one in which the candidate stood. @param {Results} results @param {ReturnType<typeof blank>} asked @returns {Request} */
-function requestFor({ decision: decisions, rulings = [] }, asked) {
+function requestFor({ decision: decisions, decision_version: version, rulings = [] }, asked) {
   const { question, kind, who, chosen } = asked;
   if (kind === TAKE_BACK) {
     const { election, number } = rulings[Number(who)];
-    return { route: "rulings/take-back", election, body: { number } };
+    return { route: "rulings/take-back", election, body: { number, decision_version: version } };
   }
   const decision = /** @type {Required<Decision>} */ (decisions?.[question]);
   const { tie, seats, order, rounds } = decision;
@@ -217,7 +230,11 @@ function requestFor({ decision: decisions, rulings = [] }, asked) {
   const { election, question: number } = rounds[(kind === "tie" ? (tie?.round ?? 1) : ownRound) - 1];
   const named = kind === "tie" ? { candidates: tie?.candidates, chosen } : { candidates: [who], chosen: [] };
   const newVote = asked.newVote && isVacancy(decision, asked);
-  return { route: "rulings", election, body: { question: number, kind, ...named, new_vote: newVote } };
+  return {
+    route: "rulings",
+    election,
+    body: { question: number, kind, ...named, new_vote: newVote, decision_version: version },
+  };
 }
 
 /** Every decision that would be another, in sentences. @param {Results} results @param {Decision[]} previewed */
