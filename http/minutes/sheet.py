@@ -172,8 +172,10 @@ class _ElectionSheet(_Sheet):
         first, votes = self._first, {vote.id: vote for vote in self.record.votes}
         yield HeadingBlock(f"{number + 1}. {first.results.questions[number].text}")
         yield from self.wording(first, number)
+        later = first.results.decision[number].rounds[1:] if first.results.decision else []
+        yield from [HeadingBlock(self.words("minutes.round", number=1), 2)] if later else []
         yield from self.decision_and_count(first, number)
-        for ordinal, link in enumerate(first.results.decision[number].rounds[1:] if first.results.decision else (), 2):
+        for ordinal, link in enumerate(later, 2):
             vote = votes[link.election]
             yield HeadingBlock(self.words("minutes.round", number=ordinal), 2)
             yield from (TextBlock(notice, "notice") for notice in self.notices(vote, link.question))

@@ -15,11 +15,16 @@ export function onPaper({ language, organisation, title, page, body, annexes }) 
   const { style } = document.documentElement;
   style.setProperty("--minutes-title", cssString([organisation, title].filter(Boolean).join(" · ")));
   style.setProperty("--minutes-page", cssString(`${page} `));
+  // The signatures take the block before them along, so that they never stand alone on a page.
+  const last = body.at(-2);
+  const closing = last?.type === "table" && last.rows.length > MOST_ROWS_KEPT_TOGETHER ? -1 : -2;
   return html`
     <section class="minutes" lang=${language} translate="no">
       <p class="letterhead"><bdi>${organisation}</bdi>${logo()}</p>
       <h1>${title}</h1>
-      ${body.map(blockView)} ${annexes.map((annex) => html`<section class="annex">${annex.map(blockView)}</section>`)}
+      ${body.slice(0, closing).map(blockView)}
+      <div class="closing">${body.slice(closing).map(blockView)}</div>
+      ${annexes.map((annex) => html`<section class="annex">${annex.map(blockView)}</section>`)}
     </section>
   `;
 }

@@ -91,7 +91,7 @@ function elementsOf(block, next) {
       return [
         paragraph(block.text, {
           style: block.style,
-          keepNext: block.style === "decision" || next?.type === "signatures",
+          keepNext: block.style === "decision" || next?.type === "signatures" || next?.type === "table",
         }),
       ];
     case "facts":
@@ -101,7 +101,8 @@ function elementsOf(block, next) {
       const texts = rows.map((row) => row.map((cell) => (typeof cell === "string" ? cell : cell.text)));
       const all = [columns.map(({ label }) => label), ...texts, ...(total.length ? [total] : [])];
       const borders = { ...NO_LINES, insideHorizontal: THIN_LINE, bottom: THIN_LINE };
-      const table = grid(all, columns, { borders, bold: total.length ? [0, all.length - 1] : [0] });
+      const bold = total.length ? [0, all.length - 1] : [0];
+      const table = grid(all, columns, { borders, bold, keepsNext: next?.type === "signatures" });
       // Without a paragraph between them, two tables would merge.
       return [paragraph(caption ?? "", { style: caption ? "detail" : "cell", keepNext: true }), table];
     }
@@ -119,15 +120,15 @@ function elementsOf(block, next) {
 /**
  * A table whose columns are about as wide as their texts need.
  * @param {string[][]} rows @param {{numeric?: boolean}[]} columns If there are any, the first row is their heading.
- * @param {{borders: object, bold?: number[]}} look
+ * @param {{borders: object, bold?: number[], keepsNext?: boolean}} look
  */
-function grid(rows, columns, { borders, bold = [] }) {
+function grid(rows, columns, { borders, bold = [], keepsNext = false }) {
   const longest = (/** @type {number} */ at) => rows.reduce((most, row) => Math.max(most, row[at].length), 0);
   const needs = columns.length ? columns.map((_, at) => 5 + Math.min(45, longest(at))) : [2, 3];
   const whole = needs.reduce((sum, need) => sum + need);
   const widths = needs.map((need) => Math.floor((TEXT_WIDTH * need) / whole));
   const rowOf = (/** @type {string[]} */ texts, /** @type {number} */ number) => {
-    const keepNext = rows.length <= MOST_ROWS_KEPT_TOGETHER && number < rows.length - 1;
+    const keepNext = number < rows.length - 1 ? rows.length <= MOST_ROWS_KEPT_TOGETHER : keepsNext;
     const cells = texts.map((text, at) => {
       const alignment = columns[at]?.numeric ? "right" : "left";
       const children = [paragraph(text, { style: "cell", alignment, keepNext }, bold.includes(number))];
