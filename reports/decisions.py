@@ -4,11 +4,12 @@
 """
 
 from collections.abc import Iterable, Iterator
+from decimal import Decimal
 
 from ..voting.counting.conditions import MOTION, none_of
 from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import QuestionOutcome
-from ..voting.counting.seating import Seat
+from ..voting.counting.seating import Recount, Seat
 from ..voting.definitions.question import Question
 from ..voting.definitions.unopposed import Unopposed
 from .catalogue import Catalogue
@@ -24,7 +25,8 @@ def verdict_sentence(words: Catalogue, question: Question, decision: Decision) -
         return words(f"charts.verdict.{verdict}")
     why = words(f"charts.open.{verdict}") if f"charts.open.{verdict}" in words else ""
     if not decision.seats:
-        return words("charts.nobody") if verdict == "nobody" else f"{words('charts.unelected')} {why}".strip()
+        has_no_votes = verdict == "nobody" and not decision.passed_over
+        return words("charts.nobody") if has_no_votes else f"{words('charts.unelected')} {why}".strip()
     names = list(map(seat_label, decision.seats))
     elected = words("charts.elected", names=words.join(names), count=len(names))
     if not decision.open_seats:
@@ -50,6 +52,7 @@ def explanations(words: Catalogue, question: Question, decision: Decision) -> It
         yield words("decision.tied", names=words.join(decision.tie.candidates))
     for candidate in decision.passed_over:
         yield words(f"decision.passed.{candidate.reason}", name=candidate.name, detail=candidate.detail)
+    yield from (_recount_sentence(words, recount) for recount in decision.recounts)
     for seat in decision.seats:
         if seat.replaces:
             yield words("decision.replaces", name=seat.name, other=seat.replaces)
@@ -58,6 +61,15 @@ def explanations(words: Catalogue, question: Question, decision: Decision) -> It
     if decision.reserves and (SEAT_RULES & question.rules.keys() or any(seat.replaces for seat in decision.seats)):
         more = ["…"] if len(decision.reserves) > MOST_RESERVES else []
         yield words("decision.reserves", names=", ".join([*decision.reserves[:MOST_RESERVES], *more]))
+
+
+def _recount_sentence(words: Catalogue, recount: Recount) -> str:
+    votes = [Decimal(figure).scaleb(-recount.decimals) for figure in recount.votes]
+    final = sorted(zip(recount.candidates, votes, strict=True), key=lambda line: -line[1])
+    figures = ", ".join(
+        f"{name} ({words.number(round(figure, max(2, recount.decimals)))})" for name, figure in final if figure
+    )
+    return words("decision.recount", names=words.join(recount.without), votes=figures)
 
 
 def decision_sentences(words: Catalogue, question: Question, decision: Decision) -> list[str]:

@@ -102,15 +102,15 @@ async def draft_second_round(
         if not (0 <= nomination.question < len(decided) and decided[nomination.question].open_seats):
             raise Refused("NoSecondRound", f"{nomination.name!r} is nominated for a question without an open seat")
         nominated.setdefault(nomination.question, []).append(nomination.name)
-    questions = further_round(first.questions, tally, decided, body.plan, nominated)
+    questions = further_round(first.questions, tally, decided, body.plan, nominated, first.one_office or False)
     second = await _second_round_id(services, row, has_vacancy=bool(questions and row.rulings))
-    if not (questions or any(decision.by_ruling for decision in decided)):
+    if not (questions or any(decision.by_ruling or decision.passed_over for decision in decided)):
         questions = second_round(first.questions, tally, body.best)
     if not questions:
         raise Refused(
             "NoSecondRound", "no seat stayed open that a candidate is left for: nominate one, or copy it instead"
         )
-    title = second_title(first.title, first.language)
+    title = second_title(first.title, first.language, 1 + max(len(decision.rounds) for decision in decided))
     draft = replace(
         first, title=title, questions=questions, first_round=election.hex(), one_office=_one_office(first, questions)
     )

@@ -7,10 +7,12 @@ import pytest
 
 from ballot.client.member import Attendee
 from ballot.ledger.format.base64url import b64, unb64
+from ballot.people.minutes import election_minutes
 from ballot.voting.counting.decision import Ruling
 from ballot.voting.definitions.definition import Question, decode_definition
 from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.town import refusal
+from tests.web.test_record import vote as vote_on_all
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -52,6 +54,7 @@ async def test_a_winner_declines_and_the_ballots_are_counted_again(town, scheme)
     ruled = await organiser.make_ruling(election, ADA_DECLINES, "She moves abroad.")
     assert (seated(ruled), ruled["decision"][0]["by_ruling"], ruled["tally"]) == (["Cy"], True, counted["tally"])
     await assert_the_audit_agrees(town, election, ruled)
+    assert "Chair? Cy is elected." in election_minutes(await organiser.election(election), ruled)
     restored = await organiser.take_ruling_back(election, 1, "She stays after all.")
     assert restored["decision"] == counted["decision"]
     assert [(ruling["reason"], ruling["taken_back"]["reason"]) for ruling in restored["rulings"]] == [
@@ -81,8 +84,10 @@ async def test_a_tie_goes_to_a_second_round_whose_winner_makes_way_for_a_new_vot
     assert seated(await organiser.results(first)) == seated(await organiser.results(second)) == ["Ada", "Cy"]
     await organiser.make_ruling(second, Ruling(0, "declined", ["Cy"], new_vote=True), "No time.")
     third = await hold_next(second, "Di", nominated=[{"name": "Di"}], field="all", needs="> 50%")
+    assert (await organiser.election(third))["title"].endswith(": round 3")
     results = await organiser.results(first)
     [decision] = results["decision"]
+    assert not any(seat["replaces"] for seat in decision["seats"])
     assert [(seat["name"], seat["term"], seat["round"]) for seat in decision["seats"]] == [
         ("Ada", "2 years", 1),
         ("Di", "1 year", 3),
@@ -130,3 +135,20 @@ async def test_in_a_meeting_a_casting_vote_decides_and_a_lost_quorum_decides_not
     results = await town.organiser.make_ruling(tied, Ruling(0, "tie", ["Yes", "No"], ["Yes"]), "The casting vote.")
     assert results["decision"][0]["verdict"] == "carried"
     await assert_the_audit_agrees(town, tied, results)
+
+
+async def test_a_further_round_continues_the_open_one_of_two_questions_with_the_same_text(town):
+    voters, organiser = [await town.voter() for _ in range(2)], town.organiser
+    question = Question("Auditor?", "plurality", ["Ada", "Bo", "Cy"], 1, {"ties": "open"})
+    first = await town.open_for([voter.account.email for voter in voters], [question, question])
+    for voter, second_choice in zip(voters, (1, 2), strict=True):
+        await vote_on_all(town, voter, first, [[0], [second_choice]])
+    await town.counted(first)
+    second = unb64((await organiser.second_round(first))["id"])
+    await organiser.open(second)
+    await town.caught_up()
+    await vote(town, second, voters[:1], [[1]])
+    await town.counted(second)
+    results = await organiser.results(first)
+    assert (seated(results, 0), seated(results, 1)) == (["Ada"], ["Cy"])
+    await assert_the_audit_agrees(town, first, results)

@@ -104,6 +104,7 @@ async def test_one_decision_says_who_holds_each_office(stage):
             "a refusé le mandat",
             "ayant déjà un autre mandat",
             "Elle part en Erasmus",
+            "recomptés sans",
         )
         await look(page, "students-result")
 
@@ -112,4 +113,5 @@ async def test_one_decision_says_who_holds_each_office(stage):
     assert holders == [["Léa"], ["Omar"], ["Zoé"], ["Bilal", "Farid", "Emma"]]
     minutes = await minutes_text(town.organiser, first, "fr")
     assert all(words in minutes for words in ("Omar", "Zoé", "Emma", "a refusé le mandat", "Tours de scrutin"))
+    assert "recomptés sans Léa" in minutes and "Omar (7), Paul (5)" in minutes
     await stage.audited()

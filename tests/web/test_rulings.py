@@ -4,7 +4,9 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
+from ballot.voting.counting.decision import Ruling
 from ballot.voting.definitions.question import Question
+from tests.support.minutes import minutes_text
 from tests.web.test_chair import look
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -65,3 +67,36 @@ async def test_a_casting_vote_is_recorded_and_taken_back(town, console):
         await form.get_by_role("radio", name="Yes").check()
         assert await record("Carried.", "The casting vote of the chair.") == "carried"
         assert await record("Tied.", "The chair had left.") == "tied"
+
+
+async def test_a_stale_page_records_nothing_and_a_seat_that_nobody_wants_gets_new_candidates(town, console):
+    voters, organiser = [await town.voter() for _ in range(3)], town.organiser
+    question = Question("Treasurer?", "plurality", ["Ada", "Bo"], 1)
+    election = await town.open_for([voter.account.email for voter in voters], [question], scheme="open")
+    for answer, voter in zip((0, 0, 1), voters, strict=True):
+        await town.vote(voter, await voter.fetch_election(election), [answer])
+    await town.counted(election)
+    async with console.at(f"{b64(election)}/results") as sue:
+        page, form = sue.page, sue.page.locator("#rulings")
+        await form.locator("summary").click()
+        await form.get_by_label("What happened?").select_option("declined")
+        await form.get_by_label("Reason").fill("She moves abroad.")
+        await form.get_by_role("button", name="Show what would change").click()
+        await expect(form).to_contain_text("Elected: Bo.")
+        await organiser.make_ruling(election, Ruling(0, "ineligible", ["Bo"]), "He is no member.")
+        await form.get_by_role("button", name="Record the ruling").click()
+        await expect(page.get_by_role("alert")).to_contain_text("Somebody has changed the decision meanwhile")
+        await expect(page.locator("main")).to_contain_text("He is no member.")
+        await look(page, "ruling-stale")
+        assert len((await organiser.results(election))["rulings"]) == 1
+
+        await form.get_by_role("button", name="Show what would change").click()
+        await expect(form).to_contain_text("Seats left open: 1.")
+        await form.get_by_role("button", name="Record the ruling").click()
+        await expect(page.locator(".winner").first).to_have_text("Nobody is elected.")
+        assert "no candidate has a vote" not in await minutes_text(organiser, election)
+        await page.get_by_label("New candidates").fill("Cy\nDi")
+        await look(page, "ruling-nobody-left")
+        await page.get_by_role("button", name="Prepare a second round").click()
+        await page.wait_for_url("**/open")
+        await expect(page.locator("main")).to_contain_text("Di")

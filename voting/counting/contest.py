@@ -1,5 +1,6 @@
 """One counted question, which can be counted again without some candidates, or with ties that were decided."""
 
+import dataclasses
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -14,6 +15,7 @@ from .finishing_order import FinishingOrder, finishing_order
 from .lot import Lot
 from .method import Answer
 from .result_types import Result, Round
+from .seat_rules import RECOUNTED
 from .verdict import judge_election
 from .withdrawal import can_withdraw
 
@@ -59,7 +61,10 @@ class Contest:
             if self.question.method == "star" and self.ballots is not None:
                 everybody = replace(self.question, rules=self.question.rules | {"seats": len(self.question.options)})
                 continued = self._count(everybody, without, lot)
-            self._orders[without, decided] = finishing_order(self.question, result, lot, continued)
+            order = finishing_order(self.question, result, lot, continued)
+            if without and self.question.method in RECOUNTED:
+                order = dataclasses.replace(order, recounted=result["rounds"][-1]["votes"])
+            self._orders[without, decided] = order
         return self._orders[without, decided]
 
     def _recount(self, without: frozenset[int], lot: Lot, decided: Sequence[Preference]) -> Result:

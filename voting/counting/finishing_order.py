@@ -13,7 +13,7 @@ from ..definitions.question import Question
 from .conditions import none_of
 from .lot import Lot
 from .majority import majority_value
-from .result_types import DropReason, Result, VerdictName
+from .result_types import DropReason, Figure, Result, VerdictName
 from .schulze import layers
 from .seat_rules import RECOUNTED, candidates_of
 
@@ -31,6 +31,7 @@ class FinishingOrder:
 
     `open_tie`: a tie in some round keeps the count from going on after the qualified. `is_partial`: the order of the
     others takes the ballots. `dropped`: the options that failed against Schulze's default option.
+    `recounted`: the votes in the last round, if this order comes from a further count that transfers votes.
     """
 
     qualified: Tiers
@@ -39,6 +40,7 @@ class FinishingOrder:
     open_tie: list[int] = field(default_factory=list)
     is_partial: bool = False
     dropped: dict[int, DropReason] = field(default_factory=dict)
+    recounted: dict[str, Figure] = field(default_factory=dict)
 
     @property
     def tiers(self) -> Tiers:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from msgspec.structs import replace
 
 from ..definitions.definition import Definition
+from ..definitions.one_office import OneOffice
 from ..definitions.question import Question
 from . import lot
 from .conditions import MOTION
@@ -45,10 +46,12 @@ def decide_rounds(rounds: Sequence[CountedRound]) -> dict[str, list[Decision]]:
     links: list[list[RoundLink]] = []
     steps: list[tuple[int, Step]] = []
     places: dict[str, list[int]] = {}
+    one_office = rounds[0].definition.one_office or False
     for counted in sorted(rounds, key=lambda counted: counted.counted_at):
         own = places[counted.election] = []
+        earlier = _unsettled_first(contests, [step for step in steps if step[0] < counted.counted_at], one_office)
         for number, question in enumerate(counted.definition.questions):
-            place = _continued(question, {at: earlier.question for at, earlier in enumerate(contests) if at not in own})
+            place = _continued(question, {at: contests[at].question for at in earlier if at not in own})
             if place is None:
                 place = len(contests)
                 contests.append(counted.contest(number))
@@ -58,9 +61,24 @@ def decide_rounds(rounds: Sequence[CountedRound]) -> dict[str, list[Decision]]:
             own.append(place)
             links[place].append(RoundLink(counted.election, number))
         steps += [(at, _moved(ruling, own[ruling.question])) for at, ruling in counted.rulings]
-    in_order = (step for _, step in sorted(steps, key=lambda step: step[0]))
-    decisions = decide_election(contests, in_order, rounds[0].definition.one_office or False)
+    decisions = _decide(contests, steps, one_office)
     return {name: [replace(decisions[at], rounds=links[at]) for at in own] for name, own in places.items()}
+
+
+def _decide(contests: Sequence[Contest], steps: Sequence[tuple[int, Step]], one_office: OneOffice) -> list[Decision]:
+    return decide_election(contests, (step for _, step in sorted(steps, key=lambda step: step[0])), one_office)
+
+
+def _unsettled_first(
+    contests: Sequence[Contest], steps: Sequence[tuple[int, Step]], one_office: OneOffice
+) -> list[int]:
+    """The questions' numbers. Their order matters only where two have the same text, such as "Auditor"."""
+    if len({contest.question.text for contest in contests}) == len(contests):
+        return list(range(len(contests)))
+    is_open = [
+        bool(own.open_seats) or own.verdict in ("tied", "undecided") for own in _decide(contests, steps, one_office)
+    ]
+    return sorted(range(len(contests)), key=lambda at: not is_open[at])
 
 
 def _moved(ruling: Ruling, question: int) -> Ruling:

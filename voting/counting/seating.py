@@ -4,7 +4,7 @@ A seat that is given stays given until its holder leaves. So every vacancy is fi
 which those who remain are already seated.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from .conditions import rule_of
 from .contest import BallotsNeeded, Contest, Preference
 from .finishing_order import VOID, FinishingOrder, Tiers
-from .result_types import DropReason, VerdictName
+from .result_types import DropReason, Figure, VerdictName
 from .seat_rules import SeatLimit, candidates_of, is_recounted, limits_of, terms_of
 
 Departure = Literal["declined", "ineligible", "resigned"]
@@ -25,7 +25,7 @@ _AWAITS_VOTE: Literal["awaits a new vote"] = "awaits a new vote"
 
 
 class Seat(msgspec.Struct, frozen=True):
-    """`name` holds it, for this `term`, since the vote of this `round`. `replaces` held it before."""
+    """`name` holds it, for this `term`, since the vote of this `round`. They moved up for `replaces`."""
 
     name: str
     term: str | None = None
@@ -54,6 +54,17 @@ class OpenTie(msgspec.Struct, frozen=True):
     seats: int
     decidable: bool
     round: int = 1
+
+
+class Recount(msgspec.Struct, frozen=True):
+    """A further count `without` some candidates gave a seat. In its last round, these `candidates` had these `votes`,
+    whose point belongs `decimals` places further left.
+    """
+
+    without: list[str]
+    candidates: list[str]
+    votes: list[Figure]
+    decimals: int = 0
 
 
 @dataclass
@@ -90,6 +101,7 @@ class Seating:
     def __init__(self, contest: Contest) -> None:
         self.question = contest.question
         self.passed_over: dict[str, PassedOver] = {}
+        self.recounts: list[Recount] = []
         self.by_lot = False
         self._rounds = [_Round(1, contest)]
         self._limits = {limit.name: limit for limit in limits_of(self.question)}
@@ -173,7 +185,7 @@ class Seating:
         self.passed_over[leaver.name] = leaver
         if (place := self._place_of(leaver.name)) is None:
             return
-        self._predecessors.append(leaver.name)
+        self._predecessors += [] if new_vote else [leaver.name]
         del self._slots[place]
         vacancy = _AWAITS_VOTE if new_vote else None
         self._slots.insert(place if leaver.reason == "resigned" else len(self._slots), vacancy)
@@ -201,6 +213,10 @@ class Seating:
     def fill(self, other_office: OtherOffice) -> None:
         """The latest round comes first. An earlier one counts only if its successor has run out of candidates."""
         self._tie = self._shortfall = None
+        standing = set(self._rounds[-1].names.values())
+        for name in self._rounds[0].names.values():  # This explains who is missing from a further round.
+            if name not in standing and (office := other_office(name)):
+                self.passed_over.setdefault(name, PassedOver(name, "other_office", office))
         for current in reversed(self._rounds):
             if None in self._slots and not (self._tie or self._shortfall):
                 self._fill_from(current, other_office)
@@ -214,7 +230,10 @@ class Seating:
             self._note_dropped(current, order)
             skipped = set[str]()
             for tier in _leading(current.tiers(order.qualified), question.seats if recounts else len(current.names)):
+                vacancies = self._slots.count(None)
                 skipped |= self._seat_tier(current, tier, other_office)
+                if order.recounted and self._slots.count(None) < vacancies:
+                    self._note_recount(current, order, left_out)
                 if self._tie or None not in self._slots:
                     return
             tied = [current.names[option] for option in order.open_tie]
@@ -242,6 +261,12 @@ class Seating:
         for option, reason in sorted(order.dropped.items()):
             if option in current.names and current.names[option] not in self.holders:
                 self.passed_over.setdefault(current.names[option], PassedOver(current.names[option], reason))
+
+    def _note_recount(self, current: _Round, order: FinishingOrder, left_out: frozenset[int]) -> None:
+        final = {name: order.recounted[str(at)] for at, name in current.names.items() if str(at) in order.recounted}
+        without, decimals = [current.names[at] for at in sorted(left_out)], current.contest.result.get("decimals", 0)
+        if (recount := Recount(without, list(final), list(final.values()), decimals)) not in self.recounts:
+            self.recounts.append(recount)
 
     def _seat_tier(self, current: _Round, tier: Sequence[str], other_office: OtherOffice) -> set[str]:
         """Seats tied candidates, unless it matters who comes first and no lot may say. Returns those passed over."""
@@ -271,27 +296,26 @@ class Seating:
         if name in self.holders:
             return False
         office = other_office(name)
-        obstacle = PassedOver(name, "other_office", office) if office else self._obstacle(name, set(self.holders))
-        if obstacle:
-            self.passed_over[name] = obstacle
-        return bool(obstacle)
+        why = PassedOver(name, "other_office", office) if office else self._obstacle(name, set(self.holders))
+        if why:
+            self.passed_over[name] = why
+        return bool(why)
 
     def _obstacle(self, name: str, seated: set[str]) -> PassedOver | None:
-        """The limit that keeps a candidate from joining those `seated`."""
-        limits = self._limits.values()
-        for limit in limits:
-            if (
-                limit.at_most is not msgspec.UNSET
-                and name in limit.candidates
-                and _held(limit, seated) >= limit.at_most
-            ):
-                return PassedOver(name, "limit", limit.name)
-        seated = seated | {name}
-        unmet = {limit.name: limit.at_least - _held(limit, seated) for limit in limits if limit.at_least}
-        unmet = {reserved: seats for reserved, seats in unmet.items() if seats > 0}
-        if sum(unmet.values()) > len(self._slots) - len(seated):
-            return PassedOver(name, "reserved", ", ".join(unmet))
-        return None
+        return obstacle(name, seated, self._limits.values(), len(self._slots))
+
+
+def obstacle(name: str, seated: set[str], limits: Collection[SeatLimit], seats: int) -> PassedOver | None:
+    """The limit that keeps a candidate from joining those `seated`."""
+    for limit in limits:
+        if limit.at_most is not msgspec.UNSET and name in limit.candidates and _held(limit, seated) >= limit.at_most:
+            return PassedOver(name, "limit", limit.name)
+    seated = seated | {name}
+    unmet = {limit.name: limit.at_least - _held(limit, seated) for limit in limits if limit.at_least}
+    unmet = {reserved: missing for reserved, missing in unmet.items() if missing > 0}
+    if sum(unmet.values()) > seats - len(seated):
+        return PassedOver(name, "reserved", ", ".join(unmet))
+    return None
 
 
 def _held(limit: SeatLimit, seated: set[str]) -> int:

@@ -2,7 +2,7 @@
 
 By default it is between the best: two for each open seat, and whoever is level with the last of them. After a tie it is
 between those who were tied. The most votes then win, so it has no `needs`. A `FurtherRound` gives it another field and
-a majority of its own. Nobody new can be written in.
+a majority of its own. Nobody new can be written in, and nobody stands whom the rules would not seat.
 """
 
 import unicodedata
@@ -15,13 +15,15 @@ from msgspec.structs import replace
 
 from ..definitions.definition import MAX_TITLE, Definition
 from ..definitions.language import Language
+from ..definitions.one_office import OneOffice, person_of
 from ..definitions.question import About, Question
 from . import METHODS
 from .conditions import MOTION, none_of
 from .decision import Decision
 from .method import Form, seats_of
 from .result_types import CountDocument, Result
-from .seat_rules import FurtherRound, candidates_of, further_rounds_of, terms_of
+from .seat_rules import FurtherRound, candidates_of, further_rounds_of, limits_of, terms_of
+from .seating import obstacle
 from .withdrawal import rules_among
 
 UNDECIDED = ("no_majority", "tied")
@@ -41,6 +43,20 @@ NAME: dict[Language, str] = {
     "tr": "ikinci tur",
     "ar": "الجولة الثانية",
     "zh": "第二轮",
+}
+NUMBERED: dict[Language, str] = {
+    "en": "round {}",
+    "de": "{}. Wahlgang",
+    "fr": "{}e tour",
+    "es": "vuelta {}",
+    "it": "turno {}",
+    "pt": "volta {}",
+    "nl": "ronde {}",
+    "pl": "tura {}",
+    "uk": "тур {}",
+    "tr": "{}. tur",
+    "ar": "الجولة {}",
+    "zh": "第{}轮",
 }
 
 
@@ -75,6 +91,7 @@ def further_round(
     decisions: Sequence[Decision],
     plan: FurtherRound | None = None,
     nominated: Mapping[int, Sequence[str]] | None = None,
+    one_office: OneOffice = False,
 ) -> list[Question]:
     """By the decision. `plan` replaces the rules' next round. `nominated` has new candidates, by question."""
     again: list[Question] = []
@@ -89,7 +106,8 @@ def further_round(
         if decision.verdict not in UNDECIDED:
             planned.insert(0, FurtherRound("all", UNSET, *(_text(question, rule) for rule in ("needs", "of"))))
         chosen = plan or next(iter(planned), FurtherRound())
-        asked = _again(question, result, _vacancy_in(decision, question, result), chosen, new)
+        officers = _officers(question, decisions[:number], one_office)
+        asked = _again(question, result, _vacancy_in(decision, question, result, officers), chosen, new)
         rules = asked.rules | ({"further_rounds": to_builtins(planned[1:])} if planned[1:] else {})
         again += [replace(asked, rules=rules)] if candidates_of(asked) else []
     return again
@@ -110,16 +128,23 @@ def may_have_further_round(definition: Definition, tally: bytes, rulings: int) -
     return bool(has_rules or rulings) or leaves_seat_open(tally)
 
 
-def second_title(title: str, language: Language) -> str:
-    """
+def second_title(title: str, language: Language, number: int = 2) -> str:
+    """The title of the round with this `number`, from that of an earlier one.
+
     >>> second_title("Vorstand 2027", "de")
     'Vorstand 2027: zweiter Wahlgang'
     >>> second_title(second_title("Who shall chair?", "en"), "en")
     'Who shall chair? (second round)'
+    >>> second_title(second_title("Vorstand 2027: zweiter Wahlgang", "de", 3), "de", 4)
+    'Vorstand 2027: 4. Wahlgang'
     """
-    is_sentence = unicodedata.category(title[-1:] or " ") in ("Po", "Pe")
-    ending = f" ({NAME[language]})" if is_sentence or language == "fr" else f": {NAME[language]}"
-    return title if title.endswith(ending) or len(title + ending) > MAX_TITLE else title + ending
+    names = [NAME[language], *(NUMBERED[language].format(later) for later in range(3, number + 1))]
+    first = title
+    for name in names:
+        first = first.removesuffix(f" ({name})").removesuffix(f": {name}")
+    is_sentence = unicodedata.category(first[-1:] or " ") in ("Po", "Pe")
+    ending = f" ({names[-1]})" if is_sentence or language == "fr" else f": {names[-1]}"
+    return title if len(first + ending) > MAX_TITLE else first + ending
 
 
 def _tied_in_count(question: Question, result: Result) -> set[str]:
@@ -134,9 +159,17 @@ def _vacancy_in_count(question: Question, result: Result) -> _Vacancy:
     )
 
 
-def _vacancy_in(decision: Decision, question: Question, result: Result) -> _Vacancy:
+def _officers(question: Question, earlier: Sequence[Decision], one_office: OneOffice) -> set[str]:
+    """The candidates who hold an earlier office, and so cannot take this one."""
+    holders = {person_of(one_office, seat.name) for decision in earlier for seat in decision.seats} - {None}
+    return {name for name in question.candidates if person_of(one_office, name) in holders}
+
+
+def _vacancy_in(decision: Decision, question: Question, result: Result, officers: set[str]) -> _Vacancy:
     holders = {seat.name for seat in decision.seats}
-    out = holders | {passed.name for passed in decision.passed_over if passed.reason in _OUT}
+    limits, seats = limits_of(question), len(holders) + decision.open_seats
+    out = holders | officers | {passed.name for passed in decision.passed_over if passed.reason in _OUT}
+    out |= {name for name in question.candidates if obstacle(name, holders, limits, seats)}
     terms = terms_of(question)
     for seat in decision.seats:
         if seat.name in question.candidates and seat.term in terms:

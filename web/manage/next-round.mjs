@@ -8,6 +8,7 @@ import { html, nothing } from "../ui/page.mjs";
 
 /**
  * @typedef {import("#api").Schemas["ResultsView"]} Results
+ * @typedef {import("#api").Schemas["Decision"]} Decision
  * @typedef {{field: string, needs: string, names: Record<number, string>}} Plan
  */
 
@@ -19,9 +20,15 @@ const plans = new Map();
 /** @param {string} id @returns {Plan} */
 const planFor = (id) => plans.get(id) ?? { field: "", needs: "", names: {} };
 
+/** Only somebody new can fill a seat that the rules or a ruling have left nobody for. @param {Decision} decision */
+const needsNominations = ({ verdict, open_seats: open, passed_over: passedOver }) =>
+  Boolean(open && passedOver?.length) && ["elected", "nobody", "none_of_these"].includes(verdict);
+
 /** The numbers of the questions that a further round would decide. @param {Results} results */
 export const undecidedQuestions = ({ decision, outcome }) =>
-  (decision ?? outcome ?? []).flatMap(({ verdict }, number) => (HELD_AGAIN.includes(verdict) ? [number] : []));
+  (decision ?? outcome ?? []).flatMap((own, number) =>
+    HELD_AGAIN.includes(own.verdict) || (decision && needsNominations(decision[number])) ? [number] : [],
+  );
 
 /** @param {string} id @param {Results} results @param {() => void} update */
 export function roundFields(id, results, update) {
@@ -34,9 +41,10 @@ export function roundFields(id, results, update) {
     plans.set(id, { ...planFor(id), ...changes });
     update();
   };
-  const isPreset = open.some(
-    (number) => questions[number].rules?.further_rounds || decision?.[number].verdict === "new_vote",
-  );
+  const lacksCandidates = open.some((number) => decision && needsNominations(decision[number]));
+  const isPreset =
+    lacksCandidates ||
+    open.some((number) => questions[number].rules?.further_rounds || decision?.[number].verdict === "new_vote");
   const standing = field({
     name: "round-field",
     label: t("round.field"),
@@ -66,7 +74,7 @@ export function roundFields(id, results, update) {
   const asksMajority =
     open.every((number) => WITH_MAJORITY.includes(questions[number].method)) && (!isPreset || plan.field);
   const summary = isPreset || plans.has(id) || !asksMajority ? "round" : "round.usual";
-  return html`<details class="rare" id="round"><summary>${t(summary)}</summary>
+  return html`<details class="rare" id="round" ?open=${lacksCandidates}><summary>${t(summary)}</summary>
     ${standing} ${asksMajority ? majority : nothing} ${open.map(nominations)}</details>`;
 }
 

@@ -26,14 +26,14 @@ export { storiesOf };
  * @param {{title: string, questions: any[], status: string, tally: any, outcome: any[], final: boolean, disputed: boolean,
  *   attestations: {node: number, agrees: boolean}[]}} results What GET /api/elections/ID/results says.
  * @param {{servers?: number, actions?: unknown}} [options] `servers`: how many there are, so that it is known whether most
- *   have counted. `actions` stand between the summary and the figures.
+ *   have counted. `actions` follow the summary, or the only question.
  */
 export function resultView(results, { servers, actions } = {}) {
   if (!results.tally) return nothing;
   const [kind, text] = certainty(results, servers);
   const stories = storiesOf(results);
   const cards = stories.map((story) => questionResult(story, { title: results.title }));
-  return html`${notice({ kind: /** @type {"good"} */ (kind), text })}${stories.length > 1 ? summary(stories) : nothing}${actions}${cards}`;
+  return html`${notice({ kind: /** @type {"good"} */ (kind), text })}${stories.length > 1 ? [summary(stories), actions, cards] : [cards, actions]}`;
 }
 
 /** Every decision, without its figures. @param {import("./charts/story.mjs").Story[]} stories */

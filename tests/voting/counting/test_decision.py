@@ -7,7 +7,7 @@ import pytest
 from ballot.voting.counting.contest import BallotsNeeded
 from ballot.voting.counting.decision import LaterRound, Ruling, decide_election
 from ballot.voting.counting.seat_rules import FurtherRound
-from ballot.voting.counting.seating import OpenTie, PassedOver
+from ballot.voting.counting.seating import OpenTie, PassedOver, Recount
 from ballot.voting.counting.second_round import further_round
 from ballot.voting.counting.withdrawal import without_candidates
 from ballot.voting.definitions.definition import DefinitionError, Question, check_questions
@@ -258,3 +258,33 @@ def test_a_copy_without_a_candidate_keeps_valid_rules():
 def test_rules_that_cannot_hold_are_refused_by_name(method, rules, message):
     with pytest.raises(DefinitionError, match=f"question 1: .*{message}"):
         check_questions([Question("?", method, list("ABC"), 1 if method == "motion" else 3, rules)])
+
+
+@pytest.mark.parametrize(
+    ("bounds", "field"),
+    [(limit("AB", at_most=1), "CD"), (limit("DE", at_least=1), "DE"), (limit("E", at_most=0), "BC")],
+)
+def test_a_further_round_is_between_those_who_fit_the_limits(bounds, field):
+    counted = lettered("approval", "ABCDE", "4 A 2 ABCDE 1 ABCD 1 BC 1 B 3 A", seats=2, needs=">1/2", limits=[bounds])
+    [again] = further_round([counted.question], {"questions": [counted.result]}, [decided(counted)])
+    assert "".join(again.options) == field
+
+
+def test_a_further_round_leaves_out_whoever_holds_an_earlier_office():
+    contests = [
+        lettered("plurality", "AB", "2 A 1 B", "Chair?"),
+        lettered("plurality", "ACDE", "4 A 3 C 2 D 1 E", "Treasurer?", needs=">1/2"),
+    ]
+    questions, tally = [own.question for own in contests], {"questions": [own.result for own in contests]}
+    [again] = further_round(questions, tally, decide_election(contests, one_office=True), one_office=True)
+    assert again.options == ["C", "D"]
+    steps = [LaterRound(1, lettered("plurality", "CD", "2 C 1 D"))]
+    assert decide_election(contests, steps, one_office=True)[1].passed_over == [
+        PassedOver("A", "other_office", "Chair?")
+    ]
+
+
+def test_a_recount_that_gives_a_seat_shows_its_figures():
+    counted = lettered("irv", "ABC", "4 AB 3 BA 5 C")
+    assert decided(counted).recounts == []
+    assert decided(counted, ruling("declined", "A")).recounts == [Recount(["A"], ["B", "C"], [7, 5])]

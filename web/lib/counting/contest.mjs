@@ -1,6 +1,7 @@
 // @ts-check
 // One counted question, which can be counted again without some candidates, or with ties that were decided.
 
+import { RECOUNTED } from "./conditions.mjs";
 import { finishingOrder } from "./finishing-order.mjs";
 import { countBallots } from "./index.mjs";
 import { rising } from "./method.mjs";
@@ -50,6 +51,7 @@ export class Contest {
     const everybody = { ...question, rules: { ...question.rules, seats: question.options.length } };
     const continued = question.method === "star" && this.ballots ? this.#count(everybody, without, lot) : undefined;
     const order = finishingOrder(question, result, lot, continued);
+    if (without.length && RECOUNTED.includes(question.method)) order.recounted = result.rounds.at(-1)?.votes;
     this.#orders.set(key, order);
     return order;
   }

@@ -12,6 +12,7 @@ import { isChoiceAmong, Seating } from "./seating.mjs";
  * @typedef {{question: number, kind: string, candidates: string[], chosen: string[], new_vote: boolean}} Ruling
  * @typedef {{question: number, contest: Contest}} LaterRound
  * @typedef {{verdict: string, seats: Seat[], open_seats: number, passed_over: PassedOver[], reserves: string[],
+ *   recounts: import("./seating.mjs").Recount[],
  *   order: string[][], tie: OpenTie | null, by_lot: boolean, by_ruling: boolean, differs: boolean,
  *   rounds: {election: string, question: number}[]}} Decision As the API shows it.
  */
@@ -129,7 +130,17 @@ class Election {
     const common = { verdict: matter.verdict, tie: matter.tie, by_ruling: this.#ruled.has(number), rounds: [] };
     if (matter instanceof Motion) {
       const differs = matter.verdict !== result.verdict;
-      return { ...common, seats: [], open_seats: 0, passed_over: [], reserves: [], order: [], by_lot: false, differs };
+      return {
+        ...common,
+        seats: [],
+        open_seats: 0,
+        passed_over: [],
+        recounts: [],
+        reserves: [],
+        order: [],
+        by_lot: false,
+        differs,
+      };
     }
     const { holders } = matter;
     const { winners, rounds } = result;
@@ -143,6 +154,7 @@ class Election {
       seats: matter.seats,
       open_seats: seatsOf(question) - holders.length,
       passed_over: [...matter.passedOver.values()],
+      recounts: matter.recounts,
       reserves: matter.reserves(this.#otherOffice(number)),
       order: matter.order,
       by_lot: matter.byLot || (wasDrawn && !differs),

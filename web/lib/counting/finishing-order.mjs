@@ -20,6 +20,7 @@ import { candidatesOf } from "./seat-rules.mjs";
  * @property {number[]} [openTie] A tie in some round that keeps the count from going on after the qualified.
  * @property {boolean} [isPartial] The order of the others takes the ballots.
  * @property {Record<string, string>} [dropped] The options that failed against Schulze's default option.
+ * @property {Round["votes"]} [recounted] The votes in the last round of a further count that transfers votes.
  */
 
 /** The verdicts of a vote that decides nothing. @type {unknown[]} */

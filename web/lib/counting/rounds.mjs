@@ -36,13 +36,24 @@ export function decideRounds(rounds) {
   const matters = [];
   /** @type {((Ruling | LaterRound) & {index: number})[]} */
   const steps = [];
+  /** The decisions as they stood before this entry. @param {number} end */
+  const decideBefore = (end) => {
+    const inOrder = steps.filter(({ index }) => index < end).sort((a, b) => a.index - b.index);
+    return decideElection(
+      matters.map(({ contest }) => contest),
+      inOrder,
+      rounds[0].definition.one_office,
+    );
+  };
   const places = rounds.map(({ election, definition, tally, countedAt, rulings, lacksQuorum, ballots }) => {
     /** @type {number[]} */
     const own = [];
+    const hasTwins = new Set(matters.map(({ contest }) => contest.question.text)).size < matters.length;
+    const earlier = hasTwins ? unsettledFirst(decideBefore(countedAt)) : [...matters.keys()];
     for (const [number, question] of definition.questions.entries()) {
       const lot = drawLot(unhex(tally.lot), number, question.candidates.length);
       const contest = new Contest(question, tally.questions[number], lot, ballots[number], lacksQuorum);
-      const free = [...matters.keys()].filter((at) => !own.includes(at));
+      const free = earlier.filter((at) => !own.includes(at));
       const place = continued(question, new Map(free.map((at) => [at, matters[at].contest.question])));
       if (place === undefined) matters.push({ contest, links: [] });
       else steps.push({ index: countedAt, question: place, contest });
@@ -52,12 +63,16 @@ export function decideRounds(rounds) {
     steps.push(...rulings.map((ruling) => ({ ...ruling, question: own[ruling.question] })));
     return own;
   });
-  steps.sort((a, b) => a.index - b.index);
-  const contests = matters.map(({ contest }) => contest);
-  const decisions = decideElection(contests, steps, rounds[0].definition.one_office);
+  const decisions = decideBefore(Infinity);
   /** @param {number} at */
   const linked = (at) => ({ ...decisions[at], rounds: matters[at].links });
   return new Map(rounds.map(({ election }, round) => [election, places[round].map(linked)]));
+}
+
+/** The questions' numbers. Their order matters only where two have the same text. @param {Decision[]} decisions */
+function unsettledFirst(decisions) {
+  const isOpen = decisions.map(({ open_seats: open, verdict }) => open > 0 || ["tied", "undecided"].includes(verdict));
+  return [...decisions.keys()].sort((a, b) => Number(isOpen[b]) - Number(isOpen[a]));
 }
 
 /**

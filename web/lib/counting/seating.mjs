@@ -5,7 +5,7 @@
 import { isRecounted } from "./conditions.mjs";
 import { BallotsNeeded } from "./contest.mjs";
 import { tiersOf, VOID } from "./finishing-order.mjs";
-import { seatsOf, sum } from "./method.mjs";
+import { rising, seatsOf, sum } from "./method.mjs";
 import { candidatesOf } from "./seat-rules.mjs";
 
 /**
@@ -15,6 +15,7 @@ import { candidatesOf } from "./seat-rules.mjs";
  * @typedef {{name: string, term: string | null, round: number, accepted: boolean, replaces: string | null}} Seat
  * @typedef {{name: string, reason: string, detail: string}} PassedOver
  * @typedef {{candidates: string[], seats: number, decidable: boolean, round: number}} OpenTie
+ * @typedef {{without: string[], candidates: string[], votes: (number | string)[], decimals: number}} Recount
  * @typedef {(name: string) => string | undefined} OtherOffice The office that keeps a candidate from taking this one.
  */
 
@@ -55,6 +56,8 @@ class Round {
 export class Seating {
   /** @type {Map<string, PassedOver>} */
   passedOver = new Map();
+  /** @type {Recount[]} */
+  recounts = [];
   byLot = false;
   /** The latest first. @type {Round[]} */
   #rounds = [];
@@ -158,7 +161,7 @@ export class Seating {
     this.passedOver.set(leaver.name, leaver);
     const place = this.#placeOf(leaver.name);
     if (place < 0) return;
-    this.#predecessors.push(leaver.name);
+    if (!newVote) this.#predecessors.push(leaver.name);
     this.#slots.splice(place, 1);
     this.#slots.splice(leaver.reason === "resigned" ? place : this.#slots.length, 0, newVote ? AWAITS_VOTE : VACANT);
   }
@@ -183,6 +186,12 @@ export class Seating {
   fill(otherOffice) {
     this.#tie = null;
     this.#shortfall = undefined;
+    const standing = new Set(this.#rounds[0].names.values());
+    for (const name of this.#rounds[this.#rounds.length - 1].names.values()) {
+      // This explains who is missing from a further round.
+      const office = standing.has(name) || this.passedOver.has(name) ? undefined : otherOffice(name);
+      if (office) this.passedOver.set(name, { name, reason: "other_office", detail: office });
+    }
     for (const round of this.#rounds) {
       if (this.#vacancies && !this.#tie && !this.#shortfall) this.#fillFrom(round, otherOffice);
     }
@@ -208,7 +217,9 @@ export class Seating {
       this.#noteDropped(round, order);
       const skipped = [];
       for (const tier of leading(round.tiers(order.qualified), recounts ? seatsOf(question) : Infinity)) {
+        const vacancies = this.#vacancies;
         skipped.push(...this.#seatTier(round, tier, otherOffice));
+        if (order.recounted && this.#vacancies < vacancies) this.#noteRecount(round, order.recounted, leftOut);
         if (this.#tie || !this.#vacancies) return;
       }
       const tied = round.named(order.openTie ?? []);
@@ -240,6 +251,18 @@ export class Seating {
       if (name && this.#placeOf(name) < 0 && !this.passedOver.has(name))
         this.passedOver.set(name, { name, reason, detail: "" });
     }
+  }
+
+  /** @param {Round} round @param {Record<string, number | string>} votes @param {number[]} leftOut */
+  #noteRecount(round, votes, leftOut) {
+    const final = [...round.names.keys()].filter((option) => option in votes);
+    const recount = {
+      without: round.named(rising(leftOut)),
+      candidates: round.named(final),
+      votes: final.map((option) => votes[option]),
+      decimals: round.contest.result.decimals ?? 0,
+    };
+    if (!this.recounts.some((known) => JSON.stringify(known) === JSON.stringify(recount))) this.recounts.push(recount);
   }
 
   /**

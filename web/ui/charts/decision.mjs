@@ -3,7 +3,7 @@
 // `reports/decisions.py` says the same in minutes, mails and commands.
 
 import { has, t } from "../i18n.mjs";
-import { isolated, listed } from "./words.mjs";
+import { figure, isolated, listed } from "./words.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -16,11 +16,12 @@ const SEAT_RULES = ["limits", "terms", "replacement"];
 const MOST_RESERVES = 10;
 
 /** @param {Question} question @param {Decision} decision */
-export function decidedSentence({ method }, { verdict, seats, open_seats: count }) {
+export function decidedSentence({ method }, { verdict, seats, open_seats: count, passed_over: passedOver }) {
   if (method === "motion" || (["no_quorum", "undecided"].includes(verdict) && !seats.length))
     return t(`charts.verdict.${verdict}`);
   const why = has(`charts.open.${verdict}`) ? t(`charts.open.${verdict}`) : "";
-  if (!seats.length) return verdict === "nobody" ? t("charts.nobody") : `${t("charts.unelected")} ${why}`.trim();
+  if (verdict === "nobody" && !passedOver.length) return t("charts.nobody");
+  if (!seats.length) return `${t("charts.unelected")} ${why}`.trim();
   const names = listed(seats.map(({ name, term }) => (term ? `${name} (${term})` : name)));
   const elected = t("charts.elected", { names, count: seats.length });
   return count ? `${elected} ${t("charts.seats.open", { count })} ${why}`.trim() : elected;
@@ -42,12 +43,23 @@ export function explanations({ method, rules = {} }, decision) {
     ...decision.passed_over.map(({ name, reason, detail = "" }) =>
       t(`decision.passed.${reason}`, { name: isolated(name), detail: isolated(detail) }),
     ),
+    ...decision.recounts.map(recountSentence),
     ...successors.map(({ name, replaces }) =>
       t("decision.replaces", { name: isolated(name), other: isolated(replaces ?? "") }),
     ),
     accepted.length ? t("decision.accepted", { names: listed(accepted) }) : "",
     hasReserves ? t("decision.reserves", { names: next.join(", ") }) : "",
   ].filter(Boolean);
+}
+
+/** @param {Schemas["Recount"]} recount */
+function recountSentence({ without, candidates, votes, decimals = 0 }) {
+  const final = candidates.map((name, at) => ({ name, count: Number(votes[at]) / 10 ** decimals }));
+  const figures = final
+    .filter(({ count }) => count)
+    .sort((a, b) => b.count - a.count)
+    .map(({ name, count }) => `${isolated(name)} (${figure(count, Math.max(2, decimals))})`);
+  return t("decision.recount", { names: listed(without), votes: figures.join(", ") });
 }
 
 /** What was ruled and why, and whether it was taken back. @param {Schemas["RulingView"]} ruling */
