@@ -37,6 +37,7 @@ Kind = Literal[
     "key_spent",
     "organiser",
     "observer",
+    "teller",
     "ready",
     "paper",
     "counted",

@@ -39,6 +39,7 @@ PAGES = {
     "key_spent": "trustee",
     "organiser": "manage",
     "observer": "manage",
+    "teller": "teller",
     "ready": "manage",
     "paper": "manage",
     "counted": "manage",

@@ -10,7 +10,7 @@ from ..voting.events import KINDS, Cause
 from .rows import Connection, column, select
 
 COMMITTEE = "committee"
-"""The role of whoever has a seat. Nobody grants it, but it is guarded like the others: by the password, if any."""
+"""The role of whoever has a seat or is a teller. Nobody grants it, but it too needs the password, if any."""
 
 
 def _seated(user: str) -> str:
@@ -18,10 +18,15 @@ def _seated(user: str) -> str:
                 and position({user} in elections.organisers || elections.observers) > 0)"""
 
 
+def _telling(user: str) -> str:
+    return f"(elections.tellers is not null and {user} <> ''::bytea and position({user} in elections.tellers) > 0)"
+
+
 def roles_of(user: str) -> str:
     """The roles that somebody holds now. `user` is SQL for the id."""
     return f"""array(select role from roles where user_id = {user} and withdrawn_at is null
-                     union select '{COMMITTEE}' from elections where {_seated(user)} order by role)"""
+                     union select '{COMMITTEE}' from elections where {_seated(user)} or {_telling(user)}
+                     order by role)"""
 
 
 SEATED = _seated("%(user)b")
@@ -90,13 +95,19 @@ async def acts(connection: Connection, election: bytes, drafted_at: int) -> list
         user = said.actor or said.by or organiser
         if entry.kind == "VoterChanged" and said.listed and said.command is None:  # It is part of the opening.
             continue
-        if entry.kind == "CommitteeChanged" and said.command is None:  # It is part of the hand-over that follows.
+        if entry.kind in ("CommitteeChanged", "PaperVotersTicked") and said.command is None:
+            # It is part of the hand-over or the slips that follow.
             continue
         if found and (found[-1].kind, found[-1].user, found[-1].api_key) == (entry.kind, user, api_key):
             found[-1].count += 1
         else:
             found.append(Act(entry.index, entry.time_us, entry.kind, user, api_key))
     return found
+
+
+async def paper_acts(connection: Connection, vote: bytes, opened_at: int) -> list[Act]:
+    """Who ticked off hands and slips in a meeting's vote, and who entered them."""
+    return [act for act in await acts(connection, vote, opened_at) if act.kind.startswith("Paper")]
 
 
 async def unfinished(connection: Connection) -> list[bytes]:

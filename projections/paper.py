@@ -7,12 +7,24 @@ from ..voting.paper import Answer, EnteredPaper, decode_paper
 from .proxies import is_present
 from .rows import Connection, column, fetch, first, select
 
-_TICKED = """
+SLIP = (
+    """exists (select from paper_slips where eid = {own}.eid and voter = {own}.voter and issued_at > {own}.voted_at)"""
+)
+"""A condition on the row `own` of `participation`: the member of a meeting voted on a slip, and not by hand."""
+
+_TICKED = f"""
 select roll.voter, roll.weight, coalesce(roll.decimals, 0) as decimals, coalesce(roll.group, '') as group,
-       (select address_at from roll_tags where election = roll.election and voter = roll.voter) as address_at
+       (select address_at from roll_tags where election = roll.election and voter = roll.voter) as address_at,
+       {SLIP.format(own="participation")} as slip
 from participation cross join lateral (
     select * from roll where election = %b and voter = participation.voter offset 0) as roll
 where eid = %b and not online order by roll.voter"""
+
+_ENTITLED = """
+select voter, weight, coalesce(decimals, 0) as decimals, coalesce(roll.group, '') as group,
+       (select address_at from roll_tags where election = roll.election and voter = roll.voter) as address_at,
+       false as slip
+from roll where election = %b and weight is not null order by voter"""
 
 _ENTERED = """
 select document, entered_by, entered_us, confirmed_by, entered_at = paper_changed_at as is_current,
@@ -27,6 +39,7 @@ class TickedRow:
     decimals: int
     group: str
     address_at: int | None
+    slip: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +56,11 @@ class EnteredRow:
 
 async def ticked(connection: Connection, election: bytes, eid: bytes) -> list[TickedRow]:
     return await fetch(connection, TickedRow, _TICKED, (election, eid))
+
+
+async def entitled(connection: Connection, election: bytes) -> list[TickedRow]:
+    """Everybody on the roll, whether ticked off or not."""
+    return await fetch(connection, TickedRow, _ENTITLED, (election,))
 
 
 async def entered(connection: Connection, election: bytes) -> EnteredRow | None:

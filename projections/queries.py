@@ -83,6 +83,7 @@ class ElectionRow:
     tally_at: int = 0
     rulings: int = 0
     ruled_at: int = 0
+    tellers: bytes | None = None
     awaited_since_us: int | None = None  # Since when its trustees' part is due, if the scheme says so.
 
     def __post_init__(self) -> None:
@@ -116,6 +117,9 @@ class ElectionRow:
         if user == self.organiser or user in ids_in(self.organisers or b""):
             return "organiser"
         return "observer" if user in ids_in(self.observers or b"") else None
+
+    def has_teller(self, user: bytes) -> bool:
+        return user in ids_in(self.tellers or b"")
 
     def with_dates(self, draft: ElectionDraft) -> ElectionDraft:
         """Its draft with the dates that are in force, which may have been corrected."""

@@ -43,6 +43,7 @@ from .election.retraction import RetractAttendance
 from .election.roll import AddVoters, ChangeVoter, ListRoll, NewVoter
 from .election.roll_edits import EditRoll, VoterEdit
 from .election.rulings import MakeRuling, TakeRulingBack
+from .election.tellers import AppointTeller
 from .election.trustees import InviteTrustee, WithdrawTrustee
 from .election.vote_opening import CallRoll, OpenMeetingVote
 from .election.voting_codes import GiveCodes

@@ -190,6 +190,7 @@ class Election(TableRow, frozen=True):
     annulled_at: int = 0  # Of a vote.
     rulings: int = 0  # How many were made.
     ruled_at: int = 0  # The newest entry that made one or took one back.
+    tellers: bytes = b""  # Of a meeting and its votes: their ids, one after the other.
 
     def is_past_closing_time(self, now_us: int) -> bool:
         return 0 < self.closes_us <= now_us
@@ -518,6 +519,15 @@ class PaperBallots(TableRow, frozen=True):
     entered_at: int = 0
     entered_us: int = 0
     confirmed_by: bytes = b""
+
+
+@table("paper_slips", Scope.RULES)
+class PaperSlip(TableRow, frozen=True):
+    """A member of a meeting voted on a slip. It holds only while it is newer than the member's tick."""
+
+    eid: bytes
+    voter: bytes
+    issued_at: int = 0
 
 
 # -- the count

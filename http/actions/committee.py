@@ -5,6 +5,7 @@ import secrets
 from falcon.asgi import Request, Response
 
 from ...ledger.format.base64url import b64
+from ...mail.letter import Kind
 from ...mail.notices import Occasion, letterhead
 from ...voting import commands as c
 from ...voting.election.committee import Seat
@@ -12,7 +13,7 @@ from ..plumbing.limits import Limit
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.accounts import Accounts
-from ..signin.permissions import known_election, own_election
+from ..signin.permissions import known_election, own_election, own_meeting
 from .meeting_sync import pass_on
 
 APPOINTMENTS = Limit(200, 3600)
@@ -36,6 +37,23 @@ async def dismiss(services: Services, user: bytes, election: bytes, seated: byte
     await pass_on(services, election, user)
 
 
+async def appoint_teller(
+    services: Services, req: Request, resp: Response, user: bytes, meeting: bytes, address: str
+) -> None:
+    await services.ask(own_meeting, meeting, user)
+    await services.limits.take(resp, APPOINTMENTS, "appoint", b64(user))
+    teller = await Accounts(services).welcome(address)
+    await services.record(c.AppointTeller(derive_id(req, user, f"teller {address}"), meeting, user, teller, True))
+    await pass_on(services, meeting, user)
+    await _welcome(services, address, "teller", meeting)
+
+
+async def dismiss_teller(services: Services, user: bytes, meeting: bytes, teller: bytes) -> None:
+    await services.ask(own_meeting, meeting, user)
+    await services.record(c.AppointTeller(secrets.token_bytes(16), meeting, user, teller, False))
+    await pass_on(services, meeting, user)
+
+
 async def hand_over(services: Services, req: Request, user: bytes, election: bytes, address: str) -> None:
     if (meeting := (await services.ask(known_election, election)).meeting) and meeting != election:
         raise Refused("InAMeeting", f"hand over its meeting, {b64(meeting)}: the votes follow")
@@ -46,7 +64,7 @@ async def hand_over(services: Services, req: Request, user: bytes, election: byt
     await _welcome(services, address, "organiser", election)
 
 
-async def _welcome(services: Services, address: str, seat: Seat, election: bytes) -> None:
+async def _welcome(services: Services, address: str, seat: Kind, election: bytes) -> None:
     draft = await services.ask(services.draft, await services.ask(known_election, election))
     values = Occasion(services.settings.site, b64(election), draft).values(seat, draft.language)
     services.outbox.post(address, seat, draft.language, head=letterhead(draft), unsent=None, **values)

@@ -18,7 +18,7 @@ from ...voting.life_cycle import OPEN
 from ...voting.paper import Answer, check_answer
 from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.permissions import own_election
+from ..signin.permissions import counted_election
 
 LIFETIME_S = 7 * 86_400
 
@@ -53,20 +53,23 @@ class HandNotes:
 
 
 async def noted_hands(services: Services, user: bytes, vote: bytes) -> dict[str, Answer]:
-    row = await services.ask(own_election, vote, user)
+    row = await services.ask(counted_election, vote, user)
     return await HandNotes(services, vote).all() if row.status is OPEN or row.count_waits_for else {}
 
 
 async def note_hand(services: Services, user: bytes, vote: bytes, voter: bytes, answer: Answer) -> None:
     """Raises Refused, RedisError."""
-    row = await services.ask(own_election, vote, user)
+    row = await services.ask(counted_election, vote, user)
     questions = decode_definition(row.definition).questions if row.meeting and row.definition else []
     if len(questions) != 1:
         raise Refused("NoPaper", "hands are noted only in a meeting's vote that was opened with one question")
     if row.status is not OPEN and not row.count_waits_for:
         raise Refused("TooLate", "the count has begun, so hands cannot change")
-    if voter not in {ticked.voter for ticked in await services.ask(paper.ticked, vote, row.eid or b"")}:
+    has_slip = {ticked.voter: ticked.slip for ticked in await services.ask(paper.ticked, vote, row.eid or b"")}
+    if voter not in has_slip:
         raise Refused("NotTicked", "the member is not ticked off")
+    if has_slip[voter]:
+        raise Refused("AlreadyTicked", "the member has voted on a paper slip, whose answer is secret")
     try:
         check_answer(questions[0], answer)
     except InvalidChoice as error:

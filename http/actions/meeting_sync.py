@@ -67,8 +67,8 @@ async def follow(services: Services, listed: queries.ElectionRow, vote: queries.
 
 
 async def follow_people(services: Services, listed: queries.ElectionRow, vote: queries.ElectionRow) -> None:
-    """Gives a vote the committee of its meeting, and the trustees if it can still be opened."""
-    changes: list[c.Command] = [*_seats(listed, vote)]
+    """Gives a vote the committee and tellers of its meeting, and the trustees if it can still be opened."""
+    changes: list[c.Command] = [*_seats(listed, vote), *_tellers(listed, vote)]
     if vote.status is DRAFT and listed.status not in FINISHED:
         async with services.reading() as connection:
             changes += await _invitations(services, connection, listed, vote.election)
@@ -96,6 +96,15 @@ def _seats(listed: queries.ElectionRow, vote: queries.ElectionRow) -> Iterator[c
     for user in wanted | held:
         if user != listed.organiser and wanted.get(user) != held.get(user):
             yield c.Appoint(_command(), vote.election, listed.organiser, user, wanted.get(user))
+
+
+def _tellers(listed: queries.ElectionRow, vote: queries.ElectionRow) -> Iterator[c.AppointTeller]:
+    """A vote that is over needs none."""
+    wanted = [] if vote.status in FINISHED else ids_in(listed.tellers or b"")
+    held = ids_in(vote.tellers or b"")
+    for user in dict.fromkeys([*held, *wanted]):
+        if (user in wanted) != (user in held):
+            yield c.AppointTeller(_command(), vote.election, listed.organiser, user, user in wanted)
 
 
 async def _invitations(

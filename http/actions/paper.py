@@ -15,16 +15,25 @@ from ...voting.paper import PaperBatch, PaperError, encode_paper
 from ...voting.weight import in_units, joined
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
-from ..signin.permissions import own_election
+from ..signin.permissions import counted_election
 from .hands import HandNotes
 
 
 async def tick_off(
-    services: Services, req: Request, user: bytes, election: bytes, voters: list[bytes], order: bytes | None, undo: bool
+    services: Services,
+    req: Request,
+    user: bytes,
+    election: bytes,
+    voters: list[bytes],
+    order: bytes | None,
+    undo: bool,
+    slips: bool = False,
 ) -> None:
     """All of them, or none."""
-    eid = (await services.ask(own_election, election, user)).eid or b""
-    await _record(services, c.TickPaperVoters(derive_id(req, user), election, user, eid, voters, undo, order), "voters")
+    eid = (await services.ask(counted_election, election, user)).eid or b""
+    await _record(
+        services, c.TickPaperVoters(derive_id(req, user), election, user, eid, voters, undo, order, slips), "voters"
+    )
     if undo:
         await HandNotes(services, election).remove(voters)
 
@@ -38,7 +47,7 @@ async def enter_ballots(
     version: int | None,
     order: bytes | None,
 ) -> None:
-    row = await services.ask(own_election, election, user)
+    row = await services.ask(counted_election, election, user)
     eid = row.eid or b""
     if order is None and row.definition and await services.ask(franchises.are_merged, row.meeting or election):
         batches = _in_merged_classes(decode_definition(row.definition), batches)

@@ -11,7 +11,7 @@ from redis.exceptions import RedisError
 from ...projections import meetings, paper
 from ...projections.electors import electors
 from ..services import Services
-from ..signin.permissions import own_meeting
+from ..signin.permissions import counted_election, meeting_row
 from ..views.meetings import MeetingView
 
 KEPT_S = 12 * 3600
@@ -44,7 +44,8 @@ async def _note(services: Services, meeting: bytes, members: list[bytes]) -> Non
 async def without_phone(services: Services, user: bytes, meeting: bytes) -> list[bytes]:
     """Those who are present, or represented, and for whom nobody has signed in."""
     async with services.reading() as connection:
-        await own_meeting(connection, meeting, user)
+        await meeting_row(connection, meeting)
+        await counted_election(connection, meeting, user)
         entitled = await meetings.entitled(connection, meeting)
         with_phone = set(await paper.voted_online_in(connection, meeting))
         holders = await paper.holders_for_the_absent(connection, meeting)

@@ -67,6 +67,7 @@ class Operation:
     method itself decides what it shows to strangers when the log is kept for members.
     `long_body`: the body may be as long as a roll. `by_code`: a login by a voting code or a personal link is
     enough for a `user`. `by_api_key`: whether an API key may do this, if that differs from what `who` implies.
+    `by_teller`: a meeting's teller may do this, like an `organiser`.
     """
 
     id: str
@@ -93,6 +94,7 @@ class Operation:
     partly_open: bool = False
     by_code: bool = False
     by_api_key: bool | None = None
+    by_teller: bool = False
     links: str = ""
     example: Any = None
 

@@ -9,8 +9,8 @@ from ...voting import commands as c
 from ...voting.definitions.draft import Time
 from ...voting.definitions.moment import from_time
 from ...voting.election.committee import Seat
-from ..actions.committee import appoint, dismiss, hand_over
-from ..plumbing.describe import ELECTION, route
+from ..actions.committee import appoint, appoint_teller, dismiss, dismiss_teller, hand_over
+from ..plumbing.describe import ELECTION, MEETING, route
 from ..plumbing.parse import Input, Text
 from ..services import Routes
 from ..signin.permissions import own_election
@@ -23,6 +23,10 @@ class SeatBody(Input, frozen=True):
 
 
 class SuccessorBody(Input, frozen=True):
+    email: Text
+
+
+class TellerBody(Input, frozen=True):
     email: Text
 
 
@@ -62,6 +66,31 @@ class Committees(Routes):
     async def dismiss(self, user: bytes, election: bytes, seated: bytes) -> CommitteeView:
         """Take a seat away. It counts at once."""
         await dismiss(self._services, user, election, seated)
+        return await committee_view(self._services, election)
+
+    @route(
+        f"POST {MEETING}/tellers",
+        "organiser",
+        "BadAddress AddressTaken UnknownUser CommitteeFull",
+        appends=True,
+        limited=True,
+        by_api_key=False,
+        example={"email": "teller@example.org"},
+    )
+    async def appoint_teller(
+        self, req: Request, resp: Response, user: bytes, election: bytes, body: TellerBody
+    ) -> CommitteeView:
+        """Make somebody a teller of a meeting, and mail them.
+
+        A teller ticks off raised hands and paper slips, enters their totals, and may do nothing else.
+        """
+        await appoint_teller(self._services, req, resp, user, election, normal_address(body.email))
+        return await committee_view(self._services, election)
+
+    @route(f"DELETE {MEETING}/tellers/{{teller:b64(16)}}", "organiser", "UnknownUser")
+    async def dismiss_teller(self, user: bytes, election: bytes, teller: bytes) -> CommitteeView:
+        """Dismiss a teller. It counts at once, and what they have entered stays."""
+        await dismiss_teller(self._services, user, election, teller)
         return await committee_view(self._services, election)
 
     @route(f"GET {ELECTION}/acts", "organiser", etag=True)

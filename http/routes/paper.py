@@ -18,17 +18,20 @@ from ..plumbing.order_parameter import OrderParameter, order_in
 from ..plumbing.parse import B64, Input, b64_pattern, matching
 from ..services import Routes, derive_id
 from ..views.electors import VoterId
-from ..views.paper import PaperView, paper_view
+from ..views.paper import PaperRoll, PaperView, paper_roll, paper_view
 
 _MEMBER = "A" * 22
 _COUNT = {"answers": [{"answer": [0], "ballots": 1}], "spoilt": 0}
 
 
 class TickBody(Input, frozen=True):
-    """`voters` are ids on the roll. With `undo`, their ticks are taken back."""
+    """`voters` are ids on the roll. With `undo`, their ticks are taken back. With `slips`, they vote on paper slips in
+    a meeting's secret vote, and not by hand.
+    """
 
     voters: Annotated[list[VoterId], Meta(min_length=1, max_length=MOST_ORDERED)]
     undo: bool = False
+    slips: bool = False
 
 
 class PaperBallotsBody(Input, frozen=True):
@@ -59,7 +62,7 @@ class WithoutPhoneView(msgspec.Struct, frozen=True):
 
 
 class PaperVotes(Routes):
-    @route(f"GET {ELECTION}/paper", "organiser")
+    @route(f"GET {ELECTION}/paper", "organiser", by_teller=True)
     async def paper_votes(self, user: bytes, election: bytes) -> PaperView:
         """Who has voted on paper or by hand, and the ballots that were entered for them."""
         return await paper_view(self._services, user, election)
@@ -70,6 +73,7 @@ class PaperVotes(Routes):
         "NoPaper ElectionNotOpen TooLate WrongElection UnknownVoter VotedOnline AlreadyTicked NotTicked RollTooLarge "
         "IdempotencyKeyReused",
         appends=True,
+        by_teller=True,
         example={"voters": [_MEMBER]},
     )
     async def tick_paper_voters(
@@ -79,7 +83,8 @@ class PaperVotes(Routes):
 
         They can then no longer vote online. After the close this works only while the count still waits.
         """
-        await tick_off(self._services, req, user, election, list(map(unb64, body.voters)), order_in(order), body.undo)
+        voters = list(map(unb64, body.voters))
+        await tick_off(self._services, req, user, election, voters, order_in(order), body.undo, body.slips)
         return await paper_view(self._services, user, election)
 
     @route(
@@ -89,6 +94,7 @@ class PaperVotes(Routes):
         "IdempotencyKeyReused",
         appends=True,
         long_body=True,
+        by_teller=True,
         example={"batches": [{"voters": [_MEMBER], "weight": 1, "group": "", "questions": [_COUNT]}]},
     )
     async def enter_paper_ballots(
@@ -117,7 +123,12 @@ class PaperVotes(Routes):
         await self._record(c.ConfirmPaperBallots(derive_id(req, user), election, user, digest, order_in(order)))
         return await paper_view(self._services, user, election)
 
-    @route(f"GET {ELECTION}/paper/hands", "organiser")
+    @route(f"GET {ELECTION}/paper/roll", "organiser", "NoPaper", by_teller=True)
+    async def paper_roll(self, user: bytes, election: bytes) -> PaperRoll:
+        """The members who are entitled in a meeting's vote, as far as a teller needs to know them."""
+        return await paper_roll(self._services, user, election)
+
+    @route(f"GET {ELECTION}/paper/hands", "organiser", by_teller=True)
     async def noted_hands(self, user: bytes, election: bytes) -> HandsView:
         """The raised hands that were noted in a meeting's vote, and are not entered yet."""
         return HandsView(await noted_hands(self._services, user, election))
@@ -125,7 +136,8 @@ class PaperVotes(Routes):
     @route(
         f"PUT {ELECTION}/paper/hands/{{voter:b64(16)}}",
         "organiser",
-        "NoPaper TooLate NotTicked BadPaperBallots",
+        "NoPaper TooLate NotTicked AlreadyTicked BadPaperBallots",
+        by_teller=True,
         example={"answer": [0]},
     )
     async def note_hand(self, user: bytes, election: bytes, voter: bytes, body: HandBody) -> None:
@@ -135,7 +147,7 @@ class PaperVotes(Routes):
         """
         await note_hand(self._services, user, election, voter, body.answer)
 
-    @route(f"GET {MEETING}/without-phone", "organiser", "UnknownMeeting")
+    @route(f"GET {MEETING}/without-phone", "organiser", "UnknownMeeting", by_teller=True)
     async def members_without_phone(self, user: bytes, election: bytes) -> WithoutPhoneView:
         """The members who are present or represented, and for whom nobody has signed in."""
         return WithoutPhoneView(list(map(B64, await without_phone(self._services, user, election))))

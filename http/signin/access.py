@@ -127,8 +127,10 @@ class Access:
                 raise Refused("UnknownElection", "there is no such election")
 
     async def _is_seated(self, req: Request, operation: Operation, election: bytes) -> bool:
-        """Whether a seat on the committee allows this. Raises Refused if an observer wants to change something."""
+        """Whether a seat, or being a teller, allows this. Raises Refused if an observer wants to change something."""
         row = await self._ask(queries.election, election) if COMMITTEE in req.context.roles else None
+        if row and operation.by_teller and row.has_teller(req.context.user):
+            return True
         seat = row.seat_of(req.context.user) if row and row.organiser != req.context.user else None
         if seat == "observer" and operation.method != "get":
             raise Refused("NotOrganiser", "an observer changes nothing")

@@ -45,6 +45,12 @@ async def own_election(connection: Connection, election: bytes, user: bytes) -> 
     return row
 
 
+async def counted_election(connection: Connection, election: bytes, user: bytes) -> queries.ElectionRow:
+    """As `own_election`, and also for its tellers."""
+    row = await known_election(connection, election)
+    return row if row.has_teller(user) else await own_election(connection, election, user)
+
+
 async def meeting_row(connection: Connection, election: bytes) -> MeetingRow:
     """Raises Refused(UnknownMeeting)."""
     found = await meetings.meeting(connection, election)

@@ -29,6 +29,7 @@ class CommitteeView(msgspec.Struct, frozen=True):
     organisers: list[PersonView]
     observers: list[PersonView]
     kept_until: datetime | None
+    tellers: list[PersonView] = []
 
 
 class ActView(msgspec.Struct, frozen=True):
@@ -61,12 +62,20 @@ async def committee_view(services: Services, election: bytes) -> CommitteeView:
     row = await services.ask(known_election, election)
     organisers = [await person_view(services, one) for one in ids_in(row.organisers or b"") if one != row.organiser]
     observers = [await person_view(services, one) for one in ids_in(row.observers or b"") if one != row.organiser]
-    return CommitteeView(await person_view(services, row.organiser), organisers, observers, to_time(row.kept_until_us))
+    tellers = [await person_view(services, teller) for teller in ids_in(row.tellers or b"")]
+    owner = await person_view(services, row.organiser)
+    return CommitteeView(owner, organisers, observers, to_time(row.kept_until_us), tellers)
 
 
 async def act_list(services: Services, user: bytes, election: bytes) -> ActList:
     row = await services.ask(own_election, election, user)
     found = await services.ask(committee.acts, election, row.drafted_at)
+    if row.is_meeting:
+        for vote in await services.ask(queries.votes_of, election):
+            found += (
+                await services.ask(committee.paper_acts, vote.election, vote.opened_at) if vote.paper_changed_at else []
+            )
+        found.sort(key=lambda act: act.index)
     people = {one: await person_view(services, one) for one in {act.user for act in found}}
     keys = [await services.ask(api_keys.by_id, key) for key in {act.api_key for act in found} if key]
     names = {row.key: row.name for row in keys if row}

@@ -7,6 +7,7 @@ import msgspec
 
 from ...projections import paper, queries
 from ...projections.paper import EnteredRow, TickedRow
+from ...projections.rows import Connection
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import to_time
 from ...voting.election.addresses import NOBODY
@@ -15,12 +16,13 @@ from ...voting.paper import PaperBatch, decode_paper, paper_digest
 from ...voting.tables import ids_in
 from ...voting.weight import as_number, in_units, joined
 from ..plumbing.parse import B64, doc
+from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.permissions import own_election
+from ..signin.permissions import counted_election
 
 
 class PaperVoterView(msgspec.Struct, frozen=True):
-    """A member who is ticked off."""
+    """A member who is ticked off, or could be. A teller gets the `email` only if nothing else names the member."""
 
     id: B64
     number: str | None
@@ -29,6 +31,11 @@ class PaperVoterView(msgspec.Struct, frozen=True):
     weight: int | float
     units: Annotated[int, doc("The weight without its point, as a batch states it.")]
     group: str
+    slip: Annotated[bool, doc("In a meeting: the member voted on a paper slip, and not by hand.")] = False
+
+
+class PaperRoll(msgspec.Struct, frozen=True):
+    voters: list[PaperVoterView]
 
 
 class EnteredView(msgspec.Struct, frozen=True):
@@ -68,21 +75,42 @@ def _entered_view(row: queries.ElectionRow, entered: EnteredRow, user: bytes) ->
     )
 
 
-async def paper_view(services: Services, user: bytes, election: bytes) -> PaperView:
-    async with services.reading() as connection:
-        row = await own_election(connection, election, user)  # First, so that no tick is older than `version`.
-        ticked = await paper.ticked(connection, election, row.eid or b"")
-        members = await services.private.members(connection, {(one.address_at, one.voter) for one in ticked})
-        entered = await paper.entered(connection, election)
+async def _voter_views(
+    services: Services, connection: Connection, row: queries.ElectionRow, user: bytes, voters: list[TickedRow]
+) -> list[PaperVoterView]:
+    members = await services.private.members(connection, {(voter.address_at, voter.voter) for voter in voters})
     decimals = (decode_definition(row.definition).decimals or 0) if row.definition else 0
+    is_seated = row.seat_of(user) is not None
 
     def voter_view(voter: TickedRow) -> PaperVoterView:
         member, weight = members.get(voter.voter, NOBODY), joined(voter.weight, voter.decimals)
-        who = member.number or None, member.name or None, member.address or None
-        return PaperVoterView(B64(voter.voter), *who, as_number(weight), in_units(weight, decimals), voter.group)
+        address = member.address if is_seated or not (member.number or member.name) else ""
+        who = member.number or None, member.name or None, address or None
+        units = in_units(weight, decimals)
+        return PaperVoterView(B64(voter.voter), *who, as_number(weight), units, voter.group, voter.slip)
 
+    return list(map(voter_view, voters))
+
+
+async def paper_roll(services: Services, user: bytes, election: bytes) -> PaperRoll:
+    """Raises Refused."""
+    async with services.reading() as connection:
+        row = await counted_election(connection, election, user)
+        if not (row.meeting and row.eid):
+            raise Refused("NoPaper", "this is no vote of a meeting, or it was not opened yet")
+        return PaperRoll(
+            await _voter_views(services, connection, row, user, await paper.entitled(connection, election))
+        )
+
+
+async def paper_view(services: Services, user: bytes, election: bytes) -> PaperView:
+    async with services.reading() as connection:
+        row = await counted_election(connection, election, user)  # First, so that no tick is older than `version`.
+        ticked = await paper.ticked(connection, election, row.eid or b"")
+        voters = await _voter_views(services, connection, row, user, ticked)
+        entered = await paper.entered(connection, election)
     return PaperView(
-        voters=list(map(voter_view, ticked)),
+        voters=voters,
         entered=_entered_view(row, entered, user) if entered else None,
         version=row.paper_changed_at,
         changeable=row.status is OPEN or row.count_waits_for is not None,

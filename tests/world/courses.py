@@ -86,6 +86,8 @@ def everything() -> list[c.Command]:
             *beside_the_vote(vote),
             vote.call(*vote.voters),
             vote.call_and_open(),
+            *(vote.register("teller"), vote.appoint_teller()),
+            *(vote.tick(vote.voters[0], slips=True), vote.tick(vote.voters[0], undo=True)),
             vote.close(),
             c.AnnulVote(vote.election, vote.organiser, vote.meeting.election, "The sum was wrong."),
             *(c.AbandonCount(vote.election), c.EraseNodeKeys(vote.election, 1, 1)),

@@ -63,6 +63,14 @@ class Vote(Life):
     def adjourn(self, adjourned: bool = True) -> c.AdjournMeeting:
         return c.AdjournMeeting(self.command("adjourn", adjourned), self.meeting.election, self.organiser, adjourned)
 
+    def appoint_teller(self, who: str = "teller", *, appointed: bool = True) -> c.AppointTeller:
+        command = self.command("teller", who, appointed)
+        return c.AppointTeller(command, self.election, self.organiser, self.user(who), appointed)
+
+    def tick(self, who: str, by: str = "teller", **how: bool) -> c.TickPaperVoters:
+        command = self.command("tick", who, by, *how)
+        return c.TickPaperVoters(command, self.election, self.user(by), self.eid, [self.listed(who)], **how)
+
     def retract(self, who: str) -> c.RetractAttendance:
         votes = [(self.election, self.eid)]
         return c.RetractAttendance(

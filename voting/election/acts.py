@@ -3,6 +3,8 @@
 These are objections and not rules, because nodes of earlier versions have applied whatever such entries they got.
 """
 
+from typing import get_args
+
 from .. import tables as t
 from ..franchise import why_not_addable
 from ..life_cycle import RUNNING
@@ -10,18 +12,24 @@ from ..state import View
 from .book import Violation, also_reads, definition_of, election_of, objection
 from .meetings import CallMeeting, MeetingCalled
 from .messages import Cause, Event
+from .paper import AnyPaperEvent
 from .roll import VoterChanged, VotersAdded, franchise_of
 
 
 class AttributedAct(Event, frozen=True, kw_only=True):
-    """Stands for every organiser's event that has a field `by`, which is empty if the clock or a member did it."""
+    """Stands for every organiser's event that has a field `by`, which is empty if the clock or a member did it.
+
+    Paper ballots have a rule of their own for that, which admits tellers.
+    """
 
     election: bytes
     by: bytes
 
     @classmethod
     def covers(cls, event: type[Event]) -> bool:
-        return event.cause is Cause.ORGANISER and "by" in event.__struct_fields__
+        return (
+            event.cause is Cause.ORGANISER and "by" in event.__struct_fields__ and event not in get_args(AnyPaperEvent)
+        )
 
 
 @objection

@@ -1,7 +1,8 @@
 """Votes on paper, or by hand in a meeting. The committee ticks off who voted, and enters the ballots after the close.
 
 The count waits meanwhile, so that nobody who enters them knows the online result. A second organiser confirms them, if
-the election has one. In a meeting everybody has seen the hands, and the chair's entry is enough.
+the election has one. In a meeting everybody has seen the hands or the ballot box, and the entry of the chair or of a
+teller is enough.
 """
 
 from contextlib import suppress
@@ -9,6 +10,7 @@ from functools import lru_cache
 from typing import Annotated
 
 from msgspec import UNSET, Meta
+from msgspec.structs import replace
 
 from ...ledger.decision import Known
 from ...ledger.format.base64url import unb64
@@ -19,7 +21,9 @@ from ..franchise import Franchise
 from ..life_cycle import OPEN, UNCOUNTED, Status, When, before_close_or
 from ..orders import MOST_ORDERED
 from ..paper import MAX_PAPER_VOTERS, PaperDocument, PaperError, check_batch, decode_paper, paper_digest, takes_paper
+from ..scheme import is_named_vote
 from ..state import Place, View, put
+from ..versions import Since
 from ..weight import joined
 from .book import (
     Changes,
@@ -35,7 +39,7 @@ from .book import (
     rule,
 )
 from .count_gate import count_waits_for
-from .messages import Cause, Command, Hash, Id, Number, OrderBytes, OrderedEvent
+from .messages import Cause, Command, Event, Hash, Id, Number, OrderBytes, OrderedEvent
 from .participation import has_voted, has_voted_offline, offline_votes_undone, voted_offline
 from .roll import franchise_of, weight_of
 from .topic import Topic
@@ -60,7 +64,7 @@ Voters = Annotated[list[Id], Meta(min_length=1, max_length=MOST_ORDERED)]
 
 
 class PaperEvent(OrderedEvent, frozen=True, kw_only=True):
-    """`by` is an organiser."""
+    """`by` is an organiser or a teller."""
 
     election: Id
     eid: Hash
@@ -108,13 +112,34 @@ class PaperBallotsConfirmed(PaperEvent, frozen=True, kw_only=True):
         return orders.confirming_paper(self.digest)
 
 
-AnyPaperEvent = PaperVotersTicked | PaperVotersUnticked | PaperBallotsEntered | PaperBallotsConfirmed
+@TOPIC.event(Cause.ORGANISER, TICKING, correction=None, since=5)
+class PaperSlipsIssued(Event, frozen=True, kw_only=True):
+    """These voters, who were just ticked off in a meeting, vote on a slip and not by hand. It changes no count."""
+
+    election: Id
+    eid: Hash
+    by: Id
+    voters: Voters
+
+
+AnyPaperEvent = PaperVotersTicked | PaperVotersUnticked | PaperSlipsIssued | PaperBallotsEntered | PaperBallotsConfirmed
+
+
+def _is_teller(election: t.Election, user: bytes) -> bool:
+    return user in t.ids_in(election.tellers)
+
+
+def _counted_by(view: View, election: bytes, user: bytes) -> t.Election:
+    """The election, if this user may tick members off and enter their ballots."""
+    found = election_of(view, election)
+    return found if _is_teller(found, user) else organised_by(view, election, user)
 
 
 @rule()
 def organisers_record_paper_until_the_count_may_begin(view: View, event: AnyPaperEvent, now_us: int) -> None:
     election = election_of(view, event.election)
-    if not election.is_organised_by(event.by):
+    by_teller = _is_teller(election, event.by) and not isinstance(event, PaperBallotsConfirmed)
+    if not (election.is_organised_by(event.by) or by_teller):
         raise Violation("NotOnCommittee", "it was done by somebody who is no organiser", refusal="NotOrganiser")
     if not takes_paper(definition_of(election.definition)):
         raise Violation("PaperNotAllowed", "this election was opened without paper ballots", refusal="NoPaper")
@@ -126,7 +151,7 @@ def organisers_record_paper_until_the_count_may_begin(view: View, event: AnyPape
 
 
 class TickPaperVoters(Command, frozen=True):
-    """`undo` takes the ticks back."""
+    """`undo` takes the ticks back. With `slips`, the members of a meeting vote on paper slips."""
 
     command: bytes
     election: bytes
@@ -135,32 +160,30 @@ class TickPaperVoters(Command, frozen=True):
     voters: Voters
     undo: bool = False
     order: OrderBytes | None = None
+    slips: Annotated[bool, Since(5)] = False
 
 
 def _rows_of(election: bytes, eid: bytes, voters: list[bytes]) -> list[Place]:
     return [place for voter in voters for place in (t.Voter.place(election, voter), t.Participation.place(eid, voter))]
 
 
-def _voter_rows(said: TickPaperVoters | PaperVotersTicked | PaperVotersUnticked) -> list[Place]:
+def _voter_rows(said: TickPaperVoters | PaperVotersTicked | PaperVotersUnticked | PaperSlipsIssued) -> list[Place]:
     return _rows_of(said.election, said.eid, said.voters)
 
 
 @decision(_voter_rows)
 def tick(view: View, cmd: TickPaperVoters, now_us: int) -> Decided:
-    election = organised_by(view, cmd.election, cmd.organiser)
+    election = _counted_by(view, cmd.election, cmd.organiser)
     kind = PaperVotersUnticked if cmd.undo else PaperVotersTicked
     if not cmd.undo and election.voted_offline + len(cmd.voters) > MAX_PAPER_VOTERS:
         raise Denied("RollTooLarge", f"at most {MAX_PAPER_VOTERS} members can vote on paper")
-    return happens(
-        kind(
-            command=cmd.command,
-            election=cmd.election,
-            eid=cmd.eid,
-            by=cmd.organiser,
-            voters=cmd.voters,
-            order=cmd.order or UNSET,
-        )
+    ticks = kind(election=cmd.election, eid=cmd.eid, by=cmd.organiser, voters=cmd.voters, order=cmd.order or UNSET)
+    if cmd.undo or not cmd.slips:
+        return happens(replace(ticks, command=cmd.command))
+    slips = PaperSlipsIssued(
+        command=cmd.command, election=cmd.election, eid=cmd.eid, by=cmd.organiser, voters=cmd.voters
     )
+    return [*happens(ticks), *happens(slips)]
 
 
 @rule(_voter_rows)
@@ -183,6 +206,15 @@ def only_a_tick_is_taken_back(view: View, event: PaperVotersUnticked, now_us: in
         raise Violation("TickedWrongly", "the member is not ticked off", refusal="NotTicked")
 
 
+@rule(_voter_rows)
+def slips_are_for_those_ticked_off_in_a_secret_vote(view: View, event: PaperSlipsIssued, now_us: int) -> None:
+    election = election_of(view, event.election)
+    if not election.meeting or is_named_vote(election.scheme):
+        raise Violation("PaperNotAllowed", "only a secret vote of a meeting has paper slips", refusal="NoPaper")
+    if not all(has_voted_offline(view, event.eid, voter) for voter in event.voters):
+        raise Violation("TickedWrongly", "the member is not ticked off", refusal="NotTicked")
+
+
 def _require_distinct(voters: list[bytes]) -> None:
     if len(set(voters)) < len(voters):
         raise Violation("TickedWrongly", "a member is named twice", refusal="BadRequest")
@@ -194,6 +226,12 @@ def ticks_changed(event: PaperVotersTicked | PaperVotersUnticked, entry: Entry) 
     *voters, counter = changes_of(event.election, event.eid, event.voters, entry)
     yield from voters
     yield counter | put(t.Election, event.election, paper_changed_at=entry.index, paper_final=False)
+
+
+@change
+def slips_issued(event: PaperSlipsIssued, entry: Entry) -> Changes:
+    for voter in event.voters:
+        yield put(t.PaperSlip, event.eid, voter, issued_at=entry.index)
 
 
 # -- entering the ballots
@@ -228,7 +266,7 @@ def needs_confirming(election: t.Election, entered_by: bytes) -> bool:
 
 @decision(_batch_rows)
 def enter_ballots(view: View, cmd: EnterPaperBallots, now_us: int) -> Decided:
-    election = organised_by(view, cmd.election, cmd.organiser)
+    election = _counted_by(view, cmd.election, cmd.organiser)
     if cmd.version not in (None, election.paper_changed_at):
         raise Denied("PaperChanged", "somebody changed the ticks or entered ballots meanwhile: look at them again")
     return happens(

@@ -5,6 +5,7 @@ import { demand } from "../lib/client/reader.mjs";
 import { readDefinition } from "../lib/definitions/definition.mjs";
 import { hex, unbase64url } from "../lib/format/bytes.mjs";
 import { frameHash } from "../lib/format/frame.mjs";
+import { isNamed } from "../lib/scheme/name.mjs";
 import { loadVoting } from "../lib/scheme/voter.mjs";
 import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
@@ -16,6 +17,8 @@ import { Slip } from "./slip.mjs";
 
 /** The phones of a hall ask for their part in a vote one after the other, so many milliseconds apart. */
 const APART_MS = 2;
+/** A vote is called secret if it hides among this many people. */
+const CROWD = 5;
 
 export class Round {
   /** @type {Slip[]} */
@@ -35,6 +38,8 @@ export class Round {
   lostProxies = [];
   /** Who had voted when `shown` was asked for. */
   #voted = [];
+  /** How many were ticked off in `shown`. */
+  #ticks = 0;
 
   /**
    * @param {import("./seat.mjs").Seat} seat
@@ -135,9 +140,16 @@ export class Round {
     return Boolean(this.shown) && [...voted, ...this.#voted].some(hasChanged);
   }
 
+  /** Whether hands and slips may have changed a waiting ballot's warning. In a large hall, they hardly ever do. */
+  hasOutdatedWarning({ id, on_paper: ticks = 0 }) {
+    if (id !== this.id || !this.shown || isNamed(this.definition) || ticks === this.#ticks) return false;
+    const mayBeFew = ({ alike }) => alike - Math.max(ticks, this.#ticks) < CROWD;
+    return this.isOpen && this.slips.some((slip) => slip.isBlank && mayBeFew(slip.own));
+  }
+
   #read = oneAtATime(async () => {
     const { seat } = this;
-    const voted = seat.known.own?.voted ?? [];
+    const [voted, turnoutBefore] = [seat.known.own?.voted ?? [], seat.known.turnout];
     const shown = await api.get(`/api/elections/${this.id}`).catch((error) => {
       if (error.refusal !== "UnknownElection") throw error;
     });
@@ -148,11 +160,13 @@ export class Round {
       const { exclusions } = await api.get(`/api/meetings/${seat.id}/exclusions/own`);
       this.exclusions = exclusions.filter(({ vote }) => vote === this.id);
     }
-    [this.shown, this.#voted] = [shown, voted];
+    [this.shown, this.#voted, this.#ticks] = [shown, voted, shown.on_paper];
     await this.#deal(voters);
     this.slip?.prepare();
     // The stream may have told of more while this answer was on its way.
-    if (seat.round === this && this.isOutdatedBy(seat.known.own?.voted ?? [])) seat.catchUp();
+    const { own, turnout = {} } = seat.known;
+    const hasMissedTicks = turnout !== turnoutBefore && this.hasOutdatedWarning(turnout);
+    if (seat.round === this && (this.isOutdatedBy(own?.voted ?? []) || hasMissedTicks)) seat.catchUp();
   });
 
   /** The own members whose ballot is with their holder, or was cast by the holder. */

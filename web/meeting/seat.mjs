@@ -239,6 +239,7 @@ export class Seat extends Work {
     if (name === "agenda" && before) this.#hearOfAgenda(fields, before);
     if (name === "opening") this.reader.hear(fields.entry);
     if (name === "vote") this.#hearOf(fields);
+    if (name === "turnout" && this.round?.hasOutdatedWarning(fields)) this.catchUp();
     this.page.update();
   }
 

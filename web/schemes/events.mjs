@@ -72,6 +72,7 @@ export const KINDS = {
   RollFrozen: { election: id, leaves: list(blob), root: hash, size: count, peaks: optional(blob) },
   PaperBallotsConfirmed: { order: optional(bytes(112)), election: id, eid: hash, by: id, digest: hash },
   PaperBallotsEntered: { order: optional(bytes(112)), election: id, eid: hash, by: id, document: blob, final: truth },
+  PaperSlipsIssued: { election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
   PaperVotersTicked: { order: optional(bytes(112)), election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
   PaperVotersUnticked: { order: optional(bytes(112)), election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
   ProxyGiven: { election: id, eid: bytesUpTo(32), by: blob, voter: id, holder: id, signer: optional(hash), signature: optional(bytes(64)) },
@@ -87,6 +88,7 @@ export const KINDS = {
   RollCalled: { election: id, meeting: id, members: list(id, 10000), census: blob, entitled: optional(blob) },
   RulingMade: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, question: uint32, kind: oneOf(["accepted", "declined", "ineligible", "resigned", "tie"]), candidates: list(statement, 200), chosen: list(statement, 200), new_vote: truth, reason: statement },
   RulingTakenBack: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, reason: statement },
+  TellersChanged: { election: id, by: id, tellers: list(id, 200) },
   TrusteeInvited: { election: id, user: id, name: label },
   TrusteeWithdrawn: { election: id, user: id, enrolled: truth },
   CodesGiven: { order: optional(bytes(112)), election: id, eid: bytesUpTo(32), keys: list(pair(id, hash)), replaced: count, meeting_key: optional(hash), meeting_order: optional(bytes(112)) },
@@ -163,6 +165,7 @@ export const LIFE_CYCLE = {
   RollFrozen: when(["draft"], "ballots", "ChangedAfterFreeze"),
   PaperBallotsConfirmed: when(["closed", "published"], "ballots", "PaperTooLate"),
   PaperBallotsEntered: when(["closed", "published"], "ballots", "PaperTooLate"),
+  PaperSlipsIssued: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
   PaperVotersTicked: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
   PaperVotersUnticked: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
   ProxyGiven: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
@@ -176,6 +179,7 @@ export const LIFE_CYCLE = {
   RollCalled: when(["frozen"], "ballots", "OpenedWrongly"),
   RulingMade: when(["tallied"], "count", "RuledTooEarly"),
   RulingTakenBack: when(["tallied"], "count", "RuledTooEarly"),
+  TellersChanged: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
   TrusteeInvited: when(["draft"], "ballots", "ChangedAfterFreeze"),
   TrusteeWithdrawn: when(["draft"], "ballots", "ChangedAfterFreeze"),
   CodesGiven: when(["draft", "scheduled", "open"], "ballots", "ChangedAfterFreeze"),
@@ -257,4 +261,4 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperVotersTicked", "PaperVotersUnticked", "ProxyGiven", "ProxyTakenBack", "RulingMade", "RulingTakenBack", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "ProxyGiven", "ProxyTakenBack", "RulingMade", "RulingTakenBack", "TellersChanged", "CandidateReinstated", "CandidateWithdrawn"];

@@ -26,7 +26,7 @@ from tests.support.attacks.base import (
     without,
 )
 from tests.support.attacks.count import told
-from tests.world.election import ELECTION, ElectionLog, open_board
+from tests.world.election import ELECTION, ORGANISER, ElectionLog, open_board
 from tests.world.keys import trustee_key
 from tests.world.log import Draft, seal_drafts
 from tests.world.meeting import ABSENT, CENSUS, MEETING, PRESENT, meeting_log
@@ -37,7 +37,22 @@ LOST = Draft("CodeFileLost", {"election": MEETING})
 RETRACTED = Draft("AttendanceRetracted", {"election": MEETING, "voter": PRESENT[0].voter})
 ADJOURNED = Draft("MeetingAdjourned", {"election": MEETING, "by": b"o" * 16})
 RESUMED = Draft("MeetingResumed", {"election": MEETING, "by": b"o" * 16})
+TELLER = b"t" * 16
 SMUGGLED = Draft("VotersAdded", {"election": MEETING, "voters": [(b"x" * 16, 1)]})
+
+
+def tellers(election: bytes = ELECTION, by: bytes = ORGANISER) -> Draft:
+    return Draft("TellersChanged", {"election": election, "by": by, "tellers": [TELLER]})
+
+
+def by_teller(kind: str, **fields: Any) -> Sealed:
+    """During the vote, right after the appointment."""
+
+    def make(log: ElectionLog) -> list[Record]:
+        act = Draft(kind, {"election": ELECTION, "eid": log.eid, "by": TELLER, **fields})
+        return seal_drafts([*log.drafts[: log.find("ElectionOpened") + 1], tellers(), act])
+
+    return make
 
 
 def before_the_vote(*more: Draft) -> Sealed:
@@ -126,6 +141,15 @@ MEETING_ATTACKS: dict[str, Attack] = {
     ),
     "a member arrives at an adjourned meeting": on_meeting(
         "InvalidAdjournment", insert("MeetingBegan", ADJOURNED), "AttendanceChanged"
+    ),
+    "an election that is no meeting gets tellers": Attack(
+        "InvalidTellers", insert("ElectionOpened", tellers()), "TellersChanged"
+    ),
+    "a teller appoints herself": on_meeting(
+        "NotOnCommittee", insert("ElectionOpened", tellers(by=TELLER)), "TellersChanged"
+    ),
+    "a member who is not ticked off gets a paper slip": on_meeting(
+        "TickedWrongly", by_teller("PaperSlipsIssued", voters=[PRESENT[0].voter]), "PaperSlipsIssued"
     ),
     "a code file is lost before the meeting": on_meeting("OutsideMeeting", insert("VoteAdded", LOST), "CodeFileLost"),
     "the loss of a code file leaves out the open vote": on_meeting(

@@ -85,6 +85,9 @@ export class Election {
     return this.definition?.attested === true;
   }
 
+  /** Of a meeting and its votes. @type {Uint8Array[]} */
+  tellers = [];
+
   /** @param {Uint8Array} user */
   isOrganisedBy(user) {
     return [this.committee.owner, ...this.committee.organisers].some((organiser) => equal(organiser, user));

@@ -10,7 +10,7 @@ import { ACCOUNTS } from "./election/accounts.mjs";
 import { API_KEYS } from "./election/api-keys.mjs";
 import { ATTESTATION } from "./election/attestation.mjs";
 import { CLOSING } from "./election/closing.mjs";
-import { COMMITTEE, theActorIsAnOrganiser } from "./election/committee.mjs";
+import { COMMITTEE, TELLERS, theActorIsAnOrganiser } from "./election/committee.mjs";
 import { CORRECTIONS } from "./election/corrections.mjs";
 import { COUNT } from "./election/count.mjs";
 import { COUNT_GATE } from "./election/count-gate.mjs";
@@ -52,6 +52,7 @@ export const BEFORE_SCHEME = [
   ACCOUNTS,
   API_KEYS,
   COMMITTEE,
+  TELLERS,
   RETENTION,
   RULINGS,
   // The course of an election

@@ -1,5 +1,6 @@
 // @ts-check
-// Raised hands in the room. One tap ticks a member off and notes the answer, and closing the vote records all of them.
+// Raised hands and paper slips in the room. One tap ticks a member off and notes a hand's answer, and closing the vote
+// records all of them. Slips are counted after the close.
 
 import { searchFor } from "../../lists/members.mjs";
 import { api, NoAnswer } from "../../ui/api.mjs";
@@ -7,16 +8,21 @@ import { ask, asWritten, button, choice, dialog, field, notice, progress } from 
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
+import { named } from "../codes/names.mjs";
 import { forget, keep, kept } from "../keep.mjs";
 import { PaperForm } from "../paper/form.mjs";
 import { memberName } from "../paper/summary.mjs";
 import { isSingleChoice } from "../paper/typing.mjs";
 import { PaperVotes } from "../paper/votes.mjs";
-import { wholeRoll } from "../roll-pages.mjs";
+import { inOrder, wholeRoll } from "../roll-pages.mjs";
 import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
 import { adoptHands, partOf, shareHand } from "./hand-notes.mjs";
 
-/** @import { Schemas } from "#api" */
+/**
+ * @import { Schemas } from "#api"
+ * @typedef {Schemas["PaperVoterView"]} Member
+ * @typedef {"hand" | "slip" | "none"} Tap
+ */
 
 /** So many members are listed at a time. */
 const SHOWN = 30;
@@ -27,7 +33,7 @@ const unsentName = (form) => `unsent:${form.votes.election.id}`;
 export class Hands {
   /** Those of the vote that is open, or waits for its hands. @type {PaperForm | null} */
   #form = null;
-  /** That vote's roll. @type {Schemas["VoterView"][]} */
+  /** That vote's roll. @type {Member[]} */
   #roll = [];
   /** Whether the code file, which may have the names, was open when the roll was read. */
   #hadFile = false;
@@ -39,7 +45,7 @@ export class Hands {
   /** So many of them are under way. */
   #taps = 0;
   #isClosing = false;
-  /** By member: a tap that no node has yet. This browser keeps them. @type {Record<string, "hand" | "undo">} */
+  /** By member: a tap that no node has yet. This browser keeps them. @type {Record<string, Tap>} */
   #unsent = {};
   /** By member: the answer that was last tapped on this device. @type {Map<string, string>} */
   #tapped = new Map();
@@ -49,23 +55,25 @@ export class Hands {
   /**
    * @param {import("../desk.mjs").Desk} desk
    * @param {(work: () => Promise<unknown>) => Promise<unknown>} run Does the work, and reads the meeting again.
+   * @param {{isTeller?: boolean}} [who] A teller cannot close the vote.
    */
-  constructor(desk, run) {
+  constructor(desk, run, { isTeller = false } = {}) {
+    this.isTeller = isTeller;
     this.desk = desk;
     this.run = run;
   }
 
-  /** @param {Schemas["ElectionView"]} vote The one that was opened last. */
+  /** @param {Schemas["ElectionView"] | undefined} vote The one that was opened last. */
   async load(vote) {
     const { desk } = this;
-    const isAtHand = vote?.status === "open" || vote?.awaits_paper;
+    const isAtHand = vote && (vote.status === "open" || (vote.awaits_paper && vote.status !== "cancelled"));
     const known = vote?.id === this.#form?.votes.election.id ? this.#form : null;
     const form = isAtHand ? (known ?? new PaperForm(new PaperVotes(desk, vote))) : null;
     const [{ members }] = await Promise.all([api.get(`${desk.meetingPath}/without-phone`), form?.votes.load()]);
     if (form !== this.#form) this.#turnTo(form);
     if (form) await this.#follow(form);
     const hasFile = Boolean(desk.codes.file);
-    if (form && (form !== this.#form || hasFile !== this.#hadFile)) this.#roll = await this.#rollOf(vote);
+    if (form && (form !== this.#form || hasFile !== this.#hadFile)) this.#roll = await this.#rollOf(form);
     this.#hadFile = hasFile;
     [this.#form, this.#withoutPhone] = [form, new Set(members)];
     if (!this.#taps) this.#sendUnsent();
@@ -93,10 +101,14 @@ export class Hands {
     await adoptHands(form);
   }
 
-  /** @param {{id: string}} vote @param {object} [wanted] @returns {Promise<Schemas["VoterView"][]>} */
-  #rollOf({ id }, wanted = {}) {
-    const { election, codes } = this.desk;
-    return wholeRoll({ election, codes, path: `/api/elections/${id}` }, wanted);
+  /** @param {PaperForm} form @returns {Promise<Member[]>} */
+  async #rollOf({ votes: { election } }) {
+    const { voters } = await api.get(`/api/elections/${election.id}/paper/roll`);
+    return (election.way === "code" ? named(voters, this.desk.codes.file) : voters).sort(inOrder);
+  }
+
+  get #mayEnter() {
+    return this.isTeller || !this.desk.isObserver;
   }
 
   /** How many are ticked off in the vote at hand. */
@@ -104,14 +116,14 @@ export class Hands {
     return this.#form?.votes.state.voters.length ?? 0;
   }
 
-  /** Before a vote opens. @param {Schemas["VoterView"][]} members All on the meeting's list. */
-  withoutPhone(members) {
+  /** Before a vote opens. @param {Schemas["VoterView"][]} members All on the meeting's list. @param {unknown} printSlips */
+  withoutPhone(members, printSlips) {
     const names = members.filter(({ id }) => this.#withoutPhone.has(id)).map(memberName);
     if (!names.length) return nothing;
     const listed = [...names.slice(0, SHOWN), ...(names.length > SHOWN ? ["…"] : [])].join(", ");
     return notice({
       title: t("hands.without", { count: names.length }),
-      text: html`${asWritten(listed)}<br />${t("hands.without.text")}`,
+      text: html`${asWritten(listed)}<br />${t(printSlips === nothing ? "hands.without.text" : "slips.without.text")} ${printSlips}`,
     });
   }
 
@@ -119,8 +131,8 @@ export class Hands {
   view() {
     const { desk } = this;
     const form = this.#form;
-    if (!form || desk.isObserver || desk.meeting?.code_file_lost_at) return nothing;
-    const isDue = (/** @type {Schemas["VoterView"]} */ member) =>
+    if (!form || !this.#mayEnter || desk.meeting?.code_file_lost_at) return nothing;
+    const isDue = (/** @type {Member} */ member) =>
       this.#withoutPhone.has(member.id) ||
       form.votes.isTicked(member) ||
       this.#tapped.has(member.id) ||
@@ -133,7 +145,7 @@ export class Hands {
       desk.page.update();
     };
     const search = field({ name: "find-hand", label: t("chair.find"), type: "search", value: this.#find, onInput });
-    const more = html`<details class="rare"><summary>${t(due.length ? "hands.others" : "hands.some")}</summary>
+    const more = html`<details class="rare" ?open=${this.isTeller && !due.length}><summary>${t(due.length ? "hands.others" : "hands.some")}</summary>
       ${others.length > SHOWN ? search : nothing}
       ${others
         .filter(searchFor(this.#find))
@@ -141,43 +153,48 @@ export class Hands {
         .map((member) => this.#line(form, member))}</details>`;
     const onYes = () => this.#takeAll(form);
     const text = html`<p>${t("hands.all.text")}</p>${secrecyNotice(this.#exposed)}`;
+    const all = html`<p>${button(t("hands.all"), { kind: "quiet", onClick: () => this.#askAll(form) })}</p>
+      ${dialog({ id: "all-hands", title: t("hands.all"), text, yes: t("hands.all.yes"), no: t("chair.back"), onYes })}`;
+    const kind = form.votes.isNamed ? "hands" : "slips";
     return html`<section class="card" id="hands">
-      ${due.length ? html`<h2>${t("hands.title")}</h2><p class="hint">${t("hands.hint")}</p>` : nothing}
-      ${due.map((member) => this.#line(form, member))} ${others.length ? more : nothing}
-      <p>${button(t("hands.all"), { kind: "quiet", onClick: () => this.#askAll(form) })}</p>
-      ${dialog({ id: "all-hands", title: t("hands.all"), text, yes: t("hands.all.yes"), no: t("chair.back"), onYes })}
+      ${due.length ? html`<h2>${t(`${kind}.title`)}</h2><p class="hint">${t(`${kind}.hint`)}</p>` : nothing}
+      ${due.map((member) => this.#line(form, member))} ${others.length ? more : nothing} ${this.isTeller ? nothing : all}
     </section>`;
   }
 
   /**
    * Answers that take more than one tap are entered after the close.
-   * @param {PaperForm} form @param {Schemas["VoterView"]} member
+   * @param {PaperForm} form @param {Member} member
    */
   #line(form, member) {
     const { votes } = form;
     const [part, ...more] = form.partsOf({ key: member.id, voters: [member] });
-    const unsent = this.#unsent[member.id];
-    const isTicked = unsent ? unsent === "hand" : votes.isTicked(member);
-    /** @param {boolean} undo */
-    const tick = (undo) => this.#tap(form, member, undo ? "undo" : "hand");
+    const ticked = this.#unsent[member.id] ?? votes.tickOf(member);
+    /** @param {Tap} tap */
+    const tick = (tap) => this.#tap(form, member, tap);
     const isOneTap = !more.length && isSingleChoice(part.question);
     const label = t("hands.later");
     const answers = isOneTap
-      ? form.choices(part, () => tick(false))
+      ? form.choices(part, () => tick("hand"))
       : choice({
           name: part.id,
           value: "hand",
           type: "checkbox",
           label,
-          checked: isTicked,
-          onChange: (isOn) => tick(!isOn),
+          checked: ticked === "hand",
+          onChange: (isOn) => tick(isOn ? "hand" : "none"),
         });
-    return html`<fieldset class="hand"><legend>${asWritten(memberName(member))}</legend>${answers}
-      ${isOneTap && isTicked ? button(t("paper.untick"), { kind: "quiet", onClick: () => tick(true) }) : nothing}
+    // One button for both, so that the keyboard's focus stays on it.
+    const isTicked = ticked !== "none";
+    const hasButton = isTicked ? isOneTap || ticked === "slip" : !votes.isNamed;
+    const onClick = () => tick(isTicked ? "none" : "slip");
+    return html`<fieldset class="hand"><legend>${asWritten(memberName(member))}</legend>
+      ${ticked === "slip" ? html`<span class="tag good">${t("slips.ticked")}</span>` : answers}
+      ${hasButton ? button(t(isTicked ? "paper.untick" : "slips.tick"), { kind: "quiet", onClick }) : nothing}
       <p role="status">${this.#doubt(form, member)}</p></fieldset>`;
   }
 
-  /** @param {PaperForm} form @param {Schemas["VoterView"]} member */
+  /** @param {PaperForm} form @param {Member} member */
   #doubt(form, member) {
     if (this.#taps) return nothing;
     if (this.#unsent[member.id]) return html`<span class="tag warn">${t("hands.unsent")}</span>`;
@@ -188,12 +205,12 @@ export class Hands {
 
   /** Whether an unsent tap would change who is ticked off. An answer alone can be entered from this device. */
   get #hasUnticked() {
-    return Object.entries(this.#unsent).some(([id, tap]) => this.#form?.votes.isTicked({ id }) === (tap === "undo"));
+    return Object.entries(this.#unsent).some(([id, tap]) => this.#form?.votes.tickOf({ id }) !== tap);
   }
 
-  /** @param {PaperForm} form @param {Schemas["VoterView"]} member @param {"hand" | "undo"} tap */
+  /** @param {PaperForm} form @param {Member} member @param {Tap} tap */
   #tap(form, member, tap) {
-    if (tap === "undo") form.change(partOf(form, member), { cells: {}, noted: "" });
+    if (tap !== "hand") form.change(partOf(form, member), { cells: {}, noted: "" });
     this.#tapped.set(member.id, JSON.stringify(partOf(form, member).typed.cells));
     this.#unsent[member.id] = tap;
     keep(unsentName(form), this.#unsent);
@@ -215,13 +232,15 @@ export class Hands {
     });
   }
 
-  /** Without an answer the tap stays unsent. @param {PaperForm} form @param {Schemas["VoterView"]} member */
+  /** Without an answer the tap stays unsent. @param {PaperForm} form @param {Member} member */
   async #send(form, member) {
     const state = () => this.#unsent[member.id] + JSON.stringify(partOf(form, member).typed.cells);
-    const [before, undo] = [state(), this.#unsent[member.id] === "undo"];
+    const [before, tap, ticked] = [state(), this.#unsent[member.id], form.votes.tickOf(member)];
     try {
-      if (form.votes.isTicked(member) === undo) await form.votes.tick([member.id], undo);
-      if (!undo && form.hasAnswer(member) && !(await shareHand(form, member))) return;
+      if (ticked !== tap && ticked !== "none") await form.votes.tick([member.id], true);
+      if (ticked !== tap && tap !== "none")
+        await form.votes.tick([member.id], false, tap === "slip" ? { slips: true } : {});
+      if (tap === "hand" && form.hasAnswer(member) && !(await shareHand(form, member))) return;
       if (state() !== before) return; // Tapped again meanwhile.
     } catch (error) {
       if (error instanceof NoAnswer) return;
@@ -245,7 +264,9 @@ export class Hands {
   async #takeAll({ votes }) {
     await this.settled();
     await this.whileClosing(async () => {
-      const waiting = await this.#rollOf(votes.election, { took_part: "no" });
+      const { election, codes } = this.desk;
+      const path = `/api/elections/${votes.election.id}`;
+      const waiting = await wholeRoll({ election, codes, path }, { took_part: "no" });
       await votes.tick(waiting.map(({ id }) => id));
       await this.close(votes.election);
     });
@@ -290,13 +311,14 @@ export class Hands {
     const { desk } = this;
     const form = this.#form;
     if (this.#isClosing) return progress({ label: t("next.counting") });
-    if (!form || desk.isObserver) return notice({ text: t("paper.waits") });
+    if (!form || !this.#mayEnter) return notice({ text: t("paper.waits") });
     const onClick = () => {
       const batches = form.batches();
       if (batches) this.run(() => this.#enter(form, batches));
     };
-    return html`<div id="hands"><p>${t("hands.enter.lead")}</p> ${this.#forAllOthers(form)} ${form.view()}
-      <div class="actions next-action">${button(t("hands.enter"), { kind: "main", busy: desk.busy, onClick })}</div></div>`;
+    const kind = form.votes.state.voters.some(({ slip }) => slip) ? "slips" : "hands";
+    return html`<div id="hands"><p>${t(`${kind}.enter.lead`)}</p> ${this.#forAllOthers(form)} ${form.view()}
+      <div class="actions next-action">${button(t(`${kind}.enter`), { kind: "main", busy: desk.busy, onClick })}</div></div>`;
   }
 
   /** Where hands are entered by name, the chair taps the few, and then one button for all others. @param {PaperForm} form */
@@ -304,8 +326,9 @@ export class Hands {
     const [question, ...more] = form.votes.questions;
     const isEmpty = (/** @type {import("../paper/form.mjs").Part} */ part) =>
       !Object.values(part.typed.cells).some(Boolean);
-    const open = form.piles.map((pile) => form.partsOf(pile)[0]).filter(isEmpty);
-    if (more.length || !isSingleChoice(question) || form.piles.length < 2 || !open.length) return nothing;
+    const hands = form.piles.filter(({ voters }) => !voters[0].slip);
+    const open = hands.map((pile) => form.partsOf(pile)[0]).filter(isEmpty);
+    if (more.length || !isSingleChoice(question) || hands.length < 2 || !open.length) return nothing;
     /** @param {string} name @param {number} option */
     const offer = (name, option) => {
       const onClick = () => {

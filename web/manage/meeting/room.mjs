@@ -17,6 +17,8 @@ import { Members } from "./members.mjs";
 import { Notes } from "./notes.mjs";
 import { Obstacles } from "./obstacles.mjs";
 import { runningOrder } from "./running-order.mjs";
+import { SlipPrinter } from "./slips.mjs";
+import { Tellers } from "./tellers.mjs";
 import { putFirst, waiting } from "./votes.mjs";
 import { Voting } from "./voting.mjs";
 
@@ -43,6 +45,8 @@ export class Screen {
     this.obstacles = new Obstacles(desk);
     this.floor = new Floor(desk);
     this.notes = new Notes(desk);
+    this.tellers = new Tellers(desk);
+    this.slips = new SlipPrinter(desk);
     this.classes = new WeightClasses(desk);
   }
 
@@ -111,6 +115,7 @@ export class Screen {
       this.members.load(),
       this.#loadProxies(),
       this.notes.load(),
+      this.tellers.load(),
       opening,
       ...forNextVote,
     ]);
@@ -168,7 +173,7 @@ export class Screen {
     return html`
       <p class="lead">${opens ? html`${moment(opens)}<br />` : nothing}${t("chair.planned", figures)}</p>
       ${presence.members ? nothing : notice({ kind: "warn", text: html`<a href=${address(desk.election.id, "voters")}>${t("next.voters")}</a>` })}
-      ${this.obstacles.view()} ${this.classes.secrecy()} ${this.#addresses()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
+      ${this.obstacles.view()} ${this.classes.secrecy()} ${this.#addresses()} ${this.tellers.view()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
       ${desk.isObserver ? nothing : html`<div class="actions">${button(t("chair.begin"), { kind: "main", busy: desk.busy, onClick: begin })}</div>`}
     `;
   }
@@ -177,9 +182,11 @@ export class Screen {
     const { desk } = this;
     const [vote] = waiting(desk.meeting);
     const exposed = vote && desk.meeting.presence.present ? this.classes.secrecy({ present: true, vote }) : nothing;
-    const warnings = html`${this.voting.hands.withoutPhone(this.members.roll)} ${this.members.lingering()} ${this.#unaccepted()} ${exposed}`;
+    const { roll } = this.members;
+    const withoutPhone = vote ? this.voting.hands.withoutPhone(roll, this.slips.button(vote, roll)) : nothing;
+    const warnings = html`${withoutPhone} ${this.members.lingering()} ${this.#unaccepted()} ${exposed}`;
     const election = button(t("chair.floor.election"), { onClick: () => this.#electFromFloor() });
-    return html`<div class="room">
+    return html`${this.slips.sheet}<div class="room">
       <div class="room-head">${title} ${this.#presence()}</div>
       <section class="room-vote" aria-label=${t("chair.vote")}><div class="scrolls" tabindex="0">
         ${offline} ${desk.problems()} ${desk.meeting.adjourned_at ? this.#adjourned() : this.voting.view(warnings)}
@@ -190,7 +197,7 @@ export class Screen {
       <section class="room-agenda scrolls" tabindex="0" aria-label=${t("stage.agenda")}>
         ${runningOrder(desk, this.notes, this.voting.isOpen)}
         ${desk.isObserver ? nothing : html`${this.floor.view()} <p>${election}</p>`}
-        ${this.#addresses()} ${this.#lostFile()} ${desk.isObserver || this.voting.isOpen || this.voting.hands.count ? nothing : this.#ending()}
+        ${this.tellers.view()} ${this.#addresses()} ${this.#lostFile()} ${desk.isObserver || this.voting.isOpen || this.voting.hands.count ? nothing : this.#ending()}
       </section>
     </div>`;
   }

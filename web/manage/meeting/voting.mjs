@@ -84,7 +84,7 @@ export class Voting {
     if (this.isOpen)
       return html`${this.#open(last)} ${this.quorums?.view()}
         ${this.desk.meeting.code_file_lost_at ? nothing : this.withdrawals.view()} ${this.annulling.view(last)}`;
-    if (last?.awaits_paper) return this.#card("chair.last", last, this.hands.entering());
+    if (last?.awaits_paper && last.status !== "cancelled") return this.#card("chair.last", last, this.hands.entering());
     const empty = html`<p>${t("chair.agenda.empty")}</p>`;
     return html`${last ? [this.#closed(last), this.annulling.view(last)] : nothing} ${next ? this.#next(next, warnings) : empty}`;
   }

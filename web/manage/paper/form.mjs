@@ -13,7 +13,7 @@ import * as typing from "./typing.mjs";
 /**
  * @import { Answer, Batch } from "../../lib/format/paper.mjs"
  * @import { Pile, Typed } from "./typing.mjs"
- * @typedef {{id: string, question: any, typed: Typed, pile: {key: string, voters: typing.Member[]}}} Part One question of one pile.
+ * @typedef {{id: string, question: any, typed: Typed, pile: {key: string, voters: (typing.Member & {slip?: boolean})[]}}} Part One question of one pile.
  */
 
 export class PaperForm {
@@ -105,26 +105,31 @@ export class PaperForm {
 
   /** Hands are counted by weight and group, so the chair must know whom to look at. @param {Pile} pile */
   #whoseHands({ voters }) {
-    const isNeeded = this.votes.election.meeting && voters.length > 1 && voters.length < this.votes.voters.length;
+    const isHands = this.votes.election.meeting && !voters[0].slip;
+    const isNeeded = isHands && voters.length > 1 && voters.length < this.votes.voters.length;
     return isNeeded ? html`<p class="hint">${asWritten(voters.map(memberName).sort().join(", "))}</p>` : nothing;
   }
 
   /** @param {Part} part */
   #fields(part) {
     if (!typing.takesTotals(part.question)) return this.#oneByOne(part);
-    if (part.pile.voters.length === 1 && typing.isSingleChoice(part.question)) return this.choices(part);
+    const [first, ...others] = part.pile.voters;
+    if (!others.length && !first.slip && typing.isSingleChoice(part.question)) return this.choices(part);
     const hint = typing.isSingleChoice(part.question) ? "paper.totals" : "paper.totals.several";
     return html`<p class="hint">${t(hint)}</p>
-      <div class="totals">${[...this.#marks(part), ...this.#noMarks()].map(([cell, label]) => this.#cell(part, cell, label))}</div>`;
+      <div class="totals">${[...this.#marks(part), ...this.#noMarks(part)].map(([cell, label]) => this.#cell(part, cell, label))}</div>`;
   }
 
   /** The cell of each mark, with its label. @param {Part} part */
   #marks = ({ question, typed }) =>
     typing.marksOf(question, typed).map((mark) => [typing.cellOf(mark), markName(question, mark)]);
 
-  /** Nobody raises a spoilt hand. */
-  #noMarks = () =>
-    (this.votes.election.meeting ? ["blank"] : ["blank", "spoilt"]).map((cell) => [cell, t(`paper.${cell}`)]);
+  /** Nobody raises a spoilt hand. @param {Part} part */
+  #noMarks = ({ pile }) =>
+    (this.votes.election.meeting && !pile.voters[0].slip ? ["blank"] : ["blank", "spoilt"]).map((cell) => [
+      cell,
+      t(`paper.${cell}`),
+    ]);
 
   /** One member's answer to a question that takes one mark. @param {Part} part @param {() => void} [onChosen] */
   choices(part, onChosen) {
@@ -140,7 +145,7 @@ export class PaperForm {
     };
     const error = this.desk.errorAt(`${id}-0`);
     return html`<div class="answers" id="${id}-0" tabindex="-1">
-        ${[...this.#marks(part), ...(offersAbstention ? [] : this.#noMarks())].map(offer)}</div>
+        ${[...this.#marks(part), ...(offersAbstention ? [] : this.#noMarks(part))].map(offer)}</div>
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}`;
   }
 

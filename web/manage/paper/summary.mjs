@@ -39,8 +39,9 @@ export function ballotLine(question, answer) {
 
 /** Whose ballots these are: a member's, or those of a weight and group. @param {Schemas["PaperVoterView"][]} voters */
 export function pileName(voters) {
-  const [{ weight, group }] = voters;
-  const who = voters.length === 1 ? memberName(voters[0]) : t("paper.members", { count: voters.length });
+  const [{ weight, group, slip }] = voters;
+  const count = voters.length;
+  const who = slip ? t("slips.count", { count }) : count === 1 ? memberName(voters[0]) : t("paper.members", { count });
   return [who, group, weight === 1 ? "" : t("paper.weight", { weight })].filter(Boolean).join(" · ");
 }
 

@@ -9,7 +9,7 @@ import { isAnswer } from "../../lib/format/paper.mjs";
 
 /**
  * @import { Answer, Batch, QuestionCount } from "../../lib/format/paper.mjs"
- * @typedef {Member & {units: number}} Voter
+ * @typedef {Member & {units: number, slip?: boolean}} Voter
  * @typedef {{id: string, number: string | null, name: string | null, email: string | null, weight: number,
  *   group: string}} Member Ticked off or not.
  * @typedef {{key: string, voters: Voter[]}} Pile Members whose ballots are entered together.
@@ -58,7 +58,7 @@ export function pilesOf(voters, isAlone) {
   /** @type {Map<string, V[]>} */
   const piles = new Map();
   for (const voter of voters) {
-    const key = isAlone(voter) ? voter.id : classOf(voter);
+    const key = voter.slip ? `slips-${classOf(voter)}` : isAlone(voter) ? voter.id : classOf(voter);
     if (!piles.get(key)?.push(voter)) piles.set(key, [voter]);
   }
   return [...piles].map(([key, members]) => ({ key, voters: members }));

@@ -45,6 +45,12 @@ export class PaperVotes {
   /** @param {{id: string}} member */
   isTicked = ({ id }) => this.state.voters.some((voter) => voter.id === id);
 
+  /** In a meeting, how the member is ticked off. @param {{id: string}} member @returns {"hand" | "slip" | "none"} */
+  tickOf({ id }) {
+    const ticked = this.state.voters.find((voter) => voter.id === id);
+    return ticked ? (ticked.slip ? "slip" : "hand") : "none";
+  }
+
   read = () => api.get(`/api/elections/${this.election.id}/paper`);
 
   /** An answer that comes late is dropped. @param {PaperVotes["state"]} state */
@@ -66,10 +72,10 @@ export class PaperVotes {
     }
   }
 
-  /** @param {string[]} ids @param {boolean} [undo] */
-  async tick(ids, undo = false) {
+  /** @param {string[]} ids @param {boolean} [undo] @param {{slips?: boolean}} [how] */
+  async tick(ids, undo = false, how = {}) {
     for (let start = 0; start < ids.length; start += TICKS_AT_ONCE)
-      await this.#send("voters", { voters: ids.slice(start, start + TICKS_AT_ONCE), undo });
+      await this.#send("voters", { voters: ids.slice(start, start + TICKS_AT_ONCE), undo, ...how });
   }
 
   /** @param {import("../../lib/format/paper.mjs").Batch[]} batches @param {number} version The one that they were typed for. */

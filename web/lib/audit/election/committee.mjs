@@ -51,6 +51,22 @@ function electionHandedOver(step) {
   step.election.committee.owner = step.event.organiser;
 }
 
+/** @param {Step<"TellersChanged">} step */
+function anOrganiserAppointsTheTellersOfAMeeting(step) {
+  onlyOrganisersAct(step);
+  ensure(step.election.meeting, "ballots", "InvalidTellers", "only a meeting has tellers");
+}
+
+/** @param {Step<"TellersChanged">} step */
+function tellersChanged({ event, election }) {
+  election.tellers = event.tellers;
+}
+
+/** @type {Topic} */
+export const TELLERS = {
+  TellersChanged: { rules: [anOrganiserAppointsTheTellersOfAMeeting], changes: [tellersChanged] },
+};
+
 /** @type {Topic} */
 export const COMMITTEE = {
   ...Object.fromEntries(ATTRIBUTED_ACTS.map((kind) => [kind, { objections: [onlyOrganisersAct] }])),

@@ -4,6 +4,7 @@
 import { sha256 } from "../../cryptography/sha256.mjs";
 import { equal, hex, unbase64url } from "../../format/bytes.mjs";
 import { isPossible, readPaper, takesPaper } from "../../format/paper.mjs";
+import { isNamed } from "../../scheme/name.mjs";
 import { ensure } from "../book.mjs";
 import { inUnits } from "../roll.mjs";
 import { definitionOf, voterOf } from "../tables.mjs";
@@ -15,9 +16,15 @@ import { countWaits, isCountHeld } from "./count-gate.mjs";
  * @typedef {"PaperVotersTicked" | "PaperVotersUnticked"} Ticking
  */
 
-/** @param {Step<Ticking | "PaperBallotsEntered" | "PaperBallotsConfirmed">} step */
-function organisersRecordPaperUntilTheCountMayBegin({ event, election }) {
-  ensure(election.isOrganisedBy(event.by), "ballots", "NotOnCommittee", "it was done by somebody who is no organiser");
+/** @param {Step<Ticking | "PaperSlipsIssued" | "PaperBallotsEntered" | "PaperBallotsConfirmed">} step */
+function organisersRecordPaperUntilTheCountMayBegin({ kind, event, election }) {
+  const isTeller = kind !== "PaperBallotsConfirmed" && election.tellers.some((teller) => equal(teller, event.by));
+  ensure(
+    isTeller || election.isOrganisedBy(event.by),
+    "ballots",
+    "NotOnCommittee",
+    "it was done by somebody who is no organiser",
+  );
   ensure(takesPaper(definitionOf(election)), "ballots", "PaperNotAllowed", "the election has no paper ballots");
   ensure(election.status === "open" || countWaits(election), "ballots", "PaperTooLate", "the count has begun");
 }
@@ -36,8 +43,14 @@ function theFirstVoteCounts({ event, election }) {
   }
 }
 
-/** @param {Step<"PaperVotersUnticked">} step */
-function onlyATickIsTakenBack({ event, election }) {
+/** @param {Step<"PaperSlipsIssued">} step */
+function slipsAreForASecretVoteOfAMeeting({ election }) {
+  const takesSlips = election.meeting && !isNamed(definitionOf(election));
+  ensure(takesSlips, "ballots", "PaperNotAllowed", "only a secret vote of a meeting has paper slips");
+}
+
+/** @param {Step<"PaperVotersUnticked" | "PaperSlipsIssued">} step */
+function allAreTickedOff({ event, election }) {
   const areTicked = event.voters.every((voter) => election.paper.voters.has(hex(voter)));
   ensure(areTicked, "ballots", "TickedWrongly", "the member is not ticked off");
 }
@@ -112,7 +125,8 @@ const IN_TIME = organisersRecordPaperUntilTheCountMayBegin;
 /** @type {Topic} */
 export const PAPER = {
   PaperVotersTicked: { rules: [IN_TIME, nobodyIsNamedTwice, theFirstVoteCounts], changes: [ticksChanged] },
-  PaperVotersUnticked: { rules: [IN_TIME, nobodyIsNamedTwice, onlyATickIsTakenBack], changes: [ticksChanged] },
+  PaperVotersUnticked: { rules: [IN_TIME, nobodyIsNamedTwice, allAreTickedOff], changes: [ticksChanged] },
+  PaperSlipsIssued: { rules: [IN_TIME, slipsAreForASecretVoteOfAMeeting, allAreTickedOff] },
   PaperBallotsEntered: {
     rules: [IN_TIME, paperBallotsWaitWithTheCount, theBallotsAreThoseOfTheMembersTickedOff, aSecondOrganiserHasASay],
     changes: [ballotsEntered],
