@@ -62,6 +62,13 @@ class Chair:
         path = f"/api/elections/{b64(vote)}/annul" + (f"?order={b64(order)}" if order else "")
         return unb64((await self._api.ask("POST", path, {"reason": reason})).json()["id"])
 
+    async def appoint_teller(self, email: str) -> dict[str, Any]:
+        """Returns the committee, like the next."""
+        return await self._ask("POST", "/tellers", {"email": email})
+
+    async def dismiss_teller(self, user: bytes) -> dict[str, Any]:
+        return await self._ask("DELETE", f"/tellers/{b64(user)}")
+
     async def begin(self) -> dict[str, Any]:
         return await self._ask("POST", "/begin", {})
 

@@ -176,10 +176,13 @@ class Organiser:
         return await self._ask("GET", election, "/paper")
 
     async def tick_paper_voters(
-        self, election: bytes, voters: Sequence[bytes], *, undo: bool = False
+        self, election: bytes, voters: Sequence[bytes], *, undo: bool = False, slips: bool = False
     ) -> dict[str, Any]:
-        """Ticks off up to `MOST_ORDERED` voters, or takes that back. Answers as `paper` does, like the next two."""
-        body = {"voters": list(map(b64, voters)), "undo": undo}
+        """Ticks off up to `MOST_ORDERED` voters, or takes that back. Answers as `paper` does, like the next two.
+
+        With `slips`, they vote on paper slips in a meeting's secret vote.
+        """
+        body = {"voters": list(map(b64, voters)), "undo": undo} | ({"slips": True} if slips else {})
         return await self._order(election, orders.ticking(voters, undo=undo), "/paper/voters", body)
 
     async def enter_paper_ballots(

@@ -11,23 +11,25 @@ from ..voting.franchise import Franchise
 from ..voting.life_cycle import BEFORE_CLOSE, TALLIED
 from ..voting.weight import joined
 from . import franchises, meetings, proxies, queries
+from .paper import SLIP
 from .queries import ElectionRow
 from .rows import Connection, select
 
 Action = Literal["close", "hands", "withdraw"]
 """Closing the vote now, taking all remaining votes by hand or on paper, and withdrawing or reinstating a candidate."""
 
-_BALLOTS = """
+_BALLOTS = f"""
 select case when is_listed then listed_weight else weight end,
        coalesce(case when is_listed then listed_decimals else decimals end, 0),
        coalesce(case when is_listed then listed_group else roll.group end, ''), count(*), max(own.voted_at),
-       own.online is false, case when %(all_named)b or roll.voter = any(%(named)b::bytea[]) then roll.voter end
+       own.online is false, case when own.online is false then {SLIP.format(own="own")} else false end,
+       case when %(all_named)b or roll.voter = any(%(named)b::bytea[]) then roll.voter end
 from roll left join lateral (select * from participation where eid = %(eid)b and voter = roll.voter offset 0) as own
     on true
 cross join lateral (select listed_weight is not null and %(eid)b = ''::bytea as is_listed) as before_the_opening
 where election = %(roll)b and weight is not null and guest is not true
   and (%(only)b::bytea[] is null or roll.voter = any(%(only)b::bytea[]))
-group by 1, 2, 3, 6, 7, width_bucket(own.voted_at, %(changes)b::bigint[])"""
+group by 1, 2, 3, 6, 7, 8, width_bucket(own.voted_at, %(changes)b::bigint[])"""
 _CANDIDACIES = """
 select made_at, question, option from corrections
 where election = %b and made_at > %b and kind in ('withdrawn', 'reinstated') order by made_at"""
@@ -122,8 +124,8 @@ async def _read(
     values = {"roll": roll, "eid": eid or b"", "only": only, "named": named or [], "all_named": named is None}
     rows = await select(connection, _BALLOTS, values | {"changes": [0, *(change.at for change in changes)]})
     return [
-        Ballots(Franchise(joined(weight, decimals), group), size, at or NOT_YET, offline, voter or b"")
-        for weight, decimals, group, size, at, offline, voter in rows
+        Ballots(Franchise(joined(weight, decimals), group), size, at or NOT_YET, offline, voter or b"", slip=slip)
+        for weight, decimals, group, size, at, offline, slip, voter in rows
     ]
 
 

@@ -31,6 +31,7 @@ class Ballots(NamedTuple):
     offline: bool = False
     voter: bytes = b""
     holder: bytes = b""
+    slip: bool = False  # In a meeting: offline, but not by hand.
 
 
 class Candidacy(NamedTuple):
@@ -68,7 +69,7 @@ def anonymity_sets(
     *,
     by_hand: bool = False,
 ) -> list[AnonymitySet]:
-    """The sets of a secret vote. With `by_hand` the offline votes are hands, which hide in none."""
+    """The sets of a secret vote. With `by_hand` the offline votes, except slips, are hands, which hide in none."""
     ballots = [part for part in ballots if part.size > 0]
     in_class, online = Counter[Franchise](), Counter[Franchise]()
     alike: dict[tuple[Franchise, frozenset[tuple[int, int]] | None], list[Ballots]] = defaultdict(list)
@@ -77,7 +78,7 @@ def anonymity_sets(
         if not part.offline:
             online[part.franchise] += part.size
             alike[part.franchise, _not_offered(part, candidacies)].append(part)
-        elif not by_hand:
+        elif part.slip or not by_hand:
             alike[part.franchise, None].append(part)
     sets = []
     for (franchise, not_offered), parts in alike.items():

@@ -72,9 +72,8 @@ async def act_list(services: Services, user: bytes, election: bytes) -> ActList:
     found = await services.ask(committee.acts, election, row.drafted_at)
     if row.is_meeting:
         for vote in await services.ask(queries.votes_of, election):
-            found += (
-                await services.ask(committee.paper_acts, vote.election, vote.opened_at) if vote.paper_changed_at else []
-            )
+            if vote.opened_at and vote.paper_changed_at:
+                found += await services.ask(committee.paper_acts, vote.election, vote.opened_at)
         found.sort(key=lambda act: act.index)
     people = {one: await person_view(services, one) for one in {act.user for act in found}}
     keys = [await services.ask(api_keys.by_id, key) for key in {act.api_key for act in found} if key]

@@ -98,7 +98,7 @@ def test_every_post_that_appends_takes_an_idempotency_key_except_a_cast(operatio
     assert {name for name, one in operations.items() if key in one["parameters"]} == {
         *("enrolMixTrustee", "dealMixKey", "confirmMixKey", "disputeMixDeal", "sendMixPart", "castMixBallot"),
         *("callMeeting", "addVote", "beginMeeting", "endMeeting", "attend", "declareCodeFileLost"),
-        *("addItem", "annulVote", "repeatVote", "adjournMeeting", "resumeMeeting"),
+        *("addItem", "annulVote", "repeatVote", "adjournMeeting", "resumeMeeting", "appointTeller"),
         "castNamedBallot",
         *("callForNominations", "enterNomination", "correctNomination", "decideNomination"),
         *("consentToNomination", "proposeNominee"),

@@ -36,12 +36,14 @@ class Office:
     staff: dict[str, Account]
     trustees: dict[str, Account]
     log: Log
+    teller: Account
 
     @classmethod
     async def hire(cls, town: Town, trustees=()):
         staff = {name: await town.account(f"{name}@office.example") for name in STAFF}
         holders = {name: await town.account(f"{name}@office.example") for name in trustees}
-        return cls(await town.admin(), await town.account("clerk@office.example"), staff, holders, town.log())
+        clerk, teller = [await town.account(f"{name}@office.example") for name in ("clerk", "teller")]
+        return cls(await town.admin(), clerk, staff, holders, town.log(), teller)
 
 
 @dataclass(frozen=True)
@@ -105,7 +107,7 @@ class Club:
         self.tokens: dict[str, Login] = {}
         self.inbox, self.link_turns = Inbox(town), itertools.count()
         self.reading_mail = asyncio.Lock()
-        self.is_racing = False
+        self.is_racing = self.has_teller = False
         self.scheme, self.trustees = scheme, []
 
     async def found(self):

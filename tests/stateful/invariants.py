@@ -59,6 +59,15 @@ async def whoever_lost_a_role_has_lost_its_power(club: Club, view: View):
                     raise AssertionError(f"{name} may no longer {method} {what}, and did")
 
 
+async def a_teller_does_nothing_else(club: Club, view: View):
+    if not club.has_teller:
+        return
+    api, vote = club.office.teller.api, f"/api/elections/{b64(club.vote)}"
+    requests = [("GET", f"{club.path}/roll"), ("POST", f"{vote}/close"), ("POST", f"{club.meeting_path}/adjourn")]
+    for method, path in requests:
+        assert await refusal(api.ask(method, path, {} if method == "POST" else None)) == "NotOrganiser"
+
+
 async def nobody_outside_the_committee_can_tie_an_id_to_a_person(club: Club, view: View):
     """No answer has a member's id, if it or its request names that member: short of a proxy that was agreed."""
     exchanges, club.town.line.exchanges = club.town.line.exchanges, []
@@ -66,6 +75,8 @@ async def nobody_outside_the_committee_can_tie_an_id_to_a_person(club: Club, vie
     for exchange in exchanges:
         if exchange.token in committee:
             continue
+        if exchange.token == club.office.teller.api.bearer and "/paper/voters" in exchange.request:
+            continue  # `tick_off_as_teller` checks that only a teller gets this answer.
         if exchange.request.startswith("POST /api/auth/personal-link"):
             continue  # The link itself has the id, and `a_link_works_until_its_member_leaves_the_roll` checks the rest.
         own = club.tokens[exchange.token].members if exchange.token in club.tokens else ()
@@ -180,6 +191,7 @@ INVARIANTS = (
     nobody_votes_both_on_paper_and_online,
     whoever_is_entitled_can_vote_or_is_told_whom_to_ask,
     whoever_lost_a_role_has_lost_its_power,
+    a_teller_does_nothing_else,
     guests_and_the_excluded_have_no_vote,
     an_annulled_vote_stays_with_its_reason,
 )

@@ -1,7 +1,7 @@
 """Organisers and members do random things through the real routes, and the invariants hold after every step.
 
-Clubs use the ballot schemes in turn. `actions.py` has what they do, and `invariants.py` what must hold. A phone and
-the chair's desk stay open meanwhile: see `page_actions.py`. CI always
+Clubs use the ballot schemes in turn. `actions.py` and `desk_actions.py` have what they do, and `invariants.py` what
+must hold. A phone and the chair's desk stay open meanwhile: see `page_actions.py`. CI always
 draws the same steps; `make search` draws others, for longer. A failure prints the steps that led to it.
 They are not shrunk, because races do not repeat.
 """
@@ -21,6 +21,7 @@ from ballot.local.cluster import Cluster
 from tests.stateful.actions import (
     ACTIONS,
     Step,
+    adjourn,
     annul,
     close_vote,
     come_or_go,
@@ -32,7 +33,8 @@ from tests.stateful.actions import (
     vote,
     withdraw_candidate,
 )
-from tests.stateful.club import Club, Office, Skipped
+from tests.stateful.club import CHAIR, Club, Office, Skipped
+from tests.stateful.desk_actions import amend_vote, appoint_teller, make_ruling, take_from_the_floor, tick_off_as_teller
 from tests.stateful.invariants import INVARIANTS, no_answer_gave_anything_away
 from tests.stateful.page_actions import (
     change_connection,
@@ -189,6 +191,17 @@ MISHAPS = {
         [step(tick_off, by=0, age=0, who="petra", undo=True)],
         [step(change_connection, quality="broken"), step(close_vote, by=0), OPEN, OPEN, step(annul, by=0), OPEN],
     ],
+    "desk": [
+        [step(tap_on_the_phone, label="I am here"), step(mark, by=0, age=0, who="bob", present=True)],
+        [step(take_from_the_floor, by=0, question=CHAIR), step(amend_vote, by=1, age=0), OPEN],
+        [step(appoint_teller, by=0, appointed=True), step(tick_off_as_teller, age=0, who="bob", how="slip")],
+        [
+            step(tick_off_as_teller, age=0, who="bob", how="undo"),
+            step(tick_off_as_teller, age=0, who="bob", how="hand"),
+        ],
+        [step(vote_on_the_phone), step(close_vote, by=0), step(make_ruling, by=0, kind="declined")],
+        [step(change_connection, quality="lossy"), step(adjourn, by=0, resume=True)],
+    ],
     "election": [
         [OPEN],
         [step(change_connection, quality="slow"), step(withdraw_candidate, by=0, age=0, name="Ada")],
@@ -244,9 +257,9 @@ def test_the_invariants_hold_in_named_votes_too(own_town, audit):
     assert report.passed, report.findings
 
 
-@pytest.mark.parametrize(("kind", "scheme"), [("meeting", "blind"), ("election", "open")])
+@pytest.mark.parametrize(("kind", "scheme"), [("meeting", "blind"), ("desk", "blind"), ("election", "open")])
 def test_an_open_page_equals_a_reloaded_one_after_every_mishap(own_town, audit, kind, scheme):
-    life = ClubLife(own_town, audit, kind == "meeting", scheme)
+    life = ClubLife(own_town, audit, kind != "election", scheme)
     try:
         life.found()
         for line in MISHAPS[kind]:

@@ -41,6 +41,11 @@ CASES = {
         [("offline", 1, 1)],
     ),
     "two hands are no secret": ([Ballots(ONE, 2, offline=True), Ballots(ONE, 6)], {"by_hand": True}, []),
+    "two slips hide among no hands": (
+        [Ballots(ONE, 2, offline=True, slip=True), Ballots(ONE, 4, offline=True), Ballots(ONE, 6)],
+        {"by_hand": True},
+        [("paper", 2, 2)],
+    ),
     "two papers": ([Ballots(ONE, 2, offline=True), Ballots(ONE, 6)], {}, [("paper", 2, 2)]),
     "one holder casts four of five": (voters(1, 5) + voters(2, 3, 4, holder=b"\1"), {}, [("proxies", 5, 2)]),
     "one voted before a withdrawal": (
@@ -113,7 +118,7 @@ def for_javascript(ballots, history):
     return {
         "ballots": [
             {**weight_class(part.franchise), "size": part.size, "at": part.at, "offline": part.offline}
-            | {"voter": part.voter.hex(), "holder": part.holder.hex()}
+            | {"voter": part.voter.hex(), "holder": part.holder.hex(), "slip": part.slip}
             for part in ballots
         ],
         "candidacies": [

@@ -33,7 +33,9 @@ def test_a_teller_ticks_off_hands_and_slips_and_enters_them() -> None:
 
 def test_a_teller_can_do_nothing_else() -> None:
     made = with_teller()
-    for command in (VOTE.close(), VOTE.cancel(), VOTE.appoint_teller(appointed=False), VOTE.end(), VOTE.adjourn()):
+    for ending in (VOTE.close(), VOTE.cancel()):
+        refused(made, replace(ending, by=TELLER), "NotOrganiser")
+    for command in (VOTE.appoint_teller(appointed=False), VOTE.end(), VOTE.adjourn()):
         refused(made, replace(command, organiser=TELLER), "NotOrganiser")
     refused(made, VOTE.mark(ANN, present=False, by=TELLER), "NotOrganiser")
     confirm = c.ConfirmPaperBallots(VOTE.command("confirm"), VOTE.election, TELLER, paper_digest(DOCUMENT))

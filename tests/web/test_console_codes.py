@@ -69,12 +69,12 @@ async def give_file(page, file, passphrase=PASSPHRASE):
     await page.click("#prompt button.main")
 
 
-async def make_file(page):
+async def make_file(page, done="Your code file is saved"):
     await page.fill("#passphrase", PASSPHRASE)
     await page.fill("#again", PASSPHRASE)
     file = await saved(page, page.click("#prompt button.main"))
     await give_file(page, file)
-    await page.wait_for_selector("text=Your code file is saved")
+    await page.wait_for_selector(f"text={done}")
     return file
 
 

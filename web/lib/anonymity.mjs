@@ -4,7 +4,7 @@
 /**
  * @typedef {"turnout" | "class" | "offline" | "withdrawal" | "proxies" | "paper" | "repeat" | "second_round"} Cause
  * @typedef {{weight: number, group: string}} WeightClass
- * @typedef {WeightClass & {size?: number, at?: number, offline?: boolean, voter?: string, holder?: string}} Ballots
+ * @typedef {WeightClass & {size?: number, at?: number, offline?: boolean, slip?: boolean, voter?: string, holder?: string}} Ballots
  * @typedef {{at: number, candidate: string, groups: string[]}} Candidacy A candidate withdrew, or stood again.
  * @typedef {{cause: Cause, voters: Map<string, WeightClass>}} EarlierVote
  * @typedef {WeightClass & {ballots: number, people: number, cause: Cause}} SmallSet
@@ -47,7 +47,7 @@ const peopleOf = (ballots) =>
   sizeOf(ballots.filter(({ voter }) => !voter));
 
 /**
- * The sets of ballots that hide among too few people. With `byHand` the offline votes are hands, which hide in none.
+ * The sets of ballots that hide among too few people. With `byHand` the offline votes, except slips, are hands.
  * @param {Ballots[]} ballots @param {{candidacies?: Candidacy[], earlier?: EarlierVote, byHand?: boolean}} [history]
  * @returns {SmallSet[]}
  */
@@ -69,7 +69,7 @@ export function smallSets(ballots, { candidacies = [], earlier = undefined, byHa
       const cause = /** @type {Cause | undefined} */ (Object.entries(left).find(([, count]) => count < CROWD)?.[0]);
       if (cause) sets.push({ weight, group, ballots: size, people, cause });
     }
-    const paper = byHand ? 0 : sizeOf(inClass) - sizeOf(online);
+    const paper = sizeOf(inClass.filter(({ offline, slip }) => offline && (slip || !byHand)));
     if (paper && paper < CROWD) sets.push({ weight, group, ballots: paper, people: paper, cause: "paper" });
     if (online.length && sizeOf(online) < CROWD) differences.delete(key);
   }

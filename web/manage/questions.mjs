@@ -94,7 +94,7 @@ export class Screen {
         <aside class="example" aria-label="${t("questions.example")}${count > 1 ? ` ${number + 1}` : ""}">
           <p class="example-title">${t("questions.example")}</p>
           ${this.#example(number).view(question, number)}
-          ${isByMajority(question) ? nothing : html`<p class="hint">${t(`way.${question.method}.count`)}</p>`}
+          ${isByMajority(question) || (question.method === "motion" && question.rules?.ties) ? nothing : html`<p class="hint">${t(`way.${question.method}.count`)}</p>`}
         </aside>
       </section>
     `;

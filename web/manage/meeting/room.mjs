@@ -192,7 +192,7 @@ export class Screen {
         ${offline} ${desk.problems()} ${desk.meeting.adjourned_at ? this.#adjourned() : this.voting.view(warnings)}
       </div></section>
       <section class="room-people scrolls" tabindex="0" aria-label=${t("chair.who")}>
-        ${this.voting.isOpen ? this.voting.hands.view() : nothing} ${this.members.view()}
+        ${this.members.view()}
       </section>
       <section class="room-agenda scrolls" tabindex="0" aria-label=${t("stage.agenda")}>
         ${runningOrder(desk, this.notes, this.voting.isOpen)}

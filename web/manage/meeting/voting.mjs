@@ -24,6 +24,15 @@ import { held, putFirst, waiting, wording } from "./votes.mjs";
 
 const names = (trustees) => trustees.map(({ name }) => name).join(", ");
 
+/** On a laptop, the form is below the verdict and out of sight. */
+function toRuling() {
+  const onClick = () => {
+    document.getElementById("rulings").scrollIntoView();
+    document.getElementById("ruling-chosen")?.focus();
+  };
+  return html`<div class="actions next-action">${button(t("chair.tie"), { kind: "main", onClick })}</div>`;
+}
+
 export class Voting {
   /** Of the vote that was opened last, once it is counted. */
   #counted = { id: "", results: null };
@@ -54,6 +63,19 @@ export class Voting {
     return this.#last?.status === "open";
   }
 
+  /** What the last vote still needs before the meeting moves on: a ruling on its "tie", a further "round", or "". */
+  get #unsettled() {
+    const { desk } = this;
+    const { id, results } = this.#counted;
+    if (desk.isObserver || id !== this.#last?.id || !results || annulment(this.#last)) return "";
+    if (results.decision?.some(({ tie }) => tie?.decidable)) return "tie";
+    return leavesSeatOpen(results) && !this.#hasSecondRound(id) ? "round" : "";
+  }
+
+  #hasSecondRound(id) {
+    return this.desk.meeting.votes.some((vote) => vote.first_round === id && vote.status !== "cancelled");
+  }
+
   async load() {
     await Promise.all([this.#loadQuorums(), this.hands.load(this.#last)]);
     if (!this.isOpen) await this.exclusions.load();
@@ -82,7 +104,7 @@ export class Voting {
   view(warnings) {
     const [last, [next]] = [this.#last, waiting(this.desk.meeting)];
     if (this.isOpen)
-      return html`${this.#open(last)} ${this.quorums?.view()}
+      return html`${this.#open(last)} ${this.quorums?.view()} ${this.hands.view()}
         ${this.desk.meeting.code_file_lost_at ? nothing : this.withdrawals.view()} ${this.annulling.view(last)}`;
     if (last?.awaits_paper && last.status !== "cancelled") return this.#card("chair.last", last, this.hands.entering());
     const empty = html`<p>${t("chair.agenda.empty")}</p>`;
@@ -105,7 +127,7 @@ export class Voting {
     const label = this.exclusions.from(vote.id).length ? t("agenda.open") : t("chair.open", { count: present });
     const isShown = desk.meeting.agenda?.debated === vote.id;
     const show = () => this.#do(() => showForDebate(desk, isShown ? null : vote.id));
-    const go = html`${button(label, { kind: "main", busy: desk.busy, onClick: open })}
+    const go = html`${button(label, { kind: this.#unsettled ? undefined : "main", busy: desk.busy, onClick: open })}
       ${button(t(isShown ? "agenda.hide" : "agenda.show"), { busy: desk.busy, onClick: show })}`;
     const doubts = html`
       ${present ? nothing : notice({ text: t("chair.nobody") })}
@@ -125,7 +147,7 @@ export class Voting {
     return this.#card(
       "chair.next",
       vote,
-      html`${wording(vote)} ${amend} ${this.exclusions.view(vote)} ${doubts} ${warnings} ${mayOpen ? html`<div class="actions next-action">${reminder}${go}</div>` : nothing}`,
+      html`${wording(vote)} ${amend} ${this.exclusions.view(vote)} ${doubts} ${warnings} ${mayOpen ? html`<div class="actions ${this.#unsettled ? "" : "next-action"}">${reminder}${go}</div>` : nothing}`,
     );
   }
 
@@ -172,7 +194,7 @@ export class Voting {
     const { results } = this.#counted;
     const verdict = (story) => questionResult(story, { title: vote.title, brief: true });
     return html`${storiesOf(results).map(verdict)} ${leavesSeatOpen(results) ? this.#secondRound(vote) : nothing}
-      ${this.rulings.view(results, vote)}`;
+      ${this.rulings.view(results, vote)} ${this.#unsettled === "tie" ? toRuling() : nothing}`;
   }
 
   #uncounted(vote) {
@@ -196,10 +218,11 @@ export class Voting {
 
   #secondRound({ id }) {
     const { desk } = this;
-    const isAdded = desk.meeting.votes.some((one) => one.first_round === id && one.status !== "cancelled");
-    if (isAdded || desk.isObserver) return nothing;
+    if (this.#hasSecondRound(id) || desk.isObserver) return nothing;
+    const isNext = this.#unsettled === "round";
     const add = () =>
       this.#do(async () => putFirst(desk, [await api.post(`/api/elections/${id}/second-round`, roundBody(id))]));
-    return html`${roundFields(id, this.#counted.results, () => desk.page.update())}<p>${button(t("chair.second"), { busy: desk.busy, onClick: add })}</p>`;
+    return html`${roundFields(id, this.#counted.results, () => desk.page.update())}
+      <div class="actions ${isNext ? "next-action" : ""}">${button(t("chair.second"), { kind: isNext ? "main" : undefined, busy: desk.busy, onClick: add })}</div>`;
   }
 }
