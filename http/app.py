@@ -62,7 +62,7 @@ from .routes import (
     voters,
 )
 from .services import Routes, Services
-from .signin import auth, organisation, personal_link, roles, users, voting_code
+from .signin import auth, organisation, personal_link, roles, trustee_link, users, voting_code
 
 LARGE_BYTES = 256 * 1024
 
@@ -84,6 +84,7 @@ ROUTES: tuple[type[Routes], ...] = (
     *(copies.Copies, quorum.Quorums, host.Host, branding.BrandingRoutes, earlier.IdentityKeys),
     *(nominations.Nominations, nominations.OwnNominations),
     secrecy.Secrecy,
+    trustee_link.TrusteeLinkAuth,
 )
 
 

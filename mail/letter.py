@@ -22,6 +22,8 @@ Kind = Literal[
     "taken",
     "changed",
     "invitation",
+    "corrected",
+    "vote_again",
     "meeting",
     "reminder",
     "dates",
@@ -46,11 +48,14 @@ Kind = Literal[
     "nominations",
     "proposed",
     "nomination",
+    "successor",
+    "succession",
 ]
 
 LANGUAGES: tuple[Language, ...] = get_args(Language)
 KINDS: tuple[Kind, ...] = get_args(Kind)
-_INVITATIONS = "invitation", "meeting"
+_TO_TRUSTEES = "release", "key_round", "count_turn", "key_spent"
+_INVITATIONS = "invitation", "corrected", "vote_again", "meeting"
 _BEFORE_VOTING = *_INVITATIONS, "reminder"
 
 
@@ -114,7 +119,9 @@ def letter(
         if kind in _BEFORE_VOTING:
             texts.append(words["shared_mailbox"] + ("" if is_personal else f" {words['whose_vote']}"))
     texts += _words(language)[kind]["text"].strip().split("\n\n")
-    if is_personal:
+    if is_personal and kind in _TO_TRUSTEES:
+        values["link"] += f"/trustee={to.link_secret}"
+    elif is_personal:
         values["link"] += f"/link={to.link_secret}" if to.link_secret else ""
         texts.append(words["personal_link"])
     elif kind in _INVITATIONS:

@@ -113,3 +113,8 @@ async def paper_acts(connection: Connection, vote: bytes, opened_at: int) -> lis
 async def unfinished(connection: Connection) -> list[bytes]:
     """The elections that still need an organiser, newest first."""
     return await column(connection, _UNFINISHED)
+
+
+async def owned_by(connection: Connection, user: bytes) -> list[bytes]:
+    """All elections and meetings whose own organiser this is, oldest first."""
+    return await column(connection, "select election from elections where organiser = %b order by drafted_at", (user,))

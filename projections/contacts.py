@@ -11,7 +11,7 @@ async def current_contact(
     connection: Connection, private: PrivateReader, row: queries.ElectionRow, contact: str
 ) -> str:
     """The organiser's address, if `contact` has that of an earlier organiser. An office's contact stays as it is."""
-    query = "select made_at from corrections where election = %b and kind = 'handed_over'"
+    query = "select made_at from corrections where election = %b and kind in ('handed_over', 'passed_on')"
     hand_overs = await column(connection, query, (row.election,)) if "@" in contact else []
     if not hand_overs or not (address := address_within(contact)):
         return contact

@@ -67,7 +67,8 @@ async def withdrawn(connection: Connection, election: bytes) -> Withdrawn:
 
 async def newest(connection: Connection, election: bytes) -> int:
     """The entry of the last correction that changed what the ballot shows, or 0."""
-    query = "select max(made_at) from corrections where election = %b and kind in ('notice', 'withdrawn', 'reinstated')"
+    query = """select max(made_at) from corrections
+               where election = %b and kind in ('notice', 'withdrawn', 'reinstated', 'statement')"""
     return int((await column(connection, query, (election,)))[0] or 0)
 
 

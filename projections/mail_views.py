@@ -39,7 +39,11 @@ class MailRow:
     is_shared: bool
 
 
-_IN_PROGRESS = "orders.round > coalesce(orders.claimed_round, 0)"
+IS_DUE = """(orders.kind <> 'result'
+             or (select status from elections as counted where counted.election = orders.election) = 'tallied')"""
+"""In SQL: the mail of an order may leave. A result that was ordered ahead waits for the count."""
+_UNFINISHED = "orders.round > coalesce(orders.claimed_round, 0)"
+_IN_PROGRESS = f"({_UNFINISHED} and {IS_DUE})"
 # While such a round is on its way, the earlier ones are not shown.
 _REPLACED = f"coalesce(orders.kind in {EACH_ROUND} and mail.round < orders.round and {_IN_PROGRESS}, false)"
 # Members without an address are never mailed.
@@ -205,3 +209,9 @@ async def is_known_to_voters(connection: Connection, election: bytes) -> bool:
     query = """select from elections where election = %(election)b and eid is not null and meeting is null
                union all select from mail_orders where election = %(election)b and kind = 'invitation'"""
     return bool(await select(connection, query, {"election": election}))
+
+
+async def is_result_scheduled(connection: Connection, election: bytes) -> bool:
+    """Whether the mail with the result is ordered, and has not reached everybody yet."""
+    query = f"select from mail_orders as orders where election = %b and kind = 'result' and {_UNFINISHED}"
+    return bool(await select(connection, query, (election,)))

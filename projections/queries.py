@@ -83,6 +83,8 @@ class ElectionRow:
     tally_at: int = 0
     rulings: int = 0
     ruled_at: int = 0
+    replaces: bytes | None = None
+    replaced_by: bytes | None = None
     tellers: bytes | None = None
     awaited_since_us: int | None = None  # Since when its trustees' part is due, if the scheme says so.
 

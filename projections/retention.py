@@ -10,7 +10,8 @@ with ids as (select user_id as person from accounts where tag = %(tag)b
              union select user_id from trustee_tags where tag = %(tag)b),
      seats as materialized (
          select public from ledger_entry, accounts
-         where tag = %(tag)b and kind in ('ElectionDrafted', 'CommitteeChanged', 'ElectionHandedOver')
+         where tag = %(tag)b
+           and kind in ('ElectionDrafted', 'CommitteeChanged', 'ElectionHandedOver', 'ElectionPassedOn')
            and index <= (select index from ledger_applied) and position(user_id in public) > 0)
 select coalesce(max(kept.kept_until_us), 0)
 from elections as kept join elections on kept.election in (elections.election, elections.meeting), ids

@@ -17,13 +17,14 @@ from .catalogue import Catalogue
 SEAT_RULES = {"limits", "terms", "replacement"}
 """Reserves are named only where the rules provide for them, or somebody has left."""
 MOST_RESERVES = 10
+USUAL_NONE = "None of these"
 
 
 def verdict_sentence(words: Catalogue, question: Question, decision: Decision) -> str:
     verdict = decision.verdict
     if question.method == MOTION or (verdict in ("no_quorum", "undecided") and not decision.seats):
         return words(f"charts.verdict.{verdict}")
-    why = words(f"charts.open.{verdict}") if f"charts.open.{verdict}" in words else ""
+    why = words(f"charts.open.{verdict}", name=none_label(words, question)) if f"charts.open.{verdict}" in words else ""
     if not decision.seats:
         has_no_votes = verdict == "nobody" and not decision.passed_over
         return words("charts.nobody") if has_no_votes else f"{words('charts.unelected')} {why}".strip()
@@ -93,5 +94,11 @@ def decision_by_count(question: Question, outcome: QuestionOutcome) -> Decision:
 
 def option_names(words: Catalogue, question: Question) -> list[str]:
     """`question.candidates`, with the product's own two in the reader's language."""
-    own = {none_of(question): "rule.none", question.other: "charts.other"}
-    return [words(own[option]) if option in own else name for option, name in enumerate(question.candidates)]
+    own = {none_of(question): none_label(words, question), question.other: words("charts.other")}
+    return [own.get(option, name) for option, name in enumerate(question.candidates)]
+
+
+def none_label(words: Catalogue, question: Question) -> str:
+    """The organisation's own label for "none of these" as it is written, or the usual one in the reader's language."""
+    option = none_of(question)
+    return words("rule.none") if option is None or question.options[option] == USUAL_NONE else question.options[option]

@@ -78,6 +78,10 @@ def withdrawing(question: int, name: str, *, undo: bool = False) -> Act:
     return b"reinstate" if undo else b"withdraw", u32(question), name.encode()
 
 
+def adding_statement(question: int, name: str, text: str) -> Act:
+    return b"statement", u32(question), name.encode(), text.encode()
+
+
 def giving_up(reason: str) -> Act:
     return b"give-up", reason.encode()
 

@@ -190,6 +190,8 @@ class Election(TableRow, frozen=True):
     annulled_at: int = 0  # Of a vote.
     rulings: int = 0  # How many were made.
     ruled_at: int = 0  # The newest entry that made one or took one back.
+    replaces: bytes = b""  # The cancelled election that this one corrects,
+    replaced_by: bytes = b""  # and the other way round.
     tellers: bytes = b""  # Of a meeting and its votes: their ids, one after the other.
 
     def is_past_closing_time(self, now_us: int) -> bool:

@@ -14,6 +14,7 @@ from ...projections import code_keys, corrections, queries
 from ...projections.contacts import current_contact
 from ...projections.decisions import decisions_of
 from ...projections.rounds import later_rounds
+from ...projections.statements import late_statements, with_statements
 from ...voting import commands as c
 from ...voting.counting.seat_rules import Field, FurtherRound
 from ...voting.counting.second_round import further_round, second_round, second_title
@@ -78,7 +79,7 @@ class SecondRoundBody(DraftChange, frozen=True, forbid_unknown_fields=True):
 async def copy_election(services: Services, req: Request, user: bytes, election: bytes, body: CopyBody) -> bytes:
     """Returns the id of the copy. Raises Refused, DefinitionError."""
     row = await services.ask(own_election, election, user)
-    source = await _source(services, row)
+    source = await source_draft(services, row)
     withdrawn = await services.ask(corrections.withdrawn, election)
     questions = still_standing(source.questions, source.questions, withdrawn)
     source = replace(source, own_scheme=UNSET, named_votes=UNSET, first_round=UNSET, needs_quorum=UNSET)
@@ -93,7 +94,7 @@ async def draft_second_round(
 ) -> bytes:
     """Returns the id of the second round. Raises Refused, DefinitionError."""
     row = await services.ask(own_election, election, user)
-    first = await _source(services, row)
+    first = await source_draft(services, row)
     if row.status != Status.TALLIED or row.tally is None:
         raise Refused("NoSecondRound", f"there is no result yet: the election is {row.status}")
     tally, decided = await asyncio.to_thread(document.decode, row.tally), await services.ask(decisions_of, row) or []
@@ -154,13 +155,22 @@ async def _carry_over(services: Services, req: Request, user: bytes, first: quer
         await services.record(c.KeepRecords(derive_id(req, user, "retention"), second, user, first.kept_until_us))
 
 
-async def _source(services: Services, row: queries.ElectionRow) -> ElectionDraft:
+async def source_draft(services: Services, row: queries.ElectionRow) -> ElectionDraft:
     """Its draft, with those of the dates in force that have not passed. A later deadline passes the count's time."""
     draft, now_us = row.with_dates(await services.ask(services.draft, row)), system_time_us()
     opens_us, closes_us = (moment if moment > now_us else 0 for moment in (draft.opens_us, draft.closes_us))
     counts_us = draft.counts_us and (draft.counts_us if draft.counts_us >= max(now_us, closes_us) else 0)
     contact = await services.ask(current_contact, services.private, row, draft.contact)
+    corrected = (await services.ask(corrections.of, [row.election]))[row.election]
+    draft = replace(draft, questions=with_statements(draft.questions, await services.ask(late_statements, corrected)))
     return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us, unopposed=UNSET)
+
+
+async def copy_with_committee(
+    services: Services, req: Request, user: bytes, row: queries.ElectionRow, draft: ElectionDraft, copy: bytes
+) -> None:
+    """Drafts `copy` with the voters, trustees and committee of this election."""
+    await _copy(services, req, user, row, draft, voters=True, second=copy)
 
 
 async def _copy(

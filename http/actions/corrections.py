@@ -1,8 +1,10 @@
 """Corrects an election after its opening, and tells the voters."""
 
 from datetime import datetime
+from typing import Annotated
 
 from falcon.asgi import Request, Response
+from msgspec import Meta
 
 from ...ledger.format.entry import decode_map
 from ...projections.trustees import TrusteeRow
@@ -12,12 +14,22 @@ from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.definitions.document import MAX_INTEGER
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.election.mail import CANCELLATION, DATES, NOTICE
+from ...voting.election.statements import MAX_STATEMENT, AddStatement
+from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election, seen_election
 from .mailing import allow_news, notify_voters
 from .scheme import actions_of
 from .texts import tidy_text
+
+
+class StatementBody(Input, frozen=True):
+    """`question`, from 0, is needed if the `name` stands in several. An empty `text` takes a late statement off."""
+
+    name: str
+    text: Annotated[str, Meta(max_length=MAX_STATEMENT)]
+    question: int | None = None
 
 
 async def start_early(
@@ -92,6 +104,19 @@ async def withdraw_candidate(
     await _correct(services, command, **candidate._asdict())
     if mail:
         await notify_voters(services, req, user, election, NOTICE)
+
+
+async def add_statement(
+    services: Services, req: Request, user: bytes, election: bytes, body: StatementBody, order: bytes | None
+) -> None:
+    draft = await services.ask(services.draft, await services.ask(own_election, election, user))
+    try:
+        candidate = find_candidate(draft.questions, body.name, body.question)
+    except UnknownCandidate as error:
+        raise Refused("UnknownCandidate", str(error)) from error
+    text = tidy_text(body.text, "the statement")
+    command = AddStatement(derive_id(req, user), election, user, *candidate, text, order)
+    await _correct(services, command, text=text, **candidate._asdict())
 
 
 async def give_up(

@@ -7,6 +7,7 @@ from ...ledger.format.base64url import unb64
 from ...projections import personal_links, queries
 from ...projections.jobs.mail_due import sharing
 from ...projections.personal_links import ID_BYTES, SECRET_BYTES, link_secret, link_user
+from ...projections.reissues import same_members
 from ...voting.election.addresses import ListedAddress
 from ..plumbing.problems import Refused
 from ..services import Services
@@ -37,11 +38,25 @@ async def require_link_owner(services: Services, election: bytes, secret: str) -
 
 
 async def link_owner(services: Services, election: bytes, secret: str) -> LinkOwner | None:
-    """The member whose link this is, if it is valid now."""
+    """The member whose link this is, if it is valid now. A link also works in the election that replaced its own."""
     try:
-        voter = unb64(secret, SECRET_BYTES)[:ID_BYTES]
+        owner = await _owner_on_roll(services, election, unb64(secret, SECRET_BYTES)[:ID_BYTES])
     except ValueError:
         return None
+    vault = services.deps.vault
+    if owner and hmac.compare_digest(secret, link_secret(vault, owner.election, owner.member, owner.generation)):
+        return owner
+    row = await services.ask(queries.election, election)
+    before = await link_owner(services, row.replaces, secret) if row and row.replaces else None
+    if before is None:
+        return None
+    voters = await services.ask(same_members, before.election, election, [before.member.voter])
+    owner = await _owner_on_roll(services, election, voters.get(before.member.voter, b""))
+    # Whatever ends the member's link to the new election ends the old link too.
+    return owner if owner and not owner.generation and owner.member.address == before.member.address else None
+
+
+async def _owner_on_roll(services: Services, election: bytes, voter: bytes) -> LinkOwner | None:
     if not services.settings.allows_personal_links:
         return None
     async with services.reading() as connection:
@@ -56,8 +71,7 @@ async def link_owner(services: Services, election: bytes, secret: str) -> LinkOw
         member = (await services.private.members(connection, {(recipient.address_at, voter)})).get(voter)
         if member is None:
             return None
-        expected = link_secret(services.deps.vault, row.election, member, recipient.generation)
-        if not hmac.compare_digest(secret, expected) or not (await services.draft(connection, row)).personal_links:
+        if not (await services.draft(connection, row)).personal_links:
             return None
         shares_mailbox = bool(await sharing(connection, row.election, [member] if member.mailbox else []))
     return LinkOwner(row.election, member, recipient.generation, shares_mailbox)

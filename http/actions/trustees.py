@@ -12,6 +12,7 @@ from ...mail.letter import Kind
 from ...mail.notices import Occasion, letterhead
 from ...projections import queries
 from ...projections import trustees as rows
+from ...projections.trustee_links import trustee_links
 from ...voting import commands as c
 from ...voting.definitions.definition import check_trustee_name
 from ...voting.definitions.draft import ElectionDraft
@@ -95,8 +96,10 @@ def mail_invitation(services: Services, election: bytes, draft: ElectionDraft, a
     _mail(services, address, "trustee", election, draft, name=name)
 
 
-def _mail(services: Services, address: str, kind: Kind, election: bytes, draft: ElectionDraft, **more: str) -> None:
-    values = Occasion(services.settings.site, b64(election), draft).values(kind, draft.language) | more
+def _mail(
+    services: Services, address: str, kind: Kind, election: bytes, draft: ElectionDraft, link_end: str = "", **more: str
+) -> None:
+    values = Occasion(services.settings.site, b64(election) + link_end, draft).values(kind, draft.language) | more
     services.outbox.post(address, kind, draft.language, head=letterhead(draft), unsent=None, **values)
 
 
@@ -157,7 +160,14 @@ async def remind_trustees(services: Services, resp: Response, user: bytes, elect
         raise Refused("NotPublished", f"no key is missing now: the election is {row.status}")
     await services.limits.take(resp, ONCE_AN_HOUR, "remind trustees", b64(election) + awaited.stage)
     listed, kind = await invited(services, election, draft), awaited.letter
+    links = await services.ask(trustee_links, services.deps.vault, election)
+    link_secrets = {link.address: link.secret for link in links.values() if services.settings.allows_personal_links}
     for one in listed.invited:
-        if one.email is not None and (name := one.trustee.name) in awaited.names:
-            _mail(services, one.email, kind, election, draft, **({"name": name} if kind == "trustee" else {}))
+        if one.email is None or one.trustee.name not in awaited.names:
+            continue
+        if kind == "trustee":
+            mail_invitation(services, election, draft, one.email, one.trustee.name)
+        else:
+            secret = link_secrets.get(one.email)
+            _mail(services, one.email, kind, election, draft, f"/trustee={secret}" if secret else "")
     return listed

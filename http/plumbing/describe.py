@@ -66,7 +66,8 @@ class Operation:
     the answer never changes. `links`: operations that can follow with the new election's id. `partly_open`: the
     method itself decides what it shows to strangers when the log is kept for members.
     `long_body`: the body may be as long as a roll. `by_code`: a login by a voting code or a personal link is
-    enough for a `user`. `by_api_key`: whether an API key may do this, if that differs from what `who` implies.
+    enough for a `user`. `by_trustee_link`: so is the link in a trustee's mail.
+    `by_api_key`: whether an API key may do this, if that differs from what `who` implies.
     `by_teller`: a meeting's teller may do this, like an `organiser`.
     """
 
@@ -93,6 +94,7 @@ class Operation:
     gzip: bool = False
     partly_open: bool = False
     by_code: bool = False
+    by_trustee_link: bool = False
     by_api_key: bool | None = None
     by_teller: bool = False
     links: str = ""
@@ -135,7 +137,7 @@ class Operation:
             yield "LinkableRequest"
         if self.who == "admin":
             yield "RoleMissing"
-        if self.who in ("user", "organiser", "admin"):
+        if self.who in ("guest", "user", "organiser", "admin"):
             yield "OnlyForVoting"
         if "order" in self.takes:
             yield from ("OrderMissing", "BadOrder", "OrderOutOfTurn", "OrderExpired")

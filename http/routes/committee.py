@@ -10,6 +10,7 @@ from ...voting.definitions.draft import Time
 from ...voting.definitions.moment import from_time
 from ...voting.election.committee import Seat
 from ..actions.committee import appoint, appoint_teller, dismiss, dismiss_teller, hand_over
+from ..actions.succession import pass_everything_on
 from ..plumbing.describe import ELECTION, MEETING, route
 from ..plumbing.parse import Input, Text
 from ..services import Routes
@@ -121,3 +122,20 @@ class Committees(Routes):
         """
         await hand_over(self._services, req, user, election, normal_address(body.email))
         return await committee_view(self._services, election)
+
+    @route(
+        "POST /api/hand-over",
+        "organiser",
+        "RoleMissing BadAddress AddressTaken UnknownUser OwnSuccessor",
+        appends=True,
+        limited=True,
+        by_api_key=False,
+        example={"email": "successor@example.org"},
+    )
+    async def hand_everything_over(self, req: Request, resp: Response, user: bytes, body: SuccessorBody) -> None:
+        """Hand all your elections and meetings, and your role, to a successor.
+
+        Finished ones too. Your API keys end, and your seats on other people's committees stay. The successor and
+        every admin get a mail.
+        """
+        await pass_everything_on(self._services, req, resp, user, normal_address(body.email))

@@ -1,9 +1,12 @@
-"""/api/elections/{id}/copy and /second-round: a new draft from an election, with its voters and its trustees."""
+"""/api/elections/{id}/copy, /second-round and /reissue: a new election with the voters and trustees of another."""
 
-from falcon.asgi import Request
+from falcon.asgi import Request, Response
+from msgspec import UNSET
 
 from ..actions.copying import CopyBody, SecondRoundBody, copy_election, draft_second_round
+from ..actions.reissuing import ReissueBody, reissue_election
 from ..plumbing.describe import ELECTION, route
+from ..plumbing.order_parameter import OrderParameter, order_in
 from ..services import Routes
 from ..views.elections import ElectionView, election_view
 
@@ -46,3 +49,32 @@ class Copies(Routes):
         """
         second = await draft_second_round(self._services, req, user, election, body)
         return await election_view(self._services, second, user)
+
+    @route(
+        f"POST {ELECTION}/reissue",
+        "organiser",
+        "RoleMissing CannotReissue InAMeeting TooLate RollChanged BadDefinition IdempotencyKeyReused NotADraft NoNames "
+        "RollEmpty KeysNotReady NodeKeysMissing AlreadyOpened TrusteeMissing CodesMissing",
+        status=201,
+        appends=True,
+        limited=True,
+        long_body=True,
+        example={"title": "Board of trustees 2028", "reason": "The year was wrong."},
+    )
+    async def reissue_election(
+        self,
+        req: Request,
+        resp: Response,
+        user: bytes,
+        election: bytes,
+        body: ReissueBody,
+        order: OrderParameter = UNSET,
+    ) -> ElectionView:
+        """Correct an election and send it again.
+
+        It is cancelled, and a corrected copy opens for the same voters. Their links lead to the copy, and their mail
+        tells those who had voted to vote again. With trustees or voting codes, the copy stays a draft until you open
+        it, and voters are told of the cancellation. `order` is that for a cancellation.
+        """
+        replacement = await reissue_election(self._services, req, resp, user, election, body, order_in(order))
+        return await election_view(self._services, replacement, user)

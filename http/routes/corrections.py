@@ -10,6 +10,8 @@ from ...voting import commands as c
 from ...voting.definitions.draft import Time
 from ...voting.election.corrections import MOST_LETTERS
 from ..actions.corrections import (
+    StatementBody,
+    add_statement,
     give_up,
     move_deadline,
     report_lost_key,
@@ -150,6 +152,21 @@ class Corrections(Routes):
             services, req, resp, user, election, *candidate, order_in(order), undo=body.undo, mail=body.mail
         )
         return await election_view(services, election, user)
+
+    @route(
+        f"POST {ELECTION}/statement",
+        "organiser",
+        "NotOpen TooLate UnknownCandidate BadDefinition IdempotencyKeyReused",
+        appends=True,
+        long_body=True,
+        example={"name": "Grace", "text": "I have kept the accounts since 2024."},
+    )
+    async def add_statement(
+        self, req: Request, user: bytes, election: bytes, body: StatementBody, order: OrderParameter = UNSET
+    ) -> ElectionView:
+        """Add a candidate's statement to the ballot, as a public correction."""
+        await add_statement(self._services, req, user, election, body, order_in(order))
+        return await election_view(self._services, election, user)
 
     @route(
         f"POST {ELECTION}/give-up",

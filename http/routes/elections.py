@@ -64,7 +64,7 @@ class Elections(Routes):
         election = await create_draft(self._services, req, user, body, unfinished=unfinished is not UNSET)
         return await election_view(self._services, election, user)
 
-    @route(f"GET {ELECTION}", "guest", etag=True)
+    @route(f"GET {ELECTION}", "guest", etag=True, by_trustee_link=True)
     async def election(self, user: bytes, election: bytes) -> ElectionView:
         """One election.
 

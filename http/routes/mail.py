@@ -1,14 +1,18 @@
 """/api/elections/{id}/mail: the mail to the roll, and what became of it."""
 
+import secrets
 from typing import Annotated, Literal
 
 from falcon.asgi import Request, Response
 from msgspec import UNSET, UnsetType
 
+from ...projections.mail_views import is_result_scheduled
+from ...voting.election.mail import ScheduleResultMail
 from ..actions.mailing import mail_voter, order_mail, retry_failed_mail
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.parse import Input, Nothing, PageSize, b64_pattern, matching
 from ..services import Routes
+from ..signin.permissions import own_election
 from ..views.mail import Kind, MailList, State, mail_list, mail_totals
 
 # The last mail on the previous page: its voter and its kind.
@@ -28,7 +32,28 @@ class VoterMail(Input, frozen=True):
     kind: Literal["invitation", "reminder"] = "invitation"
 
 
+class ResultMail(Input, frozen=True):
+    """`automatic`: every voter is mailed the result as soon as it is final."""
+
+    automatic: bool
+
+
 class Mailing(Routes):
+    @route(f"GET {ELECTION}/result-mail", "organiser")
+    async def result_mail(self, user: bytes, election: bytes) -> ResultMail:
+        """Whether the result will be mailed by itself."""
+        await self._ask(own_election, election, user)
+        return ResultMail(await self._ask(is_result_scheduled, election))
+
+    @route(f"PUT {ELECTION}/result-mail", "organiser", "TooLate InAMeeting", example={"automatic": True})
+    async def schedule_result_mail(self, user: bytes, election: bytes, body: ResultMail) -> ResultMail:
+        """Have the result mailed after the count, or announce it yourself.
+
+        The console turns this on when it sends the invitations. Otherwise it is off.
+        """
+        await self._record(ScheduleResultMail(secrets.token_bytes(16), election, user, body.automatic))
+        return body
+
     @route(
         f"POST {ELECTION}/mail",
         "organiser",

@@ -97,7 +97,7 @@ class Meetings(Routes):
         """
         return await meeting_status(self._services, election)
 
-    @route(f"GET {MEETING}", "guest", "NotOnRoll", etag=True)
+    @route(f"GET {MEETING}", "guest", "NotOnRoll", etag=True, by_trustee_link=True)
     async def meeting(self, req: Request, user: bytes, election: bytes) -> MeetingView:
         """One meeting, with its votes.
 

@@ -15,7 +15,7 @@ from ..views.turnout import TurnoutCache, TurnoutView
 
 
 class Results(Routes):
-    @route(f"GET {ELECTION}/results", "guest", etag=True, gzip=True)
+    @route(f"GET {ELECTION}/results", "guest", etag=True, gzip=True, by_trustee_link=True)
     async def results(self, user: bytes, election: bytes) -> ResultsView:
         """The count, every round of it, and the accounting.
 

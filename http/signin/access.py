@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from falcon.asgi import Request
 
 from ...ledger.format.frame import read_u64
-from ...projections import api_keys, code_keys, people, personal_links, queries
+from ...projections import api_keys, code_keys, people, personal_links, queries, trustee_links
 from ...projections.api_keys import ApiKeyRow
 from ...projections.committee import COMMITTEE
 from ..plumbing.describe import MEETING, NOMINATIONS, Operation
@@ -66,7 +66,9 @@ class Access:
         operation: Operation = req.context.operation
         if req.context.api_key:
             current_key.set(await self._valid_key(req))
-        if req.context.bearer is not None and not req.context.bearer.has_account:
+        if req.context.bearer is not None and req.context.bearer.by_trustee_link:
+            await self._check_trustee(operation, req.context.bearer, election)
+        elif req.context.bearer is not None and not req.context.bearer.has_account:
             await self._check_voter(req, operation, req.context.bearer, election)
         elif req.context.bearer is not None:
             await self._check_powers(req, operation, req.context.bearer, election)
@@ -100,6 +102,13 @@ class Access:
         if not is_reading:
             raise Refused("InvalidToken", "this code or link has ended, or is for another election: sign in again")
         req.context.bearer = None
+
+    async def _check_trustee(self, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
+        """A trustee's link opens the log, and the few routes of its own election that a trustee's page needs."""
+        if not (operation.who == "reader" or operation.by_trustee_link):
+            raise Refused("OnlyForVoting", "a trustee's link is not enough for this: sign in with a mailed code")
+        if not await self._peek(trustee_links.is_in_force, bearer.user, bearer.login, election):
+            raise Refused("InvalidToken", "this link has ended, or is for another election: sign in again")
 
     async def _is_in_force(self, bearer: Bearer, election: bytes | None) -> bool:
         if bearer.by_link:

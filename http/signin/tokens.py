@@ -33,7 +33,7 @@ LEEWAY_S = 5
 """The clock of the node that made a token may be so far from that of the node that reads it."""
 MAX_VERIFIED = 4096
 """A worker remembers so many valid access tokens, and does not check their signatures again."""
-VOTING, BY_CODE, BY_LINK = "voting", "code", "link"
+VOTING, BY_CODE, BY_LINK, BY_TRUSTEE_LINK = "voting", "code", "link", "trustee"
 _CLAIMS = ["iss", "aud", "sub", "iat", "exp", "jti", "typ"]
 
 
@@ -53,7 +53,8 @@ class Bearer(NamedTuple):
     """Whom a token stands for, and the name of its login. A login for `voting` has none of the user's roles.
 
     One `by_code` has no account: its `user` names the key of a voting code. Nor has one `by_link`: its `user` names an
-    election and a voter, and its `login` is the generation of the personal link.
+    election and a voter, and its `login` is the generation of the personal link. The `login` of one
+    `by_trustee_link` is the election that the link is for.
     """
 
     user: bytes
@@ -61,6 +62,7 @@ class Bearer(NamedTuple):
     voting: bool = False
     by_code: bool = False
     by_link: bool = False
+    by_trustee_link: bool = False
 
     @property
     def has_account(self) -> bool:
@@ -82,9 +84,17 @@ class AccessTokens:
         self._verified = lru_cache(MAX_VERIFIED)(self._verify)
 
     def issue(
-        self, user: bytes, login: bytes = b"", *, voting: bool = False, by_code: bool = False, by_link: bool = False
+        self,
+        user: bytes,
+        login: bytes = b"",
+        *,
+        voting: bool = False,
+        by_code: bool = False,
+        by_link: bool = False,
+        by_trustee_link: bool = False,
     ) -> str:
         now, scope = int(time()), BY_LINK if by_link else BY_CODE if by_code else VOTING if voting else ""
+        scope = BY_TRUSTEE_LINK if by_trustee_link else scope
         key, jwk = next((one for one in reversed(self._signing) if one[0].signs_from <= now), self._signing[0])
         claims = {
             "iss": self._issuer,
@@ -123,7 +133,8 @@ class AccessTokens:
                 raise Refused("InvalidToken", "not an access token")
             scope, login = claims.get("scope"), unb64(str(claims.get("sid", "")))
             user = unb64(str(claims["sub"]), 2 * USER_BYTES if scope == BY_LINK else USER_BYTES)
-            return Bearer(user, login, scope == VOTING, scope == BY_CODE, scope == BY_LINK), int(claims["exp"])
+            bearer = Bearer(user, login, scope == VOTING, scope == BY_CODE, scope == BY_LINK, scope == BY_TRUSTEE_LINK)
+            return bearer, int(claims["exp"])
         except (jwt.InvalidTokenError, ValueError) as error:
             raise Refused("InvalidToken", "the access token is wrong or too old") from error
 

@@ -33,7 +33,7 @@ class StatusEvent(msgspec.Struct, frozen=True):
 
 
 class StatusView(msgspec.Struct, frozen=True):
-    """`eid` is there from the opening on."""
+    """`eid` is there from the opening on. `replaced_by`: the corrected election that took its place."""
 
     status: StatusWord
     opens_at: datetime | None
@@ -49,6 +49,7 @@ class StatusView(msgspec.Struct, frozen=True):
     count_waits: bool
     counts_at: datetime | None
     count_waits_for: WaitReason | None
+    replaced_by: B64 | None = None
 
 
 class TurnoutEvent(msgspec.Struct, frozen=True):
@@ -124,4 +125,5 @@ async def status_view(services: Services, user: bytes, election: bytes) -> Statu
         count_waits=waits,
         counts_at=counts_at,
         count_waits_for=row.count_waits_for,
+        replaced_by=B64(row.replaced_by) if row.replaced_by else None,
     )

@@ -18,6 +18,7 @@ from ...projections.contacts import current_contact
 from ...projections.corrections import CorrectionRow
 from ...projections.rounds import later_rounds
 from ...projections.rows import Connection
+from ...projections.statements import LateStatement, late_statements
 from ...projections.trustees import TrusteeRow
 from ...projections.trustees import of as trustees_of
 from ...schemes.blind.projections.boards import bucket_bits, opened_ballots
@@ -151,6 +152,9 @@ class ElectionView(msgspec.Struct, frozen=True):
     current_contact: Annotated[str, doc("`contact`, or after a hand-over the successor's address. Not in lists.")] = ""
     second_round: Annotated[B64 | None, doc("The newest one. Only the committee sees a draft. Not in lists.")] = None
     second_round_status: StatusWord | None = None
+    replaces: Annotated[B64 | None, doc("The cancelled election that this one corrects.")] = None
+    replaced_by: Annotated[B64 | None, doc("The corrected election. It may still be a draft.")] = None
+    statements: Annotated[list[LateStatement], doc("Those added after the opening. Not in lists.")] = []
     orders: Annotated[OrdersView | None, doc("Null without an `organiser_key`, like the next two.")] = None
     codes_added: Annotated[int | None, doc("Counted from the opening on.")] = None
     codes_replaced: Annotated[int | None, doc("Counted from the opening on.")] = None
@@ -247,6 +251,8 @@ def view(
         meeting=B64(row.meeting) if row.meeting else None,
         kept_until=to_time(row.kept_until_us),
         version=row.draft_changes,
+        replaces=B64(row.replaces) if row.replaces else None,
+        replaced_by=B64(row.replaced_by) if row.replaced_by else None,
         epochs_held_back=bool(draft.epochs and row.definition and definition_of(row.definition).holds_epochs_back()),
     )
 
@@ -312,7 +318,7 @@ async def _forecast(connection: Connection, services: Services, election: bytes)
 async def _with_successors(services: Services, shown: ElectionView, row: queries.ElectionRow) -> ElectionView:
     """Adds what came after the election was signed: another contact, and a second round."""
     contact = shown.contact
-    if any(correction.kind == "handed_over" for correction in shown.corrections):
+    if any(correction.kind in ("handed_over", "passed_on") for correction in shown.corrections):
         contact = await services.ask(current_contact, services.private, row, contact)
     shown = msgspec.structs.replace(shown, current_contact=contact)
     if row.status is not Status.TALLIED:
@@ -337,6 +343,8 @@ async def election_view(services: Services, election: bytes, user: bytes) -> Ele
     if seen.seat and not seen.election.meeting and (call := await services.ask(nominations.call, election)):
         state: Literal["pending", "done"] = "done" if call.is_on_ballot else "pending"
         shown = shown if call.is_erased else msgspec.structs.replace(shown, nominations=state)
+    if any(correction.kind == "statement" for correction in corrected):
+        shown = msgspec.structs.replace(shown, statements=await services.ask(late_statements, corrected))
     if counted:
         shown = msgspec.structs.replace(shown, proxies_given=counted.given, proxies_used=counted.used)
     if ordered is None:

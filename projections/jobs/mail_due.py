@@ -7,7 +7,7 @@ from ...mail.letter import Kind
 from ...voting.election.addresses import ListedAddress
 from ...voting.life_cycle import Status
 from ..count_gate import COUNT_MAY_START
-from ..mail_views import EACH_ROUND, NOTES_DUE
+from ..mail_views import EACH_ROUND, IS_DUE, NOTES_DUE
 from ..rows import Connection, Values, column, fetch, select
 
 RELEASE = "release"
@@ -54,7 +54,7 @@ _ELECTION = "elections.eid, elections.status, elections.draft, elections.draft_a
 _ORDERED = f"""
 select elections.election, orders.kind, orders.round, {_ELECTION}
 from mail_orders as orders join elections using (election)
-where orders.round <> coalesce(orders.claimed_round, 0)
+where orders.round <> coalesce(orders.claimed_round, 0) and {IS_DUE}
 order by orders.kind <> 'invitation', orders.ordered_us"""
 
 _ISSUED = f"""

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache, partial
+from functools import cache
 from typing import cast
 
 from msgspec.structs import replace
@@ -21,14 +21,16 @@ from ...mail.provider import Provider
 from ...mail.transport import Delivery
 from ...voting.definitions.draft import decode_draft
 from ...voting.election.addresses import NOBODY, ListedAddress
-from ...voting.election.mail import CANCELLATION, NOMINATIONS, MailOrdered
+from ...voting.election.mail import CANCELLATION, INVITATION, NOMINATIONS, MailOrdered
 from .. import corrections, history, nominations, personal_links, queries
 from ..agenda import announced
 from ..branding import current_branding
 from ..contacts import current_contact
 from ..private import ROLLS_AT_ONCE, PrivateReader, addresses_in
+from ..reissues import had_voted
 from ..result_notes import with_result_notes
 from ..rows import Connection, column
+from ..trustee_links import trustee_links
 from . import mail_due
 from .mail_due import MailRound
 
@@ -61,7 +63,7 @@ class Writer:
         holders = await mail_due.holders(connection, due.election, voters) if due.kind == "issued" else {}
         named = await self._members(connection, due, list(set(holders.values()))) if holders else {}
         secrets = await self._link_secrets(connection, due, occasion, members)
-        letter = cache(partial(occasion.letter, due.letter or cast(Kind, due.kind)))
+        kinds, letter = await _kinds(connection, due, voters), cache(occasion.letter)
 
         def message(voter: bytes) -> MailMessage | Delivery:
             member = members.get(voter, NOBODY)
@@ -70,13 +72,16 @@ class Writer:
                 holder = named.get(holders[voter], NOBODY)
                 used = occasion.letter("proxy_used", None, to, name=holder.name or holder.number)
                 return self._message(used, member.address, claim, voter)
-            return self._message(letter(own.get(voter), to), member.address, claim, voter)
+            return self._message(letter(kinds[voter], own.get(voter), to), member.address, claim, voter)
 
         return list(zip(voters, await in_turns(message, voters), strict=True))
 
     async def _link_secrets(
         self, connection: Connection, due: MailRound, occasion: Occasion, members: Mapping[bytes, ListedAddress]
     ) -> dict[bytes, str]:
+        if self._post.personal_links and due.kind == mail_due.RELEASE:
+            links = await trustee_links(connection, self._vault, due.election)
+            return {trustee: link.secret for trustee, link in links.items()}
         if not (self._post.personal_links and occasion.has_personal_link(cast(Kind, due.kind))):
             return {}
         recipients = await personal_links.recipients(connection, due.election, list(members))
@@ -125,12 +130,13 @@ class Writer:
                 f"{it.text} ({questions[it.question or 0].text})" if questions[1:] else it.text or "" for it in rows
             ]
 
+        has_reason = due.kind == CANCELLATION or (due.kind == INVITATION and row.replaces)
         return occasion._replace(
             is_meeting=row.is_meeting,
             branding=await current_branding(connection),
             notice=corrections.in_force(corrected, "notice"),
             reason=corrections.in_force(corrected, "given_up"),
-            why=await _own_words(connection, private, due) if due.kind == CANCELLATION else "",
+            why=await _own_words(connection, private, due) if has_reason else "",
             withdrawn=candidates("withdrawn"),
             reinstated=candidates("reinstated"),
         )
@@ -146,6 +152,15 @@ class Writer:
             for entry in await self._table.read_some(entries[start : start + ROLLS_AT_ONCE]):
                 found |= {one.voter: one for one in addresses_in(entry) if places.get(one.voter) == entry.index}
         return found
+
+
+async def _kinds(connection: Connection, due: MailRound, voters: Sequence[bytes]) -> dict[bytes, Kind]:
+    """Which letter each voter gets. The invitation to a corrected election says whether they must vote again."""
+    row = await queries.election(connection, due.election) if due.kind == INVITATION else None
+    if row is None or row.replaces is None:
+        return dict.fromkeys(voters, due.letter or cast(Kind, due.kind))
+    again = await had_voted(connection, due.election, row.replaces, voters)
+    return {voter: "vote_again" if voter in again else "corrected" for voter in voters}
 
 
 async def _own_words(connection: Connection, private: PrivateReader, due: MailRound) -> str:

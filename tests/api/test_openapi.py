@@ -102,6 +102,7 @@ def test_every_post_that_appends_takes_an_idempotency_key_except_a_cast(operatio
         "castNamedBallot",
         *("callForNominations", "enterNomination", "correctNomination", "decideNomination"),
         *("consentToNomination", "proposeNominee"),
+        *("addStatement", "reissueElection", "handEverythingOver"),
         *("withdrawCandidate", "startCount", "makeRuling", "takeRulingBack"),
         *("tickPaperVoters", "enterPaperBallots", "confirmPaperBallots"),
         *(

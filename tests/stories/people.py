@@ -1,12 +1,14 @@
 """The people of a story, and what they do on pages. They find things by their words, as people do."""
 
+import os
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from pathlib import Path
 
 from playwright.async_api import Page, StorageState, expect
 
 from tests.stories.stage import Stage
-from tests.web.shots import profile
+from tests.web.shots import flaws, profile
 
 
 class Person:
@@ -78,3 +80,13 @@ async def vote(page: Page, *answers: list[str]) -> None:
     await review(page, *answers)
     await press(page, "Cast my vote")
     await says(page, "Your vote is recorded")
+
+
+async def look(page: Page, name: str) -> None:
+    """With `SHOTS=FOLDER`, it also saves a picture at both sizes."""
+    assert await flaws(page) == [], name
+    if (folder := os.environ.get("SHOTS")) and (size := page.viewport_size):
+        for width in (390, 1280):
+            await page.set_viewport_size({"width": width, "height": 720})
+            await page.screenshot(path=Path(folder) / f"{name}-{width}.png", full_page=True)
+        await page.set_viewport_size(size)

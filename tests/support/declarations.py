@@ -22,7 +22,7 @@ RANGES = {
     (0, 2**32): ("uint32", "u32"),
     (1, 2**32): ("positive", "positive"),
 }
-TEXTS = {None: ("text", "text"), 384: ("label", "label"), 1000: ("statement", "statement")}
+TEXTS = {None: ("text", "text"), 384: ("label", "label"), 1000: ("statement", "statement"), 10_000: ("essay", "essay")}
 
 
 def spelled(field):

@@ -73,7 +73,7 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
     about = [About(), About(photo=small_photo(picture())), *[About()] * (len(NAMES) - 1)]
     rules = {"needs": ">1/2", "quorum": 2, "none_of_these": 0}
     questions = [
-        Question("Chair?", "plurality", ["Nobody", *NAMES], 1, rules, about=about, shuffle=True),
+        Question("Chair?", "plurality", ["None of these", *NAMES], 1, rules, about=about, shuffle=True),
         Question("Board?", "meek", NAMES[:3], 3, {"seats": 2}),
         Question("Treasurer?", "star", NAMES[:2], 2, shuffle=True),
     ]

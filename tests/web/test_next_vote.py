@@ -1,13 +1,23 @@
 """The second vote is no harder than the first: copies, the same people again, and what the console asks on the way."""
 
+import re
+
 import pytest
 from playwright.async_api import expect
 
+from ballot.client.api import Api
+from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
+from ballot.schemes.blind.client.trustee import Trustee
 from ballot.voting.definitions.question import Question
+from tests.stories.people import look, says, vote
+from tests.support.links import mailed_link
+from tests.support.mail import text_of
+from tests.support.town import refusal
+from tests.support.waiting import until
 from tests.web.console import signed_in
-from tests.web.shots import flaws
+from tests.web.shots import device, flaws
 from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -134,3 +144,89 @@ async def test_a_new_role_works_without_signing_in_again_and_a_used_link_leads_t
     async with club.at(f"/manage/#welcome={'A' * 22}.000000") as page:
         await page.get_by_role("link", name="Sign in").click()
         await expect(page.get_by_text("can no longer sign you in")).to_be_visible()
+
+
+async def test_a_late_statement_and_an_own_label_reach_the_ballot_and_the_result(club, console):
+    town, label, email = club.town, "Re-open nominations", "late@next.example"
+    election = await town.organiser.draft("Officers", [Question("Chair?", "plurality", ["Ada", "Bo"], 1)])
+    await town.organiser.upload_roll(election, [RollMember(email=email)])
+    await town.organiser.amend(election, {"personal_links": True})
+    await town.caught_up()
+    async with console.at(f"{b64(election)}/questions") as sue:
+        page = sue.page
+        await page.locator("details:has([name=none-0]) > summary").click()
+        await page.check("[name=none-0]")
+        await page.fill("#none-label-0", label)
+        await page.click("form .button.main")
+        await page.wait_for_url("**/voters")
+        await sue.show(f"{b64(election)}/open")
+        await page.fill("#typed", "Officers")
+        await page.click("main form button.main")
+        await page.click("#statements summary")
+        await page.select_option("#statement-of", label="Bo")
+        await page.fill("#statement", "I kept the <b>books</b>.")
+        await page.get_by_role("button", name="Show it on the ballot").click()
+        await expect(page.locator(".corrections")).to_contain_text("statement was added or changed: Bo")
+        await look(page, "statement")
+    async with device(club.chromium, "phone", await mailed_link(town, election, email)) as phone:
+        await says(phone, "Added later: I kept the <b>books</b>.", "If this wins, the seat stays open.")
+        await look(phone, "late-ballot")
+        await phone.get_by_text(label).click()
+        await vote(phone)
+    await town.organiser.close(election)
+    await until(lambda: any(f"The voters chose “{label}”" in text_of(mail) for mail in town.letters(to=email)))
+    async with console.at(f"{b64(election)}/results") as sue:
+        await says(sue.page, f"The voters chose “{label}”")
+        await expect(sue.page.locator("main")).not_to_contain_text("None of these")
+
+
+async def test_a_trustees_link_leads_to_her_step_and_opens_nothing_else(club):
+    town, organiser = club.town, club.town.organiser
+    tess, other = await town.account(), await town.open_for(["other@next.example"], [motion("Another?")])
+    election = await organiser.draft("Dues", [motion("Dues?")])
+    await organiser.upload_roll(election, [RollMember(email=tess.email)])
+    await organiser.invite_trustee(election, tess.email, "Tess")
+    await town.caught_up(tess)
+    trustee = Trustee(tess, town.log(), rsa.generate(3072))
+    await trustee.enrol(await trustee.invitation(election))
+    await town.caught_up(tess)
+    await organiser.open(election)
+    await organiser.close(election)
+
+    def links():
+        return re.findall(r"http\S+/trustee=\S+", "".join(map(text_of, town.letters(to=tess.email))))
+
+    await until(links)
+    async with device(club.chromium, "phone", links()[0]) as page:
+        await expect(page.locator("h1")).to_have_text("Dues")
+        assert "trustee=" not in page.url
+        await look(page, "trustee")
+        api = Api(town.line, 0)
+        api.bearer = await page.evaluate("JSON.parse(sessionStorage.login).access")
+        await page.get_by_role("button", name="I have lost my key").click()
+        await page.get_by_role("button", name="Sign in with a code").click()
+        await expect(page.get_by_role("button", name="Send me a code")).to_be_visible()
+    path = f"/api/elections/{b64(election)}"
+    assert await refusal(api.ask("GET", f"/api/elections/{b64(other)}")) == "InvalidToken"
+    assert await refusal(api.ask("POST", f"{path}/trustee-key/lost", {})) == "OnlyForVoting"
+    for closed in ("/api/auth/me", "/api/elections", f"{path}/keepsake"):
+        assert await refusal(api.ask("GET", closed)) == "OnlyForVoting"
+    wrong = {"election": b64(other), "secret": links()[0].rpartition("=")[2]}
+    assert await refusal(api.ask("POST", "/api/auth/trustee-link", wrong)) == "LinkEnded"
+
+
+async def test_finished_questions_are_folded_and_a_new_one_takes_the_settings_of_the_last(club, console):
+    offices = [
+        Question(office, "irv", ["Ada", "Bo", "Re-open"], 3, {"none_of_these": 2})
+        for office in ("Chair?", "Secretary?", "Treasurer?", "Captain?")
+    ]
+    election = await club.town.organiser.draft("Offices", offices)
+    await club.town.caught_up()
+    async with console.at(f"{b64(election)}/questions") as sue:
+        page = sue.page
+        await expect(page.locator(".folded-question")).to_have_count(4)
+        await page.get_by_role("button", name="Add a question").click()
+        await expect(page.locator("#none-label-4")).to_have_value("Re-open")
+        await look(page, "folded")
+        await page.locator(".folded-question button").nth(1).click()
+        await expect(page.locator("#text-1")).to_be_focused()

@@ -18,6 +18,7 @@ from tests.world.keys import long_key, offered
 from tests.world.life import CLOSES_US, EPOCHS, OPENS_US, VOTING_US, Ledger, Life, stuff
 from tests.world.meeting import Vote
 from tests.world.named import NamedLife
+from tests.world.next_vote import corrected_and_passed_on
 from tests.world.nominations import filled, nominating
 from tests.world.paper import PaperLife, on_paper
 from tests.world.waiting import WaitingLife, waiting
@@ -103,6 +104,7 @@ def everything() -> list[c.Command]:
     judged = until_judged(Life("judged", attested=True, opens_us=OPENS_US), made)
     mixed = mixnet.every_command(made)
     nominated = filled(Life("filled"), made)
+    mixed += corrected_and_passed_on(made)
     made.record_all([offer := offered(1, long_key(4))])
     return [*commands, *judged, *mixed, *nominated, offer, other.erase_user("organiser", made.state)]
 

@@ -147,15 +147,15 @@ def cancel(view: View, cmd: CancelElection, now_us: int) -> Decided:
         return Known(election.at)
     running = view.get(t.OpenVote, cmd.election)
     if running is None:
-        return _cancellation(CancelElection(cmd.election, cmd.by, None if cmd.vote else cmd.order))
+        return cancellation(CancelElection(cmd.election, cmd.by, None if cmd.vote else cmd.order))
     if running.vote != cmd.vote:
         raise Denied("VoteRunning", "a vote of this meeting has just opened: cancel again, and it ends too")
     organised_by(view, cmd.vote, cmd.by)
     vote, meeting = CancelElection(cmd.vote, cmd.by, cmd.order), CancelElection(cmd.election, cmd.by)
-    return _cancellation(vote) + _cancellation(meeting)
+    return cancellation(vote) + cancellation(meeting)
 
 
-def _cancellation(cmd: CancelElection) -> list[Happening]:
+def cancellation(cmd: CancelElection) -> list[Happening]:
     return happens(
         ElectionCancelled(command=content_key(cmd), election=cmd.election, by=cmd.by, order=cmd.order or UNSET)
     )

@@ -152,10 +152,10 @@ def hand_over(view: View, cmd: HandOver, now_us: int) -> Decided:
     if election.meeting not in (b"", cmd.election, cmd.meeting):
         raise Denied("InAMeeting", "hand over its meeting: the votes follow")
     event = ElectionHandedOver(command=cmd.command, election=cmd.election, organiser=cmd.successor, by=cmd.admin)
-    return [*_unseated(election, {election.organiser, cmd.successor}), *happens(event)]
+    return [*unseated(election, {election.organiser, cmd.successor}), *happens(event)]
 
 
-def _unseated(election: t.Election, users: set[bytes]) -> list[Happening]:
+def unseated(election: t.Election, users: set[bytes]) -> list[Happening]:
     """An election's own organiser needs no seat, and would keep it after the next hand-over."""
     before = t.ids_in(election.organisers), t.ids_in(election.observers)
     organisers, observers = ([one for one in seated if one not in users] for seated in before)

@@ -18,11 +18,13 @@ from .meetings import MeetingBegan
 from .opening import ElectionOpened
 from .replacements import replacement_in
 from .roll import VoterChanged, VotersAdded
+from .succession import ElectionPassedOn
 from .voting_codes import CodesGiven
 
 Noted = (
     ElectionDrafted
     | ElectionHandedOver
+    | ElectionPassedOn
     | VotersAdded
     | VoterChanged
     | CodesGiven
@@ -43,7 +45,7 @@ def noted(event: Noted, entry: Entry) -> Changes:
         return put(t.History, name, index, kind=kind, time_us=entry.time_us, made_by=by, voters=voters)
 
     match event:
-        case ElectionDrafted() | ElectionHandedOver():
+        case ElectionDrafted() | ElectionHandedOver() | ElectionPassedOn():
             yield row("organiser", event.organiser)
         case VotersAdded() if event.voters:
             codes = sum(map(bool, event.keys or ()))

@@ -16,7 +16,7 @@ from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import BEFORE_CLOSE, RUNNING, Status
 from ..state import Place, Plus, View, put
-from ..versions import Since, needs_version
+from ..versions import Since, needs_version, only_from
 from .book import Changes, Decided, Denied, Happening, change, decision, happens, organised_by
 from .messages import Cause, Command, Count, Event, Id, Name, Number, PrivatePart, Text, read_private
 from .roll import weight_of
@@ -131,7 +131,7 @@ def order(view: View, cmd: OrderMail, now_us: int) -> Decided:
     return next_round(view, cmd.command, cmd.election, cmd.kind, now_us, cmd.text)
 
 
-def next_round(view: View, command: bytes, election: bytes, kind: str, now_us: int, text: str = "") -> Decided:
+def next_round(view: View, command: bytes, election: bytes, kind: str, now_us: int, text: str = "") -> list[Happening]:
     before = _newest_order(view, election, kind)
     if before.round and before.round != before.claimed_round and kind not in NEWS:
         raise Denied("MailInProgress", "the last mails of this kind are still being sent")
@@ -177,6 +177,34 @@ def _queue(cmd: MailAgain | MailFailedAgain, newest: int, voters: list[bytes], n
 @change
 def ordered(event: MailOrdered, entry: Entry) -> Changes:
     yield put(t.MailOrder, event.election, event.kind, round=event.round, ordered_us=entry.time_us)
+
+
+class ScheduleResultMail(Command, frozen=True):
+    """Orders the mail with the result ahead, so that it leaves after the count. Unless `wanted`, that order ends."""
+
+    command: bytes
+    election: bytes
+    organiser: bytes
+    wanted: bool
+
+
+@decision(lambda cmd: [t.MailOrder.place(cmd.election, RESULT)])
+def schedule_result_mail(view: View, cmd: ScheduleResultMail, now_us: int) -> Decided:
+    election = organised_by(view, cmd.election, cmd.organiser)
+    if election.meeting:
+        raise Denied("InAMeeting", "a meeting hears its results in the room")
+    if election.status in (Status.TALLIED, Status.CANCELLED):
+        raise Denied("TooLate", f"the election is {election.status}")
+    newest = _newest_order(view, cmd.election, RESULT)
+    if cmd.wanted == (newest.round != newest.claimed_round):
+        return Known(election.at)
+    if cmd.wanted:  # An older leader would not wait for the count.
+        return only_from(5, next_round(view, cmd.command, cmd.election, RESULT, now_us))
+    return happens(
+        MailClaimed(
+            command=cmd.command, election=cmd.election, kind=RESULT, round=newest.round, first=0, count=0, last=True
+        )
+    )
 
 
 # -- claiming

@@ -1,7 +1,7 @@
 // What statutes may ask of an election of people. Most ask nothing, so all of it is folded away.
 
 import { CONDITIONS, WITH_MAJORITY } from "../lib/counting/conditions.mjs";
-import { choice } from "../ui/components.mjs";
+import { choice, field } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { abstentionField, foldedForm, majorityFields, quorumFields } from "./conditions.mjs";
@@ -24,11 +24,19 @@ export function electingFields(question, number, change, desk) {
       checked: question[name],
       onChange: (checked) => form.change({ [name]: checked }),
     });
+  const ownLabel = field({
+    name: `none-label-${number}`,
+    label: t("electing.none.label"),
+    hint: t("electing.none.label.hint"),
+    value: question.none_label ?? "",
+    maxlength: 200,
+    onInput: (value) => form.change({ none_label: value }),
+  });
   return html`
     <details class="rare" ?open=${isUsed || question.unfolded}><summary>${t("electing")}</summary>
       ${WITH_MAJORITY.includes(method) ? majorityFields(form) : nothing} ${quorumFields(form)} ${ties}
       ${abstentionField(form)} ${methodFields(form)}
-      <div>${box("none", t("electing.none.about"))} ${box("shuffle")}</div>
+      <div>${box("none", t("electing.none.about"))} ${none ? html`<div class="under">${ownLabel}</div>` : nothing} ${box("shuffle")}</div>
     </details>
   `;
 }

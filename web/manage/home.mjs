@@ -8,7 +8,7 @@ import { turnoutShare } from "./dashboard/figures.mjs";
 import { FromFile } from "./from-file.mjs";
 import { kept } from "./keep.mjs";
 import { hasEverybodyVoted, nextStep, votesIn } from "./next.mjs";
-import { API_KEYS, address, NEW, NEW_MEETING } from "./route.mjs";
+import { API_KEYS, address, NEW, NEW_MEETING, SUCCESSOR } from "./route.mjs";
 import { staySignedIn } from "./staying.mjs";
 
 const MAKING_MS = 2000;
@@ -68,7 +68,8 @@ export class Screen {
   async #read(query) {
     const { elections, next } = await api.get(`/api/elections?role=organiser&limit=50${query && `&${query}`}`);
     for (const election of elections) {
-      if (!election.meeting && !isDeleted(election)) this.#elections.set(election.id, election);
+      if (!election.meeting && !isDeleted(election) && !election.replaced_by)
+        this.#elections.set(election.id, election);
     }
     return next;
   }
@@ -94,7 +95,7 @@ export class Screen {
       <div class="headline"><h1>${t("manage.elections")}</h1>${mayBegin ? begin : nothing}</div>
       ${this.desk.problems()} ${isEmpty ? empty() : Object.keys(SECTIONS).map((name) => this.#section(name))}
       ${this.#next ? more : nothing} ${this.#local ? newcomer(this.#local) : nothing}
-      ${mayBegin ? html`<p><a href=${API_KEYS}>${t("apikeys.title")}</a></p>` : nothing}
+      ${mayBegin ? html`<p><a href=${API_KEYS}>${t("apikeys.title")}</a></p><p><a href=${SUCCESSOR}>${t("handover")}</a></p>` : nothing}
       ${api.user.roles.includes("admin") ? html`<p><a href="/branding/">${t("branding.title")}</a></p>` : nothing} ${staySignedIn()}
     </div>`;
   }

@@ -9,10 +9,12 @@ import { html, nothing } from "../ui/page.mjs";
 import { lettersNote } from "./codes/notes.mjs";
 import { Corrections } from "./corrections.mjs";
 import { heldCount, isCountHeld } from "./count-wait.mjs";
-import { isRunning } from "./dashboard/action.mjs";
+import { action, isRunning } from "./dashboard/action.mjs";
 import { Ending } from "./dashboard/ending.mjs";
 import { figures } from "./dashboard/figures.mjs";
+import { ResultMail } from "./dashboard/result-mail.mjs";
 import { Sharing } from "./dashboard/sharing.mjs";
+import { Statements } from "./dashboard/statements.mjs";
 import { Withdrawals } from "./dashboard/withdrawals.mjs";
 import { eventsOf } from "./events.mjs";
 import { lostKeys } from "./giving-up.mjs";
@@ -46,7 +48,10 @@ export class Screen {
     this.actions = [
       new Sharing(desk),
       new Reminders(desk),
+      new ResultMail(desk),
+      { view: () => this.#reissuing() },
       this.corrections,
+      new Statements(desk),
       new Withdrawals(desk, () => (this.#isOld = true)),
       new Ending(desk),
     ];
@@ -125,6 +130,13 @@ export class Screen {
     </div>`;
   }
 
+  #reissuing() {
+    const { election, isObserver } = this.desk;
+    if (isObserver || !mayDraft() || !isRunning(election)) return nothing;
+    const go = button(t("live.again"), { onClick: () => this.desk.go("reissue") });
+    return action("reissue", t("reissue.typo"), go);
+  }
+
   #trustees() {
     const { election, trusteeKeys } = this.desk;
     return takesTurns(election) ? trusteeKeys.waiting(election) : html`<p>${t("live.keys")}</p>`;
@@ -166,7 +178,9 @@ export class Screen {
     if (this.desk.election.awaits_paper)
       return button(t("paper.go"), { kind: "main", onClick: () => this.desk.go("paper") });
     if (status === "cancelled") {
-      const onClick = () => this.desk.go("copy");
+      const { eid, replaced_by: replacement } = this.desk.election;
+      if (replacement) return html`<a class="button main" href="#${replacement}/next">${t("replacement")}</a>`;
+      const onClick = () => this.desk.go(eid ? "reissue" : "copy");
       return mayDraft() && !this.desk.isObserver ? button(t("live.again"), { kind: "main", onClick }) : nothing;
     }
     if (!isRunning(this.desk.election)) {

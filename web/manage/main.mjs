@@ -19,6 +19,7 @@ import { WelcomeLink } from "./welcome.mjs";
 const SCREENS = {
   home: () => import("./home.mjs"),
   keys: () => import("./api-keys.mjs"),
+  successor: () => import("./hand-over.mjs"),
   start: () => import("./simple/form.mjs"),
   review: () => import("./simple/review.mjs"),
   sent: () => import("./simple/sent.mjs"),
@@ -38,6 +39,7 @@ const SCREENS = {
   paper: () => import("./paper/screen.mjs"),
   results: () => import("./results.mjs"),
   copy: () => import("./copy.mjs"),
+  reissue: () => import("./reissue.mjs"),
 };
 const OF_MEETINGS = {
   meeting: () => import("./meeting/about.mjs"),
@@ -53,6 +55,8 @@ const SIMPLE = {
   start: ({ id }) => id === NEW,
   review: ({ status }) => status === "draft",
   sent: ({ status }) => status === "open",
+  reissue: ({ status, eid, replaced_by: next }) =>
+    Boolean(eid) && !next && ["scheduled", "open", "cancelled"].includes(status),
 };
 
 /** `isAlone`: it is shown without the election's menu. @type {{view: () => unknown, end?: () => void, isAlone?: boolean, announcements?: () => unknown[]} | null} */
@@ -192,7 +196,7 @@ async function readRoles() {
 /** An address that names no screen, or one that is over, leads to what the election needs next. */
 function found(id, screen) {
   if (desk.election.meeting) return foundInMeeting(id, screen);
-  const isKnown = !["home", "keys"].includes(screen) && Object.keys(SCREENS).includes(screen);
+  const isKnown = !["home", "keys", "successor"].includes(screen) && Object.keys(SCREENS).includes(screen);
   if (isKnown && (SIMPLE[screen]?.(desk.election) ?? true) && !isOver(desk.election, screen)) return screen;
   const next = id === NEW ? "about" : screen === "result" ? "results" : nextStep(desk.election, moment).screen;
   replaceHash(address(id, next));

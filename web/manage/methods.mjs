@@ -19,7 +19,7 @@ const NONE = "None of these";
 
 /**
  * @typedef {{text: string, link: string, photo?: string}} About
- * @typedef {{text: string, kind: string, method: string, options: string[], most: number, none: boolean,
+ * @typedef {{text: string, kind: string, method: string, options: string[], most: number, none: boolean, none_label?: string,
  *   rules: Record<string, any>, grades: string[], write_ins: number, declared: string[],
  *   about: About[], full_text: string, shuffle: boolean, groups?: string[]}} TypedQuestion See `blankQuestion`.
  * @typedef {{name: string, candidates: string[], at_most?: number | string, at_least?: number | string,
@@ -28,7 +28,8 @@ const NONE = "None of these";
 
 /**
  * A question as it is typed: as the API has it, with `kind`, a key of WAYS, `most` the choices allowed, 0 for as many
- * as the method proposes, and `none` for "none of these", which is not among its options.
+ * as the method proposes, and `none` for "none of these", which is not among its options. `none_label` is the
+ * organisation's own word for that.
  * @returns {any}
  */
 export const blankQuestion = () => ({
@@ -45,7 +46,10 @@ export const tidyText = (text) =>
     .replace(/\r\n|[\r\v\f\u2028\u2029]/g, "\n")
     .trim();
 
-const optionsOf = ({ options, none }) => [...options.map(tidyText).filter(Boolean), ...(none ? [NONE] : [])];
+const optionsOf = ({ options, none, none_label: label = "" }) => [
+  ...options.map(tidyText).filter(Boolean),
+  ...(none ? [tidyText(label) || NONE] : []),
+];
 
 /** Those who can be elected. @param {TypedQuestion} question @returns {string[]} */
 export const candidateNames = ({ options, declared }) => [...options.map(tidyText).filter(Boolean), ...declared];
@@ -133,7 +137,14 @@ export function typedQuestion(question) {
   const { none_of_these: none, ...rules } = question.rules ?? {};
   const others = (list = []) => list.filter((_, at) => at !== none);
   const own = { rules, options: others(question.options), about: others(question.about), none: none !== undefined };
-  const typed = { ...blankQuestion(), ...question, ...own, kind: kindOf(question) };
+  const label = question.options[none] ?? NONE;
+  const typed = {
+    ...blankQuestion(),
+    ...question,
+    ...own,
+    ...(label !== NONE && { none_label: label }),
+    kind: kindOf(question),
+  };
   return { ...typed, most: question.max_choices === proposed(typed) ? 0 : question.max_choices };
 }
 

@@ -12,6 +12,7 @@ import { yearOf } from "./clock.mjs";
 import { MissingCodes } from "./codes/missing.mjs";
 import { aboutLetters } from "./codes/notes.mjs";
 import { Stopped } from "./codes/prompt.mjs";
+import { scheduleResultMail } from "./dashboard/result-mail.mjs";
 import { closesFarAway, needsEveryTrustee } from "./doubts.mjs";
 import { Forecast } from "./mail.mjs";
 import { missing } from "./next.mjs";
@@ -249,6 +250,8 @@ export class Screen {
         throw error;
       }
       if (this.#invites) await api.post(`${desk.path}/mail`, { kind: "invitation" });
+      // A corrected vote, and one that went back to a draft, keep what was chosen.
+      if (this.#invites && !desk.election.corrections.length) await scheduleResultMail(desk.path);
       if (this.#mailsDates) await api.post(`${desk.path}/mail`, { kind: "dates" });
     });
     if (done || (!isStopped && desk.election.status !== "draft")) desk.go("live");

@@ -1,7 +1,7 @@
 // What is voted on: each question with its options, the way it is decided, and the ballot as voters will see it.
 
 import { api } from "../ui/api.mjs";
-import { button, field } from "../ui/components.mjs";
+import { asWritten, button, field } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { electingFields } from "./electing.mjs";
@@ -16,6 +16,9 @@ import { Quorums } from "./quorum.mjs";
 import { seatRuleFields } from "./seat-rules.mjs";
 import { answering, deciding } from "./ways.mjs";
 
+/** With this many questions, those that are finished take one line each. */
+const FOLDED_FROM = 4;
+
 /** Then the most votes are not enough, and the ballot itself says what is. */
 const isByMajority = ({ method, rules }) => ["plurality", "approval"].includes(method) && Boolean(rules.needs);
 
@@ -24,12 +27,15 @@ export class Screen {
   #examples = new Map();
   /** Those on the roll. */
   #groups = [];
+  /** By their numbers. */
+  #folded = new Set();
 
   constructor(desk) {
     this.desk = desk;
   }
 
   async load() {
+    this.#foldFinished();
     if (!this.desk.election?.roll_size) return;
     const { groups } = await api.get(`${this.desk.path}/registrars`);
     this.#groups = groups.map(({ name }) => name).filter(Boolean);
@@ -76,7 +82,27 @@ export class Screen {
     `;
   }
 
+  #foldFinished() {
+    const finished = [...this.questions.keys()].filter((number) => !questionFault(this.questions[number], number));
+    this.#folded = new Set(this.questions.length < FOLDED_FROM ? [] : finished);
+  }
+
+  #foldedLine({ text, kind, options }, number) {
+    const name = t("questions.number", { number: number + 1 });
+    const unfold = () => {
+      this.#folded.delete(number);
+      this.desk.page.update();
+      document.getElementById(`text-${number}`)?.focus();
+    };
+    return html`<section class="card folded-question" aria-label=${name}>
+      <div><h2>${number + 1}. <bdi>${text}</bdi></h2>
+        ${kind === "yesno" ? nothing : html`<p class="soft">${asWritten(options.filter(Boolean).join(", "))}</p>`}</div>
+      <button type="button" class="button" aria-label=${t("open.change.of", { name })} @click=${unfold}>${t("open.change")}</button>
+    </section>`;
+  }
+
   #question(question, number) {
+    if (this.#folded.has(number)) return this.#foldedLine(question, number);
     const change = (changes) => this.#change(number, changes);
     const text = field({
       ...{ name: `text-${number}`, label: t("questions.text"), hint: t("questions.text.hint"), value: question.text },
@@ -116,7 +142,14 @@ export class Screen {
   }
 
   #add() {
-    this.questions.push(blankQuestion());
+    // What statutes say of "none of these" and of the order of names usually holds for every office.
+    const {
+      none = false,
+      none_label,
+      shuffle = false,
+    } = this.questions.filter(({ kind }) => kind !== "yesno").at(-1) ?? {};
+    this.questions.push({ ...blankQuestion(), none, ...(none_label && { none_label }), shuffle });
+    this.#foldFinished();
     this.typed();
     document.getElementById(`text-${this.questions.length - 1}`)?.focus();
   }
@@ -124,12 +157,14 @@ export class Screen {
   #remove(number) {
     this.questions.splice(number, 1);
     this.#examples.clear();
+    this.#folded = new Set([...this.#folded].map((other) => (other > number ? other - 1 : other)));
     this.typed();
   }
 
   #next(event) {
     event.preventDefault();
     const fault = this.questions.map(questionFault).find(Boolean);
+    if (fault) this.#foldFinished();
     return fault ? this.desk.refuse(fault.field, fault.text) : this.save();
   }
 
@@ -137,6 +172,7 @@ export class Screen {
     if (!this.desk.draft.title.trim()) return this.desk.go("about");
     const quorums = new Quorums(this.desk);
     if (!(await this.desk.try(() => this.desk.save().then(() => quorums.load())))) return;
+    if (quorums.fault) this.#folded.clear();
     if (quorums.fault) return this.desk.refuse(quorums.fault.field, quorums.fault.text);
     this.desk.go("voters");
   }

@@ -25,7 +25,6 @@ import { takesTurns } from "./trustee-keys.mjs";
 export class Screen {
   #results = null;
   #named = null;
-  #said = "";
 
   constructor(desk) {
     this.desk = desk;
@@ -37,7 +36,6 @@ export class Screen {
   }
 
   async load() {
-    await this.mail.load();
     await this.#read();
     if (!this.#results.tally && this.desk.election.status !== "cancelled") this.#listen();
   }
@@ -45,7 +43,7 @@ export class Screen {
   async #read() {
     const results = await api.get(`${this.desk.path}/results`);
     this.#named = await namedVotesOf({ ...this.desk.election, status: results.status });
-    if (results.tally) await this.minutes.load();
+    if (results.tally) await Promise.all([this.minutes.load(), this.mail.load()]);
     this.#results = results;
   }
 
@@ -81,13 +79,17 @@ export class Screen {
     `;
   }
 
+  get #isTold() {
+    return this.mail.count({ kind: "result" }) > 0;
+  }
+
   #actions() {
     const { desk, minutes } = this;
     const { id, meeting } = desk.election;
     return html`
-      ${this.#said ? notice({ kind: "good", text: this.#said }) : nothing} ${minutes.warning()} ${desk.problems()}
+      ${this.#isTold ? notice({ kind: "good", text: t("results.told") }) : nothing} ${minutes.warning()} ${desk.problems()}
       <div class="actions">
-        ${desk.mails && !desk.isObserver ? button(t("results.tell"), { kind: "main", busy: desk.busy, onClick: () => ask("tell") }) : nothing}
+        ${desk.mails && !desk.isObserver && !this.#isTold ? button(t("results.tell"), { kind: "main", busy: desk.busy, onClick: () => ask("tell") }) : nothing}
         ${minutes.buttons("plain")}
       </div>
       ${this.rulings.view(this.#results, desk.election)}
@@ -130,11 +132,7 @@ export class Screen {
   }
 
   #telling() {
-    const tell = () =>
-      this.desk.try(async () => {
-        await this.mail.order("result");
-        this.#said = t("results.told");
-      });
+    const tell = () => this.desk.try(() => this.mail.order("result"));
     return dialog({
       id: "tell",
       title: t("results.tell.title"),

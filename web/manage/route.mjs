@@ -1,8 +1,9 @@
-// What stands behind the `#`: #first=TOKEN, #welcome=SECRET, #keys, #new, #meeting, #meeting/start, #ID/SCREEN.
+// What stands behind the `#`: #first=TOKEN, #welcome=SECRET, #keys, #successor, #new, #meeting, #meeting/start, #ID/SCREEN.
 
 export const NEW = "new";
 export const NEW_MEETING = "meeting";
 export const API_KEYS = "#keys";
+export const SUCCESSOR = "#successor";
 /** A new meeting that takes over what was typed for a simple vote. */
 export const MEETING_FROM_START = `#${NEW_MEETING}/start`;
 
@@ -12,8 +13,8 @@ export function readRoute(hash) {
   const [, id = "", screen] = /^#(new|[\w-]{22})(?:\/(\w+))?$/.exec(hash) ?? [];
   const general = [`#${NEW_MEETING}`, MEETING_FROM_START].includes(hash)
     ? NEW_MEETING
-    : hash === API_KEYS
-      ? "keys"
+    : [API_KEYS, SUCCESSOR].includes(hash)
+      ? hash.slice(1)
       : "home";
   return { first: first ?? "", id, screen: id ? (screen ?? "about") : general };
 }

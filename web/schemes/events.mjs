@@ -3,7 +3,7 @@
 // `make generate` writes this file from the classes in Python. Do not edit it.
 
 import { when } from "../lib/audit/life-cycle.mjs";
-import { blob, bytes, bytesUpTo, count, hash, id, int, label, list, moment, oneOf, optional, pair, positive, range, rsa3072, statement, text, truth, uint32 } from "../lib/format/fields.mjs";
+import { blob, bytes, bytesUpTo, count, essay, hash, id, int, label, list, moment, oneOf, optional, pair, positive, range, rsa3072, statement, text, truth, uint32 } from "../lib/format/fields.mjs";
 
 /** The public fields of each kind. */
 export const KINDS = {
@@ -77,6 +77,7 @@ export const KINDS = {
   PaperVotersUnticked: { order: optional(bytes(112)), election: id, eid: hash, by: id, voters: list(id, 1000, 1) },
   ProxyGiven: { election: id, eid: bytesUpTo(32), by: blob, voter: id, holder: id, signer: optional(hash), signature: optional(bytes(64)) },
   ProxyTakenBack: { election: id, eid: bytesUpTo(32), by: blob, voter: id, holder: id, signer: optional(hash), signature: optional(bytes(64)) },
+  ElectionReissued: { election: id, original: id, by: blob, casts: count },
   RemarksWritten: { election: id },
   RemindersPlanned: { election: id, times_us: list(moment, 20) },
   ErasureAsked: {},
@@ -88,6 +89,8 @@ export const KINDS = {
   RollCalled: { election: id, meeting: id, members: list(id, 10000), census: blob, entitled: optional(blob) },
   RulingMade: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, question: uint32, kind: oneOf(["accepted", "declined", "ineligible", "resigned", "tie"]), candidates: list(statement, 200), chosen: list(statement, 200), new_vote: truth, reason: statement },
   RulingTakenBack: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, reason: statement },
+  StatementAdded: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: uint32, text: essay },
+  ElectionPassedOn: { election: id, organiser: id, by: id },
   TellersChanged: { election: id, by: id, tellers: list(id, 200) },
   TrusteeInvited: { election: id, user: id, name: label },
   TrusteeWithdrawn: { election: id, user: id, enrolled: truth },
@@ -170,6 +173,7 @@ export const LIFE_CYCLE = {
   PaperVotersUnticked: when(["open", "closed", "published"], "ballots", "PaperTooLate"),
   ProxyGiven: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
   ProxyTakenBack: when(["draft", "scheduled", "open"], "ballots", "ProxyTooLate"),
+  ElectionReissued: when(["draft"], "ballots", "InvalidReissue"),
   RemarksWritten: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
   RecordsKept: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
   AttendanceRetracted: when(["draft"], "ballots", "OutsideMeeting"),
@@ -179,6 +183,8 @@ export const LIFE_CYCLE = {
   RollCalled: when(["frozen"], "ballots", "OpenedWrongly"),
   RulingMade: when(["tallied"], "count", "RuledTooEarly"),
   RulingTakenBack: when(["tallied"], "count", "RuledTooEarly"),
+  StatementAdded: when(["scheduled", "open"], "ballots", "CorrectedTooLate"),
+  ElectionPassedOn: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
   TellersChanged: when(["draft", "frozen", "scheduled", "open", "closed", "published", "tallied", "cancelled"], "ballots", ""),
   TrusteeInvited: when(["draft"], "ballots", "ChangedAfterFreeze"),
   TrusteeWithdrawn: when(["draft"], "ballots", "ChangedAfterFreeze"),
@@ -223,6 +229,9 @@ export const CORRECTIONS = {
   OpeningTakenBack: {"kind": "back_to_draft", "by": "by", "text": "", "details": [], "only_if": ""},
   CountAllowed: {"kind": "counted_early", "by": "by", "text": "", "details": [], "only_if": "early"},
   ElectionGivenUp: {"kind": "given_up", "by": "by", "text": "reason", "details": [], "only_if": ""},
+  ElectionReissued: {"kind": "reissued", "by": "by", "text": "", "details": ["casts"], "only_if": ""},
+  StatementAdded: {"kind": "statement", "by": "by", "text": "name", "details": ["question", "option", "casts"], "only_if": ""},
+  ElectionPassedOn: {"kind": "passed_on", "by": "by", "text": "", "details": [], "only_if": ""},
   CandidateReinstated: {"kind": "reinstated", "by": "by", "text": "name", "details": ["question", "option", "casts"], "only_if": ""},
   CandidateWithdrawn: {"kind": "withdrawn", "by": "by", "text": "name", "details": ["question", "option", "casts"], "only_if": ""},
   TrusteeKeyLost: {"kind": "key_lost", "by": "user", "text": "name", "details": [], "only_if": ""},
@@ -261,4 +270,4 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "ProxyGiven", "ProxyTakenBack", "RulingMade", "RulingTakenBack", "TellersChanged", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "RulingMade", "RulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "CandidateReinstated", "CandidateWithdrawn"];

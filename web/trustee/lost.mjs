@@ -1,5 +1,6 @@
 // A trustee whose key or passphrase is lost says so, and sees what follows.
 
+import { api } from "../ui/api.mjs";
 import { ask, button, dialog, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
@@ -13,11 +14,18 @@ export function lostView(office) {
     const text = `${t(election.countable ? "trustee.lost.enough" : "trustee.lost.few")} ${t("trustee.lost.found")}`;
     return notice({ kind: "warn", title: t("trustee.lost.said"), text });
   }
+  const text = t(isDraft ? "trustee.lost.draft" : "trustee.lost.text");
+  const report = {
+    text,
+    kind: /** @type {const} */ ("danger"),
+    yes: t("trustee.lost.yes"),
+    onYes: () => office.lose(),
+  };
+  // No key signs this report, so the link in a mail is not enough for it.
+  const signIn = () => api.leave().then(() => location.reload());
+  const signInFirst = { text: t("trustee.lost.signin"), yes: t("trustee.lost.signin.go"), onYes: signIn };
   return html`
     <p>${button(t("trustee.lost"), { kind: "quiet", onClick: () => ask("lost") })}</p>
-    ${dialog({
-      ...{ id: "lost", title: t("trustee.lost.title"), text: t(isDraft ? "trustee.lost.draft" : "trustee.lost.text") },
-      ...{ kind: "danger", yes: t("trustee.lost.yes"), no: t("trustee.lost.no"), onYes: () => office.lose() },
-    })}
+    ${dialog({ id: "lost", title: t("trustee.lost.title"), no: t("trustee.lost.no"), ...(api.link ? signInFirst : report) })}
   `;
 }

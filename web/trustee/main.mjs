@@ -8,7 +8,7 @@ import { SignIn } from "../ui/signin.mjs";
 import { openDuties } from "./schemes.mjs";
 
 const id = location.hash.slice(1);
-api.dropOtherLink();
+api.dropOtherLink(id, true);
 addEventListener("hashchange", () => location.reload());
 
 /** @type {Awaited<ReturnType<typeof openDuties>> | null} */
@@ -20,6 +20,7 @@ let problem = null;
 let isRetrying = false;
 const page = await openPage({ areas: ["trustee"], languages: ["en", "de", "fr"], view });
 signIn = new SignIn(page, enter);
+if (api.link && !api.user) await api.confirm();
 if (api.user && id) await enter();
 else page.update();
 

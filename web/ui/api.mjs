@@ -32,10 +32,10 @@ api.occasion = () => ({
 });
 
 // Before a page reads its address: the secret of a personal link stays neither there nor in the tab's history.
-const [, linked, secret] = location.hash.match(/^#([\w-]+)\/link=([\w-]*)/) ?? [];
+const [, linked, kind, secret] = location.hash.match(/^#([\w-]+)\/(link|trustee)=([\w-]*)/) ?? [];
 if (linked) {
   history.replaceState(history.state, "", `${location.href.split("#")[0]}#${linked}`);
-  api.useLink(linked, secret);
+  api.useLink(linked, secret, kind === "trustee");
 } else if (api.link) {
   api.keep.save({ ...api.keep.load(), until: 0 }); // The link may have ended since the last page.
 }

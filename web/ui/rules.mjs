@@ -84,9 +84,18 @@ export function seatSentences({ method, rules = {}, oneOffice }) {
   ].filter(Boolean);
 }
 
+/** As a definition has it, unless the organisation has a label of its own. */
+export const USUAL_NONE = "None of these";
+
+/** An own label as it is written, or the usual one in the reader's language. @param {any} question */
+export function noneLabel({ options, rules }) {
+  const label = options?.[rules?.none_of_these] ?? USUAL_NONE;
+  return label === USUAL_NONE ? t("rule.none") : label;
+}
+
 /** The question with "none of these" in the reader's language. */
 export function worded(question) {
   const none = question.rules?.none_of_these;
   if (none === undefined) return question;
-  return { ...question, options: question.options.map((name, at) => (at === none ? t("rule.none") : name)) };
+  return { ...question, options: question.options.map((name, at) => (at === none ? noneLabel(question) : name)) };
 }

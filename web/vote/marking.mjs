@@ -34,6 +34,7 @@ function choose(booth) {
     questionView({
       ...{ question, number, marks: booth.marks[number], error: booth.errors[number], whose: whose(booth) },
       withdrawn: booth.withdrawnFrom(number),
+      statements: booth.corrected?.statements?.[number],
       inMeeting: Boolean(booth.definition.meeting),
       onChange: (marks) => booth.mark(number, marks),
       onWrite: (name) => booth.write(number, name),
@@ -43,6 +44,7 @@ function choose(booth) {
     <h1 class=${booth.asked.length && isOwnTitle(booth.definition) ? "unseen" : ""}><bdi>${booth.definition.title}</bdi></h1>
     ${description ? html`<div class="intro">${prose(description)}</div>` : nothing}
     ${attachmentList(booth.page, booth.id, attachments)}
+    ${booth.shown?.replaces ? notice({ text: t("vote.replaces") }) : nothing}
     ${organisersNotice(booth)} ${franchise(booth)}
     ${booth.asked.length ? each(booth, ask) : notice({ text: t("vote.unasked") })}
     <div class="actions">

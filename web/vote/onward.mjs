@@ -1,3 +1,4 @@
+// Where a link leads that is not for the election that it names.
 // Letters, and links that people copy, name a meeting as they name an election. It has a page of its own.
 
 import { api } from "../ui/api.mjs";
@@ -19,4 +20,11 @@ async function toNominations(id, given) {
   held(id, given || undefined);
   location.replace(`/nominate/#${id}`);
   return true;
+}
+
+/** To the corrected election, with the personal link or the voting code that the member came with. */
+export function toReplacement(id, given) {
+  const code = given?.includes("/") ? given.slice(given.indexOf("/")) : "";
+  if (!code) held(id, given || undefined);
+  location.replace(`#${id}${api.link ? `/link=${api.refreshToken}` : code}`);
 }

@@ -17,6 +17,7 @@ import { orderOf } from "./order.mjs";
  * @property {string} error
  * @property {string} [whose] Whose ballot it is, for the order of the options.
  * @property {string[]} [withdrawn] The names of candidates who are no longer offered.
+ * @property {Record<number, string>} [statements] Those that were added after the opening, by option.
  * @property {boolean} [inMeeting]
  * @property {number[]} [shown] The options in that order.
  * @property {(marks: answers.Marks) => void} onChange
@@ -26,8 +27,9 @@ import { orderOf } from "./order.mjs";
 /** @param {Asked} given */
 export function questionView(given) {
   const { withdrawn = [] } = given;
-  const asked = { ...given, question: worded(given.question), shown: orderOf(given.question, given.whose, withdrawn) };
-  const { question, number, error } = asked;
+  const question = { ...worded(given.question), late: given.statements };
+  const asked = { ...given, question, shown: orderOf(given.question, given.whose, withdrawn) };
+  const { number, error } = asked;
   const id = `question-${number}`;
   return html`
     <section class="question card" id=${id} tabindex="-1" role="group" aria-labelledby="${id}-text" aria-describedby="${id}-rule">
@@ -220,9 +222,10 @@ const hint = (text) => (text ? html`<span class="hint">${text}</span>` : nothing
 /** What the organiser says of an option, with a link that tells its page nothing of this one. */
 export function about(question, option) {
   const { text, link } = question.about?.[option] ?? {};
-  if (!text && !link) return "";
+  const late = question.late?.[option];
+  if (!text && !link && !late) return option === question.rules?.none_of_these ? t("vote.none.effect") : "";
   const more = html`<a href=${link} target="_blank" rel="noopener noreferrer">${t("vote.more")}</a>`;
-  return html`${prose(text)} ${link ? more : nothing}`;
+  return html`${prose(text ?? "")} ${link ? more : nothing} ${late ? prose(`${t("vote.statement.late")} ${late}`) : nothing}`;
 }
 
 const focusOn = (id) => document.getElementById(id)?.focus();

@@ -110,6 +110,7 @@ function whatComes({ status = "open", closes_at: closes, count_waits: waits }) {
 function stopped(booth, { other, done, next }) {
   const { kind, values } = reason(booth);
   const ways = { roll: ["vote.stopped.other", other], draft: ["vote.stopped.again", next] };
+  if (booth.shown?.replaced_by) ways.cancelled = ["replacement", next];
   const [label, onClick] = ways[kind] ?? [booth.shown?.status === "tallied" ? "vote.result" : "vote.see", done];
   return html`
     ${booth.shown?.title ? html`<p class="soft"><bdi>${booth.shown.title}</bdi></p>` : nothing}

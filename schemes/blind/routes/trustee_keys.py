@@ -33,6 +33,7 @@ class Keys(Routes):
         "UnknownTrustee",
         status=(201, 200),
         appends=True,
+        by_trustee_link=True,
     )
     async def release_trustee_key(
         self, resp: Response, user: bytes, election: bytes, body: ReleaseBody

@@ -27,7 +27,7 @@ def _recorded(resp: Response, answer: Answer) -> MixEntryView:
 
 
 class MixTrustees(Routes):
-    @route(f"GET {ELECTION}/mixnet", "guest", "WrongElection", etag=True)
+    @route(f"GET {ELECTION}/mixnet", "guest", "WrongElection", etag=True, by_trustee_link=True)
     async def mixnet_status(self, user: bytes, election: bytes) -> MixnetView:
         """How far a mix-net election is, and whom everybody is waiting for."""
         return await mixnet_view(self._services, election, user)
@@ -46,19 +46,35 @@ class MixTrustees(Routes):
         """Enrol the keys of an invited trustee for the mix-net."""
         return _recorded(resp, await trustees.enrol(self._services, derive_id(req, user), user, election, body))
 
-    @route(f"POST {ELECTION}/mixnet/deal", "user", f"{_OF_ROUNDS} {_OF_PROOFS}", status=(201, 200), appends=True)
+    @route(
+        f"POST {ELECTION}/mixnet/deal",
+        "user",
+        f"{_OF_ROUNDS} {_OF_PROOFS}",
+        status=(201, 200),
+        appends=True,
+        by_trustee_link=True,
+    )
     async def deal_mix_key(self, resp: Response, user: bytes, election: bytes, body: DealBody) -> MixEntryView:
         """Deal shares of the trustees' key."""
         return _recorded(resp, await trustees.deal(self._services, user, election, body))
 
-    @route(f"POST {ELECTION}/mixnet/confirmation", "user", _OF_ROUNDS, status=(201, 200), appends=True)
+    @route(
+        f"POST {ELECTION}/mixnet/confirmation",
+        "user",
+        _OF_ROUNDS,
+        status=(201, 200),
+        appends=True,
+        by_trustee_link=True,
+    )
     async def confirm_mix_key(
         self, resp: Response, user: bytes, election: bytes, body: ConfirmationBody
     ) -> MixEntryView:
         """Confirm that every dealt share is right."""
         return _recorded(resp, await trustees.confirm(self._services, user, election, body))
 
-    @route(f"POST {ELECTION}/mixnet/complaint", "user", _OF_ROUNDS, status=(201, 200), appends=True)
+    @route(
+        f"POST {ELECTION}/mixnet/complaint", "user", _OF_ROUNDS, status=(201, 200), appends=True, by_trustee_link=True
+    )
     async def dispute_mix_deal(self, resp: Response, user: bytes, election: bytes, body: ComplaintBody) -> MixEntryView:
         """Complain about a dealt share, which starts another attempt."""
         return _recorded(resp, await trustees.complain(self._services, user, election, body))
@@ -70,6 +86,7 @@ class MixTrustees(Routes):
         status=(201, 200),
         appends=True,
         long_body=True,
+        by_trustee_link=True,
     )
     async def send_mix_part(self, resp: Response, user: bytes, election: bytes, body: PartBody) -> MixEntryView:
         """Send one part of a shuffle, or of decryption shares.

@@ -21,6 +21,7 @@ from tests.support.attacks.meetings import MEETING_ATTACKS
 from tests.support.attacks.members import MEMBERS
 from tests.support.attacks.mixnet import MIXNET_ATTACKS
 from tests.support.attacks.named import NAMED_ATTACKS
+from tests.support.attacks.next_vote import NEXT_VOTE_ATTACKS
 from tests.support.attacks.outside import OUTSIDE as OUTSIDE
 from tests.support.attacks.paper import PAPER_ATTACKS
 from tests.support.attacks.proxies import PROXY_ATTACKS
@@ -40,7 +41,7 @@ INSIDER |= API_KEY_ATTACKS | CORRECTION_ATTACKS
 INSIDER |= CODE_ATTACKS | PROXY_ATTACKS | ACT_ATTACKS
 INSIDER |= PAPER_ATTACKS
 INSIDER |= MIXNET_ATTACKS
-INSIDER |= WAITING_ATTACKS
+INSIDER |= WAITING_ATTACKS | NEXT_VOTE_ATTACKS
 INSIDER |= NAMED_ATTACKS
 INSIDER |= RULING_ATTACKS
 ATTACKS: dict[str, Attack] = FILE | INSIDER

@@ -50,6 +50,10 @@ export class Election {
   candidacies = [];
   /** @type {(import("../counting/decision.mjs").Ruling & {index: number, reason: string, taken_back: string})[]} */
   rulings = [];
+  /** Whether a corrected election has taken its place. */
+  isReplaced = false;
+  /** Whether it has taken the place of another. */
+  isReplacement = false;
   listing = new Listing();
   codes = new Codes();
   trustees = new Trustees();

@@ -28,10 +28,13 @@ import { definitionIn, OPENING, SECOND_ROUND } from "./election/opening.mjs";
 import { ORDERING } from "./election/ordering.mjs";
 import { PAPER } from "./election/paper.mjs";
 import { PROXIES } from "./election/proxies.mjs";
+import { REISSUING } from "./election/reissuing.mjs";
 import { RETENTION } from "./election/retention.mjs";
 import { ROLL } from "./election/roll.mjs";
 import { ROLL_CALL } from "./election/roll-call.mjs";
 import { RULINGS } from "./election/rulings.mjs";
+import { STATEMENTS } from "./election/statements.mjs";
+import { SUCCESSION } from "./election/succession.mjs";
 import { TRUSTEES } from "./election/trustees.mjs";
 import { VOTING_CODES } from "./election/voting-codes.mjs";
 import { WITHDRAWALS } from "./election/withdrawals.mjs";
@@ -62,6 +65,9 @@ export const BEFORE_SCHEME = [
   CLOSING,
   CORRECTIONS,
   WITHDRAWALS,
+  STATEMENTS,
+  REISSUING,
+  SUCCESSION,
   COUNT,
   COUNT_GATE,
   GIVING_UP,

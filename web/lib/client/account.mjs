@@ -5,7 +5,7 @@ import { alone } from "./store.mjs";
 
 /**
  * @typedef {{id: string, email: string, roles: string[]}} User
- * @typedef {{election: string, sharesMailbox?: boolean}} PersonalLink
+ * @typedef {{election: string, sharesMailbox?: boolean, isTrustees?: boolean}} PersonalLink
  * @typedef {{access: string, refresh: string, user: User, until: number, voting?: boolean, code?: string, link?: PersonalLink}} Login
  *   `until`: when `access` ends, in ms. `voting`: it has none of the roles that its user may have. `code`: the voting code
  *   that signed in, and does so again in the place of a `refresh` token. `link`: a personal link signed in, and
@@ -68,13 +68,15 @@ export class Account {
   }
 
   /** Signs in with a personal link at the next request, and again whenever the token is old. */
-  useLink(election, secret) {
-    this.keep.save({ access: "", refresh: secret, user: null, until: 0, voting: true, link: { election } });
+  useLink(election, secret, isTrustees = false) {
+    const link = isTrustees ? { election, isTrustees } : { election };
+    this.keep.save({ access: "", refresh: secret, user: null, until: 0, voting: true, link });
   }
 
-  /** Drops a login by a personal link, unless it is for this election. */
-  dropOtherLink(election = "") {
-    if (this.link && this.link.election !== election) this.keep.save(null);
+  /** Drops a login by a personal link, unless it is for this election, and a voter's or a trustee's as wanted. */
+  dropOtherLink(election = "", isTrustees = false) {
+    const { link } = this;
+    if (link && (link.election !== election || Boolean(link.isTrustees) !== isTrustees)) this.keep.save(null);
   }
 
   /** Of the newest login: with it a credential is asked for, since access tokens travel with every request. */
@@ -246,7 +248,7 @@ export class Account {
     const body = JSON.stringify({ refresh_token: refresh });
     try {
       if (code) await this.signInWithCode(code);
-      else if (link) await this.#signInWithLink(link.election, refresh);
+      else if (link) await this.#signInWithLink(link, refresh);
       else
         this.#signedIn(await (await send(this.nodes, "/api/auth/refresh", { method: "POST", headers, body })).json());
     } catch (error) {
@@ -258,9 +260,9 @@ export class Account {
     return this.keep.load()?.access;
   }
 
-  async #signInWithLink(election, secret) {
+  async #signInWithLink({ election, isTrustees = false }, secret) {
     const request = { method: "POST", headers: { "Content-Type": "application/json" } };
-    const response = await send(this.nodes, "/api/auth/personal-link", {
+    const response = await send(this.nodes, `/api/auth/${isTrustees ? "trustee" : "personal"}-link`, {
       ...request,
       body: JSON.stringify({ election, secret }),
     });
@@ -268,11 +270,13 @@ export class Account {
       access_token: access,
       expires_in: seconds,
       voter,
+      user: id = voter,
       email,
       shares_mailbox: sharesMailbox,
     } = await response.json();
-    const [user, until] = [{ id: voter, email, roles: [] }, Date.now() + 1000 * seconds - EARLY_MS];
-    this.keep.save({ access, refresh: secret, user, until, voting: true, link: { election, sharesMailbox } });
+    const [user, until] = [{ id, email, roles: [] }, Date.now() + 1000 * seconds - EARLY_MS];
+    const link = isTrustees ? { election, isTrustees } : { election, sharesMailbox };
+    this.keep.save({ access, refresh: secret, user, until, voting: true, link });
   }
 
   #signedIn({ access_token: access, refresh_token: refresh, expires_in: seconds, user, voting }) {

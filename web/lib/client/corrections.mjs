@@ -9,12 +9,14 @@ const CANDIDACIES = { withdrawn: "CandidateWithdrawn", reinstated: "CandidateRei
 
 /**
  * { opensUs, closesUs, notice } of the election with this eid and definition. If a candidate has ever withdrawn, also
- * `withdrawn`: for each question, the names of those who have now. Throws Untrusted, NoAnswer.
+ * `withdrawn`: for each question, the names of those who have now. If a statement was added, also `statements`: for each
+ * question, the texts by option. Throws Untrusted, NoAnswer.
  * @param {(index: number) => Promise<any>} proven Gives an entry that is proven to be in the log.
  * @param {{kind: string, index: number}[]} corrections As a node shows them.
  */
 export async function corrected(proven, corrections, eid, definition) {
   const { opensUs, closesUs } = definition;
+  /** @type {{opensUs: number, closesUs: number, notice: string, statements?: Record<number, string>[]}} */
   const found = { opensUs, closesUs, notice: "" };
   const since = corrections.map(({ kind }) => kind).lastIndexOf("back_to_draft") + 1;
   const read = async ({ kind, index }, name) => {
@@ -34,6 +36,13 @@ export async function corrected(proven, corrections, eid, definition) {
     if (kind === "notice") found.notice = String(fields.get("text"));
     else if (kind === "started_early") found.opensUs = Math.min(opensUs, Number(entry.timeUs));
     else if (closesUs) found.closesUs = Math.max(closesUs, Number(fields.get("closes_us")));
+  }
+  const added = corrections.slice(since).filter(({ kind }) => kind === "statement");
+  if (added.length) found.statements = definition.questions.map(() => ({}));
+  for (const correction of added) {
+    const { fields } = await read(correction, "StatementAdded");
+    const byOption = found.statements[Number(fields.get("question"))] ?? {};
+    byOption[Number(fields.get("option"))] = String(fields.get("text"));
   }
   const candidacies = corrections.slice(since).filter(({ kind }) => Object.hasOwn(CANDIDACIES, kind));
   if (!candidacies.length) return found;

@@ -24,7 +24,8 @@ import { alone } from "./store.mjs";
  * @property {number} [weight] The voter's, in the definition's units.
  * @property {string} [group] The voter's.
  * @property {string} [holder] The id of the voter whose code it is.
- * @property {{opensUs: number, closesUs: number, notice: string, withdrawn?: string[][]}} [corrected] Where something
+ * @property {{opensUs: number, closesUs: number, notice: string, withdrawn?: string[][],
+ *   statements?: Record<number, string>[]}} [corrected] Where something
  *   was corrected.
  */
 

@@ -2,7 +2,16 @@
 
 import { base64url, unbase64url, unhex } from "../format/bytes.mjs";
 import { attendanceMessage, fingerprint, isMadeBy, requestMessage, signInMessage, voterKey } from "../format/codes.mjs";
-import { extending, isOrdered, noticing, ORDER_BYTES, opening, STARTING, withdrawing } from "../format/orders.mjs";
+import {
+  addingStatement,
+  extending,
+  isOrdered,
+  noticing,
+  ORDER_BYTES,
+  opening,
+  STARTING,
+  withdrawing,
+} from "../format/orders.mjs";
 import { Refused, send } from "./nodes.mjs";
 import { demand } from "./reader.mjs";
 
@@ -43,6 +52,7 @@ const CORRECTIONS = {
   deadline_moved: (fields) => extending(fields.get("closes_us")),
   notice: (fields) => noticing(fields.get("text")),
   withdrawn: (fields) => withdrawing(fields.get("question"), fields.get("name")),
+  statement: (fields) => addingStatement(fields.get("question"), fields.get("name"), fields.get("text")),
   reinstated: (fields) => withdrawing(fields.get("question"), fields.get("name"), true),
 };
 

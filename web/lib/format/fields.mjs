@@ -29,7 +29,9 @@ export const text = (value) => typeof value === "string";
 /** @type {Field<string>} */
 export const label = (value) => text(value) && !value.includes("\0") && [...value].length <= 384;
 /** @type {Field<string>} */
-export const statement = (value) => text(value) && !/(?!\n)\p{Cc}/u.test(value) && [...value].length <= 1000;
+export const essay = (value) => text(value) && !/(?!\n)\p{Cc}/u.test(value) && [...value].length <= 10_000;
+/** @type {Field<string>} */
+export const statement = (value) => essay(value) && [...value].length <= 1000;
 /** @template {string} T @param {T[]} words @returns {Field<T>} */
 export const oneOf = (words) => (value) => words.includes(value);
 /** @type {Field<boolean>} */

@@ -36,6 +36,7 @@ export const extending = (closesUs) => act("extend", [u64(closesUs)]);
 export const noticing = (text) => act("notice", [utf8(text)]);
 export const withdrawing = (question, name, undo = false) =>
   act(undo ? "reinstate" : "withdraw", [u32(question), utf8(name)]);
+export const addingStatement = (question, name, text) => act("statement", [u32(question), utf8(name), utf8(text)]);
 export const givingUp = (reason) => act("give-up", [utf8(reason)]);
 export const annulling = (reason) => act("annul", [utf8(reason)]);
 

@@ -18,6 +18,7 @@ const ACTS = {
   deadline: ({ closes_at: time }) => orders.extending(BigInt(Date.parse(time)) * 1000n),
   notice: ({ text }) => orders.noticing(tidy(text)),
   withdraw: ({ question, name, undo }) => orders.withdrawing(question, name, undo),
+  statement: ({ question, name, text }) => orders.addingStatement(question, name, tidy(text)),
   close: () => orders.CLOSING,
   "paper/voters": ({ voters, undo }) => orders.ticking(voters.map(unbase64url), undo),
   "paper/ballots": ({ batches }) => orders.enteringPaper(paperDigest(batches)),

@@ -8,6 +8,7 @@ import { asWritten } from "../../ui/components.mjs";
 import { askWords, t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { USUAL_NONE } from "../../ui/rules.mjs";
 import { formOf, takesTotals } from "./typing.mjs";
 
 /**
@@ -35,7 +36,9 @@ function instruction(question, say) {
 /** @param {Schemas["Question"]} question @param {number[]} withdrawn Their options. @param {Words} say */
 function lines(question, withdrawn, say) {
   const { grades = [], write_ins: writeIns = 0 } = question;
-  const options = question.options.map((name, at) => (at === question.rules?.none_of_these ? say("none") : name));
+  const options = question.options.map((name, at) =>
+    at === question.rules?.none_of_these && name === USUAL_NONE ? say("none") : name,
+  );
   const box = html`<span class="box ${takesTotals(question) || grades.length ? "round" : ""}"></span>`;
   /** @param {string} name @param {number} at */
   const label = (name, at) =>

@@ -3,6 +3,7 @@
 
 import { api, Refused } from "../../ui/api.mjs";
 import { act } from "../codes/acts.mjs";
+import { scheduleResultMail } from "../dashboard/result-mail.mjs";
 import { addVoters, areInvited, nothingSent } from "../roll-sending.mjs";
 import { takesTurns } from "../trustee-keys.mjs";
 
@@ -40,6 +41,7 @@ export async function openAndInvite(desk, election, version) {
   if (!election.eid) await act(standIn, "open", { version }).catch(unlessDone("AlreadyOpened"));
   else if (await areInvited(standIn)) return;
   if (takesTurns(election)) await desk.trusteeKeys.requireSameKey(election, await api.get(standIn.path));
+  await scheduleResultMail(standIn.path);
   // The leader invites only those who have no invitation yet.
   await api.post(`${standIn.path}/mail`, { kind: "invitation" }).catch(unlessDone("MailInProgress"));
 }

@@ -40,6 +40,7 @@ export class Screen {
         <p>${closes ? t(isKeyHolder ? "simple.next.key" : "simple.next", { time: moment(closes) }) : t("open.byhand")}</p>
         <a class="button main" href=${address(id, "live")}>${t("overview.follow")}</a>
       </div>
+      <p>${t("reissue.typo")} <a href=${address(id, "reissue")}>${t("live.again")}</a></p>
       ${staySignedIn()}
     </div>`;
   }

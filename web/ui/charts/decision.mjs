@@ -3,6 +3,7 @@
 // `reports/decisions.py` says the same in minutes, mails and commands.
 
 import { has, t } from "../i18n.mjs";
+import { noneLabel } from "../rules.mjs";
 import { figure, isolated, listed } from "./words.mjs";
 
 /**
@@ -16,10 +17,10 @@ const SEAT_RULES = ["limits", "terms", "replacement"];
 const MOST_RESERVES = 10;
 
 /** @param {Question} question @param {Decision} decision */
-export function decidedSentence({ method }, { verdict, seats, open_seats: count, passed_over: passedOver }) {
-  if (method === "motion" || (["no_quorum", "undecided"].includes(verdict) && !seats.length))
+export function decidedSentence(question, { verdict, seats, open_seats: count, passed_over: passedOver }) {
+  if (question.method === "motion" || (["no_quorum", "undecided"].includes(verdict) && !seats.length))
     return t(`charts.verdict.${verdict}`);
-  const why = has(`charts.open.${verdict}`) ? t(`charts.open.${verdict}`) : "";
+  const why = has(`charts.open.${verdict}`) ? t(`charts.open.${verdict}`, { name: noneLabel(question) }) : "";
   if (verdict === "nobody" && !passedOver.length) return t("charts.nobody");
   if (!seats.length) return `${t("charts.unelected")} ${why}`.trim();
   const names = listed(seats.map(({ name, term }) => (term ? `${name} (${term})` : name)));

@@ -1,7 +1,7 @@
 // What a result says, in sentences.
 
 import { locale, t } from "../i18n.mjs";
-import { amount, countedBy, majoritySentence } from "../rules.mjs";
+import { amount, countedBy, majoritySentence, noneLabel } from "../rules.mjs";
 import { duels, isSameShare, neededShare } from "./story.mjs";
 
 /** A number as readers write it, with at most `digits` decimals. */
@@ -39,7 +39,7 @@ function verdictSentence(story) {
   if (question.method === "motion" || ["no_quorum", "undecided"].includes(verdict))
     return t(`charts.verdict.${verdict}`);
   if (!winners.length)
-    return verdict === "nobody" ? t("charts.nobody") : `${t("charts.unelected")} ${whyOpen(verdict)}`;
+    return verdict === "nobody" ? t("charts.nobody") : `${t("charts.unelected")} ${whyOpen(verdict, question)}`;
   if (winners.length > 1)
     return t("charts.elected", { names: listed(winners.map((option) => names[option])), count: winners.length });
   const [name, count] = [isolated(names[winners[0]]), rounded(deciding.bars[0].votes, deciding)];
@@ -69,7 +69,8 @@ export function openingSentence({ atOpening }) {
 /** For a sentence, which has no room for all the decimals of a transfer. */
 const rounded = (votes, { digits }) => Number(votes.toFixed(Math.max(3, digits)));
 
-const whyOpen = (verdict) => (verdict === "elected" ? "" : t(`charts.open.${verdict}`));
+const whyOpen = (verdict, question) =>
+  verdict === "elected" ? "" : t(`charts.open.${verdict}`, { name: noneLabel(question) });
 
 /** What the headline would be misleading without: a changed roll, majority, quorum, ties, written names, open seats. */
 export function remarks(story) {
@@ -97,7 +98,7 @@ export function remarks(story) {
       .map((tie) => tieSentence(tie, names)),
     ...written.filter(({ most }) => !most).map(writtenSentence),
     ...(winners.length && count && !story.decided
-      ? [`${t("charts.seats.open", { count })} ${whyOpen(verdict)}`.trim()]
+      ? [`${t("charts.seats.open", { count })} ${whyOpen(verdict, question)}`.trim()]
       : []),
   ];
 }

@@ -52,6 +52,7 @@ const ACTS = {
   NoticeShown: ({ event }) => orders.noticing(event.text),
   CandidateWithdrawn: ({ event }) => orders.withdrawing(event.question, event.name),
   CandidateReinstated: ({ event }) => orders.withdrawing(event.question, event.name, true),
+  StatementAdded: ({ event }) => orders.addingStatement(event.question, event.name, event.text),
   ElectionClosed: () => orders.CLOSING,
   CountAllowed: () => orders.COUNTING,
   ElectionCancelled: () => orders.CANCELLING,

@@ -51,6 +51,8 @@ export class Session {
   #readAt = 0;
   #fingerprinted = "";
   #wake = () => {};
+  /** The attempt at a key that the trustee has agreed to take part in. */
+  #agreedTo = "";
   /** @type {Promise<unknown>} */
   #refreshing = Promise.resolve();
 
@@ -72,6 +74,22 @@ export class Session {
   get isComparing() {
     const isLinked = !hasRounds(this.progress) || Boolean(this.own.confirmation);
     return isLinked && this.election.status === "draft" && !this.meeting?.votes.some(({ eid }) => eid);
+  }
+
+  /** Whether another key is being made after the trustee has compared one. Then the page asks before it deals. */
+  get needsConsent() {
+    return this.own.turn === "deal" && this.keyFile.compared.length > 0 && this.#agreedTo !== this.#attemptShown;
+  }
+
+  get #attemptShown() {
+    const { attempt, k, trustees } = this.progress;
+    return JSON.stringify([attempt, k, trustees.map(({ name, enrolment }) => [name, enrolment])]);
+  }
+
+  agreeToNewKey() {
+    this.#agreedTo = this.#attemptShown;
+    this.page.update();
+    this.#wake();
   }
 
   /** Throws Error("stranger") for who is no trustee of it, Refused, NoAnswer. */
@@ -196,7 +214,7 @@ export class Session {
     const { key } = this.keyFile;
     if (!key) return;
     const log = await this.#openLog();
-    if (await advanceKey(api, this.id, this.progress, key)) await this.#refresh();
+    if (!this.needsConsent && (await advanceKey(api, this.id, this.progress, key))) await this.#refresh();
     // Long work is not awaited, so that the page keeps learning what the others do.
     for (const count of this.counts.values()) {
       this.#attempt(async () => {

@@ -3,7 +3,7 @@
 
 import { duty, honest, keyForm, making, startOver } from "../../../../trustee/forms.mjs";
 import { lostView } from "../../../../trustee/lost.mjs";
-import { asWritten, notice } from "../../../../ui/components.mjs";
+import { asWritten, button, notice } from "../../../../ui/components.mjs";
 import { fingerprintView } from "../../../../ui/fingerprint.mjs";
 import { moment, parts, t } from "../../../../ui/i18n.mjs";
 import { html, nothing } from "../../../../ui/page.mjs";
@@ -73,12 +73,21 @@ function unlock({ keyFile }) {
 function share(session) {
   const { progress, own, keyFile } = session;
   const { complaint } = progress;
+  if (session.needsConsent) return newAttempt(session);
   return html`
     ${complaint ? notice({ kind: "warn", text: t("mix.complaint", complaint) }) : nothing}
     ${keyFile.key ? notice({ kind: "good", text: t("mix.works") }) : nothing}
     ${own.turn && !keyFile.key ? html`<p><strong>${t("mix.share.turn")}</strong></p>` : waitingFor(progress, own)}
     ${keyFile.key ? html`<p>${t("mix.share.text")}</p>` : unlock(session)}
   `;
+}
+
+/** @param {Session} session */
+function newAttempt(session) {
+  const { k, trustees } = session.progress;
+  const text = t("mix.again.text", { k, names: trustees.map(({ name }) => name).join(", ") });
+  return html`${notice({ kind: "warn", title: t("mix.again"), text })}
+    <div class="actions">${button(t("mix.again.go"), { kind: "main", onClick: () => session.agreeToNewKey() })}</div>`;
 }
 
 /** @param {Session} session */

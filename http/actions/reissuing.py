@@ -1,0 +1,111 @@
+"""Corrects an election and sends it again: a corrected copy takes its place, and voters get one mail about it."""
+
+from contextlib import suppress
+from typing import Annotated
+
+from falcon.asgi import Request, Response
+from msgspec import UNSET, Meta
+from msgspec.structs import replace
+
+from ...ledger.clock import system_time_us
+from ...projections import corrections, mail_views, queries, rolls, trustees
+from ...voting import commands as c
+from ...voting.counting.withdrawal import still_standing
+from ...voting.definitions.draft import DraftChange, ElectionDraft, amended
+from ...voting.definitions.one_office import among
+from ...voting.election.corrections import MOST_LETTERS
+from ...voting.election.mail import CANCELLATION, INVITATION, ScheduleResultMail
+from ...voting.election.reissuing import ReissueElection
+from ...voting.life_cycle import CANCELLED, RUNNING
+from ..plumbing.problems import Refused
+from ..services import Services, derive_id
+from ..signin.permissions import known_election, own_election
+from .amending import encoded
+from .copying import copy_with_committee, source_draft
+from .mailing import allow_news, notify_voters
+from .opening import open_election
+from .texts import tidy_text
+
+
+class ReissueBody(DraftChange, frozen=True, forbid_unknown_fields=True):
+    """What is corrected. `reason` is for the voters' mail. Without `send`, the corrected election stays a draft."""
+
+    reason: Annotated[str, Meta(max_length=MOST_LETTERS)] = ""
+    send: bool = True
+
+
+async def reissue_election(
+    services: Services,
+    req: Request,
+    resp: Response,
+    user: bytes,
+    election: bytes,
+    body: ReissueBody,
+    order: bytes | None,
+) -> bytes:
+    """Returns the id of the corrected election. The same request again goes on where it stopped."""
+    row, replacement = await services.ask(own_election, election, user), derive_id(req, user)
+    reason = tidy_text(body.reason, "the reason")
+    if row.replaced_by != replacement:
+        _require_replaceable(row)
+        draft = await _corrected(services, row, body)
+        await encoded(draft)  # Unlike a copy, it must be complete.
+        await allow_news(services, resp, election)
+        await _replace(services, req, user, row, draft, order)
+    await _keep_plans(services, req, user, election, replacement)
+    if body.send and await _can_open(services, replacement):
+        if (await services.ask(known_election, replacement)).eid is None:
+            await open_election(services, req, user, replacement, None)
+        await notify_voters(services, req, user, replacement, INVITATION, reason)
+    elif await services.ask(mail_views.addressed, election):
+        await notify_voters(services, req, user, election, CANCELLATION, reason)
+    return replacement
+
+
+def _require_replaceable(row: queries.ElectionRow) -> None:
+    """Checks what the leader will check again, before anything is copied."""
+    if row.meeting:
+        raise Refused("InAMeeting", "a meeting's vote is annulled and repeated instead")
+    if row.eid is None or row.replaced_by:
+        raise Refused("CannotReissue", "it was replaced already" if row.eid else "it was not opened: amend the draft")
+    if row.status not in (*RUNNING, CANCELLED):
+        raise Refused("TooLate", f"the election is {row.status}: copy it instead")
+
+
+async def _corrected(services: Services, row: queries.ElectionRow, change: DraftChange) -> ElectionDraft:
+    source = await source_draft(services, row)
+    withdrawn = await services.ask(corrections.withdrawn, row.election)
+    draft = amended(source, change)
+    questions = still_standing(draft.questions, source.questions, withdrawn)
+    return replace(draft, questions=questions, one_office=among(draft.one_office or False, questions) or UNSET)
+
+
+async def _replace(
+    services: Services, req: Request, user: bytes, row: queries.ElectionRow, draft: ElectionDraft, order: bytes | None
+) -> None:
+    """The original is cancelled only once the copy is complete. If that is refused, the copy is dropped."""
+    replacement, version = derive_id(req, user), await services.ask(rolls.version, row.election)
+    await copy_with_committee(services, req, user, row, draft, replacement)
+    try:
+        command = derive_id(req, user, "reissue")
+        await services.record(ReissueElection(command, row.election, user, replacement, version, order))
+    except Refused:
+        await services.record(c.CancelElection(replacement, user))
+        raise
+
+
+async def _keep_plans(services: Services, req: Request, user: bytes, original: bytes, replacement: bytes) -> None:
+    """The planned reminders, and the mail with the result."""
+    planned = await services.ask(corrections.planned_reminders, original)
+    with suppress(Refused):
+        if times := [time_us for time_us in planned if time_us > system_time_us()]:
+            await services.record(c.PlanReminders(derive_id(req, user, "reminders"), replacement, user, times))
+        if await services.ask(mail_views.is_result_scheduled, original):
+            await services.record(ScheduleResultMail(derive_id(req, user, "result"), replacement, user, True))
+
+
+async def _can_open(services: Services, election: bytes) -> bool:
+    """Not if it needs new keys of its trustees, or the signature of its code file."""
+    draft = await services.ask(services.draft, await services.ask(known_election, election))
+    invited = (await services.ask(trustees.of, [election]))[election]
+    return not draft.way and all(trustee.node for trustee in invited)
