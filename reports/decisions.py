@@ -9,7 +9,7 @@ from decimal import Decimal
 from ..voting.counting.conditions import MOTION, none_of
 from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import QuestionOutcome
-from ..voting.counting.seating import Recount, Seat
+from ..voting.counting.seating import FurtherCount, Seat
 from ..voting.definitions.question import Question
 from ..voting.definitions.unopposed import Unopposed
 from .catalogue import Catalogue
@@ -64,7 +64,7 @@ def explanations(words: Catalogue, question: Question, decision: Decision) -> It
         yield words("decision.reserves", names=", ".join([*decision.reserves[:MOST_RESERVES], *more]))
 
 
-def _recount_sentence(words: Catalogue, recount: Recount) -> str:
+def _recount_sentence(words: Catalogue, recount: FurtherCount) -> str:
     votes = [Decimal(figure).scaleb(-recount.decimals) for figure in recount.votes]
     final = sorted(zip(recount.candidates, votes, strict=True), key=lambda line: -line[1])
     figures = ", ".join(

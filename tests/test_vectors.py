@@ -33,6 +33,7 @@ INTERNAL = {
         "sent-letter",
         "state-row",
         "trustee-enrolment",
+        "trustee-link",
         "version",
     ),
 }

@@ -163,6 +163,6 @@ async def test_only_the_opening_of_an_election_may_take_longer_than_the_time_lim
 
     async with to(slow, patience_s=0, timeout_s=0.2) as line:
         organiser = Organiser(Api(line))
-        assert (await organiser.open(bytes(16)))["path"].endswith("/open")
+        assert (await organiser.open(bytes(16)))["path"].partition("?")[0].endswith("/open")
         with pytest.raises(NoAnswer, match="Timeout"):
             await organiser.close(bytes(16))

@@ -26,6 +26,7 @@ from ballot.ledger.store.lane import Lane
 from ballot.ledger.store.table import LogTable, install_genesis
 from ballot.ledger.store.vault import Vault
 from ballot.local.embedded import EmbeddedPostgres
+from tests.support.hosting import wait_until
 from tests.support.postgres import empty
 from tests.support.relay import Relay
 
@@ -170,6 +171,7 @@ class PostgresStore:
         if self._holds is not None:
             self._holds.close()
             self._holds = None
+            wait_until(lambda: not self.is_stopped(process))
 
     async def forget_lock(self, process: str) -> None:
         """Its session loses the writer's lock but lives on."""

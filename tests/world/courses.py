@@ -104,9 +104,9 @@ def everything() -> list[c.Command]:
     judged = until_judged(Life("judged", attested=True, opens_us=OPENS_US), made)
     mixed = mixnet.every_command(made)
     nominated = filled(Life("filled"), made)
-    mixed += corrected_and_passed_on(made)
+    reissued = corrected_and_passed_on(made)
     made.record_all([offer := offered(1, long_key(4))])
-    return [*commands, *judged, *mixed, *nominated, offer, other.erase_user("organiser", made.state)]
+    return [*commands, *judged, *mixed, *nominated, *reissued, offer, other.erase_user("organiser", made.state)]
 
 
 def beside_the_vote(vote: Vote) -> list[c.Command]:

@@ -25,7 +25,7 @@ from .conditions import MOTION
 from .contest import Contest
 from .motion import NO, YES
 from .result_types import VerdictName
-from .seating import Departure, OpenTie, OtherOffice, PassedOver, Recount, Seat, Seating
+from .seating import Departure, FurtherCount, OpenTie, OtherOffice, PassedOver, Seat, Seating
 from .verdict import favoured
 
 RulingKind = Literal["tie", "accepted"] | Departure
@@ -76,7 +76,7 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True):
     seats: list[Seat] = []
     open_seats: int = 0
     passed_over: list[PassedOver] = []
-    recounts: list[Recount] = []
+    recounts: list[FurtherCount] = []
     reserves: list[str] = []
     order: list[list[str]] = []
     tie: OpenTie | None = None

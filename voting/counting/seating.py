@@ -56,7 +56,7 @@ class OpenTie(msgspec.Struct, frozen=True):
     round: int = 1
 
 
-class Recount(msgspec.Struct, frozen=True):
+class FurtherCount(msgspec.Struct, frozen=True):
     """A further count `without` some candidates gave a seat. In its last round, these `candidates` had these `votes`,
     whose point belongs `decimals` places further left.
     """
@@ -101,7 +101,7 @@ class Seating:
     def __init__(self, contest: Contest) -> None:
         self.question = contest.question
         self.passed_over: dict[str, PassedOver] = {}
-        self.recounts: list[Recount] = []
+        self.recounts: list[FurtherCount] = []
         self.by_lot = False
         self._rounds = [_Round(1, contest)]
         self._limits = {limit.name: limit for limit in limits_of(self.question)}
@@ -265,7 +265,7 @@ class Seating:
     def _note_recount(self, current: _Round, order: FinishingOrder, left_out: frozenset[int]) -> None:
         final = {name: order.recounted[str(at)] for at, name in current.names.items() if str(at) in order.recounted}
         without, decimals = [current.names[at] for at in sorted(left_out)], current.contest.result.get("decimals", 0)
-        if (recount := Recount(without, list(final), list(final.values()), decimals)) not in self.recounts:
+        if (recount := FurtherCount(without, list(final), list(final.values()), decimals)) not in self.recounts:
             self.recounts.append(recount)
 
     def _seat_tier(self, current: _Round, tier: Sequence[str], other_office: OtherOffice) -> set[str]:

@@ -7,7 +7,7 @@ import pytest
 from ballot.voting.counting.contest import BallotsNeeded
 from ballot.voting.counting.decision import LaterRound, Ruling, decide_election
 from ballot.voting.counting.seat_rules import FurtherRound
-from ballot.voting.counting.seating import OpenTie, PassedOver, Recount
+from ballot.voting.counting.seating import FurtherCount, OpenTie, PassedOver
 from ballot.voting.counting.second_round import further_round
 from ballot.voting.counting.withdrawal import without_candidates
 from ballot.voting.definitions.definition import DefinitionError, Question, check_questions
@@ -287,4 +287,4 @@ def test_a_further_round_leaves_out_whoever_holds_an_earlier_office():
 def test_a_recount_that_gives_a_seat_shows_its_figures():
     counted = lettered("irv", "ABC", "4 AB 3 BA 5 C")
     assert decided(counted).recounts == []
-    assert decided(counted, ruling("declined", "A")).recounts == [Recount(["A"], ["B", "C"], [7, 5])]
+    assert decided(counted, ruling("declined", "A")).recounts == [FurtherCount(["A"], ["B", "C"], [7, 5])]

@@ -12,7 +12,7 @@ import { isChoiceAmong, Seating } from "./seating.mjs";
  * @typedef {{question: number, kind: string, candidates: string[], chosen: string[], new_vote: boolean}} Ruling
  * @typedef {{question: number, contest: Contest}} LaterRound
  * @typedef {{verdict: string, seats: Seat[], open_seats: number, passed_over: PassedOver[], reserves: string[],
- *   recounts: import("./seating.mjs").Recount[],
+ *   recounts: import("./seating.mjs").FurtherCount[],
  *   order: string[][], tie: OpenTie | null, by_lot: boolean, by_ruling: boolean, differs: boolean,
  *   rounds: {election: string, question: number}[]}} Decision As the API shows it.
  */

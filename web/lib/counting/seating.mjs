@@ -15,7 +15,7 @@ import { candidatesOf } from "./seat-rules.mjs";
  * @typedef {{name: string, term: string | null, round: number, accepted: boolean, replaces: string | null}} Seat
  * @typedef {{name: string, reason: string, detail: string}} PassedOver
  * @typedef {{candidates: string[], seats: number, decidable: boolean, round: number}} OpenTie
- * @typedef {{without: string[], candidates: string[], votes: (number | string)[], decimals: number}} Recount
+ * @typedef {{without: string[], candidates: string[], votes: (number | string)[], decimals: number}} FurtherCount
  * @typedef {(name: string) => string | undefined} OtherOffice The office that keeps a candidate from taking this one.
  */
 
@@ -56,7 +56,7 @@ class Round {
 export class Seating {
   /** @type {Map<string, PassedOver>} */
   passedOver = new Map();
-  /** @type {Recount[]} */
+  /** @type {FurtherCount[]} */
   recounts = [];
   byLot = false;
   /** The latest first. @type {Round[]} */

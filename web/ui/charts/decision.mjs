@@ -53,7 +53,7 @@ export function explanations({ method, rules = {} }, decision) {
   ].filter(Boolean);
 }
 
-/** @param {Schemas["Recount"]} recount */
+/** @param {Schemas["FurtherCount"]} recount */
 function recountSentence({ without, candidates, votes, decimals = 0 }) {
   const final = candidates.map((name, at) => ({ name, count: Number(votes[at]) / 10 ** decimals }));
   const figures = final
