@@ -27,7 +27,7 @@ QUESTIONS = {
     "name": ("NAME", "The name under which voters reach this server, such as vote.example.org"),
     "smtp": ("--smtp", "Your mail account, such as smtp://user@mail.example.org"),
     "sender": ("--from", "The address that mails come from"),
-    "admin": ("--admin", "Your own e-mail address"),
+    "admin": ("--admin", "Your own email address"),
 }
 PASSWORD_QUESTION = "The password of the mail account"  # noqa: S105
 OAUTH_QUESTION = "The client secret of the mail account (for Google: then a space, and the refresh token)"

@@ -18,7 +18,7 @@ from .prompts import ask_code, ask_secret, ca_option, run, secret_file, tell
 @click.option(
     "--node", "nodes", metavar="URL", multiple=True, required=True, help="A server's address. Repeat for more."
 )
-@click.option("--email", required=True, prompt="E-mail address", help="Your account's address.")
+@click.option("--email", required=True, prompt="Email address", help="Your account's address.")
 @click.option(
     "--password-file",
     type=secret_file,

@@ -47,7 +47,7 @@ whose_key = (
     click.option(
         "--election", required=True, callback=election_id, help="The election's id. It is in your invitation."
     ),
-    click.option("--email", required=True, prompt="E-mail address", help="The address at which you were invited."),
+    click.option("--email", required=True, prompt="Email address", help="The address at which you were invited."),
 )
 node_options = with_options(
     *whose_key,

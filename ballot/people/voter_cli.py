@@ -72,7 +72,7 @@ def voter() -> None:
 
 @voter.command()
 @reach_options
-@click.option("--email", required=True, prompt="E-mail address", help="The address at which you were invited.")
+@click.option("--email", required=True, prompt="Email address", help="The address at which you were invited.")
 @password_option
 def register(email: str, password_file: Path | None, **options: Any) -> None:
     """Make an account with a password and a mailed code, and log in.

@@ -84,7 +84,7 @@ async def move(page: Page, number: int, text: str) -> Locator:
 async def appoint(page: Page, seat: str, *emails: str) -> None:
     await go(page, "Committee and records")
     for email in emails:
-        await page.get_by_label("E-mail address").fill(email)
+        await page.get_by_label("Email address").fill(email)
         await page.get_by_role("radio", name=seat).check()
         await press(page, "Add and send a mail")
         await says(page, f"{email} is added")
@@ -93,7 +93,7 @@ async def appoint(page: Page, seat: str, *emails: str) -> None:
 async def invite(page: Page, trustees: Sequence[Person]) -> None:
     for trustee in trustees:
         await page.get_by_label("Name", exact=True).fill(trustee.name)
-        await page.get_by_label("E-mail address", exact=True).fill(trustee.email)
+        await page.get_by_label("Email address", exact=True).fill(trustee.email)
         await press(page, "Invite")
         await says(page, trustee.email)
         await expect(page.get_by_label("Name", exact=True)).to_be_empty()

@@ -34,7 +34,7 @@ class Person:
         del self._devices[device]
 
     async def _sign_in(self, page: Page) -> None:
-        await page.get_by_label("Your e-mail address").fill(self.email)
+        await page.get_by_label("Your email address").fill(self.email)
         await press(page, "Send me a code")
         await page.get_by_label("The code from the mail").fill(await self.stage.town.postbox.code(self.email))
         await press(page, "Continue")

@@ -54,7 +54,7 @@ class House:
             await roof.get_by_label("Of whom?").select_option(label="Of all who may vote")
             await roof.get_by_label("How many must take part?").fill("1/2")
             await press(page, "Save and go on")
-            await page.get_by_label("Paste the e-mail addresses").fill(the_managers_list())
+            await page.get_by_label("Paste the email addresses").fill(the_managers_list())
             await page.get_by_label("Column with the number of votes").select_option(label="Share")
             await says(page, "1,000 in all", "9 members have several lines")
             await press(page, "Put 111 voters on the roll")

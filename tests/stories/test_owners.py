@@ -92,7 +92,7 @@ class House:
         await console.go(desk, "Proxies")
         await desk.get_by_text("A proxy holder who is not a member").click()
         await desk.get_by_label("Their name").fill(MANAGER)
-        await desk.get_by_label("Their e-mail address").fill(MANAGERS_MAIL)
+        await desk.get_by_label("Their email address").fill(MANAGERS_MAIL)
         await press(desk, "Admit them without a vote")
         await expect(desk.locator(".guests li")).to_contain_text(MANAGER)
         await desk.get_by_text("With voting instructions").click()

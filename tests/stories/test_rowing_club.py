@@ -62,7 +62,7 @@ class Club:
         async with Person(self.stage, ADMIN).sitting("laptop", f"{self.stage.url}/ops/") as page:
             await says(page, "GB are free", "It is renewed by itself", "The newest is of", "Sent in the last 24 hours")
             assert await flaws(page) == []
-            await page.get_by_label("Give a role to this e-mail address").fill(self.secretary.email)
+            await page.get_by_label("Give a role to this email address").fill(self.secretary.email)
             await press(page, "Give the role")
             await says(page, f"A mail asks {self.secretary.email} to sign in")
 

@@ -26,7 +26,7 @@ async def test_an_observer_is_added_on_the_page_signs_in_by_code_and_is_offered_
     await club.town.organiser.open(unb64(name))
     async with console.at(f"{name}/committee") as sue:
         page = sue.page
-        await page.get_by_label("E-mail address").fill(OBSERVER)
+        await page.get_by_label("Email address").fill(OBSERVER)
         await page.get_by_label("Observer").check()
         await page.get_by_role("button", name="Add and send a mail").click()
         await expect(page.locator(".people li").last).to_contain_text(OBSERVER)

@@ -75,7 +75,7 @@ async def test_voters_are_read_before_they_are_sent_and_can_be_mended(club: Club
     async with console.at(f"{name}/voters") as sue:
         await sue.write("#roll", "Ada <ada@example.org>\nnobody\ngrace@example.org\n-dot@example.org")
         assert "2 voters found" in await sue.page.inner_text("main")
-        assert "No e-mail address" in await sue.page.inner_text(".refusals")
+        assert "No email address" in await sue.page.inner_text(".refusals")
         assert (await club.town.organiser.election(unb64(name)))["roll_size"] == 0
         await sue.press("main .card button.main")
         await sue.page.wait_for_selector(".roll .people")

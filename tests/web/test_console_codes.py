@@ -234,7 +234,7 @@ async def test_letters_are_offered_for_just_the_members_without_an_address(club,
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await send_list(page, LIST)
-        await page.wait_for_selector("text=2 members have no e-mail address")
+        await page.wait_for_selector("text=2 members have no email address")
         assert await flaws(page) == []
         await page.click("text=Make 2 codes for letters")
         await page.click("#prompt >> text=Cancel")
@@ -269,7 +269,7 @@ async def test_an_opening_that_is_not_what_was_shown_is_not_signed_and_a_correct
         await page.wait_for_selector("#way summary >> text=With both")
         await send_list(page, LIST)
         await make_file(page)
-        await page.wait_for_selector("text=2 members have no e-mail address, and so cannot vote")
+        await page.wait_for_selector("text=2 members have no email address, and so cannot vote")
         await take_one_off_and_correct_another(page)
         await go(page, "open")
         await no_forged_opening_is_signed(page)

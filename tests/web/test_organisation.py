@@ -53,7 +53,7 @@ async def each_failure_has_its_words(page, provider, email):
     await page.click("#cancel")
     await page.wait_for_selector("[role=alert] >> text=was cancelled")
     for fault, words in (
-        ({"person": {"email_verified": False}}, "no confirmed e-mail address"),
+        ({"person": {"email_verified": False}}, "no confirmed email address"),
         ({"token": {"nonce": "of another sign-in"}}, "through your organisation failed"),
     ):
         with provider.faulty(**fault):
@@ -99,7 +99,7 @@ async def test_beside_it_a_mailed_code_lets_a_voter_with_a_letter_in_while_the_p
         with provider.faulty(down=True):
             await page.click(BUTTON)
             await page.wait_for_selector("[role=alert] >> text=is not responding")
-            await page.click("text=Use a code by e-mail")
+            await page.click("text=Use a code by email")
             await page.fill("#email", email)
             await page.click("button.main")
             await page.fill("#code", await town.postbox.code(email))
@@ -109,7 +109,7 @@ async def test_beside_it_a_mailed_code_lets_a_voter_with_a_letter_in_while_the_p
 
 async def test_the_console_asks_an_organiser_for_the_password_too(pages, provider):
     async with pages.at("/manage/") as page:
-        await page.click("text=Use a code by e-mail")
+        await page.click("text=Use a code by email")
         await page.click(BUTTON)
         await provider.sign_in(page, pages.town.organiser_account.email)
         await page.fill("#password", PASSWORD)

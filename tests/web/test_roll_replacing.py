@@ -119,7 +119,7 @@ async def test_with_codes_alone_the_code_file_is_compared_and_corrected(club, co
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await choose_way(page, "code")
-        await expect(page.locator("#way summary")).not_to_contain_text("By e-mail")
+        await expect(page.locator("#way summary")).not_to_contain_text("By email")
         await expect(page.locator("button.busy")).to_have_count(0)
         await page.fill("#roll", "Member no.;Name\n17;Ada Berg\n25;Bo Lind\n31;Cy Roth")
         await page.click(".card > .actions button.main")

@@ -31,7 +31,7 @@ class Mailbox:
 
 async def prepare(sue: Page) -> None:
     """From the one-time link to an open vote."""
-    await sue.get_by_label("Your e-mail address").fill("sue@club.example")
+    await sue.get_by_label("Your email address").fill("sue@club.example")
     await sue.get_by_role("button", name="Begin").click()
     await sue.get_by_role("link", name="New election").click()
     await sue.get_by_role("radio", name="Election").check()
