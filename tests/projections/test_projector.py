@@ -33,6 +33,7 @@ from tests.world.keys import long_key, offered
 from tests.world.life import EPOCHS, Ledger, Life, stuff
 from tests.world.log import chain, members
 from tests.world.mixnet import MixVote
+from tests.world.nominations import nominating
 
 pytestmark = pytest.mark.cluster
 
@@ -149,7 +150,12 @@ def rejected_shuffle() -> Ledger:
     return made
 
 
-LOGS = (rare_events, every_command, rejected_shuffle)
+@cache
+def open_nominations() -> Ledger:
+    return Ledger(*nominating(Life("nominating"))[:-1])
+
+
+LOGS = (rare_events, every_command, rejected_shuffle, open_nominations)
 
 
 @pytest.mark.parametrize("log", LOGS)

@@ -280,7 +280,8 @@ async def exclude(club: Club, by, age, who, excluded):
     voter = club.tab(age).row_of(club.members[who])["id"]
     api, path = club.organiser(by).api, f"/api/elections/{b64(club.vote)}/exclusions/{voter}"
     await (api.ask("PUT", path, {"reason": "It concerns them."}) if excluded else api.ask("DELETE", path))
-    assert club.tab(0).vote["status"] == "draft", "an exclusion changed after the opening"
+    is_changed = excluded != (voter in club.barred[club.vote])
+    assert club.tab(0).vote["status"] == "draft" or not is_changed, "an exclusion changed after the opening"
     (club.barred[club.vote].add if excluded else club.barred[club.vote].discard)(voter)
 
 

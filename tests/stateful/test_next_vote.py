@@ -17,7 +17,7 @@ from ballot.lists.members import RollMember
 from ballot.voting.definitions.question import Question
 from tests.support.links import link_login, mailed_link
 from tests.support.mail import text_of
-from tests.support.waiting import until
+from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -100,7 +100,7 @@ class Year:
 
     async def end(self):
         await self.ask("POST", "/close", {})
-        await self.town.counted(self.versions[-1])
+        await Organiser(self.owner.api).wait_for(self.versions[-1], ["tallied"], PATIENCE_S)
         if self.is_mailed:
             await until(lambda: any("are counted" in text_of(mail) for mail in self.town.letters(to=self.members[0])))
         else:

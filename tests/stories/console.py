@@ -52,6 +52,14 @@ def question(page: Page, number: int) -> Locator:
     return page.get_by_role("region", name=f"Question {number + 1}", exact=True)
 
 
+async def unfold(page: Page) -> None:
+    """Opens the finished questions of a long ballot, which take one line each."""
+    folded = page.locator(".folded-question button")
+    await folded.first.wait_for()
+    for _ in range(await folded.count()):
+        await folded.first.click()
+
+
 async def _write(page: Page, number: int, text: str) -> Locator:
     if number:
         await press(page, "Add a question")

@@ -114,6 +114,7 @@ class Club:
         async with self.secretary.sitting("at home", f"{self.console}#{self.id}") as page:
             await press(page, "Back to a draft")
             await confirm(page, "Back to a draft")
+            await console.unfold(page)
             await page.get_by_label("Option 3", exact=True).first.fill("Katherine")
             await press(page, "Save and go on")
             await says(page, "The roll: 60 voters")

@@ -34,6 +34,7 @@ STUDENTS = [f"etudiant{number}@bde.example" for number in range(12)]
 
 
 async def enter_the_statutes(page):
+    await console.unfold(page)
     for number in range(len(QUESTIONS)):
         part = page.locator("section.pair").nth(number)
         await part.get_by_text("Majorité, quorum").click()

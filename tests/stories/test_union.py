@@ -101,6 +101,7 @@ class Union:
             await self._write_the_questions(page)
             await self._give_everybody_a_code(page)
             await console.go(page, "Questions")
+            await console.unfold(page)
             for number, name in enumerate(BRANCHES, 2):
                 await console.question(page, number).get_by_role("checkbox", name=name).check()
             await press(page, "Save and go on")

@@ -92,8 +92,8 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
             orders.append(await names.all_inner_texts())
             if is_first := len(orders) == 1:
                 await page.reload()
-                await expect(names).to_have_text(orders[-1])
-            assert orders[-1].pop() == none and sorted(orders[-1]) == NAMES
+                await expect(names).to_have_text(orders[-1], use_inner_text=True)
+            assert orders[-1].pop().splitlines()[0] == none and sorted(orders[-1]) == NAMES
             await expect(page.locator(".notice.warn")).not_to_contain_text(re.compile("weight|Gewicht"))
             await expect(page.locator(".photo")).to_have_js_property("naturalWidth", 192)
             await page.locator("#question-0").get_by_text(chair, exact=True).tap()

@@ -92,14 +92,14 @@ SHOW_BALLOT = """async ([id, options]) => {
 
 
 @pytest.mark.cluster
-async def test_a_ballot_explains_the_secrecy_warning_once_and_offers_abstain_or_blank(pages: Pages) -> None:
+async def test_a_ballot_explains_the_secrecy_warning_once_and_offers_one_way_to_abstain(pages: Pages) -> None:
     async with gallery(pages, "") as page:
         first = await page.evaluate(SHOW_BALLOT, ["first", ["Yes", "No"]])
         second = await page.evaluate(SHOW_BALLOT, ["second", ["Yes", "No", "Abstain"]])
     for text in ("Your vote is not secret", "Passes with more Yes than No."):
         assert text in first and text in second
-    for text in ("others can tell how you voted", "I leave this blank"):
-        assert text in first and text not in second
+    assert "others can tell how you voted" in first and "others can tell how you voted" not in second
+    assert first.count("Abstain") == second.count("Abstain") == 1
 
 
 def test_names_that_stand_for_many_are_not_told_as_somebody_with_few_votes() -> None:
