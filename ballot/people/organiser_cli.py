@@ -12,12 +12,12 @@ from typing import Any
 
 import click
 
-from ..client.api import NoAnswer
+from ..client.api import NoAnswer, Refused
 from ..client.organiser import Organiser, roll_line
 from ..client.trustee import WAITS_FOR
 from ..client.voter import NotReady
 from ..errors import in_one_line
-from ..ledger.format.base64url import unb64
+from ..ledger.format.base64url import b64, unb64
 from ..lists.members import RollMember
 from ..replay.terminal import say
 from ..voting.life_cycle import FINISHED
@@ -126,8 +126,14 @@ def draft(file: Path, change: str | None, idempotency_key: str, encoding: str, *
             name = await at.draft(**election.draft, idempotency_key=idempotency_key)
         there = {one["trustee"]["name"] for one in (await at.trustees(name))["invited"]}
         new = [one for one in election.trustees if one.name not in there]
-        for one in new:
-            await at.invite_trustee(name, one.email, one.name)
+        try:
+            for trustee in new:
+                await at.invite_trustee(name, trustee.email, trustee.name)
+        except Refused as refused:
+            if refused.refusal != "OutOfScope":
+                raise
+            reason = "an API key cannot invite trustees: invite them in the console"
+            raise NotReady(f"the draft {b64(name)} is saved, but {reason}") from refused
         shown = await at.election(name)
         for doubt in _doubts(shown):
             tell(doubt)

@@ -32,6 +32,12 @@ _SECURITY: dict[str, list[Document]] = {
     **{who: [{}, {"bearer": []}] for who in ("reader", "guest")},
 }
 """All others need an access token."""
+_BEARER = {
+    "type": "http",
+    "scheme": "bearer",
+    "bearerFormat": "JWT",
+    "description": "An access token, or an organiser's API key from the console.",
+}
 _SCHEMA = "#/components/schemas/{name}"
 ABOUT = (
     "An online voting backend on a replicated, append-only ledger. Binary values are base64url without padding, times "
@@ -102,7 +108,7 @@ def document(operations: Sequence[Operation]) -> Document:
                 name: {"description": text, "schema": {"type": kind}} for name, (kind, text) in HEADERS.items()
             },
             "parameters": PARAMETERS,
-            "securitySchemes": {"bearer": {"type": "http", "scheme": "bearer", "bearerFormat": "JWT"}},
+            "securitySchemes": {"bearer": _BEARER},
         },
     }
 
@@ -142,8 +148,9 @@ def _operation(operation: Operation, names: dict[type, Document]) -> Document:
         "responses": _responses(operation, names),
         "security": _SECURITY.get(operation.who, [{"bearer": []}]),
     }
-    if operation.description:
-        found["description"] = operation.description
+    note = "An API key cannot do this." if operation.who == "organiser" and not operation.takes_api_key else ""
+    if description := f"{operation.description}\n\n{note}".strip():
+        found["description"] = description
     if operation.body is not None:
         found["requestBody"] = {
             # A missing body counts as an empty object.

@@ -50,6 +50,7 @@ class Committees(Routes):
         "BadAddress AddressTaken UnknownUser OwnsElection CommitteeFull",
         appends=True,
         limited=True,
+        by_api_key=False,
         example={"email": "treasurer@example.org", "seat": "organiser"},
     )
     async def appoint(

@@ -25,6 +25,7 @@ class Trustees(Routes):
         "MalformedCommand",
         status=201,
         appends=True,
+        by_api_key=False,
         example={"email": "tess@example.org", "name": "Tess Teller"},
     )
     async def invite_trustee(self, req: Request, user: bytes, election: bytes, body: InviteBody) -> InvitedList:

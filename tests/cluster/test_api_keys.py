@@ -18,6 +18,8 @@ from tests.support.waiting import PATIENCE_S
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
+QUESTION = {"text": "Who?", "method": "plurality", "options": ["Ada", "Bo"], "max_choices": 1}
+
 
 async def create(owner, scope="manage", name="Nightly list", days=30):
     body = {"name": name, "scope": scope, "expires_at": (datetime.now(UTC) + timedelta(days=days)).isoformat()}
@@ -70,6 +72,41 @@ async def test_a_key_never_votes_holds_a_key_administers_or_makes_keys(town):
     assert await refusal(Organiser(api).amend(await town.draft([]), {"title": "Mine"})) == "NotOrganiser"
 
 
+async def test_a_key_gives_nobody_access_that_would_outlast_it(town, tmp_path, monkeypatch):
+    owner, draft = await organiser(town)
+    friend, created = await town.account(), await create(owner)
+    meeting = b64((await Organiser(owner.api).call_meeting("AGM")).meeting)
+    requests = {
+        f"/api/elections/{b64(draft)}/committee": {"seat": "organiser"},
+        f"/api/elections/{b64(draft)}/trustees/invite": {"name": "Tess"},
+        f"/api/meetings/{meeting}/tellers": {},
+        "/api/hand-over": {},
+    }
+    for path, body in requests.items():
+        assert await refusal(script(town, created).ask("POST", path, body | {"email": friend.email})) == "OutOfScope"
+    operations = create_app(make_deps(StubLedger())).described
+    assert not [route.path for route in operations if route.takes_api_key and "AddressTaken" in route.refusals]
+
+    monkeypatch.setenv("BALLOT_API_KEY", created["key"])
+    job = QuickShell(town, tmp_path, owner.email, "organiser", "--login", str(tmp_path / "job"))
+    file, tess = tmp_path / "election.json", {"name": "Tess", "email": friend.email}
+    file.write_text(json.dumps({"title": "May", "questions": [QUESTION], "trustees": [tess]}))
+    once = "draft", str(file), "--idempotency-key", "May", "--node", town.cluster.nodes[0].url
+    _, complaint = await job.run(*once, status=1)
+    election = (await job.json("list"))["elections"][0]["id"]
+    assert election in complaint and "cannot invite trustees" in complaint
+    await Organiser(owner.api).invite_trustee(unb64(election), **tess)
+    assert (await job.json(*once))["election"] == election
+
+
+async def test_a_hand_over_ends_the_keys_of_who_leaves_and_not_those_of_her_successor(town):
+    (leaving, draft), (successor, _) = await organiser(town), await organiser(town)
+    ended, kept = [Organiser(script(town, await create(owner))) for owner in (leaving, successor)]
+    await leaving.api.ask("POST", "/api/hand-over", {"email": successor.email})
+    assert await refusal(ended.election(draft)) == "ApiKeyEnded"
+    assert (await kept.amend(draft, {"title": "Mine now"}))["title"] == "Mine now"
+
+
 async def test_a_key_that_reads_changes_nothing_and_a_wrong_one_reads_nothing(town):
     owner, draft = await organiser(town)
     created = await create(owner, "read")
@@ -98,8 +135,7 @@ async def test_a_nightly_job_runs_the_commands_with_a_key(town, tmp_path, monkey
     (tmp_path / "key").write_text((key := (await create(owner))["key"]) + "\n")
     job = QuickShell(town, tmp_path, owner.email, "organiser", "--login", str(tmp_path / "job"))
     file, members = tmp_path / "election.json", tmp_path / "members.csv"
-    question = {"text": "Who?", "method": "plurality", "options": ["Ada", "Bo"], "max_choices": 1}
-    file.write_text(json.dumps({"title": "May", "questions": [question]}))
+    file.write_text(json.dumps({"title": "May", "questions": [QUESTION]}))
 
     once = "draft", str(file), "--idempotency-key", "2030-05"
     first = await job.json(*once, "--node", town.cluster.nodes[0].url, "--api-key-file", str(tmp_path / "key"))

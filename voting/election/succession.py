@@ -2,6 +2,7 @@
 
 from msgspec.structs import replace
 
+from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import ANY_STATE
@@ -62,13 +63,17 @@ def pass_on(view: View, cmd: PassOn, now_us: int) -> Decided:
         raise Denied("UnknownUser", "there is no such user")
     if not _is_organiser(view, leaving):
         raise Denied("RoleMissing", "this needs the role organiser")
-    events: list[Happening] = happens(RoleGranted(user=successor, role="organiser", by=leaving))
+    events: list[Happening] = []
+    if not _is_organiser(view, successor):  # A second grant would end her API keys.
+        events += happens(RoleGranted(user=successor, role="organiser", by=leaving))
     for election in (election_of(view, name) for name in dict.fromkeys(cmd.elections)):
         if election.organiser == leaving:
             events += unseated(election, {leaving, successor})
             events += happens(ElectionPassedOn(election=election.election, organiser=successor, by=leaving))
     if cmd.resigns:
         events += happens(RoleWithdrawn(user=leaving, role="organiser", by=leaving))
+    if not events and (held := view.get(t.Role, successor, "organiser")):
+        return Known(held.at)
     return only_from(5, [*events[:-1], *happens(replace(events[-1].event, command=cmd.command))])
 
 
