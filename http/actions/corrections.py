@@ -1,5 +1,6 @@
 """Corrects an election after its opening, and tells the voters."""
 
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated
 
@@ -10,7 +11,7 @@ from ...ledger.format.entry import decode_map
 from ...projections.trustees import TrusteeRow
 from ...projections.trustees import of as trustees_of
 from ...voting import commands as c
-from ...voting.candidates import UnknownCandidate, find_candidate
+from ...voting.candidates import Candidate, UnknownCandidate, find_candidate
 from ...voting.definitions.document import MAX_INTEGER
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.election.mail import CANCELLATION, DATES, NOTICE
@@ -32,105 +33,92 @@ class StatementBody(Input, frozen=True):
     question: int | None = None
 
 
-async def start_early(
-    services: Services, req: Request, resp: Response, user: bytes, election: bytes, order: bytes | None, *, mail: bool
-) -> None:
-    await _allow(services, resp, user, election, mail=mail)
-    await services.record(c.StartEarly(derive_id(req, user), election, user, order))
-    if mail:
-        await notify_voters(services, req, user, election, DATES)
+@dataclass(frozen=True)
+class CorrectionRequest:
+    """An organiser's request to correct an election. With `mail`, the voters are told."""
+
+    services: Services
+    req: Request
+    resp: Response
+    user: bytes
+    election: bytes
+    order: bytes | None
+    mail: bool = False
+
+    @property
+    def ids(self) -> tuple[bytes, bytes, bytes]:
+        """The first fields of every correction's command: its own id, the election and the organiser."""
+        return derive_id(self.req, self.user), self.election, self.user
+
+    async def candidate(self, name: str, question: int | None) -> Candidate:
+        row = await self.services.ask(own_election, self.election, self.user)
+        draft = await self.services.ask(self.services.draft, row)
+        try:
+            return find_candidate(draft.questions, name, question)
+        except UnknownCandidate as error:
+            raise Refused("UnknownCandidate", str(error)) from error
+
+    async def require_allowed(self) -> None:
+        """Refuses before anything is changed."""
+        await self.services.ask(own_election, self.election, self.user)
+        if self.mail:
+            await allow_news(self.services, self.resp, self.election)
+
+    async def record(self, command: c.Command, **wanted: object) -> None:
+        recorded = decode_map((await self.services.record(command)).public)
+        if any(recorded.get(name) != value for name, value in wanted.items()):
+            raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used for another correction")
+
+    async def notify(self, kind: str) -> None:
+        if self.mail:
+            await notify_voters(self.services, self.req, self.user, self.election, kind)
 
 
-async def move_deadline(
-    services: Services,
-    req: Request,
-    resp: Response,
-    user: bytes,
-    election: bytes,
-    closes_at: datetime,
-    order: bytes | None,
-    *,
-    mail: bool,
-) -> None:
+async def start_early(request: CorrectionRequest) -> None:
+    await request.require_allowed()
+    await request.record(c.StartEarly(*request.ids, request.order))
+    await request.notify(DATES)
+
+
+async def move_deadline(request: CorrectionRequest, closes_at: datetime) -> None:
     closes_us = max(0, from_time(closes_at))
     if closes_us > MAX_INTEGER:
         raise Refused("BadDefinition", f"an election closes before {to_time(MAX_INTEGER)}")
-    await _allow(services, resp, user, election, mail=mail)
-    await _correct(
-        services, c.MoveDeadline(derive_id(req, user), election, user, closes_us, order), closes_us=closes_us
-    )
-    if mail:
-        await notify_voters(services, req, user, election, DATES)
+    await request.require_allowed()
+    await request.record(c.MoveDeadline(*request.ids, closes_us, request.order), closes_us=closes_us)
+    await request.notify(DATES)
 
 
-async def show_notice(
-    services: Services,
-    req: Request,
-    resp: Response,
-    user: bytes,
-    election: bytes,
-    text: str,
-    order: bytes | None,
-    *,
-    mail: bool,
-) -> None:
+async def show_notice(request: CorrectionRequest, text: str) -> None:
     text = tidy_text(text, "the notice")
-    await _allow(services, resp, user, election, mail=mail)
-    await _correct(services, c.ShowNotice(derive_id(req, user), election, user, text, order), text=text)
-    if mail and text:
-        await notify_voters(services, req, user, election, NOTICE)
+    await request.require_allowed()
+    await request.record(c.ShowNotice(*request.ids, text, request.order), text=text)
+    if text:
+        await request.notify(NOTICE)
 
 
-async def withdraw_candidate(
-    services: Services,
-    req: Request,
-    resp: Response,
-    user: bytes,
-    election: bytes,
-    name: str,
-    question: int | None,
-    order: bytes | None,
-    *,
-    undo: bool,
-    mail: bool,
-) -> None:
-    draft = await services.ask(services.draft, await services.ask(own_election, election, user))
-    try:
-        candidate = find_candidate(draft.questions, name, question)
-    except UnknownCandidate as error:
-        raise Refused("UnknownCandidate", str(error)) from error
-    await _allow(services, resp, user, election, mail=mail)
-    command = c.WithdrawCandidate(derive_id(req, user), election, user, *candidate, undo, order)
-    await _correct(services, command, **candidate._asdict())
-    if mail:
-        await notify_voters(services, req, user, election, NOTICE)
+async def withdraw_candidate(request: CorrectionRequest, name: str, question: int | None, *, undo: bool) -> None:
+    candidate = await request.candidate(name, question)
+    await request.require_allowed()
+    await request.record(c.WithdrawCandidate(*request.ids, *candidate, undo, request.order), **candidate._asdict())
+    await request.notify(NOTICE)
 
 
-async def add_statement(
-    services: Services, req: Request, user: bytes, election: bytes, body: StatementBody, order: bytes | None
-) -> None:
-    draft = await services.ask(services.draft, await services.ask(own_election, election, user))
-    try:
-        candidate = find_candidate(draft.questions, body.name, body.question)
-    except UnknownCandidate as error:
-        raise Refused("UnknownCandidate", str(error)) from error
+async def add_statement(request: CorrectionRequest, body: StatementBody) -> None:
+    candidate = await request.candidate(body.name, body.question)
     text = tidy_text(body.text, "the statement")
-    command = AddStatement(derive_id(req, user), election, user, *candidate, text, order)
-    await _correct(services, command, text=text, **candidate._asdict())
+    await request.record(AddStatement(*request.ids, *candidate, text, request.order), text=text, **candidate._asdict())
 
 
-async def give_up(
-    services: Services, req: Request, user: bytes, election: bytes, reason: str, order: bytes | None, *, mail: bool
-) -> None:
-    row = await services.ask(own_election, election, user)
+async def give_up(request: CorrectionRequest, reason: str) -> None:
+    services, election = request.services, request.election
+    row = await services.ask(own_election, election, request.user)
     if not (reason := tidy_text(reason, "the reason")):
         raise Refused("BadDefinition", "the reason is empty: say why the election cannot be counted")
     trustees = (await services.ask(trustees_of, [election]))[election]
     missing = [(one.number, one.n) for one in trustees if one.number and one.n and _is_missing(one)]
-    command = c.GiveUp(derive_id(req, user), election, user, row.eid or b"", missing, reason, order)
-    await _correct(services, command, reason=reason)
-    if mail:
-        await notify_voters(services, req, user, election, CANCELLATION)
+    await request.record(c.GiveUp(*request.ids, row.eid or b"", missing, reason, request.order), reason=reason)
+    await request.notify(CANCELLATION)
 
 
 def _is_missing(trustee: TrusteeRow) -> bool:
@@ -144,16 +132,3 @@ async def report_lost_key(services: Services, req: Request, user: bytes, electio
     if trustee is None or own is None:
         raise Refused("NotInvited", "this account is not invited as a trustee of this election")
     await actions_of(own.key_scheme).report_lost_key(services, derive_id(req, user), user, own)
-
-
-async def _allow(services: Services, resp: Response, user: bytes, election: bytes, *, mail: bool) -> None:
-    """Refuses before anything is changed."""
-    await services.ask(own_election, election, user)
-    if mail:
-        await allow_news(services, resp, election)
-
-
-async def _correct(services: Services, command: c.Command, **wanted: object) -> None:
-    said = decode_map((await services.record(command)).public)
-    if any(said.get(name) != value for name, value in wanted.items()):
-        raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used for another correction")

@@ -10,6 +10,7 @@ from ...voting import commands as c
 from ...voting.definitions.draft import Time
 from ...voting.election.corrections import MOST_LETTERS
 from ..actions.corrections import (
+    CorrectionRequest,
     StatementBody,
     add_statement,
     give_up,
@@ -72,7 +73,7 @@ class Corrections(Routes):
         self, req: Request, resp: Response, user: bytes, election: bytes, body: StartBody, order: OrderParameter = UNSET
     ) -> ElectionView:
         """Let voting begin now, before its time."""
-        await start_early(self._services, req, resp, user, election, order_in(order), mail=body.mail)
+        await start_early(CorrectionRequest(self._services, req, resp, user, election, order_in(order), body.mail))
         return await election_view(self._services, election, user)
 
     @route(f"POST {ELECTION}/back-to-draft", "organiser", "NotScheduled", appends=True)
@@ -105,7 +106,8 @@ class Corrections(Routes):
         order: OrderParameter = UNSET,
     ) -> ElectionView:
         """Move the deadline later, before it has passed."""
-        await move_deadline(self._services, req, resp, user, election, body.closes_at, order_in(order), mail=body.mail)
+        request = CorrectionRequest(self._services, req, resp, user, election, order_in(order), body.mail)
+        await move_deadline(request, body.closes_at)
         return await election_view(self._services, election, user)
 
     @route(
@@ -126,7 +128,8 @@ class Corrections(Routes):
         order: OrderParameter = UNSET,
     ) -> ElectionView:
         """Show a notice on the ballot, in place of the one before."""
-        await show_notice(self._services, req, resp, user, election, body.text, order_in(order), mail=body.mail)
+        request = CorrectionRequest(self._services, req, resp, user, election, order_in(order), body.mail)
+        await show_notice(request, body.text)
         return await election_view(self._services, election, user)
 
     @route(
@@ -147,11 +150,9 @@ class Corrections(Routes):
         order: OrderParameter = UNSET,
     ) -> ElectionView:
         """Record that a candidate withdraws, or take that back, until the close."""
-        candidate, services = (body.name, body.question), self._services
-        await withdraw_candidate(
-            services, req, resp, user, election, *candidate, order_in(order), undo=body.undo, mail=body.mail
-        )
-        return await election_view(services, election, user)
+        request = CorrectionRequest(self._services, req, resp, user, election, order_in(order), body.mail)
+        await withdraw_candidate(request, body.name, body.question, undo=body.undo)
+        return await election_view(self._services, election, user)
 
     @route(
         f"POST {ELECTION}/statement",
@@ -162,10 +163,16 @@ class Corrections(Routes):
         example={"name": "Grace", "text": "I have kept the accounts since 2024."},
     )
     async def add_statement(
-        self, req: Request, user: bytes, election: bytes, body: StatementBody, order: OrderParameter = UNSET
+        self,
+        req: Request,
+        resp: Response,
+        user: bytes,
+        election: bytes,
+        body: StatementBody,
+        order: OrderParameter = UNSET,
     ) -> ElectionView:
         """Add a candidate's statement to the ballot, as a public correction."""
-        await add_statement(self._services, req, user, election, body, order_in(order))
+        await add_statement(CorrectionRequest(self._services, req, resp, user, election, order_in(order)), body)
         return await election_view(self._services, election, user)
 
     @route(
@@ -176,13 +183,20 @@ class Corrections(Routes):
         example={"reason": "Two of the three keys are lost."},
     )
     async def give_up(
-        self, req: Request, user: bytes, election: bytes, body: GiveUpBody, order: OrderParameter = UNSET
+        self,
+        req: Request,
+        resp: Response,
+        user: bytes,
+        election: bytes,
+        body: GiveUpBody,
+        order: OrderParameter = UNSET,
     ) -> ElectionView:
         """Give up a closed election that cannot be counted.
 
         Possible from its `give_up_from` on. It is cancelled then, and its people can be erased.
         """
-        await give_up(self._services, req, user, election, body.reason, order_in(order), mail=body.mail)
+        request = CorrectionRequest(self._services, req, resp, user, election, order_in(order), body.mail)
+        await give_up(request, body.reason)
         return await election_view(self._services, election, user)
 
     @route(f"POST {ELECTION}/trustee-key/lost", "user", "NotInvited NotADraft TooLate WrongElection", appends=True)
