@@ -80,7 +80,8 @@ export class Voting {
     await Promise.all([this.#loadQuorums(), this.hands.load(this.#last)]);
     if (!this.isOpen) await this.exclusions.load();
     const { id, status } = this.#last ?? {};
-    if (status === "tallied" && id !== this.#counted.id) await this.#readResults(id);
+    // Read every time, because somebody else's ruling can change the decision after the count.
+    if (status === "tallied") await this.#readResults(id);
   }
 
   async #readResults(id) {
