@@ -33,7 +33,7 @@ from tests.world.keys import long_key, offered
 from tests.world.life import EPOCHS, Ledger, Life, stuff
 from tests.world.log import chain, members
 from tests.world.mixnet import MixVote
-from tests.world.nominations import nominating
+from tests.world.nominations import Nominating
 
 pytestmark = pytest.mark.cluster
 
@@ -152,7 +152,9 @@ def rejected_shuffle() -> Ledger:
 
 @cache
 def open_nominations() -> Ledger:
-    return Ledger(*nominating(Life("nominating"))[:-1])
+    nominations = Nominating(life := Life("nominating"), supporters=1)
+    roll = life.register("organiser"), life.draft(), life.add("ada", "bo")
+    return Ledger(*roll, nominations.call(), nominations.step("bo", "propose", "ada"))
 
 
 LOGS = (rare_events, every_command, rejected_shuffle, open_nominations)

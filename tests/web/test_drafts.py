@@ -105,7 +105,7 @@ async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_delet
 ) -> None:
     question = {"text": "Who?", "method": "plurality", "options": ["Ada", "Bo"], "max_choices": 1}
     fields = {"title": "From last year", "questions": [question, MOTION], "closes_at": "2020-06-18T18:00:00Z"}
-    file, statement = tmp_path / "election.json", "I have rowed for thirty years. " * 165
+    file, statement = tmp_path / "election.json", "I have rowed for thirty years. " * 200
     async with console.at("") as hands:
         page = hands.page
         for text, outcome in (("name,email", "text=cannot be read as an election"), (json.dumps(fields), "#title")):
@@ -123,7 +123,7 @@ async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_delet
         await page.keyboard.insert_text(f"{statement}\n\n{statement}")
         await page.click(SAVE)
         await expect(page.locator("#about-0-0")).to_be_focused()
-        await expect(page.locator("#about-0-0-error")).to_contain_text("10,231 characters")
+        await expect(page.locator("#about-0-0-error")).to_contain_text("12,401 characters")
         await page.fill("#about-0-0", "I row.\n\nI\tsteer.")
         assert await page.inner_text(".example .prose") == "I row.\n\nI steer."
         await page.click("section.pair:nth-of-type(2) details.rare > summary")
