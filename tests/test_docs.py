@@ -6,8 +6,11 @@ import re
 import tomllib
 from pathlib import Path
 
+import msgspec
 import pytest
 
+from ballot.voting.definitions.definition import check_questions
+from ballot.voting.definitions.draft import DraftBody, draft_of
 from tests.test_layout import module_name, product_code
 
 ROOT = Path(__file__).parents[1]
@@ -56,3 +59,11 @@ EXAMPLES = [module_name(path) for path in product_code() if ">>> " in path.read_
 @pytest.mark.parametrize("module", [*EXAMPLES, "tests.world", "tests.world.log"])
 def test_the_examples_in_docstrings_are_right(module: str) -> None:
     assert doctest.testmod(importlib.import_module(module)).failed == 0
+
+
+def test_the_typical_statutes_of_the_guide_are_valid_election_files() -> None:
+    section = (ROOT / "docs/organisers.md").read_text().partition("### Rules from your statutes")[2].partition("\n#")[0]
+    files = re.findall(r"```json\n(.*?)```", section, re.S)
+    assert len(files) == 3
+    for file in files:
+        check_questions(draft_of(msgspec.json.decode(file, type=DraftBody)).questions)

@@ -1,11 +1,17 @@
 """Attacks by insiders on the rules of a decision, and on rulings."""
 
+from functools import cache
+
+from msgspec.structs import replace
+
 from ballot.ledger.format.entry import decode_map
+from ballot.schemes.blind.voting.definition import pad_length
 from ballot.voting import events as e
+from ballot.voting.definitions.question import Question
 from tests.support.attacks.base import Attack, again, defined, edit, insert, redrafted
-from tests.support.attacks.verdicts import asking
+from tests.support.attacks.verdicts import asking, counted_as
 from tests.support.attacks.waiting import unsigned
-from tests.world.election import ELECTION, ORGANISER
+from tests.world.election import ELECTION, ORGANISER, WEIGHTED, ElectionLog
 from tests.world.log import Draft, seal_drafts
 from tests.world.meeting import MEETING
 from tests.world.rulings import coded_ruled_log, ruled_log, ruled_meeting_log
@@ -35,8 +41,43 @@ def limited(**bounds):
     return asking("approval", {"limits": [{"name": "Acme", "candidates": ["Ada"]} | bounds]})
 
 
+RANKED = ["Amend", "Keep", "Further discussion"]
+DEFAULT = {"default_option": RANKED[2]}
+COUNTING_RULES = {
+    "min_yes": (Question("Dues?", "motion", ["Yes", "No"], 1, {"min_yes": 6}), [1], [0]),
+    "abstention_ceiling": (Question("Roof?", "motion", ["Yes", "No"], 1, {"abstention_ceiling": ">1/2"}), [0], []),
+    "quota_required": (Question("Board?", "stv", ["Ada", "Bo"], 2, {"seats": 2, "quota_required": True}), [1], [0]),
+    "unranked": (Question("Venue?", "schulze", RANKED, 3, {"unranked": "no_opinion"}), [2, 1, 3], [1, -1, -1]),
+    "default_option": (Question("Name?", "schulze", RANKED, 3, DEFAULT), [1, 3, 2], [2, 3, 1]),
+    "option_quorum": (Question("Logo?", "schulze", RANKED, 3, DEFAULT | {"option_quorum": 6}), [3, 1, 2], [1, 2, 3]),
+    "ratios": (Question("Rules?", "schulze", RANKED, 3, DEFAULT | {"ratios": {"Amend": 6}}), [3, 1, 2], [1, 2, 3]),
+    "points": (Question("Prize?", "borda", RANKED, 3, {"points": [9, 1]}), [0, 1], [2, 1]),
+}
+"""For each rule, a question and the answers of voters with one and five votes, which the rule counts differently."""
+
+
+class CountingRulesLog(ElectionLog):
+    answers = tuple([case[ballot] for case in COUNTING_RULES.values()] for ballot in (1, 2))
+
+    def _definition(self, root):
+        questions = [question for question, *_ in COUNTING_RULES.values()]
+        asked = {"questions": questions, "pad_len": pad_length(questions), "decision_rules": True}
+        return replace(super()._definition(root), **asked)
+
+
+@cache
+def counting_rules_log():
+    return CountingRulesLog(WEIGHTED)
+
+
+def ignoring(rule):
+    rules = {name: value for name, value in COUNTING_RULES[rule][0].rules.items() if name != rule}
+    return counted_as(list(COUNTING_RULES).index(rule), counting_rules_log, rules=rules)
+
+
 def honest():
     return {
+        "further thresholds and counting options": counting_rules_log().records(),
         "rulings": ruled_log().records(),
         "rulings with codes": coded_ruled_log().records(),
         "rulings in a meeting": ruled_meeting_log().records(),
@@ -47,6 +88,24 @@ def honest():
 
 
 RULING_ATTACKS = {
+    "a motion is carried with too few yes votes": ignoring("min_yes"),
+    "a motion is carried although too many abstained": ignoring("abstention_ceiling"),
+    "a seat is given without the required quota": ignoring("quota_required"),
+    "no opinion is counted as last place": ignoring("unranked"),
+    "an option stays that did not beat the default": ignoring("default_option"),
+    "an option wins without its quorum": ignoring("option_quorum"),
+    "an option stays without its supermajority": ignoring("ratios"),
+    "ranks give other points than the rules say": ignoring("points"),
+    "one candidate counts for two lists of reserved seats": asking(
+        "approval", {"seats": 2, "limits": [{"name": name, "candidates": ["Ada"], "at_least": 1} for name in "AB"]}
+    ),
+    "a replacement follows an unknown rule": asking("plurality", {"replacement": "appointed"}),
+    "a binding quorum is not in the draft": forged(
+        "DraftDiffers",
+        lambda log: seal_drafts(redrafted(log, needs_quorum=False)),
+        "ElectionOpened",
+        ruled_meeting_log,
+    ),
     "a limit names somebody who is no candidate": limited(candidates=["Cy"], at_most=1),
     "a limit reserves more than it allows": limited(at_most=0, at_least=1),
     "there are more terms than seats": asking("plurality", {"terms": ["long", "short"]}),

@@ -1,5 +1,6 @@
 """Attacks by insiders on verdicts: every node signs a count that ignores a rule of the question."""
 
+from collections.abc import Callable
 from functools import cache
 from typing import Any
 
@@ -84,11 +85,11 @@ def method_log() -> MethodLog:
     return MethodLog()
 
 
-def counted_as(number: int, **changes: Any) -> Attack:
+def counted_as(number: int, honest: Callable[[], ElectionLog] = method_log, **changes: Any) -> Attack:
     """One question is counted as if it said something else, and keeps the name of its method."""
 
     def make(_: ElectionLog) -> list[Record]:
-        log, value = method_log(), tally_of(method_log())
+        log, value = honest(), tally_of(honest())
         asked = list(log.definition.questions)
         method, asked[number] = asked[number].method, replace(asked[number], **changes)
         votes = open_board(log.definition, log.eid, log.board, {1: trustee_key(1)})
