@@ -68,8 +68,8 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True):
 
     An election's `verdict` is `elected` or `nobody`, unless something keeps a seat open. `order` is the first round's
     finishing order, with tied candidates in one list. `reserves` are next in line, as far as they fit the limits.
-    `by_lot`: the lot gave somebody a seat. `by_ruling`: a ruling changed the decision. `differs`: it is not what the
-    first count says.
+    `by_lot`: the lot gave somebody a seat or a term. `by_ruling`: a ruling changed the decision. `differs`: it is not
+    what the first count says.
     """
 
     verdict: VerdictName | Literal["new_vote"]

@@ -102,13 +102,14 @@ class Seating:
         self.question = contest.question
         self.passed_over: dict[str, PassedOver] = {}
         self.recounts: list[FurtherCount] = []
-        self.by_lot = False
+        self._is_seated_by_lot = False
         self._rounds = [_Round(1, contest)]
         self._limits = {limit.name: limit for limit in limits_of(self.question)}
         self._slots: list[Seat | Literal["awaits a new vote"] | None] = [None] * self.question.seats
         self._departed: set[str] = set()
         self._predecessors: list[str] = []
-        self._seated_level: list[list[str]] = []  # Tied candidates who all got a seat.
+        self._seated_level: list[list[str]] = []  # Tied candidates who all got a seat, where a ruling may order them,
+        self._drawn_level: list[list[str]] = []  # and where the lot does.
         self._tie: OpenTie | None = None
         self._shortfall: VerdictName | None = None
 
@@ -143,6 +144,12 @@ class Seating:
                 candidates = [name for name in tied if name in seats]
                 return OpenTie(candidates, 0, decidable=True, round=seats[candidates[0]].round)
         return self._tie
+
+    @property
+    def by_lot(self) -> bool:
+        """Whether the lot gave somebody a seat, or another term than a candidate with whom they were tied."""
+        terms = ({seat.term for seat in self.seats if seat.name in tied} for tied in self._drawn_level if tied[1:])
+        return self._is_seated_by_lot or any(len(own) > 1 for own in terms)
 
     @property
     def order(self) -> list[list[str]]:
@@ -276,9 +283,8 @@ class Seating:
         if is_contested and current.ties != "lot":
             self._tie = OpenTie(fitting, self._slots.count(None), current.ties == "decide", current.number)
             return set()
-        self.by_lot |= is_contested
-        if current.ties == "decide":
-            self._seated_level.append(fitting)
+        self._is_seated_by_lot |= is_contested
+        (self._seated_level if current.ties == "decide" else self._drawn_level).append(fitting)
         for name in fitting:
             if None in self._slots and not self._is_passed_over(name, other_office):
                 self.passed_over.pop(name, None)

@@ -137,6 +137,14 @@ def test_a_tie_can_be_about_a_limit_or_about_terms():
     assert [holders(decided(termed, ruling("tie", "AB", name))) for name in "AB"] == ["AB", "BA"]
 
 
+@pytest.mark.parametrize("ties", ["lot", "open"])
+def test_the_decision_says_if_the_lot_gave_out_the_terms(ties):
+    def by_lot(*terms):
+        return decided(lettered("approval", "ABC", "2 AB 1 C", seats=2, ties=ties, terms=list(terms))).by_lot
+
+    assert by_lot("long", "short") and not by_lot("long", "long")
+
+
 def test_a_casting_vote_decides_a_tied_motion():
     counted = lettered("motion", "YNA", "25 Y 25 N 1 A", ties="decide")
     assert (decided(counted).verdict, decided(counted).tie) == ("tied", OpenTie(["Y", "N"], 1, True))

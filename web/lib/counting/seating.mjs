@@ -58,7 +58,7 @@ export class Seating {
   passedOver = new Map();
   /** @type {FurtherCount[]} */
   recounts = [];
-  byLot = false;
+  #isSeatedByLot = false;
   /** The latest first. @type {Round[]} */
   #rounds = [];
   /** @type {Map<string, SeatLimit>} */
@@ -69,8 +69,10 @@ export class Seating {
   #departed = [];
   /** @type {string[]} */
   #predecessors = [];
-  /** Tied candidates who all got a seat. @type {string[][]} */
+  /** Tied candidates who all got a seat, where a ruling may order them. @type {string[][]} */
   #seatedLevel = [];
+  /** The same, where the lot orders them. @type {string[][]} */
+  #drawnLevel = [];
   /** @type {OpenTie | null} */
   #tie = null;
   /** @type {string | undefined} */
@@ -114,6 +116,13 @@ export class Seating {
         return { candidates: seats.map(({ name }) => name), seats: 0, decidable: true, round: seats[0].round };
     }
     return this.#tie;
+  }
+
+  /** Whether the lot gave somebody a seat, or another term than a candidate with whom they were tied. */
+  get byLot() {
+    const termsAmong = (/** @type {string[]} */ tied) =>
+      new Set(this.seats.filter(({ name }) => tied.includes(name)).map(({ term }) => term));
+    return this.#isSeatedByLot || this.#drawnLevel.some((tied) => tied.length > 1 && termsAmong(tied).size > 1);
   }
 
   /** The finishing order of the first round. */
@@ -278,8 +287,8 @@ export class Seating {
       this.#stopAtTie(round, fitting);
       return [];
     }
-    this.byLot ||= isContested;
-    if (round.ties === "decide") this.#seatedLevel.push(fitting);
+    this.#isSeatedByLot ||= isContested;
+    (round.ties === "decide" ? this.#seatedLevel : this.#drawnLevel).push(fitting);
     for (const name of fitting) {
       if (!this.#vacancies || this.#isPassedOver(name, otherOffice)) continue;
       this.passedOver.delete(name);
