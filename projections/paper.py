@@ -58,6 +58,11 @@ async def ticked(connection: Connection, election: bytes, eid: bytes) -> list[Ti
     return await fetch(connection, TickedRow, _TICKED, (election, eid))
 
 
+async def count_slips(connection: Connection, eid: bytes) -> int:
+    query = f"select count(*) from participation where eid = %b and not online and {SLIP.format(own='participation')}"
+    return int((await column(connection, query, (eid,)))[0])
+
+
 async def entitled(connection: Connection, election: bytes) -> list[TickedRow]:
     """Everybody on the roll, whether ticked off or not."""
     return await fetch(connection, TickedRow, _ENTITLED, (election,))

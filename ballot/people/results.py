@@ -7,11 +7,12 @@ import msgspec
 
 from ..replay.corrections import other_verdict_words
 from ..reports.catalogue import catalogue
-from ..reports.decisions import decision_sentences
+from ..reports.decisions import decision_sentences, unopposed_sentence
 from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import Counted, QuestionOutcome, outcomes_of, percent, with_point
 from ..voting.counting.words import amount, headline, remarks
 from ..voting.definitions.question import Question
+from ..voting.definitions.unopposed import Unopposed
 from ..voting.harmless import csv_file
 
 Results = Mapping[str, Any]
@@ -32,7 +33,7 @@ def result_text(results: Results) -> str:
     if results["disputed"] or not results["final"]:
         lines.append("DISPUTED: a server found another result." if results["disputed"] else "NOT FINAL yet.")
     for number, (question, _, outcome) in enumerate(counted_questions(results)):
-        lines += ["", f"{question.text} {headline(question, outcome)}"]
+        lines += ["", f"{question.text} {_count_headline(question, outcome, _other_decision(results, number))}"]
         said = (*at_opening(results, number), *standing(question, outcome), *remarks(question, outcome))
         lines += [f"  {line}" for line in said]
     return "\n".join(lines)
@@ -50,17 +51,41 @@ def decision_lines(results: Results) -> Iterator[str]:
         unfinished = [words("decision.unfinished", count=accounting["silent"])] if could_change[number] else []
         sentences = [questions[number].text, *decision_sentences(words, questions[number], decision), *unfinished]
         yield f"  {' '.join(sentences)}"
+    yield from (f"  {seats.position}: {unopposed_sentence(words, seats)}" for seats in _unopposed(results))
     yield from (f"  {words('decision.notice', text=' '.join(it['text'].split()))}" for it in results.get("notices", ()))
     yield ""
 
 
+def _unopposed(results: Results) -> list[Unopposed]:
+    return msgspec.convert(results.get("unopposed", []), list[Unopposed])
+
+
+def _other_decision(results: Results, number: int) -> Decision | None:
+    """The decision on a question, if rules, rulings or further rounds have made it differ from the count."""
+    if not results.get("decision") or results.get("annulled"):
+        return None
+    decision = msgspec.convert(results["decision"][number], Decision)
+    return decision if decision.differs else None
+
+
+def _count_headline(question: Question, outcome: QuestionOutcome, other: Decision | None) -> str:
+    counted = headline(question, outcome)
+    return catalogue("en")("decision.count", verdict=counted) if other else counted
+
+
 def result_sheet(results: Results) -> bytes:
-    """Every round of every question, an option a line; then blank votes, written names, and the outcome in words."""
+    """Every round of every question, an option a line; then blank votes, written names, and the outcome in words.
+
+    Where the decision differs from the count, those who hold the seats come first, and only they are `elected`.
+    """
     rows = [
         {"question": asked[0].text, **row}
         for number, asked in enumerate(counted_questions(results))
-        for row in _rows(*asked, at_opening(results, number))
+        for row in _rows(*asked, at_opening(results, number), _other_decision(results, number))
     ]
+    for seats in _unopposed(results):
+        note = unopposed_sentence(catalogue("en"), seats)
+        rows += [{"question": seats.position, "option": name, "elected": "yes", "note": note} for name in seats.names]
     return csv_file([COLUMNS, *([row.get(column) for column in COLUMNS] for row in rows)])
 
 
@@ -90,16 +115,17 @@ def _grade(question: Question, round_: int) -> str:
 
 
 def _rows(
-    question: Question, result: Counted, outcome: QuestionOutcome, caveats: list[str]
+    question: Question, result: Counted, outcome: QuestionOutcome, caveats: list[str], other: Decision | None
 ) -> Iterator[dict[str, object]]:
     names, decimals = question.candidates, result.get("decimals", 0)
+    yield from ({"option": seat.name, "elected": "yes", "note": seat.term} for seat in (other.seats if other else ()))
     for one, entry in zip(outcome.rounds, result["rounds"], strict=True):
         for line in one.standing:
             yield {
                 "round": one.round,
                 "option": names[line.option],
                 one.unit: line.votes,
-                "elected": "yes" if line.fate == "elected" else "",
+                "elected": "yes" if line.fate == "elected" and not other else "",
                 "percent": line.percent,
                 "of": None if line.percent is None else one.whole,
                 "note": "leaves" if line.fate == "out" else _grade(question, one.round),
@@ -111,4 +137,6 @@ def _rows(
     for written in result.get("write_ins", {}).get("listed", ()):
         votes = with_point(written["votes"], decimals)
         yield {"option": written["name"], "votes": votes, "note": "written in, cannot be elected"}
-    yield {"note": " ".join([headline(question, outcome), *caveats, *remarks(question, outcome)])}
+    decided = decision_sentences(catalogue("en"), question, other) if other else []
+    counted = _count_headline(question, outcome, other)
+    yield {"note": " ".join([*decided, counted, *caveats, *remarks(question, outcome)])}

@@ -22,7 +22,7 @@ from ..services import Services
 from ..signin.permissions import known_election, shown_election
 from ..views.agenda import ExclusionView, exclusion_list, notes_view
 from ..views.attendance import PeriodView, period_list
-from ..views.committee import person_view
+from ..views.committee import PersonView, committee_view, person_view
 from ..views.elections import ElectionView, election_view
 from ..views.meetings import MeetingView
 from ..views.members import member_cell, member_views
@@ -53,6 +53,7 @@ class MeetingRecord:
     """`invited`: the agenda when the meeting began. `debated`: the item that the room was shown when a vote was added.
 
     `weights` has each member's weight in every vote that they were entitled to, and under "" that on the list.
+    `names` has those of the members who came, by their email addresses.
     """
 
     view: MeetingView
@@ -64,6 +65,8 @@ class MeetingRecord:
     periods: Sequence[PeriodView] = ()
     members: Mapping[str, MemberCell] = field(default_factory=dict)
     weights: Mapping[str, Mapping[str, Weight]] = field(default_factory=dict)
+    names: Mapping[str, str] = field(default_factory=dict)
+    tellers: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
@@ -88,9 +91,10 @@ async def read_record(services: Services, req: Request, user: bytes, election: b
     if shown.seat is None:
         return record
     has_proxies = shown.proxies and (row.is_meeting or not row.meeting)
+    names = record.meeting.names if record.meeting else {}
     return replace(
         record,
-        votes=[await _with_names(services, user, vote) for vote in record.votes],
+        votes=[await _with_names(services, user, vote, names) for vote in record.votes],
         remarks=(await services.ask(newest_remarks, services.private, bytes(shown.id)))[0],
         proxies=await committee_proxy_list(services, user, bytes(shown.id)) if has_proxies else None,
     )
@@ -143,8 +147,11 @@ async def _with_attendance(services: Services, user: bytes, meeting: MeetingReco
     async with services.reading() as connection:
         members = await member_views(services, connection, election, people)
         weights = await meetings.weights_over_time(connection, election)
+    names = {member.email: member.name for member in members.values() if member.email and member.name}
     return replace(
         meeting,
+        names=names,
+        tellers=[_name_of(teller, names) for teller in (await committee_view(services, election)).tellers],
         notes=(await notes_view(services, user, election)).notes,
         periods=periods,
         members={b64(person): member_cell(member) for person, member in members.items()},
@@ -155,7 +162,12 @@ async def _with_attendance(services: Services, user: bytes, meeting: MeetingReco
     )
 
 
-async def _with_names(services: Services, user: bytes, vote: VoteRecord) -> VoteRecord:
+def _name_of(person: PersonView, names: Mapping[str, str]) -> str:
+    """An account has no name, so it is the one on the list of members, or else the address."""
+    return names.get(person.email or "") or person.email or "?"
+
+
+async def _with_names(services: Services, user: bytes, vote: VoteRecord, names: Mapping[str, str]) -> VoteRecord:
     election = bytes(vote.election.id)
     if vote.election.status != "tallied":
         return vote
@@ -164,5 +176,5 @@ async def _with_names(services: Services, user: bytes, vote: VoteRecord) -> Vote
     return replace(
         vote,
         public_votes=await actions_of(vote.election.scheme).public_votes(services, user, election),
-        tellers=[(await person_view(services, teller)).email or "?" for teller in tellers],
+        tellers=[_name_of(await person_view(services, teller), names) for teller in tellers],
     )

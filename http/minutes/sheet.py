@@ -26,7 +26,7 @@ from ..actions.scheme import actions_of
 from ..views.agenda import AgendaView, ItemView
 from .people import attendance_table, proxy_table
 from .record import MeetingRecord, MinutesRecord, VoteRecord
-from .votes import VoteWriter, own_corrections, paragraph
+from .votes import VoteWriter, exposure_of, own_corrections, paragraph
 
 MOST_ATTENDEES = 100
 """A longer list of who was present is left out, unless it is asked for."""
@@ -76,7 +76,7 @@ class _Sheet(VoteWriter):
         """A row for each question: its number, its subject, its vote, and its place on that ballot."""
         rows: list[list[Cell]] = []
         for label, subject, vote, number in questions:
-            decided, *more = [*self.verdict(vote, number), *self.warnings(vote, number)]
+            decided, *more = [*self.verdict(vote, number, with_figures=False), *self.warnings(vote, number)]
             verdict = "\n".join(filter(None, [decided, " ".join(more)]))
             rows.append([label, "\n".join([subject, *self.notices(vote, number)]), verdict])
         rows += [
@@ -118,12 +118,14 @@ class _Sheet(VoteWriter):
         if results.paper:
             key = "minutes.tellers.two" if results.paper.confirmed else "minutes.tellers.one"
             first, *others = vote.tellers or [""]
-            entered = words(f"{key}.named", first=first, second=", ".join(others)) if first else words(key)
+            unnamed = words("minutes.tellers.meeting" if election.meeting and not results.paper.confirmed else key)
+            entered = words(f"{key}.named", first=first, second=", ".join(others)) if first else unnamed
             matter = any(outcome.paper and outcome.paper.could_change for outcome in results.outcome or ())
             sentences = [entered, words("minutes.tellers.trust"), *([] if matter else [words("charts.paper.cannot")])]
             sentences += [words("minutes.paper.exposed", count=results.paper.exposed)] if results.paper.exposed else []
             yield "charts.paper.label", " ".join(sentences)
-        if few := results.exposed - results.alone:
+        exposed, alone = exposure_of(vote)
+        if few := exposed - alone:
             yield "minutes.secrecy", words("minutes.exposed", count=few)
         if any(warning.cause in ("repeat", "second_round") for warning in results.secrecy):
             yield "minutes.secrecy", words("minutes.exposed.repeat")
@@ -239,6 +241,7 @@ class _MeetingSheet(_Sheet):
             ("minutes.ended", words("minutes.cancelled") if is_cancelled else self.dated(view.ended_at)),
             ("minutes.chair", self._details.chair),
             ("minutes.taker", self._details.minute_taker),
+            ("minutes.meeting.tellers", ", ".join(meeting.tellers)),
             ("minutes.attended", self.share(meeting.attended, members)),
             ("minutes.represented", self.share(float(present), weight) if came and weight != members else None),
             ("minutes.code_file", words("minutes.code_file.lost", time=self.dated(lost_at)) if lost_at else None),

@@ -4,12 +4,14 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from babel.dates import format_date
+from msgspec.structs import replace
 
 from ...ledger.format.base64url import b64
 from ...reports.catalogue import Catalogue, fraction
 from ...reports.count import CountReport
 from ...reports.decisions import decision_by_count, decision_sentences, verdict_sentence
 from ...reports.document import Block, TextBlock, TextStyle
+from ...voting.anonymity import Exposure
 from ...voting.counting.conditions import rule_of
 from ...voting.counting.decision import Decision
 from ...voting.definitions.moment import zone_of
@@ -19,6 +21,12 @@ from .people import exclusion_table, roll_call_table
 from .record import MinutesRecord, VoteRecord
 
 OTHER_VERDICTS = {"quorum": "opening", "majority": "opening", "no_majority": "open"}
+OFFLINE_CAVEATS = {
+    "on_paper": "minutes.paper.matter",
+    "on_slips": "minutes.paper.matter",
+    "by_hand": "minutes.hands.matter",
+    "slips_and_hands": "minutes.slips_and_hands.matter",
+}
 
 
 class VoteWriter:
@@ -56,12 +64,12 @@ class VoteWriter:
         """How those who took part voted."""
         words, results = self.words, vote.results
         if count := results.accounting.on_paper:
-            key = "minutes.by_hand" if vote.election.meeting else "minutes.on_paper"
+            key, parts = f"minutes.{offline_form(vote)}", {"slips": slips_in(vote), "hands": count - slips_in(vote)}
             votes = results.tally["paper"]["votes"] if results.tally and "paper" in results.tally else count
             if votes != count and results.outcome and (share := results.outcome[0].paper):
-                yield words(f"{key}.votes", count=count, votes=share.votes)
+                yield words(f"{key}.votes", count=count, votes=share.votes, **parts)
             else:
-                yield words(key, count=count)
+                yield words(key, count=count, **parts)
         if vote.by_proxy:
             yield words("minutes.by_proxy", count=vote.by_proxy)
         if results.accounting.invalid:
@@ -73,11 +81,12 @@ class VoteWriter:
         words, results = self.words, vote.results
         if is_named_vote(vote.election.scheme):
             return words("minutes.named")
-        if vote.election.meeting and results.accounting.on_paper:
-            key = "minutes.secret.hands" if results.accounting.cast else "minutes.hands"
+        if vote.election.meeting and results.accounting.on_paper > slips_in(vote):
+            key = "minutes.secret.hands" if results.accounting.cast or slips_in(vote) else "minutes.hands"
         else:
             key = "minutes.secret"
-        return f"{words(key)} {words('minutes.alone', count=results.alone)}" if results.alone else words(key)
+        alone = exposure_of(vote).alone
+        return f"{words(key)} {words('minutes.alone', count=alone)}" if alone else words(key)
 
     def circumstances(self, vote: VoteRecord) -> Iterator[Block]:
         """For a vote of a meeting, or a further round: when it was held, who was there, and who took part."""
@@ -114,14 +123,15 @@ class VoteWriter:
             if self.record.remarks.notices.get(str(notice.index), number) == number:
                 yield self.words("decision.notice", text=notice.text)
 
-    def verdict(self, vote: VoteRecord, number: int) -> list[str]:
+    def verdict(self, vote: VoteRecord, number: int, *, with_figures: bool = True) -> list[str]:
         """The decision on a question, and whatever would be misleading to leave out."""
         words, results = self.words, vote.results
         if results.annulled:
             return [words("charts.annulled"), words("charts.annulled.reason", reason=results.annulled)]
         if results.decision is None:
             return [words("minutes.vote.cancelled" if results.status == "cancelled" else "minutes.uncounted")]
-        return decision_sentences(words, results.questions[number], results.decision[number])
+        decision = results.decision[number] if with_figures else replace(results.decision[number], recounts=[])
+        return decision_sentences(words, results.questions[number], decision)
 
     def warnings(self, vote: VoteRecord, number: int) -> Iterator[str]:
         """The caveats that could change the decision. All others are in the annex."""
@@ -155,7 +165,7 @@ class VoteWriter:
             verdict.append(words("decision.count", verdict=counted))
         report = self._report(vote, number)
         decisive = outcome.paper and outcome.paper.could_change and results.accounting.cast
-        on_paper = [words("minutes.hands.matter" if vote.election.meeting else "minutes.paper.matter")]
+        on_paper = [words(OFFLINE_CAVEATS[offline_form(vote)])]
         yield TextBlock(verdict[0], "decision")
         yield from paragraph(*verdict[1:])
         yield from paragraph(*report.sentences())
@@ -191,9 +201,9 @@ class VoteWriter:
             key = {"tie": "ruling.tie", "accepted": "decision.accepted"}.get(ruling.kind)
             sentences = [words(key or f"decision.passed.{ruling.kind}", name=names, names=names, chosen=chosen)]
             sentences += [words("charts.annulled.reason", reason=ruling.reason)] if ruling.reason else []
-            if back := ruling.taken_back:
-                sentences.append(words("minutes.ruling.taken_back", time=self.clock(back.at), reason=back.reason))
             yield TextBlock(words("minutes.ruling", time=self.clock(ruling.at), text=" ".join(sentences)))
+            if back := ruling.taken_back:
+                yield TextBlock(words("minutes.ruling.taken_back", time=self.clock(back.at), reason=back.reason))
 
     def corrections(self, corrections: list[CorrectionView]) -> Iterator[Block]:
         """Each is worded by the message for its kind, as on the pages."""
@@ -209,6 +219,26 @@ def paragraph(*sentences: str, style: TextStyle = "plain") -> list[Block]:
     """Nothing, if there is nothing to say."""
     text = " ".join(filter(None, sentences))
     return [TextBlock(text, style)] if text else []
+
+
+def slips_in(vote: VoteRecord) -> int:
+    return vote.results.paper.slips if vote.results.paper else 0
+
+
+def offline_form(vote: VoteRecord) -> str:
+    """How those voted who did not vote online. It is a key of `OFFLINE_CAVEATS`."""
+    if not vote.election.meeting:
+        return "on_paper"
+    if not slips_in(vote):
+        return "by_hand"
+    return "on_slips" if slips_in(vote) == vote.results.accounting.on_paper else "slips_and_hands"
+
+
+def exposure_of(vote: VoteRecord) -> Exposure:
+    """The online ballots that may not be secret, and a meeting's paper slips."""
+    results = vote.results
+    slips = [warning.ballots for warning in results.secrecy if warning.cause == "paper" and vote.election.meeting]
+    return Exposure(results.exposed + sum(slips), results.alone + slips.count(1))
 
 
 def is_last_round(vote: VoteRecord, decision: Decision) -> bool:

@@ -22,6 +22,7 @@ from ...voting.counting.result_types import CountDocument
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.question import Question
+from ...voting.definitions.unopposed import Unopposed
 from ...voting.franchise import Franchise
 from ...voting.life_cycle import PUBLISHED, TALLIED
 from ...voting.paper import decode_paper
@@ -72,6 +73,7 @@ class PaperResult(msgspec.Struct, frozen=True):
     by_hand: bool
     confirmed: bool
     exposed: int
+    slips: Annotated[int, doc("In a meeting: how many of these members voted on a paper slip instead of by hand.")] = 0
 
 
 class ResultsView(msgspec.Struct, frozen=True):
@@ -107,6 +109,7 @@ class ResultsView(msgspec.Struct, frozen=True):
     rulings: list[RulingView] = []
     notices: Annotated[list[BallotNotice], doc("They may correct a question, so show them with its verdict.")] = []
     in_meeting: Annotated[bool, doc("It is a vote of a meeting, whose roll has those who were present.")] = False
+    unopposed: Annotated[list[Unopposed], doc("Who is elected without a vote.")] = []
 
 
 def accounting_of(
@@ -172,6 +175,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
         rulings=await ruling_views(connection, row, decided) if decided else [],
         notices=standing_notices(corrected),
         in_meeting=bool(row.meeting),
+        unopposed=draft.unopposed or [],
     )
 
 
@@ -181,7 +185,9 @@ async def _paper_result(connection: Connection, row: queries.ElectionRow) -> Pap
     is_secret = not row.meeting and not is_named_vote(decode_definition(row.definition or b"").scheme)
     batches = decode_paper(entered.document).batches if is_secret else []
     confirmed = entered.confirmed_by not in (None, b"", entered.entered_by)
-    return PaperResult(bool(row.meeting), confirmed, sum(exposed_in_batch(len(batch.voters)) for batch in batches))
+    exposed = sum(exposed_in_batch(len(batch.voters)) for batch in batches)
+    slips = await paper.count_slips(connection, row.eid or b"") if row.meeting else 0
+    return PaperResult(bool(row.meeting), confirmed, exposed, slips)
 
 
 async def time_of_entry(connection: Connection, index: int | None) -> datetime | None:

@@ -243,3 +243,34 @@ async def test_hands_a_casting_vote_and_a_second_round_end_in_one_list_of_decisi
         """,
     )
     assert "Server" not in " ".join(sheets[:-1]) and "ankommen" not in " ".join(sheets)
+
+
+async def test_paper_slips_are_a_secret_ballot_and_the_tellers_are_named(town):
+    organiser, teller = town.organiser, await town.account()
+    chair = await organiser.call_meeting("Assembly")
+    others = [RollMember(name=f"Member {number}", email=f"{number}@example.org") for number in range(6)]
+    await organiser.upload_roll(chair.meeting, [RollMember(name="Tilda Thiel", email=teller.email), *others])
+    votes = [await chair.add_vote(motion(f"Motion {letter}?")) for letter in "ABC"]
+    await chair.appoint_teller(teller.email)
+    await chair.begin()
+    ids = list((await roll_of(town, chair.meeting)).values())
+    for voter in ids:
+        await chair.mark(unb64(voter), present=True)
+    for held, slips in zip(votes, (7, 5, 1), strict=True):
+        await organiser.open(held)
+        piles = {is_slip: pile for is_slip, pile in ((True, ids[:slips]), (False, ids[slips:])) if pile}
+        for is_slip, pile in piles.items():
+            await organiser.tick_paper_voters(held, list(map(unb64, pile)), slips=is_slip)
+        await organiser.close(held)
+        await organiser.enter_paper_ballots(held, [PaperBatch(ids, 1, "", [QuestionCount([AnswerCount([0], 7)], 0)])])
+        assert (await town.attested(held))["paper"]["slips"] == slips
+    await chair.end()
+    in_order(
+        await minutes_text(organiser, chair.meeting),
+        """
+        Tellers | Tilda Thiel | 1. Motion A? | The ballot was secret. | Of these, 7 voted on paper slips.
+        2. Motion B? | secret, except for those who raised their hands. | 5 voted on paper slips and 2 by show of hands.
+        3. Motion C? | 1 voter | vote was not secret
+        """,
+    )
+    await in_other_languages(town, chair.meeting, {"de": ["Davon 7 mit Stimmzettel."], "fr": ["Scrutateurs"]})

@@ -7,6 +7,7 @@ import { asWritten, notice } from "../ui/components.mjs";
 import { correctionList } from "../ui/corrections.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
+import { unopposedView } from "../ui/unopposed.mjs";
 
 const LEVELS = ["structure", "chain", "signatures", "ballots", "count"];
 /** Which levels a step of the audit is about. */
@@ -84,6 +85,7 @@ const result = ({
   title,
   unheard,
   questions,
+  unopposed,
   tally,
   outcome,
   corrections,
@@ -96,6 +98,7 @@ const result = ({
 }) => html`
   ${tally && title === questions[0].text ? nothing : html`<h3>${asWritten(title)}</h3>`}
   ${tally ? storiesOf({ annulled: corrections.find(({ kind }) => kind === "annulled")?.text, questions, tally, outcome, at_opening, decision, notices: standingNotices(corrections), in_meeting: Boolean(meeting) }).map((story) => questionResult(story, { title, brief: true })) : nothing}
+  ${tally ? unopposedView({ unopposed }) : nothing}
   ${tally ? proofs(traitsOf({ scheme }).trust, trustees, audited) : nothing}
   ${unheard.map((node) => html`<p class="soft">${t("check.unheard", { node })}</p>`)}
   ${correctionList(corrections)}

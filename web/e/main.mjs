@@ -99,7 +99,7 @@ function electionView(election) {
       ${mainButton(election)}
       ${lines(election.description)} ${attachmentList(page, id, election.attachments)}
     </header>
-    ${unopposedView(election)} ${resultView(state.results, { servers: state.servers })}
+    ${state.results.tally ? resultView(state.results, { servers: state.servers }) : unopposedView(election)}
     ${isNamed(election) && election.status === "tallied" ? namedVotes.view(id, election.questions) : nothing}
     <div class="sides">
       <section><h2>${t("e.turnout")}</h2>${turnout(election)}</section>

@@ -8,7 +8,6 @@ import { annulment, correctionList } from "../ui/corrections.mjs";
 import { saveFile } from "../ui/files.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { unopposedView } from "../ui/unopposed.mjs";
 import { destroyNote } from "./codes/notes.mjs";
 import { leavesSeatOpen, secondRound } from "./copy.mjs";
 import { heldCount, isCountHeld } from "./count-wait.mjs";
@@ -71,7 +70,7 @@ export class Screen {
     return html`
       <div class="no-print">
         <h1>${t("results")}</h1>${secondRound(desk, results)}
-        ${unopposedView(desk.election)} ${resultView(results, { actions: this.#actions() })} ${whoVotedHow(desk, results.questions, this.#named)}
+        ${resultView(results, { actions: this.#actions() })} ${whoVotedHow(desk, results.questions, this.#named)}
         ${correctionList(desk.election.corrections)}
       </div>
       ${this.minutes.view()}

@@ -17,6 +17,7 @@ import {
 } from "./charts/words.mjs";
 import { asWritten, button, notice, table } from "./components.mjs";
 import { t } from "./i18n.mjs";
+import { unopposedSentence } from "./unopposed.mjs";
 import { html, nothing } from "./vendor/lit-html.js";
 
 export { storiesOf };
@@ -24,7 +25,8 @@ export { storiesOf };
 /**
  * The result of every question, and whether it is final. Nothing before the count.
  * @param {{title: string, questions: any[], status: string, tally: any, outcome: any[], final: boolean, disputed: boolean,
- *   attestations: {node: number, agrees: boolean}[]}} results What GET /api/elections/ID/results says.
+ *   attestations: {node: number, agrees: boolean}[], unopposed?: import("./unopposed.mjs").Unopposed[]}} results
+ *   What GET /api/elections/ID/results says.
  * @param {{servers?: number, actions?: unknown}} [options] `servers`: how many there are, so that it is known whether most
  *   have counted. `actions` follow the summary, or the only question.
  */
@@ -33,23 +35,31 @@ export function resultView(results, { servers, actions } = {}) {
   const [kind, text] = certainty(results, servers);
   const stories = storiesOf(results);
   const cards = stories.map((story) => questionResult(story, { title: results.title }));
-  return html`${notice({ kind: /** @type {"good"} */ (kind), text })}${stories.length > 1 ? [summary(stories), actions, cards] : [cards, actions]}`;
+  const hasSummary = stories.length > 1 || results.unopposed?.length;
+  return html`${notice({ kind: /** @type {"good"} */ (kind), text })}${hasSummary ? [summary(stories, results.unopposed), actions, cards] : [cards, actions]}`;
 }
 
-/** Every decision, without its figures. @param {import("./charts/story.mjs").Story[]} stories */
-export function summary(stories) {
+/**
+ * Every decision, without its figures.
+ * @param {import("./charts/story.mjs").Story[]} stories @param {import("./unopposed.mjs").Unopposed[]} unopposed
+ */
+export function summary(stories, unopposed = []) {
   const line = (story) => {
     const { question, decision } = story;
-    const details = [...(decision ? explanations(question, decision) : []), ...warnings(story)];
+    const details = [...(decision ? explanations(question, { ...decision, recounts: [] }) : []), ...warnings(story)];
     return html`<div data-verdict=${verdictOf(story)}>
       <dt>${asWritten(question.text)}</dt>
       <dd><strong>${decision ? decidedSentence(question, decision) : headline(story)}</strong> ${details.join(" ")}</dd>
     </div>`;
   };
+  const withoutVote = (seats) => html`<div data-verdict="elected">
+    <dt>${asWritten(seats.position)}</dt>
+    <dd><strong>${unopposedSentence(seats)}</strong></dd>
+  </div>`;
   const notices = [...new Set(stories.flatMap((story) => story.notices ?? []))];
   return html`<section class="decisions card">
     <h2>${t("decision.title")}</h2>
-    <dl>${stories.map(line)}</dl>
+    <dl>${stories.map(line)}${unopposed.map(withoutVote)}</dl>
     ${notices.map((text) => html`<p class="corrects lines">${text}</p>`)}
   </section>`;
 }

@@ -71,8 +71,8 @@ export function seatSentences({ method, rules = {}, oneOffice }) {
     ["at_least", "at_most"].map(
       (bound) => bound in bounds && t(`rule.${bound}`, { name, names: candidates.join(", "), number: bounds[bound] }),
     );
-  const round = ({ field = "best", needs, of }, at) => [
-    t(`rule.round.${field}`, { round: at + 2 }),
+  const round = ({ field = "best", best, needs, of }, at) => [
+    t(best ? "rule.round.best.number" : `rule.round.${field}`, { round: at + 2, number: best }),
     majoritySentence({ method, rules: { needs, of } }),
   ];
   return [

@@ -5,8 +5,10 @@ import csv
 import msgspec
 
 from ballot.people.results import result_sheet, result_text
+from ballot.voting.counting.decision import decide_election
 from ballot.voting.definitions.question import Question
 from tests.support.counts import letters, papers, question, ranks, tallied
+from tests.support.decisions import lettered, limit
 
 
 def results(asked, ballots, **more):
@@ -63,3 +65,17 @@ def test_nobody_is_elected_before_the_round_of_the_election():
 def test_options_beaten_are_not_called_votes():
     first = rows(question("schulze", 3), papers("7 ABC", "ABC", ranks))[0]
     assert (first["votes"], first["options_beaten"]) == ("", "2")
+
+
+def test_text_and_table_name_those_who_hold_the_seats_and_not_those_whom_the_count_alone_elects():
+    counted = lettered("approval", "ABC", "1 ABC 1 AB 1 A", seats=2, limits=[limit("AB", at_most=1)])
+    shown = results(counted.question, counted.ballots.items()) | {
+        "decision": msgspec.to_builtins(decide_election([counted])),
+        "unopposed": [{"position": "Auditor", "names": ["Jo"]}],
+    }
+    table = list(csv.DictReader(result_sheet(shown).decode("utf-8-sig").splitlines()))
+    assert [row["option"] for row in table if row["elected"]] == ["A", "C", "Jo"]
+    assert table[-2]["note"].startswith("A and C are elected. B was passed over")
+    for text in (table[-2]["note"], result_text(shown)):
+        assert "By the count alone: A" in text
+    assert "  Auditor: Elected unopposed, without a vote: Jo." in result_text(shown).splitlines()
