@@ -118,7 +118,8 @@ def _rows(
     question: Question, result: Counted, outcome: QuestionOutcome, caveats: list[str], other: Decision | None
 ) -> Iterator[dict[str, object]]:
     names, decimals = question.candidates, result.get("decimals", 0)
-    yield from ({"option": seat.name, "elected": "yes", "note": seat.term} for seat in (other.seats if other else ()))
+    for seat in other.seats if other else ():
+        yield {"option": seat.name, "elected": "yes", "note": seat.term}
     for one, entry in zip(outcome.rounds, result["rounds"], strict=True):
         for line in one.standing:
             yield {
