@@ -56,7 +56,10 @@ def candidacies(corrections: Sequence[CorrectionRow], kind: str) -> list[Correct
     """One row for each candidate who is now `withdrawn`, or `reinstated`."""
     newest: dict[tuple[int | None, int | None], CorrectionRow] = {}
     for row in corrections:
-        newest = {} if row.kind == "back_to_draft" else newest | {(row.question, row.option): row}
+        if row.kind == "back_to_draft":
+            newest.clear()
+        elif row.kind in ("withdrawn", "reinstated"):
+            newest[row.question, row.option] = row
     return [row for row in newest.values() if row.kind == kind]
 
 

@@ -211,7 +211,7 @@ async def is_known_to_voters(connection: Connection, election: bytes) -> bool:
     return bool(await select(connection, query, {"election": election}))
 
 
-async def is_result_scheduled(connection: Connection, election: bytes) -> bool:
-    """Whether the mail with the result is ordered, and has not reached everybody yet."""
-    query = f"select from mail_orders as orders where election = %b and kind = 'result' and {_UNFINISHED}"
-    return bool(await select(connection, query, (election,)))
+async def result_mail_choice(connection: Connection, election: bytes) -> bool | None:
+    """Whether the mail with the result is ordered, and has not reached everybody yet. None if it never was ordered."""
+    query = f"select {_UNFINISHED} from mail_orders as orders where election = %b and kind = 'result'"
+    return next(map(bool, await column(connection, query, (election,))), None)

@@ -6,6 +6,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ..ledger.format.entry import decode_map
+from ..voting.definitions.definition import MAX_ABOUT
 from ..voting.definitions.question import About, Question
 from . import queries
 from .corrections import CorrectionRow
@@ -36,11 +37,13 @@ async def late_statements(connection: Connection, corrections: Sequence[Correcti
 
 
 def with_statements(questions: Sequence[Question], statements: Sequence[LateStatement]) -> list[Question]:
-    """For a new ballot, on which each of these statements is the candidate's text."""
+    """For a new ballot, on which each statement follows the candidate's text, or replaces it if both are too long."""
     merged = list(questions)
     for statement in statements:
         question = merged[statement.question]
         about = list(question.about) or [About()] * len(question.options)
-        about[statement.option] = replace(about[statement.option], text=statement.text)
+        both = "\n\n".join(filter(None, [about[statement.option].text, statement.text]))
+        text = both if len(both) <= MAX_ABOUT else statement.text
+        about[statement.option] = replace(about[statement.option], text=text)
         merged[statement.question] = replace(question, about=about)
     return merged

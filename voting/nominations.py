@@ -102,7 +102,7 @@ def fill_ballot(
         place = filled.index(earlier[0]) if earlier else len(filled)
         filled = [question for question in filled if question not in earlier]
         template = next((question for question in earlier if question.method != MOTION), None)
-        if _is_contested(position, candidates):
+        if is_contested(position, candidates):
             filled.insert(place, _contest(position, candidates, template))
         elif call.unopposed == "yes_no":
             filled[place:place] = [_confirmation(position, candidate, words) for candidate in candidates]
@@ -118,7 +118,7 @@ def _is_about(question: Question, position: OpenPosition, words: BallotWords) ->
     return question.text.startswith(before) and question.text.endswith(after)
 
 
-def _is_contested(position: OpenPosition, candidates: Sequence[Profile]) -> bool:
+def is_contested(position: OpenPosition, candidates: Sequence[Profile]) -> bool:
     """Whether somebody must lose, for lack of seats or because of a limit."""
     reserved = sum(
         max(0, detail.at_least - sum(bool(candidate.details.get(detail.label)) for candidate in candidates))

@@ -83,7 +83,7 @@ async def copy_election(services: Services, req: Request, user: bytes, election:
     withdrawn = await services.ask(corrections.withdrawn, election)
     questions = still_standing(source.questions, source.questions, withdrawn)
     source = replace(source, own_scheme=UNSET, named_votes=UNSET, first_round=UNSET, needs_quorum=UNSET)
-    draft = amended(replace(source, questions=questions), body)
+    draft = amended(replace(source, questions=questions, unopposed=UNSET), body)
     if body.one_office is UNSET:
         draft = replace(draft, one_office=_one_office(draft, draft.questions))
     return await _copy(services, req, user, row, draft, voters=body.voters)
@@ -94,7 +94,7 @@ async def draft_second_round(
 ) -> bytes:
     """Returns the id of the second round. Raises Refused, DefinitionError."""
     row = await services.ask(own_election, election, user)
-    first = await source_draft(services, row)
+    first = replace(await source_draft(services, row), unopposed=UNSET)
     if row.status != Status.TALLIED or row.tally is None:
         raise Refused("NoSecondRound", f"there is no result yet: the election is {row.status}")
     tally, decided = await asyncio.to_thread(document.decode, row.tally), await services.ask(decisions_of, row) or []
@@ -163,14 +163,21 @@ async def source_draft(services: Services, row: queries.ElectionRow) -> Election
     contact = await services.ask(current_contact, services.private, row, draft.contact)
     corrected = (await services.ask(corrections.of, [row.election]))[row.election]
     draft = replace(draft, questions=with_statements(draft.questions, await services.ask(late_statements, corrected)))
-    return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us, unopposed=UNSET)
+    return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us)
 
 
 async def copy_with_committee(
-    services: Services, req: Request, user: bytes, row: queries.ElectionRow, draft: ElectionDraft, copy: bytes
+    services: Services,
+    req: Request,
+    user: bytes,
+    row: queries.ElectionRow,
+    draft: ElectionDraft,
+    copy: bytes,
+    *,
+    mail: bool,
 ) -> None:
     """Drafts `copy` with the voters, trustees and committee of this election."""
-    await _copy(services, req, user, row, draft, voters=True, second=copy)
+    await _copy(services, req, user, row, draft, voters=True, second=copy, mail=mail)
 
 
 async def _copy(
@@ -182,8 +189,9 @@ async def _copy(
     *,
     voters: bool,
     second: bytes = b"",
+    mail: bool = True,
 ) -> bytes:
-    """`second`: the id of the copy, if it is one. It then has the same committee."""
+    """`second`: the id of the copy, if it is one. It then has the same committee. `mail`: the trustees are told."""
     if "organiser" not in req.context.roles:
         raise Refused("RoleMissing", "a new election needs the role organiser: ask this election's own organiser")
     refuse_past(draft)
@@ -206,6 +214,6 @@ async def _copy(
     for one in (await trustees.invited(services, row.election, draft)).invited:
         if one.email is not None and one.email not in invited:
             await trustees.invite(services, derive_id(req, user, one.email), user, copy, one.email, one.trustee.name)
-            if not keeps_key:
+            if mail and not keeps_key:
                 trustees.mail_invitation(services, copy, draft, one.email, one.trustee.name)
     return copy

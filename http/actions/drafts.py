@@ -31,7 +31,7 @@ from .attachments import removal_of_all
 from .mailing import notify_voters
 from .meeting_sync import follow_scheme, pass_on
 from .new_voters import refuse_names
-from .nominations import erase_nominations
+from .nominations import allow_one_office, erase_nominations
 from .opening import refuse_past
 
 
@@ -82,6 +82,8 @@ async def _amend(services: Services, command: bytes, user: bytes, election: byte
     after = await _changed(services, row, before, body)
     roll_version = await services.ask(_check_names, election, before, after)
     proxy_settings = await services.ask(_proxy_settings, election, before, after)
+    if after.one_office and not before.one_office:
+        await allow_one_office(services, election)
     if after.closes_us != before.closes_us:
         refuse_past(after)
     draft = await encoded(after, unfinished=not before.questions)

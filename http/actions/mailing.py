@@ -42,11 +42,13 @@ async def allow_news(services: Services, resp: Response, election: bytes) -> Non
     await services.limits.take(resp, NEWS, "mailed corrections", b64(election))
 
 
-async def order_mail(services: Services, req: Request, resp: Response, user: bytes, election: bytes, kind: str) -> None:
+async def order_mail(
+    services: Services, req: Request, resp: Response, user: bytes, election: bytes, kind: str, text: str = ""
+) -> None:
     if kind == DATES:
         await services.ask(own_election, election, user)
         await allow_news(services, resp, election)
-    recorded = await services.record(c.OrderMail(derive_id(req, user), election, user, kind))
+    recorded = await services.record(c.OrderMail(derive_id(req, user), election, user, kind, text))
     if decode_map(recorded.public)["kind"] != kind:
         raise Refused("IdempotencyKeyReused", "this Idempotency-Key was used to order another kind of mail")
 

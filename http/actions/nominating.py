@@ -10,6 +10,7 @@ from msgspec import UNSET, Meta, field
 
 from ...ledger.format.base64url import b64
 from ...lists.photo import check_photos
+from ...mail.address import address_within
 from ...projections import nominations
 from ...voting import nomination_tables as n
 from ...voting.definitions.definition import MAX_NAME, check_questions
@@ -140,7 +141,7 @@ async def propose(services: Services, actor: Actor, body: ProposalBody) -> None:
     typed, election = limited(body.nominee, "the nominee", MAX_NAME, required=True), actor.call.id
     is_name = not any(char == "@" or char.isdigit() for char in typed)
     try:
-        voter = await member_named(services, election, typed, by_name=is_name)
+        voter = await member_named(services, election, address_within(typed) or typed, by_name=is_name)
     except Refused:
         voter = secrets.token_bytes(16)  # The committee sees what was typed, and can ask that person.
     nominee = await services.ask(nominations.participant, election, voter)

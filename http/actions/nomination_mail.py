@@ -6,7 +6,7 @@ They go through the outbox and not through the log, where a mail would show that
 from collections.abc import Iterable, Sequence
 
 from ...ledger.format.base64url import b64
-from ...mail.letter import Addressee, Kind, word
+from ...mail.letter import Addressee, Kind, Letterhead, word
 from ...mail.notices import letterhead, moment
 from ...projections import nominations, personal_links, replacements
 from ...voting import nomination_tables as n
@@ -52,9 +52,7 @@ async def _mail(services: Services, call: Call, row: n.Nomination, news: str) ->
         }
         for user in dict.fromkeys([call.election.organiser, *ids_in(call.election.organisers or b"")]):
             if address := (await person_view(services, user)).email:
-                services.outbox.post(
-                    address, "nomination", draft.language, head=letterhead(draft), unsent=None, **values
-                )
+                services.outbox.post(address, "nomination", draft.language, head=_head(call), unsent=None, **values)
 
 
 async def _to_members(services: Services, call: Call, members: Iterable[bytes], kind: Kind, **values: str) -> None:
@@ -68,5 +66,9 @@ async def _to_members(services: Services, call: Call, members: Iterable[bytes], 
         secret = personal_links.link_secret(services.deps.vault, call.id, member, found[voter].generation)
         to = Addressee(member.name, member.number, link_secret=secret if has_links else None)
         services.outbox.post(
-            member.address, kind, draft.language, False, to, head=letterhead(draft), unsent=None, link=link, **values
+            member.address, kind, draft.language, False, to, head=_head(call), unsent=None, link=link, **values
         )
+
+
+def _head(call: Call) -> Letterhead:
+    return letterhead(call.draft)._replace(contact=call.contact)

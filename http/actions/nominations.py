@@ -1,6 +1,7 @@
 """What the committee does in nominations: call for them, enter, decide, fill the ballot, and erase."""
 
 import secrets
+from collections import Counter
 from typing import Annotated
 
 from falcon.asgi import Request
@@ -28,6 +29,7 @@ from ...voting.nominations import (
     Reason,
     UnopposedRule,
     fill_ballot,
+    is_contested,
 )
 from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
@@ -171,11 +173,8 @@ async def put_on_ballot(services: Services, user: bytes, election: bytes) -> Non
         questions, unopposed = fill_ballot(draft.questions, call.text, accepted, words)
         names = {row.nomination: profile_in(texts, row.profile_at).name for row in rows}
         elected = [row for row in rows if _is_among(unopposed, call, row, names[row.nomination])]
-        if draft.one_office and (
-            twice := [row for row in elected if [it.nominee for it in rows].count(row.nominee) > 1]
-        ):
-            name = names[twice[0].nomination]
-            raise Refused("NominationsPending", f"{name!r} may hold one office only: reject the other nomination")
+        if draft.one_office:
+            await _require_one_office_each(services, call, "NominationsPending")
         document = await encoded(replace(draft, questions=questions, unopposed=unopposed or UNSET), unfinished=True)
         amendment = c.AmendElection(secrets.token_bytes(16), election, user, document, call.election.draft_changes)
         versions = call.row.changes, call.row.written_at
@@ -186,6 +185,25 @@ async def put_on_ballot(services: Services, user: bytes, election: bytes) -> Non
 
     await services.ask(own_election, election, user)
     await on_newest_draft(services, attempt)
+
+
+async def allow_one_office(services: Services, election: bytes) -> None:
+    """For a draft that gets this rule after its ballot was filled. Raises Refused(BadDefinition)."""
+    called = await services.ask(nominations.call, election)
+    if called and called.is_on_ballot and not called.is_erased:
+        await _require_one_office_each(services, await read_call(services, election), "BadDefinition")
+
+
+async def _require_one_office_each(services: Services, call: Call, refusal: str) -> None:
+    """The count leaves a winner out of later contests. It cannot do that for a position without a contest."""
+    accepted = [row for row in await services.ask(nominations.of, call.id) if row.state == ACCEPTED]
+    texts, candidacies = await read_texts(services, accepted), Counter(row.nominee for row in accepted)
+    for number, position in enumerate(call.text.positions):
+        profiles = {row.nominee: profile_in(texts, row.profile_at) for row in accepted if row.position == number}
+        twice = [profile.name for nominee, profile in profiles.items() if candidacies[nominee] > 1]
+        if twice and not is_contested(position, list(profiles.values())):
+            detail = f"{twice[0]!r} is unopposed for {position.title!r}, and may hold one office only"
+            raise Refused(refusal, f"{detail}: reject one of the nominations")
 
 
 def _is_ready(call: Call, row: n.Nomination) -> bool:

@@ -28,10 +28,14 @@ from .texts import tidy_text
 
 
 class ReissueBody(DraftChange, frozen=True, forbid_unknown_fields=True):
-    """What is corrected. `reason` is for the voters' mail. Without `send`, the corrected election stays a draft."""
+    """What is corrected. `reason` is for the voters' mail. Without `send`, the corrected election stays a draft.
+
+    Without `mail`, neither voters nor trustees are told: that is for a program that opens it and invites by itself.
+    """
 
     reason: Annotated[str, Meta(max_length=MOST_LETTERS)] = ""
     send: bool = True
+    mail: bool = True
 
 
 async def reissue_election(
@@ -51,13 +55,14 @@ async def reissue_election(
         draft = await _corrected(services, row, body)
         await encoded(draft)  # Unlike a copy, it must be complete.
         await allow_news(services, resp, election)
-        await _replace(services, req, user, row, draft, order)
+        await _replace(services, req, user, row, draft, order, mail=body.mail)
     await _keep_plans(services, req, user, election, replacement)
-    if body.send and await _can_open(services, replacement):
-        if (await services.ask(known_election, replacement)).eid is None:
-            await open_election(services, req, user, replacement, None)
+    opens = body.send and await _can_open(services, replacement)
+    if opens and (await services.ask(known_election, replacement)).eid is None:
+        await open_election(services, req, user, replacement, None, may_merge=True)
+    if body.mail and opens:
         await notify_voters(services, req, user, replacement, INVITATION, reason)
-    elif await services.ask(mail_views.addressed, election):
+    elif body.mail and await services.ask(mail_views.addressed, election):
         await notify_voters(services, req, user, election, CANCELLATION, reason)
     return replacement
 
@@ -81,11 +86,18 @@ async def _corrected(services: Services, row: queries.ElectionRow, change: Draft
 
 
 async def _replace(
-    services: Services, req: Request, user: bytes, row: queries.ElectionRow, draft: ElectionDraft, order: bytes | None
+    services: Services,
+    req: Request,
+    user: bytes,
+    row: queries.ElectionRow,
+    draft: ElectionDraft,
+    order: bytes | None,
+    *,
+    mail: bool,
 ) -> None:
     """The original is cancelled only once the copy is complete. If that is refused, the copy is dropped."""
     replacement, version = derive_id(req, user), await services.ask(rolls.version, row.election)
-    await copy_with_committee(services, req, user, row, draft, replacement)
+    await copy_with_committee(services, req, user, row, draft, replacement, mail=mail)
     try:
         command = derive_id(req, user, "reissue")
         await services.record(ReissueElection(command, row.election, user, replacement, version, order))
@@ -100,8 +112,10 @@ async def _keep_plans(services: Services, req: Request, user: bytes, original: b
     with suppress(Refused):
         if times := [time_us for time_us in planned if time_us > system_time_us()]:
             await services.record(c.PlanReminders(derive_id(req, user, "reminders"), replacement, user, times))
-        if await services.ask(mail_views.is_result_scheduled, original):
+        if (is_wanted := await services.ask(mail_views.result_mail_choice, original)) is not None:
             await services.record(ScheduleResultMail(derive_id(req, user, "result"), replacement, user, True))
+        if is_wanted is False:  # The log keeps that choice as an order that was ended.
+            await services.record(ScheduleResultMail(derive_id(req, user, "no result"), replacement, user, False))
 
 
 async def _can_open(services: Services, election: bytes) -> bool:

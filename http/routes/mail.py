@@ -4,11 +4,13 @@ import secrets
 from typing import Annotated, Literal
 
 from falcon.asgi import Request, Response
-from msgspec import UNSET, UnsetType
+from msgspec import UNSET, Meta, UnsetType
 
-from ...projections.mail_views import is_result_scheduled
+from ...projections.mail_views import result_mail_choice
+from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.mail import ScheduleResultMail
 from ..actions.mailing import mail_voter, order_mail, retry_failed_mail
+from ..actions.texts import tidy_text
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.parse import Input, Nothing, PageSize, b64_pattern, matching
 from ..services import Routes
@@ -22,10 +24,11 @@ Cursor = Annotated[str, matching(b64_pattern(), "what `next` said on the page be
 class MailBody(Input, frozen=True):
     """`invitation` goes to voters who have none yet, `reminder` to those who have not begun to vote, `result` to
     everybody after the count. `dates` tells everybody when voting opens and closes now, and `cancellation` tells those
-    who were not told yet.
+    who were not told yet. `reason` goes into a cancellation, and into the invitation to a corrected election.
     """
 
     kind: Literal["invitation", "reminder", "result", "dates", "cancellation"]
+    reason: Annotated[str, Meta(max_length=MOST_LETTERS)] = ""
 
 
 class VoterMail(Input, frozen=True):
@@ -38,12 +41,19 @@ class ResultMail(Input, frozen=True):
     automatic: bool
 
 
+class ResultMailView(ResultMail, frozen=True):
+    """`chosen`: it was turned on at some time, so that `automatic` is not merely the default."""
+
+    chosen: bool
+
+
 class Mailing(Routes):
     @route(f"GET {ELECTION}/result-mail", "organiser")
-    async def result_mail(self, user: bytes, election: bytes) -> ResultMail:
+    async def result_mail(self, user: bytes, election: bytes) -> ResultMailView:
         """Whether the result will be mailed by itself."""
         await self._ask(own_election, election, user)
-        return ResultMail(await self._ask(is_result_scheduled, election))
+        choice = await self._ask(result_mail_choice, election)
+        return ResultMailView(bool(choice), choice is not None)
 
     @route(f"PUT {ELECTION}/result-mail", "organiser", "TooLate InAMeeting", example={"automatic": True})
     async def schedule_result_mail(self, user: bytes, election: bytes, body: ResultMail) -> ResultMail:
@@ -57,7 +67,7 @@ class Mailing(Routes):
     @route(
         f"POST {ELECTION}/mail",
         "organiser",
-        "NotOpen RollEmpty MailInProgress TooSoon IdempotencyKeyReused",
+        "NotOpen RollEmpty MailInProgress TooSoon IdempotencyKeyReused BadDefinition",
         status=202,
         appends=True,
         limited=True,
@@ -65,7 +75,7 @@ class Mailing(Routes):
     )
     async def order_mail(self, req: Request, resp: Response, user: bytes, election: bytes, body: MailBody) -> MailList:
         """Mail an invitation, a reminder or the result to the roll."""
-        await order_mail(self._services, req, resp, user, election, body.kind)
+        await order_mail(self._services, req, resp, user, election, body.kind, tidy_text(body.reason, "the reason"))
         return await self._ask(mail_totals, election)
 
     @route(f"GET {ELECTION}/mail", "organiser", etag=True)

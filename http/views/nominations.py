@@ -9,6 +9,7 @@ import msgspec
 from ...ledger.clock import system_time_us
 from ...ledger.format.entry import Entry
 from ...projections import nominations, replacements
+from ...projections.contacts import current_contact
 from ...projections.electors import own_electors
 from ...projections.queries import ElectionRow
 from ...voting import nomination_tables as n
@@ -48,6 +49,7 @@ class CallView(msgspec.Struct, frozen=True):
     unopposed: UnopposedRule
     instructions: str
     version: int
+    replaced_by: Annotated[B64 | None, doc("The corrected election that took the place of this one.")] = None
 
 
 class NominationView(msgspec.Struct, frozen=True):
@@ -81,12 +83,13 @@ class NominationList(msgspec.Struct, frozen=True):
 
 @dataclass(frozen=True)
 class Call:
-    """A call with its election, as every request reads it first."""
+    """A call with its election, as every request reads it first. `contact` follows a hand-over."""
 
     election: ElectionRow
     draft: ElectionDraft
     row: n.NominationCall
     text: CallText
+    contact: str
 
     @property
     def id(self) -> bytes:
@@ -106,7 +109,8 @@ async def read_call(services: Services, election: bytes) -> Call:
             raise Refused("NoNominations", "no nominations were called for, or they were erased")
         found = await known_election(connection, election)
         text = await nominations.call_text(connection, services.private, row)
-        return Call(found, await services.draft(connection, found), row, text)
+        draft = await services.draft(connection, found)
+        return Call(found, draft, row, text, await current_contact(connection, services.private, found, draft.contact))
 
 
 def call_view(call: Call) -> CallView:
@@ -115,7 +119,7 @@ def call_view(call: Call) -> CallView:
     return CallView(
         title=draft.title,
         organised_by=draft.organised_by,
-        contact=draft.contact,
+        contact=call.contact,
         status=call.election.status.value,
         way=draft.way or "mail",
         fingerprint=fingerprint_in(draft).hex() or None,
@@ -127,6 +131,7 @@ def call_view(call: Call) -> CallView:
         unopposed=call.text.unopposed,
         instructions=call.text.instructions,
         version=row.written_at,
+        replaced_by=B64(call.election.replaced_by) if call.election.replaced_by else None,
     )
 
 

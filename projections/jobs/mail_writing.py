@@ -164,9 +164,10 @@ async def _kinds(connection: Connection, due: MailRound, voters: Sequence[bytes]
 
 
 async def _own_words(connection: Connection, private: PrivateReader, due: MailRound) -> str:
-    """What the organiser wrote into the election's newest mail."""
+    """What the organiser wrote into the election's newest mail of this kind."""
     query = """select index from ledger_entry where kind = 'MailOrdered' and position(%b in public) > 0
-               and index <= (select index from ledger_applied) order by index desc limit 1"""
-    [index] = await column(connection, query, (due.election,))
-    words = await private.read(connection, index, MailOrdered.Private)
+               and position(%b in public) > 0 and index <= (select index from ledger_applied)
+               order by index desc limit 1"""
+    newest = await column(connection, query, (due.election, due.kind.encode()))
+    words = await private.read(connection, newest[0], MailOrdered.Private) if newest else None
     return words.text if words else ""

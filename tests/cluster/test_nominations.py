@@ -60,13 +60,14 @@ async def test_a_proposal_shows_nobody_who_is_a_member_and_is_mailed_once(town):
     ada, bo, cy = call.members
     named = [ada.email, ada.email, "stranger@example.org"]
     answers = [await call.ask(bo, "POST", "/proposals", {"nominee": nominee}) for nominee in named]
-    await call.ask(cy, "POST", "/proposals", {"nominee": ada.email})
+    pasted = f"Ada Berg <{ada.email}>"
+    await call.ask(cy, "POST", "/proposals", {"nominee": pasted})
     assert answers[0] == answers[2] and (await call.ask(bo, "GET", "/own"))["nominations"] == []
     assert await refusal(call.ask(await town.account(), "POST", "/proposals", {"nominee": "x"})) == "NotOnRoll"
     assert await refusal(call.ask(bo, "GET")) == "NotOrganiser"
     listed = (await call.ask(call.organiser, "GET"))["nominations"]
     assert [(it["name"], it["supporter_count"], bool(it["member"])) for it in listed] == [
-        (ada.email, 2, True),
+        (pasted, 2, True),
         ("stranger@example.org", 1, False),
     ]
     await call.stand(ada)
@@ -130,3 +131,37 @@ async def test_an_unopposed_candidate_faces_yes_and_no(town):
     assert question["text"] == "Treasurer: Ada Berg is unopposed. Do you elect this candidate?"
     assert (question["options"], question["about"][0]["text"]) == (["Yes", "No"], "I can add.")
     assert (await town.organiser.open(unb64(call.id)))["status"] == "open"
+
+
+@pytest.mark.parametrize("unopposed", ["elected", "yes_no"])
+async def test_with_one_office_each_nobody_is_unopposed_beside_another_nomination(town, unopposed):
+    call = await Called().begin(town, unopposed=unopposed, positions=[{"title": "Treasurer"}, {"title": "Chair"}])
+    for position in (0, 1):
+        await call.stand(call.members[0], position=position)
+    for own in (await call.ask(call.organiser, "GET"))["nominations"]:
+        verdict = {"accept": True, "version": own["version"]}
+        await call.ask(call.organiser, "POST", f"/entries/{own['id']}/decision", verdict)
+    await call.close_in(timedelta(minutes=-1))
+    await town.organiser.amend(unb64(call.id), {"one_office": True})
+    assert await refusal(call.ask(call.organiser, "POST", "/ballot", {})) == "NominationsPending"
+    await town.organiser.amend(unb64(call.id), {"one_office": False})
+    await call.ask(call.organiser, "POST", "/ballot", {})
+    assert await refusal(town.organiser.amend(unb64(call.id), {"one_office": True})) == "BadDefinition"
+
+
+async def test_after_a_hand_over_members_and_the_committees_mail_reach_the_successor(town):
+    call, before, successor = await Called().begin(town), await town.account(), await town.account()
+    await town.cluster.grant(before.email, "organiser")
+    await town.all_applied()
+    fields = {"title": "Handed", "questions": [], "contact": before.email}
+    call.id = (await before.api.ask("POST", "/api/elections?unfinished=1", fields)).json()["id"]
+    call.organiser, [ada, *_] = before, call.members
+    await before.api.ask("POST", f"/api/elections/{call.id}/roll", {"voters": [{"email": ada.email}]})
+    await call.close_in(timedelta(days=1))
+    await before.api.ask("POST", "/api/hand-over", {"email": successor.email})
+    await call.stand(ada)
+    await until(lambda: town.letters("nomination: Handed", successor.email) and town.letters("Handed", ada.email))
+    assert successor.email in town.letters("Handed", ada.email)[0]["Reply-To"]
+    shown = await call.ask(successor, "GET")
+    assert (shown["call"]["contact"], len(shown["nominations"])) == (successor.email, 1)
+    assert await refusal(call.ask(before, "GET")) == "NotOrganiser"

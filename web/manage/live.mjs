@@ -12,7 +12,7 @@ import { heldCount, isCountHeld } from "./count-wait.mjs";
 import { action, isRunning } from "./dashboard/action.mjs";
 import { Ending } from "./dashboard/ending.mjs";
 import { figures } from "./dashboard/figures.mjs";
-import { ResultMail } from "./dashboard/result-mail.mjs";
+import { ResultMail, scheduleResultMail } from "./dashboard/result-mail.mjs";
 import { Sharing } from "./dashboard/sharing.mjs";
 import { Statements } from "./dashboard/statements.mjs";
 import { Withdrawals } from "./dashboard/withdrawals.mjs";
@@ -42,13 +42,14 @@ export class Screen {
     this.desk = desk;
     this.mail = new Report(desk, () => (this.#isOld = true));
     this.quorums = new Quorums(desk);
+    this.resultMail = new ResultMail(desk);
     this.waiting = new RollList(desk, true, () => this.#loadPeople());
     this.corrections = new Corrections(desk, () => (this.#isOld = true));
     /** In the order in which they are listed. @type {import("./dashboard/action.mjs").Actions[]} */
     this.actions = [
       new Sharing(desk),
       new Reminders(desk),
-      new ResultMail(desk),
+      this.resultMail,
       { view: () => this.#reissuing() },
       this.corrections,
       new Statements(desk),
@@ -126,7 +127,9 @@ export class Screen {
         <div>${this.corrections.beforeTheStart()} ${this.#turnout()} ${lettersNote(desk)} ${this.#mailReport()}</div>
         ${this.#actionList()}
       </div>
-      ${correctionList(election.corrections)} ${election.status === "open" ? this.waiting.view() : nothing}
+      ${correctionList(election.corrections)}
+      ${election.replaces ? html`<p><a href="#${election.replaces}/live">${t("reissue.original")}</a></p>` : nothing}
+      ${election.status === "open" ? this.waiting.view() : nothing}
     </div>`;
   }
 
@@ -197,6 +200,7 @@ export class Screen {
   #order(kind) {
     return this.desk.try(async () => {
       await this.mail.order(kind);
+      if (kind === "invitation") await scheduleResultMail(this.desk.path).then(() => this.resultMail.load());
       this.#said = t(`live.${kind}.done`);
     });
   }

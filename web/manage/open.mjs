@@ -250,8 +250,7 @@ export class Screen {
         throw error;
       }
       if (this.#invites) await api.post(`${desk.path}/mail`, { kind: "invitation" });
-      // A corrected vote, and one that went back to a draft, keep what was chosen.
-      if (this.#invites && !desk.election.corrections.length) await scheduleResultMail(desk.path);
+      if (this.#invites) await scheduleResultMail(desk.path);
       if (this.#mailsDates) await api.post(`${desk.path}/mail`, { kind: "dates" });
     });
     if (done || (!isStopped && desk.election.status !== "draft")) desk.go("live");

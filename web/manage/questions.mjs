@@ -13,6 +13,7 @@ import { oneOfficeFields } from "./one-office.mjs";
 import { optionLines } from "./options.mjs";
 import { MOST_QUESTIONS, questionFault } from "./question-checks.mjs";
 import { Quorums } from "./quorum.mjs";
+import { address, NEW } from "./route.mjs";
 import { seatRuleFields } from "./seat-rules.mjs";
 import { answering, deciding } from "./ways.mjs";
 
@@ -70,7 +71,7 @@ export class Screen {
     const { desk } = this;
     const more = button(t("questions.more"), { onClick: () => this.#add() });
     return html`
-      <h1>${t("questions")}</h1>
+      <h1>${t("questions")}</h1>${this.#nominations()}
       <form novalidate @submit=${(event) => this.#next(event)}>
         ${this.questions.map((question, number) => this.#question(question, number))}
         ${oneOfficeFields(this.questions, this.oneOffice, (value) => this.setOneOffice(value))} ${this.settings()} ${desk.problems()}
@@ -80,6 +81,13 @@ export class Screen {
         </div>
       </form>
     `;
+  }
+
+  /** Many elections begin with them, so a saved draft without questions points there. */
+  #nominations() {
+    const { id, meeting, questions } = this.desk.election;
+    if (id === NEW || meeting || questions.length) return nothing;
+    return html`<p class="soft"><a href=${address(id, "nominations")}>${t("questions.nominate")}</a></p>`;
   }
 
   #foldFinished() {

@@ -2,16 +2,20 @@
 // "Correct and send again": the texts of a vote that was sent, to be mended and sent in one step.
 
 import { timeLimit } from "../lib/client/nodes.mjs";
+import { TRUSTEE_SCHEME } from "../lib/scheme/name.mjs";
 import { api, Refused } from "../ui/api.mjs";
 import { button, field, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { fromField, inAWeek, toField } from "./clock.mjs";
 import { loadCodeTools } from "./codes/loading.mjs";
-import { aboutOf, tidyQuestion, tidyText, typedQuestion } from "./methods.mjs";
+import { corrected, toCorrect } from "./corrected-questions.mjs";
+import { tidyQuestion, tidyText } from "./methods.mjs";
 import { optionLines } from "./options.mjs";
 import { questionFault } from "./question-checks.mjs";
 import { address } from "./route.mjs";
+import { OwnKey } from "./simple/own-key.mjs";
+import { openAndInvite } from "./simple/sending.mjs";
 import { proposedTitle } from "./simple/starting-points.mjs";
 
 /** @import { Schemas } from "#api" */
@@ -19,43 +23,46 @@ import { proposedTitle } from "./simple/starting-points.mjs";
 /** A long roll takes a while to copy and to open. */
 const PATIENCE_MS = 600_000;
 
-/** The questions as they are typed, with the statements that were added later. @param {Schemas["ElectionView"]} election */
-function typedQuestions({ questions, statements = [] }) {
-  return questions.map((question, number) => {
-    const about = question.options.map((_, option) => {
-      const late = statements.find((statement) => statement.question === number && statement.option === option);
-      return { ...aboutOf({ about: question.about ?? [] }, option), ...(late && { text: late.text }) };
-    });
-    return typedQuestion({ ...question, about });
-  });
-}
+/** As after "Keep votes secret from the server too". @param {Schemas["ElectionView"]} election */
+const holdsTheOnlyKey = ({ scheme, way, trustees, first_round: first }) =>
+  scheme === TRUSTEE_SCHEME && way === "mail" && !first && trustees.length === 1 && Boolean(trustees[0].user);
 
 export class Screen {
   isAlone = true;
   #reason = "";
   /** After a lost answer, the same request goes on where it stopped. */
   #key = crypto.randomUUID();
+  /** The closing time as its field would show it. */
+  #deadline;
+  /** A key serves one vote, so she makes a new one here. @type {OwnKey | null} */
+  #ownKey;
 
   /** @param {import("./desk.mjs").Desk} desk */
   constructor(desk) {
     const { election } = desk;
     const { title, description, closes_at: closes } = election;
     this.desk = desk;
-    this.questions = typedQuestions(election);
+    this.questions = toCorrect(election);
     this.isOwnTitle = this.questions.length === 1 && title === proposedTitle(election);
     const deadline = closes && toField(Date.parse(closes) > Date.now() ? closes : inAWeek());
     this.typed = { title, description, closes_at: deadline ?? "" };
+    this.#deadline = toField(closes);
+    this.#ownKey = holdsTheOnlyKey(election) ? new OwnKey(desk) : null;
+  }
+
+  async load() {
+    await this.#ownKey?.require();
   }
 
   /** Trustees must make new keys, and a code file must sign the opening. */
   get #needsMoreSteps() {
     const { trustees, way } = this.desk.election;
-    return way !== "mail" || trustees.some(({ node }) => !node);
+    return !this.#ownKey && (way !== "mail" || trustees.some(({ node }) => !node));
   }
 
   view() {
     const { desk } = this;
-    const { id, description, closes_at: closes } = desk.election;
+    const { id, description, closes_at: closes, replaced_by: replacement } = desk.election;
     const reason = field({
       name: "reason",
       label: t("reissue.reason"),
@@ -71,10 +78,12 @@ export class Screen {
         ${description ? this.#field("description", t("about.description"), { lines: true, maxlength: 5000 }) : nothing}
         ${this.questions.map((question, number) => this.#question(question, number))}
         ${closes ? this.#field("closes_at", t("dates.closes_at"), { type: "datetime-local" }) : nothing}
-        ${desk.mails ? reason : nothing} ${this.#consequences()} ${desk.problems()}
+        ${desk.mails ? reason : nothing}
+        ${this.#ownKey ? html`<h2>${t("reissue.key")}</h2><p>${t("reissue.key.text")}</p>${this.#ownKey.view()}` : nothing}
+        ${this.#consequences()} ${desk.problems()}
         <div class="actions">
-          ${button(send, { kind: "main", type: "submit", busy: desk.busy })}
-          ${desk.busy ? nothing : html`<a class="button quiet" href=${address(id, "live")}>${t("simple.back")}</a>`}
+          ${replacement ? html`<a class="button main" href=${address(replacement, "next")}>${t("replacement")}</a>` : button(send, { kind: "main", type: "submit", busy: desk.busy })}
+          ${desk.busy ? nothing : html`<a class="button quiet" href=${address(id, "live")}>${t("reissue.back")}</a>`}
         </div>
       </form>
     </div>`;
@@ -128,38 +137,71 @@ export class Screen {
   /** @param {Event} event */
   #submit(event) {
     event.preventDefault();
-    const { desk, questions, typed } = this;
-    const title = this.isOwnTitle ? proposedTitle({ title: "", questions }) : tidyText(typed.title);
-    const closes = desk.election.closes_at && fromField(typed.closes_at);
-    const isPast = desk.election.closes_at && !(Date.parse(closes ?? "") > Date.now());
+    const { desk, typed } = this;
+    const { questions } = corrected(this.questions, desk.election);
+    const isPast = desk.election.closes_at && !(Date.parse(fromField(typed.closes_at) ?? "") > Date.now());
     const fault = [
       ...questions.map(questionFault),
-      !title && { field: "title", text: t("about.title.missing") },
+      !this.#title && { field: "title", text: t("about.title.missing") },
       isPast && { field: "closes_at", text: t("simple.until.past") },
     ].find(Boolean);
     if (fault) return desk.refuse(fault.field, fault.text);
-    const texts = { title, description: tidyText(typed.description), reason: this.#reason };
-    return desk.try(() => this.#send({ ...texts, questions: questions.map(tidyQuestion), closes_at: closes }));
+    if (this.#ownKey?.isReady() === false) return;
+    return desk.try(() => this.#send());
   }
 
-  /** Throws Stopped, Refused, NoAnswer. @param {object} body */
-  async #send(body) {
+  get #title() {
+    return this.isOwnTitle ? proposedTitle({ title: "", questions: this.questions }) : tidyText(this.typed.title);
+  }
+
+  /** A colleague may have added a statement or moved the deadline since this page was loaded. That is kept. */
+  async #changes() {
+    const { typed } = this;
+    const election = await api.get(this.desk.path);
+    const { questions, oneOffice } = corrected(this.questions, election);
+    return {
+      title: this.#title,
+      description: tidyText(typed.description),
+      questions: questions.map(tidyQuestion),
+      one_office: oneOffice,
+      reason: this.#reason,
+      ...(typed.closes_at !== this.#deadline && { closes_at: fromField(typed.closes_at) }),
+      ...(this.#ownKey && { send: false, mail: false }),
+    };
+  }
+
+  /** Throws Stopped, Refused, NoAnswer. */
+  async #send() {
+    const { id, status } = await this.#replace();
+    if (!this.#ownKey) return this.#show(id, status);
+    const draft = await api.get(`/api/elections/${id}?consistency=linearizable`);
+    await this.#ownKey.enrol(draft);
+    await openAndInvite(this.desk, draft, draft.version, this.#reason);
+    this.#show(id, "open");
+  }
+
+  /** @param {string} id @param {string} status */
+  #show(id, status) {
+    location.hash = address(id, status === "open" ? "sent" : "next");
+  }
+
+  /** Returns the corrected election. @returns {Promise<{id: string, status: string}>} */
+  async #replace() {
     const { desk } = this;
     const { election } = desk;
     const isSigned = election.way !== "mail" && election.status !== "cancelled";
     const query = isSigned ? `?order=${await (await loadCodeTools()).orderFor(desk, election, "cancel", {})}` : "";
-    const [headers, options] = [{ "Idempotency-Key": this.#key }, { signal: timeLimit(PATIENCE_MS) }];
+    const [body, headers] = [await this.#changes(), { "Idempotency-Key": this.#key }];
     try {
-      const reply = await api.ask("POST", `${desk.path}/reissue${query}`, body, headers, options);
-      const { id, status } = await reply.json();
-      location.hash = address(id, status === "open" ? "sent" : "next");
+      const options = { signal: timeLimit(PATIENCE_MS) };
+      return await (await api.ask("POST", `${desk.path}/reissue${query}`, body, headers, options)).json();
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       this.#key = crypto.randomUUID();
       await desk.reload();
       // If only the opening failed, the corrected draft shows what it lacks.
       if (!desk.election.replaced_by || error.refusal === "CannotReissue") throw error;
-      location.hash = address(desk.election.replaced_by, "next");
+      return { id: desk.election.replaced_by, status: "draft" };
     }
   }
 }

@@ -98,13 +98,14 @@ function view() {
 }
 
 /** @param {Schemas["CallView"]} shown */
-function about({ period, opens_at: opens, closes_at: closes, instructions, status, supporters, unopposed }) {
+function about(shown) {
+  const { period, opens_at: opens, closes_at: closes, instructions, status, supporters, unopposed } = shown;
   const time = moment(period === "scheduled" ? opens : closes);
   const state = t(`nominate.period.${period}`, { time });
   const rules = [supporters ? t("nominate.needed", { number: supporters }) : "", t(`nominate.unopposed.${unopposed}`)];
   return html`
     ${period === "open" ? html`<p>${state} ${rules.join(" ")}</p>` : notice({ text: state })}
     ${instructions && period !== "closed" ? html`<div class="field">${prose(instructions)}</div>` : nothing}
-    ${status === "open" ? html`<p><a class="button main" href="/vote/#${id}">${t("nominate.vote")}</a></p>` : nothing}
+    ${status === "open" || shown.replaced_by ? html`<p><a class="button main" href="/vote/#${id}">${t("nominate.vote")}</a></p>` : nothing}
   `;
 }

@@ -41,7 +41,7 @@ function wayOut() {
 async function enter() {
   try {
     duties = await openDuties(page, await api.get(`/api/elections/${id}`));
-    page.help = { name: duties.election.organised_by, contact: duties.election.contact };
+    page.help = { name: duties.election.organised_by, contact: duties.election.current_contact };
     problem = null;
   } catch (error) {
     const isStranger = error.message === "stranger";

@@ -131,7 +131,7 @@ class Page {
   #shell() {
     const { wide, links, readsOnly, announcements } = this.options;
     const view = IS_TOO_OLD ? needsNewerBrowser : isSecureContext || readsOnly ? this.options.view : needsHttps;
-    const name = branding.name || (isForVoting() && this.help.name);
+    const name = branding.name || ((isForVoting() || location.pathname === "/nominate/") && this.help.name);
     return html`
       <a class="skip" href="#main" @click=${skip}>${t("skip")}</a>
       <header class="top">

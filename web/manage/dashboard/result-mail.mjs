@@ -7,9 +7,13 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { action } from "./action.mjs";
 
-/** Goes with the invitations, which must not fail for it, as during an upgrade. Throws NoAnswer. @param {string} path */
+/**
+ * Goes with the invitations, which must not fail for it, as during an upgrade. An earlier choice stands.
+ * Throws NoAnswer. @param {`/api/elections/${string}`} path
+ */
 export async function scheduleResultMail(path) {
   try {
+    if ((await api.get(`${path}/result-mail`)).chosen) return;
     await api.put(`${path}/result-mail`, { automatic: true });
   } catch (error) {
     if (!(error instanceof Refused)) throw error;

@@ -3,7 +3,7 @@
 
 import { called } from "../../lists/naming.mjs";
 import { emptyField, profileFields, profileOf } from "../../nominate/profile.mjs";
-import { api } from "../../ui/api.mjs";
+import { api, Refused } from "../../ui/api.mjs";
 import { field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -46,9 +46,23 @@ export class PaperForm {
     const [member = ""] = await this.#named([this.#typed.member.trim()].filter(Boolean), "member");
     const body = { ...this.profile, position: this.number, member, supporters: await this.#named(lines, "supporters") };
     const path = `/api/nominations/${this.desk.election.id}/entries`;
-    return this.known
+    const saving = this.known
       ? api.put(`${path}/${this.known.id}`, { ...body, version: this.known.version })
       : api.post(path, body);
+    return saving.catch((error) => {
+      throw this.#atItsField(error, lines);
+    });
+  }
+
+  /** A name that is not on the roll is marked where it was typed. @param {unknown} error @param {string[]} supporters */
+  #atItsField(error, supporters) {
+    if (!(error instanceof Refused && ["UnknownVoter", "AmbiguousMember"].includes(error.refusal ?? ""))) return error;
+    const isQuoted = (/** @type {string} */ typed) =>
+      ["'", '"'].some((quote) => error.message.includes(quote + typed.trim() + quote));
+    const name = [this.#typed.member, ...supporters].find(isQuoted);
+    if (!name) return error;
+    const text = t("nominations.paper.unknown", { name: name.trim() });
+    return new Stopped(text, name === this.#typed.member ? "member" : "supporters");
   }
 
   /** With the way "code" only the code file has names. @param {string[]} written @param {string} name */

@@ -12,6 +12,8 @@ import { loadScheme } from "../scheme.mjs";
 /** As on the trustee's page, whose modules the simple form does not load. */
 const SHORTEST_PASSPHRASE = 12;
 
+const loadMaker = async () => (await loadScheme({ scheme: TRUSTEE_SCHEME })).loadOwnKey?.();
+
 export class OwnKey {
   /** Set while the box is ticked. @type {import("../../schemes/interface.mjs").MakeOwnKey | undefined} */
   #make;
@@ -27,12 +29,18 @@ export class OwnKey {
     return this.#make ? TRUSTEE_SCHEME : DEFAULT_SCHEME;
   }
 
+  /** For a vote that has this secrecy already, so that there is nothing to tick. */
+  async require() {
+    this.#make = await loadMaker();
+    this.#isInvited = true;
+  }
+
   view() {
     const { desk } = this;
     /** @param {boolean} isWanted */
     const onChange = (isWanted) =>
       desk.try(async () => {
-        this.#make = isWanted ? await (await loadScheme({ scheme: TRUSTEE_SCHEME })).loadOwnKey?.() : undefined;
+        this.#make = isWanted ? await loadMaker() : undefined;
       });
     const label = t("simple.key");
     const box = choice({
@@ -72,12 +80,13 @@ export class OwnKey {
   }
 
   /** It can be repeated. Throws Stopped, Refused, NoAnswer. @param {import("#api").Schemas["ElectionView"]} election */
-  async enrol({ id, title, status, trustees }) {
+  async enrol({ id, title, status, trustees, replaces }) {
     if (!this.#make || status !== "draft") return;
     this.#isInvited = true;
     const invitation = { email: api.user?.email, name: t("simple.key.holder"), mail: false };
     if (!trustees.length) await api.post(`/api/elections/${id}/trustees/invite`, invitation);
-    const fingerprint = await this.#make(id, this.#typed.passphrase, `${t("simple.key.file")} ${title}.json`);
+    const file = `${t(replaces ? "reissue.key.file" : "simple.key.file")} ${title}.json`;
+    const fingerprint = await this.#make(id, this.#typed.passphrase, file);
     if (!fingerprint) throw new Stopped(t("simple.key.other"));
     await this.desk.trusteeKeys.load({ id, scheme: this.scheme });
     this.desk.trusteeKeys.noteCompared([fingerprint], true);

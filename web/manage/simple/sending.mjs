@@ -35,13 +35,15 @@ export async function enrol(desk, election, members) {
   return sent.refused;
 }
 
-/** Throws Refused, NoAnswer. @param {Desk} desk @param {Election} election @param {number} version Of the draft that was shown. */
-export async function openAndInvite(desk, election, version) {
+/** Throws Refused, NoAnswer. @param {Desk} desk @param {Election} election @param {number} version Of the draft that was shown. @param {string} [reason] Why a vote was corrected. */
+export async function openAndInvite(desk, election, version, reason = "") {
   const standIn = deskFor(desk, election);
   if (!election.eid) await act(standIn, "open", { version }).catch(unlessDone("AlreadyOpened"));
   else if (await areInvited(standIn)) return;
   if (takesTurns(election)) await desk.trusteeKeys.requireSameKey(election, await api.get(standIn.path));
   await scheduleResultMail(standIn.path);
   // The leader invites only those who have no invitation yet.
-  await api.post(`${standIn.path}/mail`, { kind: "invitation" }).catch(unlessDone("MailInProgress"));
+  await api
+    .post(`${standIn.path}/mail`, { kind: "invitation", ...(reason && { reason }) })
+    .catch(unlessDone("MailInProgress"));
 }

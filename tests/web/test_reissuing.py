@@ -1,0 +1,90 @@
+"""Correcting a vote in the console: what follows a corrected name, a colleague's changes, and a new key."""
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.ledger.format.base64url import b64, unb64
+from ballot.lists.members import RollMember
+from ballot.voting.definitions.question import About, Question
+from tests.stories.console import election_on
+from tests.stories.people import look, press, says
+from tests.support.coded import in_days
+from tests.support.mail import text_of
+from tests.support.waiting import until
+from tests.web.test_console import club as club
+from tests.web.test_simple_vote import FORM
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+
+async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(club, console):
+    town, organiser = club.town, club.town.organiser
+    rules = {"seats": 2, "limits": [{"name": "Acme", "candidates": ["Ada Breg", "Bo", "Di"], "at_most": 1}]}
+    about = [About("Employer: Acme"), About(), About(), About()]
+    board = Question("Board?", "stv", ["Ada Breg", "Bo", "Cy", "Di"], 4, rules, about=about)
+    chair = Question(
+        "Chair?", "schulze", ["Ada Breg", "Ed", "Nobody"], 3, {"default_option": "Nobody", "ratios": {"Ed": 2}}
+    )
+    election = await organiser.draft("Officers", [board, chair], closes_at=in_days(2).isoformat(), one_office=True)
+    await organiser.upload_roll(election, [RollMember(email="renamed@next.example")])
+    await organiser.open(election)
+    await town.caught_up()
+    path, later = f"/api/elections/{b64(election)}", in_days(9)
+    async with console.at(f"{b64(election)}/reissue") as sue:
+        page = sue.page
+        for line, name in (("0-0", "Ada Berg"), ("0-3", "Di Fox"), ("1-1", "Ed Lee")):
+            await page.fill(f"#option-{line}", name)
+        await town.organiser_account.api.ask("POST", f"{path}/statement", {"name": "Ada Breg", "text": "I can add."})
+        await town.organiser_account.api.ask("POST", f"{path}/withdraw", {"question": 0, "name": "Di"})
+        await town.organiser_account.api.ask("POST", f"{path}/deadline", {"closes_at": later.isoformat()})
+        await press(page, "Send the corrected vote")
+        await page.wait_for_url("**/sent")
+        shown = await organiser.election(unb64(election_on(page)))
+    board, chair = shown["questions"]
+    assert (board["options"], board["rules"]["limits"][0]["candidates"]) == (
+        ["Ada Berg", "Bo", "Cy"],
+        ["Ada Berg", "Bo"],
+    )
+    assert board["about"][0]["text"] == "Employer: Acme\n\nI can add."
+    assert (chair["rules"]["ratios"], shown["one_office"]) == ({"Ed Lee": 2}, [["Ada Berg", "Ada Breg"]])
+    assert shown["closes_at"][:16] == later.isoformat()[:16]
+
+
+async def test_a_vote_that_is_secret_from_the_server_is_corrected_in_one_step(club):
+    email = "secret@next.example"
+
+    async def send(page, button):
+        for name in ("passphrase", "again"):
+            await page.fill(f"#{name}", "four words of my own")
+        async with page.expect_download():
+            await press(page, button)
+        await says(page, "1 invitation sent")
+
+    async with club.hands(f"/manage/#{FORM}") as sue:
+        page = sue.page
+        await page.fill("#text-0", "Shall we sell the baot?")
+        await page.fill("#roll", email)
+        await press(page, "Review")
+        await page.get_by_label("Keep votes secret from the server too").click()
+        await send(page, "Send 1 invitation")
+        await page.get_by_role("link", name="Correct and send again").click()
+        await page.get_by_label("What was wrong?").fill("It is the boat.")
+        await page.get_by_label("Your question").fill("Shall we sell the boat?")
+        await look(page, "new-key")
+        await send(page, "Send the corrected vote")
+        shown = await club.town.organiser.election(unb64(election_on(page)))
+    assert (shown["scheme"], shown["status"], shown["title"]) == ("mixnet", "open", "Shall we sell the boat?")
+    await until(lambda: any("It is the boat." in text_of(mail) for mail in club.town.letters(to=email)))
+    assert len(club.town.letters(to=email)) == 2
+
+
+async def test_invitations_from_the_dashboard_order_the_result_mail_unless_she_chose_otherwise(club, console):
+    api = club.town.organiser_account.api
+    for choices, label in (((), "Email the result to the voters"), ((True, False), "I will announce it myself")):
+        name = b64(await club.town.open_for([f"{len(choices)}@announced.example"]))
+        for automatic in choices:
+            await api.ask("PUT", f"/api/elections/{name}/result-mail", {"automatic": automatic})
+        async with console.at(f"{name}/live") as sue:
+            await sue.page.click(".panels button.main")
+            await sue.page.locator(".notice.good").wait_for()
+            await expect(sue.page.get_by_label(label)).to_be_checked()
