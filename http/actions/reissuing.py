@@ -60,9 +60,11 @@ async def reissue_election(
     opens = body.send and await _can_open(services, replacement)
     if opens and (await services.ask(known_election, replacement)).eid is None:
         await open_election(services, req, user, replacement, None, may_merge=True)
-    if body.mail and opens:
+    if not body.mail:
+        return replacement
+    if opens:
         await notify_voters(services, req, user, replacement, INVITATION, reason)
-    elif body.mail and await services.ask(mail_views.addressed, election):
+    elif await services.ask(mail_views.addressed, election):
         await notify_voters(services, req, user, election, CANCELLATION, reason)
     return replacement
 

@@ -8,6 +8,7 @@ import { asWritten, button, choice, field, notice } from "../ui/components.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { worded } from "../ui/rules.mjs";
+import { unopposedView } from "../ui/unopposed.mjs";
 import { yearOf } from "./clock.mjs";
 import { MissingCodes } from "./codes/missing.mjs";
 import { aboutLetters } from "./codes/notes.mjs";
@@ -101,7 +102,7 @@ export class Screen {
     return html`
       <h1>${t("open")}</h1>
       <ul class="checklist">${this.#facts().map((fact) => this.#line(fact, faults))}</ul>
-      ${this.codeless.view()} ${this.ballot.view()} ${this.classes.warnings()}
+      ${this.codeless.view()} ${this.ballot.view()} ${unopposedView(this.desk.election)} ${this.classes.warnings()}
       ${desk.trusteeKeys.waiting(desk.election)} ${desk.trusteeKeys.comparison(desk.election)}
       ${faults.length ? this.#notYet(faults[0]) : this.#form()} ${desk.problems()}
     `;
