@@ -37,5 +37,8 @@ async def later_rounds(connection: Connection, first: queries.ElectionRow) -> La
     for election in await column(connection, _OPENED, (first.drafted_at, first.meeting, naming)):
         if election not in found and (row := await queries.election(connection, election)):
             found[election] = row
+    for row in list(found.values()):  # A corrected round takes the place of its original, also while it is a draft.
+        if row.replaced_by and (corrected := await queries.election(connection, row.replaced_by)):
+            found[corrected.election] = corrected
     rows = sorted((row for row in found.values() if row.status is not CANCELLED), key=lambda row: row.drafted_at)
     return LaterRounds([row for row in rows if await corrections.annulment(connection, row.election) is None], next_id)

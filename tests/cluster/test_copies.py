@@ -90,6 +90,10 @@ async def test_a_quorum_is_watched_and_a_second_round_is_between_the_best(town: 
     assert definition.title.endswith(": second round") and definition.questions[0].options == ["Ada", "Bo", "Cy"]
     assert len((await Organiser(observer.api).quorum(unb64(second["id"])))["quorums"]) == 1
     assert (await town.organiser.copy(unb64(second["id"]), voters=False))["first_round"] is None
+    reissue = f"/api/elections/{second['id']}/reissue"
+    corrected = (await town.organiser_account.api.ask("POST", reissue, {"send": False})).json()
+    assert (await town.organiser.election(first))["second_round"] == corrected["id"]
+    assert await refusal(town.organiser.second_round(first)) == "SecondRoundExists"
     assert (await town.audit()).findings == []
 
 

@@ -30,11 +30,12 @@ async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(c
     await organiser.open(election)
     await town.caught_up()
     path, later = f"/api/elections/{b64(election)}", in_days(9)
+    statement = {"question": 0, "name": "Ada Breg", "text": "I can add."}
     async with console.at(f"{b64(election)}/reissue") as sue:
         page = sue.page
         for line, name in (("0-0", "Ada Berg"), ("0-3", "Di Fox"), ("1-1", "Ed Lee")):
             await page.fill(f"#option-{line}", name)
-        await town.organiser_account.api.ask("POST", f"{path}/statement", {"name": "Ada Breg", "text": "I can add."})
+        await town.organiser_account.api.ask("POST", f"{path}/statement", statement)
         await town.organiser_account.api.ask("POST", f"{path}/withdraw", {"question": 0, "name": "Di"})
         await town.organiser_account.api.ask("POST", f"{path}/deadline", {"closes_at": later.isoformat()})
         await press(page, "Send the corrected vote")
