@@ -3,10 +3,12 @@
 import asyncio
 import json
 import math
+import os
 import time
 from collections.abc import Callable
 from contextlib import suppress
 from datetime import UTC, datetime
+from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
@@ -123,7 +125,9 @@ def draft(file: Path, change: str | None, idempotency_key: str, encoding: str, *
             name = unb64(change)
             await at.amend(name, election.changes)
         else:
-            name = await at.draft(**election.draft, idempotency_key=idempotency_key)
+            # A header takes only short ASCII text.
+            digest = idempotency_key and sha256(os.fsencode(idempotency_key)).hexdigest()
+            name = await at.draft(**election.draft, idempotency_key=digest)
         there = {one["trustee"]["name"] for one in (await at.trustees(name))["invited"]}
         new = [one for one in election.trustees if one.name not in there]
         try:
@@ -316,6 +320,8 @@ def close(election: bytes, yes: bool, **options: Any) -> None:
 @reach_options
 def results(election: bytes, as_csv: bool, wait: bool, timeout: int | None, **options: Any) -> None:
     """Show who won ELECTION, and how many people voted. --json prints the outcome and every round of the count."""
+    if timeout is not None and not wait:
+        raise click.UsageError("--timeout needs --wait")
 
     async def work(at: Organiser) -> dict[str, Any]:
         if wait:

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import re
 import ssl
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager, nullcontext
@@ -27,6 +28,7 @@ from .prompts import (
 from .voter_wallet import Wallet, held
 
 API_KEY = "BALLOT_API_KEY"
+API_KEY_FORM = re.compile(r"ballot_[\w-]+", re.ASCII)
 
 
 class Sitting(NamedTuple):
@@ -54,9 +56,7 @@ async def sitting(
     api_key_file: Path | None = None,
 ) -> AsyncIterator[Sitting]:
     """The folder `login` remembers the nodes and the account that the last command named. It never keeps a key."""
-    api_key = (ask_secret(api_key_file) if api_key_file else os.environ.get(API_KEY, "")).strip()
-    if api_key_file and not api_key:
-        raise NotReady(f"the first line of {api_key_file} has no API key")
+    api_key = _read_api_key(api_key_file)
     # Only a login needs the folder to itself, so scripts with a key can run side by side.
     with nullcontext(Wallet(login)) if api_key else held(login) as wallet:
         known = wallet.session
@@ -81,6 +81,15 @@ async def sitting(
                 yield Sitting(Organiser(api), api, connections, wallet)
             finally:
                 staying.cancel()
+
+
+def _read_api_key(file: Path | None) -> str:
+    """Empty if none is given. Raises NotReady."""
+    key = (ask_secret(file) if file else os.environ.get(API_KEY, "")).strip()
+    if (key or file) and not API_KEY_FORM.fullmatch(key):
+        source = f"the first line of {file}" if file else API_KEY
+        raise NotReady(f"{source} is not an API key, which is one word that begins with ballot_")
+    return key
 
 
 async def _sign_in(account: Account, wallet: Wallet, password_file: Path | None) -> None:

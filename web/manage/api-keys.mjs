@@ -72,7 +72,7 @@ export class Screen {
       ask("revoke-key");
     };
     return html`<li>
-      <div><strong>${asWritten(key.name)}</strong>
+      <div><strong>${asWritten(key.name)}</strong><br>
         <span class="soft">${t(hasExpired ? "apikeys.expired" : "apikeys.expires", { time: moment(expires) })}</span></div>
       <span class="tag">${t(`apikeys.scope.${key.scope}`)}</span>
       <span class="tools">${button(t("apikeys.revoke"), { kind: "quiet", onClick: revoke })}</span>
