@@ -40,7 +40,7 @@ ACTS = [kind for kind, event in KINDS.items() if event.cause in (Cause.ORGANISER
 _ACTS = """
 select header, public from ledger_entry
 where index between %s and (select index from ledger_applied) and kind = any(%s)
-  and position(%b in substring(public for 500)) > 0
+  and exists (select from unnest(%b::bytea[]) as election where position(election in substring(public for 500)) > 0)
 order by index"""
 # The votes of a meeting follow its list.
 _UNFINISHED = """
@@ -76,21 +76,26 @@ class _Doers(msgspec.Struct):
     listed: Any = None  # Of a `VoterChanged` that merges classes.
 
 
-async def acts(connection: Connection, election: bytes, drafted_at: int) -> list[Act]:
-    """What people did to an election, oldest first."""
+async def acts(connection: Connection, election: bytes, drafted_at: int, replaces: bytes | None = None) -> list[Act]:
+    """What people did to an election, oldest first.
+
+    If it `replaces` another, the key that corrected that one was recorded there.
+    """
     found: list[Act] = []
     organiser, key, key_until = b"", b"", 0
-    for header, public in await select(connection, _ACTS, (drafted_at - 1, [*ACTS, "ApiKeyUsed"], election)):
+    elections = [election, replaces] if replaces else [election]
+    for header, public in await select(connection, _ACTS, (drafted_at - 1, [*ACTS, "ApiKeyUsed"], elections)):
         try:
             said = msgspec.msgpack.decode(public, type=_Doers)
         except msgspec.MsgspecError:
             continue  # It is void.
-        if said.election != election or said.by == b"":  # The clock did it.
-            continue
-        entry, organiser = parse(header, public), said.organiser or organiser
+        entry = parse(header, public)
         if entry.kind == "ApiKeyUsed":
             key, key_until = said.key, entry.index + said.entries
             continue
+        if said.election != election or said.by == b"":  # The clock did it.
+            continue
+        organiser = said.organiser or organiser
         api_key = key if entry.index <= key_until else b""
         user = said.actor or said.by or organiser
         if entry.kind == "VoterChanged" and said.listed and said.command is None:  # It is part of the opening.

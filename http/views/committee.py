@@ -69,7 +69,7 @@ async def committee_view(services: Services, election: bytes) -> CommitteeView:
 
 async def act_list(services: Services, user: bytes, election: bytes) -> ActList:
     row = await services.ask(own_election, election, user)
-    found = await services.ask(committee.acts, election, row.drafted_at)
+    found = await services.ask(committee.acts, election, row.drafted_at, row.replaces)
     if row.is_meeting:
         for vote in await services.ask(queries.votes_of, election):
             if vote.opened_at and vote.paper_changed_at:

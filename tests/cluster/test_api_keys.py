@@ -56,6 +56,17 @@ async def test_a_key_manages_an_election_and_who_did_what_names_it(town):
     assert created["key"] not in (await owner.api.ask("GET", "/api/api-keys")).body.decode()
 
 
+async def test_who_did_what_names_the_key_that_corrected_an_election_and_sent_it_again(town):
+    owner, draft = await organiser(town)
+    api = script(town, await create(owner))
+    await Organiser(api).upload_roll(draft, [owner.email])
+    await Organiser(api).open(draft)
+    corrected = (await api.ask("POST", f"/api/elections/{b64(draft)}/reissue", {"title": "Corrected"})).json()
+    acts = (await Committee(api, unb64(corrected["id"])).acts())["acts"]
+    assert "ElectionReissued" in [act["kind"] for act in acts]
+    assert {act["api_key"] for act in acts} == {"Nightly list"}
+
+
 async def test_a_key_never_votes_holds_a_key_administers_or_makes_keys(town):
     owner, draft = await organiser(town)
     await town.cluster.grant(owner.email, "admin")
@@ -137,8 +148,11 @@ async def test_a_nightly_job_runs_the_commands_with_a_key(town, tmp_path, monkey
     file, members = tmp_path / "election.json", tmp_path / "members.csv"
     file.write_text(json.dumps({"title": "May", "questions": [QUESTION]}))
 
-    once = "draft", str(file), "--idempotency-key", "2030-05"
+    once = "draft", str(file), "--idempotency-key", "März 2030"
     first = await job.json(*once, "--node", town.cluster.nodes[0].url, "--api-key-file", str(tmp_path / "key"))
+    for mistake in ("hunter2", f"{key[:30]}\n{key[30:]}"):
+        monkeypatch.setenv("BALLOT_API_KEY", mistake)
+        assert "BALLOT_API_KEY is not an API key" in (await job.run("list", status=1))[1]
     monkeypatch.setenv("BALLOT_API_KEY", key)
     election = (await job.json(*once))["election"]
     assert election == first["election"]
@@ -152,6 +166,7 @@ async def test_a_nightly_job_runs_the_commands_with_a_key(town, tmp_path, monkey
     assert (await job.json("roll", election, str(members), "--replace", "--yes", "--max-removals", "4"))["roll"] == 2
 
     await job.run("open", election, "--yes", "--no-mail")
+    assert "--timeout needs --wait" in (await job.run("results", election, "--timeout", "9", status=2))[1]
     await job.run("results", election, "--wait", "--timeout", "0", status=1)
     await job.run("close", election, "--yes")
     assert (await job.json("results", election, "--wait", "--timeout", str(int(PATIENCE_S))))["status"] == "tallied"
