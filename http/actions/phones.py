@@ -41,8 +41,8 @@ async def _note(services: Services, meeting: bytes, members: list[bytes]) -> Non
             await pipeline.execute()
 
 
-async def without_phone(services: Services, user: bytes, meeting: bytes) -> list[bytes]:
-    """Those who are present, or represented, and for whom nobody has signed in."""
+async def without_phone(services: Services, user: bytes, meeting: bytes) -> tuple[list[bytes], dict[bytes, bytes]]:
+    """Those who are present or represented, and for whom nobody has signed in; and the holders of the represented."""
     async with services.reading() as connection:
         await meeting_row(connection, meeting)
         await counted_election(connection, meeting, user)
@@ -51,4 +51,5 @@ async def without_phone(services: Services, user: bytes, meeting: bytes) -> list
         holders = await paper.holders_for_the_absent(connection, meeting)
     with suppress(RedisError):
         with_phone |= cast(set[bytes], await services.deps.redis.smembers(_name(meeting)))
-    return sorted(member for member in entitled if holders.get(member, member) not in with_phone)
+    members = sorted(member for member in entitled if holders.get(member, member) not in with_phone)
+    return members, {member: holder for member, holder in holders.items() if member in entitled}

@@ -6,7 +6,7 @@ import msgspec
 from falcon.asgi import Request
 from msgspec import UNSET, Meta
 
-from ...ledger.format.base64url import unb64
+from ...ledger.format.base64url import b64, unb64
 from ...voting import commands as c
 from ...voting.orders import MOST_ORDERED
 from ...voting.paper import Answer, PaperBatch
@@ -58,7 +58,10 @@ class HandsView(msgspec.Struct, frozen=True):
 
 
 class WithoutPhoneView(msgspec.Struct, frozen=True):
+    """`holders` has, by the id of each represented member, the id of the holder."""
+
     members: list[B64]
+    holders: dict[str, B64] = {}
 
 
 class PaperVotes(Routes):
@@ -150,4 +153,5 @@ class PaperVotes(Routes):
     @route(f"GET {MEETING}/without-phone", "organiser", "UnknownMeeting", by_teller=True)
     async def members_without_phone(self, user: bytes, election: bytes) -> WithoutPhoneView:
         """The members who are present or represented, and for whom nobody has signed in."""
-        return WithoutPhoneView(list(map(B64, await without_phone(self._services, user, election))))
+        members, holders = await without_phone(self._services, user, election)
+        return WithoutPhoneView(list(map(B64, members)), {b64(voter): B64(holder) for voter, holder in holders.items()})

@@ -325,8 +325,8 @@ async def tick_off(club: Club, by, age, who, undo):
 
 
 async def enter_paper_ballots(club: Club, by):
-    """All say yes. The other organiser confirms that, if it takes one."""
-    organiser = Organiser(club.organiser(by).api)
+    """All say yes. A teller enters that, if there is one. The other organiser confirms it, if it takes one."""
+    organiser = Organiser((club.office.teller if club.has_teller else club.organiser(by)).api)
     voters = (await organiser.paper(club.vote))["voters"]
     batches = [batch([unb64(voter["id"])], [[0]], weight=voter["units"]) for voter in voters]
     entered = (await organiser.enter_paper_ballots(club.vote, batches))["entered"]

@@ -75,7 +75,7 @@ async def nobody_outside_the_committee_can_tie_an_id_to_a_person(club: Club, vie
     for exchange in exchanges:
         if exchange.token in committee:
             continue
-        if exchange.token == club.office.teller.api.bearer and "/paper/voters" in exchange.request:
+        if exchange.token == club.office.teller.api.bearer and "/paper" in exchange.request:
             continue  # `tick_off_as_teller` checks that only a teller gets this answer.
         if exchange.request.startswith("POST /api/auth/personal-link"):
             continue  # The link itself has the id, and `a_link_works_until_its_member_leaves_the_roll` checks the rest.

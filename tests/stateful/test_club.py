@@ -199,7 +199,8 @@ MISHAPS = {
             step(tick_off_as_teller, age=0, who="bob", how="undo"),
             step(tick_off_as_teller, age=0, who="bob", how="hand"),
         ],
-        [step(vote_on_the_phone), step(close_vote, by=0), step(make_ruling, by=0, kind="declined")],
+        [step(vote_on_the_phone), step(close_vote, by=0)],
+        [step(make_ruling, by=0, kind="declined")],
         [step(change_connection, quality="lossy"), step(adjourn, by=0, resume=True)],
     ],
     "election": [

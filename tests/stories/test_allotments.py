@@ -138,7 +138,7 @@ class Association:
         await self.desk.keyboard.press("Escape")
 
     async def the_report_is_heard(self) -> None:
-        await press(self.desk, f"{de('agenda.show')}: {REPORT}")
+        await press(self.desk, de("chair.item", title=REPORT))
         await says(self.wall, REPORT)
         notes = self.desk.locator("#items li", has_text=REPORT)
         await notes.locator("summary").click()
@@ -211,7 +211,7 @@ class Association:
         await press(self.desk, de("chair.amend"))
         await self.desk.fill("#text-0", AMENDED)
         await look(self.desk, "desk-amend", checks=False)
-        await press(self.desk, de("chair.amend.save"))
+        await self.next_action(de("chair.amend.save"))
 
     async def the_chair_breaks_a_tie(self) -> None:
         await self.by_hand(AMENDED, [YES] * 4 + [NO] * 3, [YES] * 2 + [NO] * 3)
@@ -245,7 +245,7 @@ class Association:
         await self.desk.get_by_label(de("rulings.new_vote")).check()
         await self.rules("Erklärung in der Versammlung")
         await look(self.desk, "desk-declined", checks=False)
-        await self.next_action(de("chair.second"))
+        await self.next_action(de("chair.further"))
         await press(self.desk, de("chair.amend.candidates"))
         await press(self.desk, de("options.more"))
         await self.desk.fill("#option-0-1", ANNA)
@@ -283,7 +283,7 @@ class Association:
 
     async def the_minutes_go_to_the_court(self) -> None:
         assert self.desk.url.endswith("/room")
-        await press(self.desk, de("chair.end"))
+        await self.next_action(de("chair.end"))
         await confirm(self.desk, de("chair.end"))
         await says(self.desk, de("results.print"))
         minutes = " ".join(await console.printed(self.desk, de("results.print"), self.stage.folder / "minutes.pdf"))

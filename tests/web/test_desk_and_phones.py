@@ -229,3 +229,47 @@ async def test_a_forgotten_letter_is_replaced_by_a_code_on_the_screen_and_the_ph
         await expect(page.locator("#new-code")).to_have_count(0)
         await the_meeting_is_adjourned_and_resumed(page, phone)
     await chair.end()
+
+
+async def the_box_has_other_slips_than_were_ticked_off(page):
+    await page.get_by_role("group", name="Otto").get_by_role("button", name="Hands in a paper slip").click()
+    await page.click("text=Close the vote")
+    await page.click("text=Close it now")
+    await page.click("#correct-hands summary")
+    await page.get_by_role("group", name="Rita").get_by_role("button", name="Hands in a paper slip").click()
+    await expect(page.locator(".pile h2")).to_have_text(["Paper slips: 2 · weight 2"])
+    await page.get_by_role("group", name="Otto").get_by_role("button").click()
+    await expect(page.locator(".pile h2")).to_have_text(["Paper slips: 1 · weight 2"])
+    await page.click("#annul summary")
+    await page.fill("#annul-reason", "A slip is missing.")
+    await page.click("#annul [type=submit]")
+
+
+async def test_the_desk_leads_through_the_agenda_and_has_a_way_out_when_slips_do_not_add_up(club):
+    chair, meeting = await called(club.town, "ann@slips.example,Ann", proxies=1)
+    others = [RollMember(name=name, weight=2) for name in ("Otto", "Paula", "Rita")]
+    await club.town.organiser.upload_roll(chair.meeting, others)
+    await chair.add_item("Welcome")
+    await chair.add_vote(motion("Is the roof mended?"))
+    ids = await ids_of(club.town, chair)
+    await club.town.organiser.proxies(chair.meeting).record(b64(ids["Paula"]), b64(ids["Ann"]))
+    await chair.begin()
+    for name in ("Ann", "Otto", "Rita"):
+        await chair.mark(ids[name], present=True)
+    await club.town.caught_up()
+    async with club.hands(f"/manage/#{meeting}", **LAPTOP) as sue:
+        page = sue.page
+        await page.click("text=Show the next item: Welcome")
+        await expect(page.locator("#items [aria-current]")).to_contain_text("Welcome")
+        await page.click("text=Open the vote for 4 members")
+        await expect(page.locator(".hand legend").nth(2)).to_have_text("Paula weight 2 · Represented by Ann")
+        await expect(page.locator(".hand").nth(2)).to_be_in_viewport(ratio=0.9)
+        await fits_the_laptop(page, "Close the vote", "hands")
+        await the_box_has_other_slips_than_were_ticked_off(page)
+        await page.click("text=Open the vote for 4 members")
+        await page.get_by_role("group", name="Rita").get_by_label("Yes").check()
+        await page.click("text=Close the vote")
+        await page.click("text=Close it now")
+        await expect(page.locator(".winner")).to_be_in_viewport(ratio=1)
+        await expect(page.get_by_role("button", name="End the meeting")).to_be_in_viewport(ratio=1)
+    await chair.end()

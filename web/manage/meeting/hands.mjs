@@ -39,7 +39,10 @@ export class Hands {
   #hadFile = false;
   /** @type {Set<string>} */
   #withoutPhone = new Set();
+  /** By represented member: the id of the holder. @type {Record<string, string>} */
+  #holders = {};
   #find = "";
+  #isCorrecting = false;
   /** Taps come faster than their answers. Each waits for the one before. @type {Promise<unknown>} */
   #ticking = Promise.resolve();
   /** So many of them are under way. */
@@ -69,13 +72,13 @@ export class Hands {
     const isAtHand = vote && (vote.status === "open" || (vote.awaits_paper && vote.status !== "cancelled"));
     const known = vote?.id === this.#form?.votes.election.id ? this.#form : null;
     const form = isAtHand ? (known ?? new PaperForm(new PaperVotes(desk, vote))) : null;
-    const [{ members }] = await Promise.all([api.get(`${desk.meetingPath}/without-phone`), form?.votes.load()]);
+    const [phoneless] = await Promise.all([api.get(`${desk.meetingPath}/without-phone`), form?.votes.load()]);
     if (form !== this.#form) this.#turnTo(form);
     if (form) await this.#follow(form);
     const hasFile = Boolean(desk.codes.file);
     if (form && (form !== this.#form || hasFile !== this.#hadFile)) this.#roll = await this.#rollOf(form);
     this.#hadFile = hasFile;
-    [this.#form, this.#withoutPhone] = [form, new Set(members)];
+    [this.#form, this.#withoutPhone, this.#holders] = [form, new Set(phoneless.members), phoneless.holders ?? {}];
     if (!this.#taps) this.#sendUnsent();
   }
 
@@ -88,6 +91,7 @@ export class Hands {
     }
     this.#unsent = (form && kept(unsentName(form))) || {};
     this.#tapped.clear();
+    [this.#find, this.#isCorrecting] = ["", false];
   }
 
   /** Shows what other devices did, but not while a tap on this one is under way. @param {PaperForm} form */
@@ -139,27 +143,38 @@ export class Hands {
       member.id in this.#unsent;
     const due = this.#roll.filter(isDue).slice(0, SHOWN);
     const others = this.#roll.filter((member) => !due.includes(member));
-    /** @param {string} value */
-    const onInput = (value) => {
-      this.#find = value;
-      desk.page.update();
-    };
-    const search = field({ name: "find-hand", label: t("chair.find"), type: "search", value: this.#find, onInput });
     const more = html`<details class="rare" ?open=${this.isTeller && !due.length}><summary>${t(due.length ? "hands.others" : "hands.some")}</summary>
-      ${others.length > SHOWN ? search : nothing}
-      ${others
-        .filter(searchFor(this.#find))
-        .slice(0, SHOWN)
-        .map((member) => this.#line(form, member))}</details>`;
+      ${this.#searchable(others, (member) => this.#line(form, member))}</details>`;
     const onYes = () => this.#takeAll(form);
     const text = html`<p>${t("hands.all.text")}</p>${secrecyNotice(this.#exposed)}`;
     const all = html`<p>${button(t("hands.all"), { kind: "quiet", onClick: () => this.#askAll(form) })}</p>
       ${dialog({ id: "all-hands", title: t("hands.all"), text, yes: t("hands.all.yes"), no: t("chair.back"), onYes })}`;
     const kind = form.votes.isNamed ? "hands" : "slips";
     return html`<section class="card" id="hands">
-      ${due.length ? html`<h2>${t(`${kind}.title`)}</h2><p class="hint">${t(`${kind}.hint`)}</p>` : nothing}
+      ${due.length ? html`<h2>${t(`${kind}.title`)}</h2><p class="hint">${t(kind === "slips" && form.votes.hasClasses ? "slips.hint.classes" : `${kind}.hint`)}</p>` : nothing}
       ${due.map((member) => this.#line(form, member))} ${others.length ? more : nothing} ${this.isTeller ? nothing : all}
     </section>`;
+  }
+
+  /** @param {Member[]} members @param {(member: Member) => unknown} line */
+  #searchable(members, line) {
+    /** @param {string} value */
+    const onInput = (value) => {
+      this.#find = value;
+      this.desk.page.update();
+    };
+    const search = field({ name: "find-hand", label: t("chair.find"), type: "search", value: this.#find, onInput });
+    return html`${members.length > SHOWN || this.#find ? search : nothing}
+      ${members.filter(searchFor(this.#find)).slice(0, SHOWN).map(line)}`;
+  }
+
+  /** Slips are sorted by group and weight, and the hand of an absent member is the holder's. @param {Member} member */
+  #legend(member) {
+    const { id, group, weight } = member;
+    const holder = this.#roll.find((other) => other.id === this.#holders[id]);
+    const proxy = holder ? t("chair.represented", { name: memberName(holder) }) : this.#holders[id] && t("hands.proxy");
+    const details = [group, weight !== 1 && t("paper.weight", { weight }), proxy].filter(Boolean).join(" · ");
+    return html`<legend>${asWritten(memberName(member))}${details ? html` <span class="soft">${details}</span>` : nothing}</legend>`;
   }
 
   /**
@@ -188,7 +203,7 @@ export class Hands {
     const isTicked = ticked !== "none";
     const hasButton = isTicked ? isOneTap || ticked === "slip" : !votes.isNamed;
     const onClick = () => tick(isTicked ? "none" : "slip");
-    return html`<fieldset class="hand"><legend>${asWritten(memberName(member))}</legend>
+    return html`<fieldset class="hand">${this.#legend(member)}
       ${ticked === "slip" ? html`<span class="tag good">${t("slips.ticked")}</span>` : answers}
       ${hasButton ? button(t(isTicked ? "paper.untick" : "slips.tick"), { kind: "quiet", onClick }) : nothing}
       <p role="status">${this.#doubt(form, member)}</p></fieldset>`;
@@ -317,8 +332,33 @@ export class Hands {
       if (batches) this.run(() => this.#enter(form, batches));
     };
     const kind = form.votes.state.voters.some(({ slip }) => slip) ? "slips" : "hands";
-    return html`<div id="hands"><p>${t(`${kind}.enter.lead`)}</p> ${this.#forAllOthers(form)} ${form.view()}
+    return html`<div id="hands"><p>${t(`${kind}.enter.lead`)}</p> ${this.#forAllOthers(form)} ${form.view()} ${this.#corrections(form)}
       <div class="actions next-action">${button(t(`${kind}.enter`), { kind: "main", busy: desk.busy, onClick })}</div></div>`;
+  }
+
+  /** For a box that has more or fewer slips than were ticked off. @param {PaperForm} form */
+  #corrections(form) {
+    if (this.desk.meeting?.code_file_lost_at) return nothing;
+    /** @param {{target: HTMLDetailsElement}} event */
+    const toggle = ({ target }) => {
+      this.#isCorrecting = target.open;
+      this.desk.page.update();
+    };
+    /** @param {Member} member */
+    const line = (member) => {
+      const ticked = this.#unsent[member.id] ?? form.votes.tickOf(member);
+      /** @param {string} key @param {Tap} tap */
+      const offer = (key, tap) => button(t(key), { kind: "quiet", onClick: () => this.#tap(form, member, tap) });
+      const isTicked = ticked !== "none";
+      return html`<fieldset class="hand">${this.#legend(member)}
+        ${isTicked ? html`<span class="tag good">${t(ticked === "slip" ? "slips.ticked" : "hands.raised")}</span>` : nothing}
+        ${isTicked ? offer("paper.untick", "none") : offer("hands.raise", "hand")}
+        ${isTicked || form.votes.isNamed ? nothing : offer("slips.tick", "slip")}
+        <p role="status">${this.#doubt(form, member)}</p></fieldset>`;
+    };
+    const list = () => html`<p class="hint">${t("hands.correct.hint")}</p>${this.#searchable(this.#roll, line)}`;
+    return html`<details class="rare" id="correct-hands" @toggle=${toggle}><summary>${t("hands.correct")}</summary>
+      ${this.#isCorrecting ? list() : nothing}</details>`;
   }
 
   /** Where hands are entered by name, the chair taps the few, and then one button for all others. @param {PaperForm} form */

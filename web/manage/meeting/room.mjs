@@ -96,9 +96,11 @@ export class Screen {
     const { desk } = this;
     const meeting = this.#isLeft ? null : await api.get(desk.meetingPath);
     if (this.#isLeft) return;
+    const { stage } = this.voting;
     desk.meeting = meeting;
     desk.take(meeting.list);
     if (meeting.state === "ended") return desk.go("minutes");
+    if (stage !== this.voting.stage) document.querySelector(".room-vote .scrolls")?.scrollTo(0, 0);
     await this.#loadParts();
     desk.page.update();
   }
@@ -157,7 +159,7 @@ export class Screen {
 
   view() {
     const { desk } = this;
-    if (this.#editor) return this.#editor.view();
+    if (this.#editor) return html`<div class="amending">${this.#editor.view()}</div>`;
     const title = html`<h1>${asWritten(desk.meeting.title)}</h1>`;
     const offline = this.#isLive && !this.#isBehind ? nothing : notice({ kind: "warn", text: t("chair.offline") });
     return desk.meeting.state === "planned"
@@ -186,10 +188,13 @@ export class Screen {
     const withoutPhone = vote ? this.voting.hands.withoutPhone(roll, this.slips.button(vote, roll)) : nothing;
     const warnings = html`${withoutPhone} ${this.members.lingering()} ${this.#unaccepted()} ${exposed}`;
     const election = button(t("chair.floor.election"), { onClick: () => this.#electFromFloor() });
+    const mayEnd = !(desk.isObserver || this.voting.isOpen || this.voting.hands.count);
+    const isEndNext = mayEnd && this.voting.isFinished && !desk.meeting.adjourned_at;
     return html`${this.slips.sheet}<div class="room">
       <div class="room-head">${title} ${this.#presence()}</div>
       <section class="room-vote" aria-label=${t("chair.vote")}><div class="scrolls" tabindex="0">
         ${offline} ${desk.problems()} ${desk.meeting.adjourned_at ? this.#adjourned() : this.voting.view(warnings)}
+        ${isEndNext ? this.#ending(true) : nothing}
       </div></section>
       <section class="room-people scrolls" tabindex="0" aria-label=${t("chair.who")}>
         ${this.members.view()}
@@ -197,7 +202,7 @@ export class Screen {
       <section class="room-agenda scrolls" tabindex="0" aria-label=${t("stage.agenda")}>
         ${runningOrder(desk, this.notes, this.voting.isOpen)}
         ${desk.isObserver ? nothing : html`${this.floor.view()} <p>${election}</p>`}
-        ${this.tellers.view()} ${this.#addresses()} ${this.#lostFile()} ${desk.isObserver || this.voting.isOpen || this.voting.hands.count ? nothing : this.#ending()}
+        ${this.tellers.view()} ${this.#addresses()} ${this.#lostFile()} ${mayEnd && !isEndNext ? this.#ending(false) : nothing}
       </section>
     </div>`;
   }
@@ -266,12 +271,14 @@ export class Screen {
       ${dialog({ id: "adjourn", title, text: t("chair.adjourn.text"), yes: title, no: t("chair.back"), onYes })}`;
   }
 
-  #ending() {
+  /** @param {boolean} isNext */
+  #ending(isNext) {
     const { desk } = this;
     const [title, count] = [t("chair.end"), waiting(desk.meeting).length];
     const text = `${t("chair.end.text")} ${count ? t("chair.end.left", { count }) : ""}`;
     const onYes = () => desk.try(() => api.post(`${desk.meetingPath}/end`, {}).then(this.#refresh));
-    return html`<div class="actions">${this.#adjourning()}${button(title, { busy: desk.busy, onClick: () => ask("end") })}</div>
+    const end = button(title, { kind: isNext ? "main" : undefined, busy: desk.busy, onClick: () => ask("end") });
+    return html`<div class="actions ${isNext ? "next-action" : ""}">${end}${this.#adjourning()}</div>
       ${dialog({ id: "end", title, text, kind: "danger", yes: title, no: t("chair.back"), onYes })}`;
   }
 }

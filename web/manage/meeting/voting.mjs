@@ -19,7 +19,7 @@ import { Annulling } from "./annulling.mjs";
 import { Closing, unfinishedNote } from "./closing.mjs";
 import { Exclusions } from "./exclusions.mjs";
 import { Hands } from "./hands.mjs";
-import { showForDebate } from "./items.mjs";
+import { itemsOf, showForDebate } from "./items.mjs";
 import { held, putFirst, waiting, wording } from "./votes.mjs";
 
 const names = (trustees) => trustees.map(({ name }) => name).join(", ");
@@ -107,9 +107,34 @@ export class Voting {
     if (this.isOpen)
       return html`${this.#open(last)} ${this.quorums?.view()} ${this.hands.view()}
         ${this.desk.meeting.code_file_lost_at ? nothing : this.withdrawals.view()} ${this.annulling.view(last)}`;
-    if (last?.awaits_paper && last.status !== "cancelled") return this.#card("chair.last", last, this.hands.entering());
+    if (last?.awaits_paper && last.status !== "cancelled" && !annulment(last))
+      return html`${this.#card("chair.last", last, this.hands.entering())} ${this.annulling.view(last)}`;
     const empty = html`<p>${t("chair.agenda.empty")}</p>`;
-    return html`${last ? [this.#closed(last), this.annulling.view(last)] : nothing} ${next ? this.#next(next, warnings) : empty}`;
+    return html`${last ? [this.#closed(last), this.annulling.view(last)] : nothing} ${this.#nextItem()}
+      ${next ? this.#next(next, warnings) : empty}`;
+  }
+
+  /** Whether every vote on the agenda is counted and settled. */
+  get isFinished() {
+    const last = this.#last;
+    return Boolean(last) && last.id === this.#counted.id && !this.#unsettled && !waiting(this.desk.meeting).length;
+  }
+
+  /** Changes whenever the column shows something else at its top. */
+  get stage() {
+    return `${this.#last?.id} ${this.#last?.status}`;
+  }
+
+  /** A report or a greeting that comes before the next vote. */
+  #nextItem() {
+    const { desk } = this;
+    const items = itemsOf(desk);
+    const reached = items.findLastIndex(({ id }) => id === this.#last?.id || id === desk.meeting.agenda.debated);
+    const item = items[reached + 1];
+    const isVoteShown = waiting(desk.meeting).some(({ id }) => id === desk.meeting.agenda?.debated);
+    if (!item || item.is_vote || isVoteShown || desk.isObserver) return nothing;
+    const onClick = () => this.#do(() => showForDebate(desk, item.id));
+    return html`<p class="next-item">${button(t("chair.item", item), { busy: desk.busy, onClick })}</p>`;
   }
 
   #card(label, vote, content) {
@@ -217,13 +242,13 @@ export class Voting {
     return html`<p>${button(t("chair.again"), { busy: desk.busy, onClick: add })}</p>`;
   }
 
-  #secondRound({ id }) {
+  #secondRound({ id, first_round: isFurther }) {
     const { desk } = this;
     if (this.#hasSecondRound(id) || desk.isObserver) return nothing;
     const isNext = this.#unsettled === "round";
     const add = () =>
       this.#do(async () => putFirst(desk, [await api.post(`/api/elections/${id}/second-round`, roundBody(id))]));
     return html`${roundFields(id, this.#counted.results, () => desk.page.update())}
-      <div class="actions ${isNext ? "next-action" : ""}">${button(t("chair.second"), { kind: isNext ? "main" : undefined, busy: desk.busy, onClick: add })}</div>`;
+      <div class="actions ${isNext ? "next-action" : ""}">${button(t(isFurther ? "chair.further" : "chair.second"), { kind: isNext ? "main" : undefined, busy: desk.busy, onClick: add })}</div>`;
   }
 }
