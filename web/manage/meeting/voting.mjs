@@ -33,6 +33,8 @@ function toRuling() {
   return html`<div class="actions next-action">${button(t("chair.tie"), { kind: "main", onClick })}</div>`;
 }
 
+const toWarnings = () => document.querySelector(".now .notice.warn")?.scrollIntoView({ block: "nearest" });
+
 export class Voting {
   /** Of the vote that was opened last, once it is counted. */
   #counted = { id: "", results: null };
@@ -168,7 +170,8 @@ export class Voting {
     });
     const amend = desk.isObserver ? nothing : html`<p>${amending}</p>`;
     // Where the buttons stay in sight while the card scrolls, they say what they are for.
-    const reminder = html`<p class="reminder" aria-hidden="true" data-title=${vote.title}><span class="tag warn">${t("chair.warnings")}</span></p>`;
+    const reminder = html`<p class="reminder" data-title=${vote.title}>
+      <button type="button" class="tag warn" @click=${toWarnings}>${t("chair.warnings")}</button></p>`;
     const mayOpen = present && !desk.isObserver;
     return this.#card(
       "chair.next",
@@ -182,20 +185,17 @@ export class Voting {
     const told = this.turnout.id === vote.id ? this.turnout : vote;
     const [cast, issued] = [Math.max(vote.cast, told.cast), Math.max(vote.issued, told.issued)];
     const voted = cast + this.hands.count;
-    const bar = progress({
-      label: t("chair.turnout", { cast: voted, count: vote.roll_size }),
-      value: voted,
-      max: vote.roll_size,
-    });
+    const label = t("chair.turnout", { cast: voted, count: vote.roll_size });
+    const bar = progress({ label, value: voted, max: vote.roll_size });
     return this.#card(
       "chair.running",
       vote,
       // Below the buttons, which must not move while ballots come in.
-      html`${wording(vote)} ${bar} ${desk.isObserver ? nothing : this.#ending(vote)} ${unfinishedNote(issued - cast)}`,
+      html`${wording(vote)} ${bar} ${desk.isObserver ? nothing : this.#ending(vote, label)} ${unfinishedNote(issued - cast)}`,
     );
   }
 
-  #ending(vote) {
+  #ending(vote, turnout) {
     const { desk } = this;
     const close = () => this.closing.close(vote);
     const doubt = () => {
@@ -205,7 +205,7 @@ export class Voting {
     const onYes = () => this.#do(() => act(desk, "cancel", {}, this.#cancelled));
     const title = t("chair.void");
     return html`
-      <div class="actions next-action">
+      <div class="actions next-action"><p class="reminder" aria-hidden="true" data-title=${turnout}></p>
         ${button(t("chair.close"), { kind: "main", busy: desk.busy, onClick: close })} ${button(title, { kind: "quiet", onClick: doubt })}
       </div>
       ${dialog({ id: "void", title, text: t("chair.void.text"), kind: "danger", yes: title, no: t("chair.back"), onYes })}
