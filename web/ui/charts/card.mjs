@@ -71,16 +71,16 @@ export function resultCard(story, more = nothing) {
       ${warnings(story).map((text) => notice({ kind: "warn", text }))}
       ${remarks({ ...story, atOpening: null }).map((text) => html`<p class="remark">${text}</p>`)}
       ${picture(story)}
-      <p class="soft small">${countedSentence(story.outcome)} ${onPaper(story.outcome)} ${wholeSentence(story)}</p>
+      <p class="soft small">${countedSentence(story.outcome)} ${onPaper(story)} ${wholeSentence(story)}</p>
       ${more}
     </section>
   `;
 }
 
-/** Where every vote was a hand or a paper, it goes without saying that they decided. */
-function onPaper({ paper, counted, blank }) {
+/** Where every vote was a hand or a paper, it goes without saying that they decided. A room has seen its hands. */
+function onPaper({ outcome: { paper, counted, blank }, inMeeting }) {
   if (!paper) return "";
-  const mayMatter = paper.could_change && paper.votes < counted + blank;
+  const mayMatter = !inMeeting && paper.could_change && paper.votes < counted + blank;
   return `${t("decision.paper", { votes: paper.votes })} ${mayMatter ? t("charts.paper.could") : ""}`;
 }
 
