@@ -267,7 +267,11 @@ async def test_the_desk_leads_through_the_agenda_and_has_a_way_out_when_slips_do
         await fits_the_laptop(page, "Close the vote", "hands")
         await the_box_has_other_slips_than_were_ticked_off(page)
         await page.click("text=Open the vote for 4 members")
-        await page.get_by_role("group", name="Rita").get_by_label("Yes").check()
+        for name in ("Paula", "Rita"):
+            await page.get_by_role("group", name=name).get_by_label("Yes").check()
+        await chair.mark(ids["Otto"], present=False)  # The rows below his move up.
+        await expect(page.locator("#hands > .hand")).to_have_count(3)
+        await expect(page.locator("#hands :checked")).to_have_count(2)
         await page.click("text=Close the vote")
         await page.click("text=Close it now")
         await expect(page.locator(".winner")).to_be_in_viewport(ratio=1)

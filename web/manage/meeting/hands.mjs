@@ -152,7 +152,7 @@ export class Hands {
     const kind = form.votes.isNamed ? "hands" : "slips";
     return html`<section class="card" id="hands">
       ${due.length ? html`<h2>${t(`${kind}.title`)}</h2><p class="hint">${t(kind === "slips" && form.votes.hasClasses ? "slips.hint.classes" : `${kind}.hint`)}</p>` : nothing}
-      ${due.map((member) => this.#line(form, member))} ${others.length ? more : nothing} ${this.isTeller ? nothing : all}
+      ${this.#rows(due, (member) => this.#line(form, member))} ${others.length ? more : nothing} ${this.isTeller ? nothing : all}
     </section>`;
   }
 
@@ -165,7 +165,16 @@ export class Hands {
     };
     const search = field({ name: "find-hand", label: t("chair.find"), type: "search", value: this.#find, onInput });
     return html`${members.length > SHOWN || this.#find ? search : nothing}
-      ${members.filter(searchFor(this.#find)).slice(0, SHOWN).map(line)}`;
+      ${this.#rows(members.filter(searchFor(this.#find)).slice(0, SHOWN), line)}`;
+  }
+
+  /**
+   * Each member keeps their own elements. Radio buttons that passed to another member would uncheck each other.
+   * @param {Member[]} members @param {(member: Member) => unknown} line
+   */
+  #rows(members, line) {
+    const shown = new Set(members);
+    return this.#roll.map((member) => (shown.has(member) ? line(member) : nothing));
   }
 
   /** Slips are sorted by group and weight, and the hand of an absent member is the holder's. @param {Member} member */
