@@ -42,6 +42,7 @@ async def enter_the_statutes(page):
         await part.locator(f"#ties-{number}").select_option("open")
     await page.get_by_label("Un seul poste par personne").check()
     await expect(page.get_by_role("group", name="Qui se présente plusieurs fois").get_by_label("Léa")).to_be_checked()
+    part = page.locator("section.pair").last
     await part.get_by_text("Plafonds, mandats et remplacements").click()
     await part.get_by_role("button", name="Plafonner ou réserver des sièges").click()
     await part.get_by_label("Pour qui").fill("Première année")
