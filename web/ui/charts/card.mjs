@@ -78,7 +78,7 @@ export function resultCard(story, more = nothing) {
 }
 
 /** Where every vote was a hand or a paper, it goes without saying that they decided. A room has seen its hands. */
-function onPaper({ outcome: { paper, counted, blank }, inMeeting }) {
+function onPaper({ outcome: { paper, counted, blank }, inMeeting = false }) {
   if (!paper) return "";
   const mayMatter = !inMeeting && paper.could_change && paper.votes < counted + blank;
   return `${t("decision.paper", { votes: paper.votes })} ${mayMatter ? t("charts.paper.could") : ""}`;
