@@ -40,7 +40,12 @@ async def rulings_of(connection: Connection, election: bytes) -> list[t.Ruling]:
 
 
 async def rounds_of(connection: Connection, row: ElectionRow) -> list[ElectionRow]:
-    """The counted rounds that end in one decision with this counted election, the first round first."""
+    """The counted rounds that end in one decision with this counted election, the first round first.
+
+    There are none before the count.
+    """
+    if not row.tally:
+        return []
     if await _is_annulled(connection, row):
         return [row]
     while (named := _definition(row).first_round) and (
@@ -67,9 +72,8 @@ async def _next_rounds(connection: Connection, row: ElectionRow) -> list[Electio
     return found
 
 
-async def decision_version(connection: Connection, row: ElectionRow) -> int:
+def decision_version(rounds: Sequence[ElectionRow]) -> int:
     """The index of the latest count or ruling in any round. 0 before the count."""
-    rounds = await rounds_of(connection, row) if row.tally else []
     return max((max(counted.tally_at or 0, counted.ruled_at) for counted in rounds), default=0)
 
 
@@ -80,9 +84,20 @@ async def decisions_of(
 
     For a preview: as they would be after `adding` a ruling, or `without` the one that has this number.
     """
-    if not row.tally:
+    return await decisions_in(connection, row, await rounds_of(connection, row), adding=adding, without=without)
+
+
+async def decisions_in(
+    connection: Connection,
+    row: ElectionRow,
+    rows: Sequence[ElectionRow],
+    *,
+    adding: Ruling | None = None,
+    without: int = 0,
+) -> list[Decision] | None:
+    """The same, for a caller that has already read the election's rounds."""
+    if not rows:
         return None
-    rows = await rounds_of(connection, row)
     key = tuple((counted.eid, counted.tally_digest, counted.ruled_at) for counted in rows)
     if not (adding or without) and key in _kept:
         return _kept[key][b64(row.election)]

@@ -118,7 +118,7 @@ def _reason(text: str) -> str:
 
 
 async def _require_version(connection: Connection, row: queries.ElectionRow, version: int | None) -> None:
-    if version is not None and version != await decisions.decision_version(connection, row):
+    if version is not None and version != decisions.decision_version(await decisions.rounds_of(connection, row)):
         raise Refused("DecisionChanged", "a ruling or a further round has changed the decision: read it again")
 
 

@@ -9,7 +9,7 @@ import msgspec
 from ...ledger.format.frame import parse_frame, read_u64
 from ...projections import corrections, franchises, history, paper, queries
 from ...projections.anonymity import sets_of
-from ...projections.decisions import decision_version, decisions_of
+from ...projections.decisions import decision_version, decisions_in, rounds_of
 from ...projections.result_notes import BallotNotice, most_votes, silent_could_change, silent_voters, standing_notices
 from ...projections.rows import Connection
 from ...replay.audit.report import CAVEAT
@@ -149,7 +149,8 @@ async def results_of(services: Services, connection: Connection, row: queries.El
     # Before the count is published, nobody can agree with it.
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]
     sets = [] if tally is None else await sets_of(connection, row, draft)
-    version, decided = await decision_version(connection, row), await decisions_of(connection, row)
+    rounds = await rounds_of(connection, row)
+    decided = await decisions_in(connection, row, rounds)
     corrected = (await corrections.of(connection, [row.election]))[row.election]
     return ResultsView(
         status=row.status.value,
@@ -171,7 +172,7 @@ async def results_of(services: Services, connection: Connection, row: queries.El
         annulled=await corrections.annulment(connection, row.election) if row.meeting else None,
         paper=await _paper_result(connection, row) if tally and "paper" in tally else None,
         decision=decided,
-        decision_version=version,
+        decision_version=decision_version(rounds),
         rulings=await ruling_views(connection, row, decided) if decided else [],
         notices=standing_notices(corrected),
         in_meeting=bool(row.meeting),
