@@ -86,7 +86,7 @@ async def copy_election(services: Services, req: Request, user: bytes, election:
     draft = amended(replace(source, questions=questions, unopposed=UNSET), body)
     if body.one_office is UNSET:
         draft = replace(draft, one_office=_one_office(draft, draft.questions))
-    return await _copy(services, req, user, row, draft, voters=body.voters)
+    return await draft_copy(services, req, user, row, draft, voters=body.voters)
 
 
 async def draft_second_round(
@@ -117,7 +117,7 @@ async def draft_second_round(
     )
     try:
         if row.meeting is None:
-            return await _copy(services, req, user, row, amended(draft, body), voters=True, second=second)
+            return await draft_copy(services, req, user, row, amended(draft, body), voters=True, second=second)
         await add_to_agenda(services, req, user, row.meeting, amended_vote(draft, body), second)
     except Refused as refused:
         raise _exists(second) if refused.refusal == "IdempotencyKeyReused" else refused from None
@@ -166,21 +166,7 @@ async def source_draft(services: Services, row: queries.ElectionRow) -> Election
     return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us)
 
 
-async def copy_with_committee(
-    services: Services,
-    req: Request,
-    user: bytes,
-    row: queries.ElectionRow,
-    draft: ElectionDraft,
-    copy: bytes,
-    *,
-    mail: bool,
-) -> None:
-    """Drafts `copy` with the voters, trustees and committee of this election."""
-    await _copy(services, req, user, row, draft, voters=True, second=copy, mail=mail)
-
-
-async def _copy(
+async def draft_copy(
     services: Services,
     req: Request,
     user: bytes,

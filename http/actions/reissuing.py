@@ -21,7 +21,7 @@ from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import known_election, own_election
 from .amending import encoded
-from .copying import copy_with_committee, source_draft
+from .copying import draft_copy, source_draft
 from .mailing import allow_news, notify_voters
 from .opening import open_election
 from .texts import tidy_text
@@ -99,7 +99,7 @@ async def _replace(
 ) -> None:
     """The original is cancelled only once the copy is complete. If that is refused, the copy is dropped."""
     replacement, version = derive_id(req, user), await services.ask(rolls.version, row.election)
-    await copy_with_committee(services, req, user, row, draft, replacement, mail=mail)
+    await draft_copy(services, req, user, row, draft, voters=True, second=replacement, mail=mail)
     try:
         command = derive_id(req, user, "reissue")
         await services.record(ReissueElection(command, row.election, user, replacement, version, order))
