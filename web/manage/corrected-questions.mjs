@@ -1,7 +1,7 @@
 // @ts-check
 // The questions of a corrected vote. Rules, late statements and withdrawals follow a candidate whose name is corrected.
 
-import { aboutOf, tidyText, typedQuestion } from "./methods.mjs";
+import { aboutOf, MAX_ABOUT, tidyText, typedQuestion } from "./methods.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -10,8 +10,6 @@ import { aboutOf, tidyText, typedQuestion } from "./methods.mjs";
  *   `was` is the name that a line had on the ballot. It moves with the line.
  * @typedef {Pick<Schemas["ElectionView"], "questions" | "statements" | "withdrawn" | "one_office">} Original
  */
-
-const MAX_ABOUT = 12_000;
 
 /** @param {Original} election @returns {Correction[]} */
 export const toCorrect = ({ questions }) =>

@@ -16,6 +16,8 @@ const SINGLE = ["plurality", "motion"];
 const BEST_POINTS = 10;
 /** As the definition has it. The pages show it in the reader's language. */
 const NONE = "None of these";
+/** The longest text about an option, in characters. */
+export const MAX_ABOUT = 12_000;
 
 /**
  * @typedef {{text: string, link: string, photo?: string}} About

@@ -4,7 +4,7 @@ import { pastedOptions } from "../lists/items.mjs";
 import { button, field, lengthError } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { seatsOf, tidyQuestion } from "./methods.mjs";
+import { MAX_ABOUT, seatsOf, tidyQuestion } from "./methods.mjs";
 import { photoField } from "./photo.mjs";
 
 const MOST_OPTIONS = 200;
@@ -61,7 +61,7 @@ function telling(question, number, at, change, desk) {
     change({ tells: true, about: spliced(about, at, 1, { ...about[at], ...changes }) });
   };
   const text = field({
-    ...{ name: `about-${number}-${at}`, label: t("options.text"), value: own.text, lines: true, maxlength: 12_000 },
+    ...{ name: `about-${number}-${at}`, label: t("options.text"), value: own.text, lines: true, maxlength: MAX_ABOUT },
     onInput: (value) => set({ text: value }),
   });
   const link = field({
