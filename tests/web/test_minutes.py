@@ -67,7 +67,7 @@ async def in_other_languages(town, election, wanted):
 async def test_an_election_has_its_decisions_first_and_named_signatories_in_every_form(club, console, tmp_path):
     town, closes, folder = club.town, datetime.now(UTC) + timedelta(days=7), folder_for(tmp_path)
     voters, leaver = [await town.voter() for _ in BALLOTS], await town.voter()
-    roll = [*(voter.account.email for voter in (*voters, leaver)), "absent@example.org"]
+    roll = [*(voter.account.email for voter in (*voters, leaver)), "absent@minutes.example"]
     about = {"organised_by": "Rowing club", "time_zone": "Asia/Tokyo", "closes_at": closes.isoformat()}
     election = await town.open_for(roll, QUESTIONS, "Annual vote", audience="everyone", **about)
     for voter, choice in zip(voters, BALLOTS, strict=True):
