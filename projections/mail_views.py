@@ -166,12 +166,14 @@ _ON_THEIR_WAY = f"select distinct election from mail_orders as orders where {_IN
 async def counts(connection: Connection, election: bytes) -> list[MailTotal]:
     """While a reminder is on its way, `queued` is too low by those who got it and have begun to vote since."""
     found, mailed = Counter[tuple[str, str]](), Counter[str]()
+    # This comes first, so that mail which is claimed meanwhile is in the sums, and is not missed by both.
+    owing = await select(connection, _OWED, {"election": election})
     for kind, state, count in await select(connection, _SUMS, (election,)):
         found[kind, SHOWN.get(state, state)] += count
         mailed[kind] += count
     for kind, state, count in await select(connection, _MOOT, {"election": election}):
         found[kind, state] -= count
-    for kind, owed in await select(connection, _OWED, {"election": election}):
+    for kind, owed in owing:
         found[kind, "queued"] += max(0, (owed or 0) - mailed[kind])
     return [MailTotal(kind, state, count) for (kind, state), count in sorted(found.items()) if count > 0]
 
