@@ -100,3 +100,14 @@ async def test_a_stale_page_records_nothing_and_a_seat_that_nobody_wants_gets_ne
         await page.get_by_role("button", name="Prepare a second round").click()
         await page.wait_for_url("**/open")
         await expect(page.locator("main")).to_contain_text("Di")
+
+
+async def test_one_office_each_is_read_back_before_the_opening_and_on_the_public_page(town, console):
+    questions = [Question(office, "plurality", ["Ada", "Bo"], 1) for office in ("Chair?", "Treasurer?")]
+    election = await town.organiser.draft("Club", questions, one_office=True, audience="everyone")
+    await town.organiser.upload_roll(election, ["ada@example.org"])
+    async with console.at(f"{b64(election)}/open") as sue:
+        await expect(sue.page.locator(".trial")).to_contain_text("Nobody can hold two offices")
+    await town.organiser.open(election)
+    async with console.pages.at(f"/e/#{b64(election)}") as page:
+        await expect(page.locator("main")).to_contain_text("Nobody can hold two offices")

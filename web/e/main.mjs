@@ -186,7 +186,7 @@ function accounting({ roll, issued, cast, published, valid, invalid, unused, sil
   `;
 }
 
-function questions({ questions: asked, withdrawn }) {
+function questions({ questions: asked, withdrawn, one_office: oneOffice }) {
   const option = (question, number) => (name, at) => {
     const { text = "", link = "", photo } = question.about?.[at] ?? {};
     const title = link ? html`<a href=${link} rel="noopener noreferrer">${name}</a>` : name;
@@ -196,7 +196,7 @@ function questions({ questions: asked, withdrawn }) {
     <section class="card"><h3>${asWritten(question.text)}</h3>${fullText(question.full_text)}<p class="hint">${methodSentence(question)}</p>
       <ul class="options">${question.options.map(option(question, number))}</ul></section>
   `;
-  return html`<h2>${t("e.questions")}</h2>${asked.map(worded).map(one)}`;
+  return html`<h2>${t("e.questions")}</h2>${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing}${asked.map(worded).map(one)}`;
 }
 
 const page = await openPage({ readsOnly: true, areas: ["election", "charts", "corrections"], wide: true, view });

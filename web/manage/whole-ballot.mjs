@@ -18,7 +18,7 @@ export class WholeBallot {
 
   /** @param {string} [label] */
   view(label = t("whole.mark")) {
-    const { title, description, questions } = this.desk.draft;
+    const { title, description, questions, one_office: oneOffice } = this.desk.draft;
     const { id, questions: saved } = this.desk.election;
     if (id !== NEW && !saved.length) return nothing;
     const shown = (question, at) => {
@@ -30,6 +30,7 @@ export class WholeBallot {
         <p class="trial-mark">${label}</p> ${namedNotice(this.desk.draft)}
         ${title === questions[0].text.trim() ? nothing : html`<h2><bdi>${title}</bdi></h2>`}
         ${description ? html`<div class="intro">${prose(description)}</div>` : nothing}
+        ${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing}
         ${attachmentList(this.desk.page, this.desk.election.id, this.desk.election.attachments)} ${questions.map(shown)}
       </section>
     `;
