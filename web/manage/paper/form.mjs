@@ -19,6 +19,8 @@ import * as typing from "./typing.mjs";
 export class PaperForm {
   /** By the id of a part. @type {Record<string, Typed>} */
   #typed;
+  /** The keys of all piles that were shown. Each keeps its elements, or radio buttons would uncheck each other. */
+  #shown = new Set();
 
   /** @param {import("./votes.mjs").PaperVotes} votes */
   constructor(votes) {
@@ -97,10 +99,14 @@ export class PaperForm {
       isFor(part.question, part.pile.voters[0].group)
         ? html`<fieldset><legend>${asWritten(part.question.text)}</legend>${this.#fields(part)}${this.#writeIn(part)}</fieldset>`
         : nothing;
-    return this.piles.map(
-      (pile) =>
-        html`<section class="card pile"><h2>${asWritten(pileName(pile.voters))}</h2>${this.#whoseHands(pile)}${this.partsOf(pile).map(partView)}</section>`,
-    );
+    const piles = new Map(this.piles.map((pile) => [pile.key, pile]));
+    for (const key of piles.keys()) this.#shown.add(key);
+    return [...this.#shown].map((key) => {
+      const pile = piles.get(key);
+      return pile
+        ? html`<section class="card pile"><h2>${asWritten(pileName(pile.voters))}</h2>${this.#whoseHands(pile)}${this.partsOf(pile).map(partView)}</section>`
+        : nothing;
+    });
   }
 
   /** Hands are counted by weight and group, so the chair must know whom to look at. @param {Pile} pile */
