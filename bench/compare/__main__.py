@@ -17,7 +17,7 @@ from bench import goals
 from bench.audit.__main__ import made_export
 from bench.report import Row, progress, show
 from tests.support.releases import RELEASE, unpack
-from tests.support.shortcuts import shortcuts
+from tests.support.shortcuts import ROOT, shortcuts
 
 Measure = Callable[[], Row]
 """Does the work once, and returns its `seconds` and `cpu_s`."""
@@ -42,9 +42,12 @@ def main(commit: str, pairs: int, ballots: int, entries: int, as_json: bool, che
     rows = []
     with TemporaryDirectory(prefix="ballot-bench-") as folder:
         ours = os.environ | shortcuts() | {"PYTHONSAFEPATH": "1", "PYTHONDONTWRITEBYTECODE": ""}
-        theirs = ours | unpack(commit, Path(folder, "earlier"))
+        theirs = ours | unpack(commit, earlier := Path(folder, "earlier"))
         if ballots:
-            with _casting(ours, ballots, pairs + 1) as now, _casting(theirs, ballots, pairs + 1) as before:
+            with (
+                _casting(ours, ROOT, ballots, pairs + 1) as now,
+                _casting(theirs, earlier, ballots, pairs + 1) as before,
+            ):
                 rows.append(compare("casts", now, before, pairs))
         if entries:
             made_export(export := Path(folder, "export"), entries, WORKERS)
@@ -72,9 +75,11 @@ def compare(work: str, now: Measure, before: Measure, pairs: int) -> Row:
 
 
 @contextmanager
-def _casting(environment: Mapping[str, str], ballots: int, parts: int) -> Iterator[Measure]:
+def _casting(environment: Mapping[str, str], checkout: Path, ballots: int, parts: int) -> Iterator[Measure]:
+    """Runs in `checkout`, because gunicorn prefers the code in the current folder."""
     command = [sys.executable, str(Path(__file__).with_name("casting.py")), *map(str, (ballots, parts, CLIENTS))]
-    with subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as side:
+    pipe = subprocess.PIPE
+    with subprocess.Popen(command, cwd=checkout, env=environment, stdin=pipe, stdout=pipe, text=True) as side:
 
         def read() -> Row:
             assert side.stdout is not None
