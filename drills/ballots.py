@@ -13,7 +13,8 @@ from ..ledger.format.base64url import b64
 from ..ledger.format.frame import frame
 from ..schemes.blind.voting.ballot import Ballot, cast_frame, parse_ballot
 from .cluster import QUESTION, TITLE, DrillCluster
-from .record import Recorder, Step, expect
+from .record import Recorder, expect
+from .report import Step
 
 
 async def login(cluster: DrillCluster, record: Recorder) -> None:

@@ -9,7 +9,8 @@ from ..client.api import Connections
 from .ballots import double_vote, election, login, signature_rejection, vote
 from .cluster import TITLE, DrillCluster, Parts
 from .faults import clock_skew, failover, lock
-from .record import DrillResult, Failed, Recorder, Step
+from .record import Failed, Recorder
+from .report import DrillResult, Step
 
 log = logging.getLogger("ballot.drill")
 

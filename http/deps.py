@@ -11,6 +11,7 @@ from redis.asyncio import Redis
 from redis.asyncio.retry import Retry
 from redis.backoff import NoBackoff
 
+from ..drills.report import DrillResult
 from ..ledger.client import LedgerClient
 from ..ledger.format.witness import Witness
 from ..ledger.store.vault import Vault
@@ -96,8 +97,8 @@ class DrillRunner(Protocol):
 
     names: tuple[str, ...]
 
-    async def run(self, name: str, *, force: bool, gently: bool) -> Any:
-        """The report, ready to be shown as JSON. Raises Refused (DrillRunning, ElectionRunning)."""
+    async def run(self, name: str, *, force: bool, gently: bool) -> DrillResult:
+        """Raises Refused (DrillRunning, ElectionRunning)."""
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,7 @@ import msgspec
 from rich.console import Console
 from rich.table import Table
 
-from ..drills.record import DrillResult, Step
+from ..drills.report import DrillResult, Step
 from ..drills.runner import DRILLS, NotNow
 from ..ledger.errors import Unavailable
 from ..replay.terminal import say

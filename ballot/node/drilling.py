@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from redis.asyncio import Redis
 
 from ..drills.cluster import Parts
-from ..drills.record import DrillResult
+from ..drills.report import DrillResult
 from ..drills.runner import Drills, NotNow, Tell
 from ..http.deps import Pool, make_pool, make_redis
 from ..http.plumbing.problems import Refused

@@ -11,11 +11,12 @@ import msgspec
 from falcon.asgi import Request, Response, SSEvent
 from redis.exceptions import RedisError
 
+from ...drills.report import DrillResult
 from ...ledger.errors import Unavailable
 from ...projections import queries
 from ..plumbing.describe import Media, route
 from ..plumbing.limits import hold
-from ..plumbing.parse import JSON, Input
+from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
 from ..plumbing.room import room_of
 from ..plumbing.sse import EVENT_STREAM, Changes, moments, send_events
@@ -232,13 +233,8 @@ class Drills(Routes):
         runner = self._services.deps.drills
         return DrillList(runner is not None, list(runner.names) if runner is not None else [])
 
-    @route(
-        "POST /api/_diag/drills/{name}",
-        "admin",
-        "DrillsDisabled UnknownDrill DrillRunning ElectionRunning",
-        answer=Media(JSON, "what the drill did, saw and measured, step by step, see docs/operations.md"),
-    )
-    async def run_drill(self, name: str, body: DrillBody) -> Any:
+    @route("POST /api/_diag/drills/{name}", "admin", "DrillsDisabled UnknownDrill DrillRunning ElectionRunning")
+    async def run_drill(self, name: str, body: DrillBody) -> DrillResult:
         """Run one drill against the live cluster."""
         runner = self._services.deps.drills
         if runner is None:

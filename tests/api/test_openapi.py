@@ -78,6 +78,12 @@ def test_the_document_describes_the_tally_and_lists_methods_and_roles(described:
     assert schemas["RoleBody"]["properties"]["role"]["enum"] == ["admin", "organiser", "trustee"]
 
 
+def test_the_document_describes_the_report_of_a_drill(described: dict[str, Any]) -> None:
+    answer = described["paths"]["/api/_diag/drills/{name}"]["post"]["responses"]["200"]
+    assert answer["content"]["application/json"]["schema"] == {"$ref": "#/components/schemas/DrillResult"}
+    assert {"passed", "steps", "measured"} <= set(described["components"]["schemas"]["DrillResult"]["required"])
+
+
 def test_who_needs_a_token_can_be_read_from_the_document(operations: dict[str, Any]) -> None:
     assert operations["cast"]["security"] == [] and operations["cast"]["x-who"] == "nobody"
     assert operations["me"]["security"] == [{"bearer": []}]

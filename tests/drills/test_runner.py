@@ -8,7 +8,8 @@ import pytest
 
 from ballot.drills import runner
 from ballot.drills.cluster import DrillCluster, Parts
-from ballot.drills.record import DrillResult, Failed, Recorder, expect
+from ballot.drills.record import Failed, Recorder, expect
+from ballot.drills.report import DrillResult
 from ballot.drills.runner import Drills, NotNow
 from ballot.ledger.client import LedgerClient
 from tests.world.log import genesis, members
