@@ -156,10 +156,11 @@ def test_the_image_is_built_of_every_folder_that_is_installed_and_of_no_test() -
 
 
 def test_the_image_is_of_this_version_and_every_base_image_has_a_stand_in() -> None:
-    assert f"ballot-ledger:{__version__}}}" in SERVICES["ledger1"]["image"]
+    image = f"ballot-ledger:{__version__.partition('.dev')[0]}"
+    assert f"{image}}}" in SERVICES["ledger1"]["image"]
     tags = {re.sub(r"\$\{\w+:-(.*)\}", r"\1", service["image"]) for service in SERVICES.values()}
     [python] = re.findall(r"ARG PYTHON_IMAGE=(\S+)", (ROOT / "Dockerfile").read_text())
-    assert {*tags, python} - {f"ballot-ledger:{__version__}"} == set(standins.PACKAGES)
+    assert {*tags, python} - {image} == set(standins.PACKAGES)
 
 
 @pytest.mark.parametrize("service", SERVICES)
