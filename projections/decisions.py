@@ -29,6 +29,9 @@ _RULINGS = f"select {quoted(_TABLE.columns)}, at from rulings where election = %
 _NAMING = """
 select election from elections
 where status = 'tallied' and opened_at > %b and meeting is not distinct from %b and position(%b in definition) > 0"""
+_RUNNING = """
+select election from elections
+where status not in ('tallied', 'cancelled') and opened_at > %b and position(%b in definition) > 0"""
 
 _kept: dict[Hashable, dict[str, list[Decision]]] = {}
 
@@ -64,12 +67,22 @@ async def _next_rounds(connection: Connection, row: ElectionRow) -> list[Electio
     if not may_have_further_round(_definition(row), row.tally or b"", row.rulings):
         return []
     name, found = row.election.hex(), []
-    for election in await column(connection, _NAMING, (row.tally_at, row.meeting, f'"first_round":"{name}"'.encode())):
+    for election in await column(connection, _NAMING, (row.tally_at, row.meeting, _naming(row))):
         later = await queries.election(connection, election)
         follows = later and _definition(later).first_round == name and continues(_definition(later), _definition(row))
         if later and follows and not await _is_annulled(connection, later):
             found.append(later)
     return found
+
+
+def _naming(row: ElectionRow) -> bytes:
+    """What the definition of its next round contains."""
+    return f'"first_round":"{row.election.hex()}"'.encode()
+
+
+async def running_rounds(connection: Connection, rounds: Sequence[ElectionRow]) -> list[bytes]:
+    """The ids of the further rounds whose count is still to come."""
+    return [later for row in rounds for later in await column(connection, _RUNNING, (row.tally_at, _naming(row)))]
 
 
 def decision_version(rounds: Sequence[ElectionRow]) -> int:

@@ -13,12 +13,13 @@ from ...voting.counting.decision import Decision, Ruling
 from ...voting.counting.seat_rules import candidates_of
 from ...voting.definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, decode_definition
 from ...voting.election.corrections import MOST_LETTERS
-from ...voting.election.rulings import MAX_RULINGS, Kind
+from ...voting.election.rulings import MAX_RULINGS, DecisionVersion, Kind
 from ...voting.rulings import misfit
 from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election
+from .amending import Version
 from .texts import tidy_text
 
 Words = Annotated[str, msgspec.Meta(max_length=MOST_LETTERS)]
@@ -42,7 +43,7 @@ class RulingBody(Input, frozen=True):
     chosen: Names = msgspec.field(default_factory=list)
     new_vote: bool = False
     reason: Words = ""
-    decision_version: int | None = None
+    decision_version: Version | None = None
 
     @property
     def ruling(self) -> Ruling:
@@ -57,7 +58,7 @@ class TakeBackBody(Input, frozen=True):
 
     number: RulingNumber
     reason: Words = ""
-    decision_version: int | None = None
+    decision_version: Version | None = None
 
 
 class DecisionPreview(msgspec.Struct, frozen=True):
@@ -69,7 +70,7 @@ class DecisionPreview(msgspec.Struct, frozen=True):
 async def preview_ruling(services: Services, user: bytes, election: bytes, body: RulingBody) -> DecisionPreview:
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
-        await _require_version(connection, row, body.decision_version)
+        _require_version(await _version(connection, row), body.decision_version)
         await _require_fit(connection, row, body.ruling)
         return DecisionPreview(await decisions.decisions_of(connection, row, adding=body.ruling) or [])
 
@@ -77,7 +78,7 @@ async def preview_ruling(services: Services, user: bytes, election: bytes, body:
 async def preview_taking_back(services: Services, user: bytes, election: bytes, body: TakeBackBody) -> DecisionPreview:
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
-        await _require_version(connection, row, body.decision_version)
+        _require_version(await _version(connection, row), body.decision_version)
         rulings = await decisions.rulings_of(connection, election)
         if not any(ruling.number == body.number and not ruling.taken_back_us for ruling in rulings):
             raise Refused("NoSuchRuling", "no such ruling is in force")
@@ -87,15 +88,16 @@ async def preview_taking_back(services: Services, user: bytes, election: bytes, 
 async def make_ruling(
     services: Services, req: Request, user: bytes, election: bytes, body: RulingBody, order: bytes | None
 ) -> None:
-    """The leader refuses it if another ruling has changed the decision that it was held against."""
+    """The leader refuses it if a ruling or a further round has changed the decision that it was held against."""
     command, ruling, reason = derive_id(req, user), body.ruling, _reason(body.reason)
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
+        version = await _version(connection, row)  # First, so that the decision is not older.
         if not await column(connection, _IS_DONE, (command,)):  # A repeated request no longer fits, and must succeed.
-            await _require_version(connection, row, body.decision_version)
+            _require_version(version, body.decision_version)
             await _require_fit(connection, row, ruling)
     fields = ruling.question, ruling.kind, body.candidates, body.chosen, ruling.new_vote, reason
-    entry = await services.record(c.MakeRuling(command, election, user, row.ruled_at, *fields, order))
+    entry = await services.record(c.MakeRuling(command, election, user, version, *fields, order))
     _require_same(entry.public, question=body.question, kind=body.kind, candidates=body.candidates, chosen=body.chosen)
 
 
@@ -105,9 +107,9 @@ async def take_ruling_back(
     command, reason = derive_id(req, user), _reason(body.reason)
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
-        if not await column(connection, _IS_DONE, (command,)):
-            await _require_version(connection, row, body.decision_version)
-    entry = await services.record(c.TakeRulingBack(command, election, user, body.number, reason, order))
+        rounds = (await _version(connection, row)).rounds
+    version = None if body.decision_version is None else DecisionVersion(rounds, body.decision_version)
+    entry = await services.record(c.TakeRulingBack(command, election, user, version, body.number, reason, order))
     _require_same(entry.public, number=body.number)
 
 
@@ -117,8 +119,14 @@ def _reason(text: str) -> str:
     return reason
 
 
-async def _require_version(connection: Connection, row: queries.ElectionRow, version: int | None) -> None:
-    if version is not None and version != decisions.decision_version(await decisions.rounds_of(connection, row)):
+async def _version(connection: Connection, row: queries.ElectionRow) -> DecisionVersion:
+    counted = await decisions.rounds_of(connection, row)
+    rounds = [*(own.election for own in counted), *await decisions.running_rounds(connection, counted)]
+    return DecisionVersion(rounds, decisions.decision_version(counted))
+
+
+def _require_version(current: DecisionVersion, asked: int | None) -> None:
+    if asked not in (None, current.index):
         raise Refused("DecisionChanged", "a ruling or a further round has changed the decision: read it again")
 
 

@@ -100,6 +100,8 @@ async def test_a_tie_goes_to_a_second_round_whose_winner_makes_way_for_a_new_vot
     body = asdict(Ruling(0, "resigned", ["Ada"])) | {"reason": "Illness."}
     once, again = [await town.ask("POST", path, account, body, Idempotency_Key="resigns") for _ in range(2)]
     assert seated(once.json) == seated(again.json) == ["Di"] and len(again.json["rulings"]) == 2
+    back = {"number": 1, "reason": "She recovered.", "decision_version": results["decision_version"]}
+    assert await refusal(account.api.ask("POST", f"{path}/take-back", back)) == "DecisionChanged"
     for wrong in (Ruling(0, "resigned", ["Ada"]), Ruling(0, "accepted", ["Cy"]), Ruling(1, "declined", ["Bo"])):
         assert await refusal(organiser.make_ruling(first, wrong, "Wrong.")) == "BadRuling"
 

@@ -3,16 +3,28 @@
 import pytest
 from msgspec.structs import replace
 
+from ballot.ledger.decision import Known
 from ballot.replay.audit.show import election_lines
 from ballot.voting import commands as c
-from ballot.voting.decide import decide
+from ballot.voting import tables as t
+from ballot.voting.decide import decide, reads
 from ballot.voting.definitions.draft import DraftBody, draft_of, encode_draft
 from ballot.voting.definitions.question import Question
+from ballot.voting.state import put
 from ballot.voting.versions import version_needed
 from tests.support.auditing import audited
 from tests.support.exporting import as_bytes
+from tests.world.election import ELECTION, ORGANISER
 from tests.world.log import START_US
-from tests.world.rulings import coded_ruled_log, just_counted, ruled_log, ruled_meeting_log, ruling, taking_back
+from tests.world.rulings import (
+    coded_ruled_log,
+    just_counted,
+    ruled_log,
+    ruled_meeting_log,
+    ruling,
+    taking_back,
+    version_of,
+)
 
 
 def refusal(log, command):
@@ -46,6 +58,30 @@ def test_a_ruling_that_was_held_against_an_older_decision_is_refused():
     stale = replace(ruling(log, 0, "tie", ["Ada", "Bo"], ["Ada"]), command=b"another command.")
     log.carry_out(ruling(log, 0, "tie", ["Ada", "Bo"], ["Bo"]))
     assert refusal(log, stale) == "DecisionChanged"
+
+
+def test_taking_back_is_refused_once_the_decision_has_changed_but_may_be_repeated():
+    log = just_counted()
+    log.carry_out(ruling(log, 0, "tie", ["Ada", "Bo"], ["Bo"]))
+    stale = replace(taking_back(log, 1), command=b"another command.")
+    log.carry_out(ruling(log, 0, "accepted", ["Bo"]))
+    assert refusal(log, stale) == "DecisionChanged"
+    log.carry_out(current := taking_back(log, 1))
+    assert decide(log.state, current, START_US + 10**9) == Known(len(log.entries))
+
+
+@pytest.mark.parametrize("column", ["tally_at", "ruled_at"])
+def test_a_count_or_a_ruling_in_another_round_changes_the_decision_too(column):
+    log, further = just_counted(), b"f" * 16
+    log.carry_out(ruling(log, 0, "tie", ["Ada", "Bo"], ["Bo"]))
+    log.state.merge(1, [put(t.Election, further, organiser=ORGANISER)])
+    version = replace(version_of(log), rounds=[ELECTION, further])
+    commands = [replace(own, version=version) for own in (taking_back(log, 1), ruling(log, 0, "accepted", ["Bo"]))]
+    for command in commands:
+        assert t.Election.place(further) in reads(command)
+        assert isinstance(decide(log.state, command, START_US + 10**9), list)
+    log.state.merge(2, [put(t.Election, further, **{column: version.index + 1})])
+    assert [refusal(log, command) for command in commands] == ["DecisionChanged"] * 2
 
 
 def test_the_leader_refuses_what_the_rules_forbid():

@@ -141,8 +141,8 @@ def ruled(life: NamedLife) -> list[c.Command]:
     named = life.election, life.organiser
     return [
         *life.whole(),
-        c.MakeRuling(life.command("ruling"), *named, 0, 0, "declined", ["Yes"], [], False, "By letter."),
-        c.TakeRulingBack(life.command("ruling back"), *named, 1, "It was a misunderstanding."),
+        c.MakeRuling(life.command("ruling"), *named, None, 0, "declined", ["Yes"], [], False, "By letter."),
+        c.TakeRulingBack(life.command("ruling back"), *named, None, 1, "It was a misunderstanding."),
     ]
 
 

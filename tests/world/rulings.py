@@ -8,6 +8,7 @@ from ballot.schemes.blind.voting.definition import pad_length
 from ballot.voting import commands as c
 from ballot.voting import orders
 from ballot.voting.definitions.question import Question
+from ballot.voting.election.rulings import DecisionVersion
 from tests.world.coded import CodedLog
 from tests.world.election import ELECTION, ORGANISER, ElectionLog
 from tests.world.log import Log
@@ -24,17 +25,21 @@ ANSWERS = ([[0], [0, 1], [0], [0, 1, 2]], [[1], [0, 1], [1], [0, 1]])
 """Ada and Bo tie for the chair, Bo is treasurer, and the motion is tied."""
 
 
+def version_of(log):
+    row = log.row("elections", ELECTION)
+    return DecisionVersion([ELECTION], row.get("ruled_at") or row["tally_at"])
+
+
 def ruling(log, question, kind, candidates, chosen=(), new_vote=False, reason="As minuted.", by=ORGANISER):
     """The command, held against the decision as it stands."""
-    ruled_at = log.row("elections", ELECTION).get("ruled_at") or 0
     command = b"ruling %9d" % len(log.entries)
     return c.MakeRuling(
-        command, ELECTION, by, ruled_at, question, kind, list(candidates), list(chosen), new_vote, reason
+        command, ELECTION, by, version_of(log), question, kind, list(candidates), list(chosen), new_vote, reason
     )
 
 
 def taking_back(log, number, reason="A mistake.", by=ORGANISER):
-    return c.TakeRulingBack(b"ruling %9d" % len(log.entries), ELECTION, by, number, reason)
+    return c.TakeRulingBack(b"ruling %9d" % len(log.entries), ELECTION, by, version_of(log), number, reason)
 
 
 class RuledLog(ElectionLog):

@@ -70,16 +70,38 @@ def definition_has_decision_rules(message: OpenElection | OpenMeetingVote) -> bo
     return has_decision_rules(message.definition)
 
 
+# -- the decision that was read
+
+
+class DecisionVersion(msgspec.Struct, frozen=True):
+    """The index of the latest count or ruling in any of these `rounds`, which include those that are still running."""
+
+    rounds: list[Id]
+    index: Number
+
+
+def _round_rows(cmd: "MakeRuling | TakeRulingBack") -> list[Place]:
+    return [t.Election.place(election) for election in (cmd.version.rounds if cmd.version else ())]
+
+
+def _require_unchanged(view: View, version: DecisionVersion | None) -> None:
+    if version is None:
+        return
+    rounds = [election_of(view, election) for election in version.rounds]
+    if version.index != max((max(own.tally_at, own.ruled_at) for own in rounds), default=0):
+        raise Denied("DecisionChanged", "a ruling or a further round has changed the decision: read it again")
+
+
 # -- making a ruling
 
 
 class MakeRuling(Command, frozen=True):
-    """`ruled_at` is the election's, as it was when the ruling was held against the decision."""
+    """`version` is that of the decision against which the ruling was held."""
 
     command: bytes
     election: bytes
     organiser: bytes
-    ruled_at: Number
+    version: DecisionVersion | None
     question: Position
     kind: Kind
     candidates: Names
@@ -108,11 +130,10 @@ class RulingMade(OrderedEvent, frozen=True, kw_only=True):
         return orders.ruling(self.question, self.kind, self.candidates, self.chosen, self.new_vote, self.reason)
 
 
-@decision()
+@decision(_round_rows)
 def make_ruling(view: View, cmd: MakeRuling, now_us: int) -> Decided:
     election = organised_by(view, cmd.election, cmd.organiser)
-    if election.ruled_at != cmd.ruled_at:
-        raise Denied("DecisionChanged", "another ruling was made meanwhile: read the decision again")
+    _require_unchanged(view, cmd.version)
     return happens(
         RulingMade(
             command=cmd.command,
@@ -220,6 +241,7 @@ class TakeRulingBack(Command, frozen=True):
     command: bytes
     election: bytes
     organiser: bytes
+    version: DecisionVersion | None
     number: Position
     reason: Statement
     order: OrderBytes | None = None
@@ -243,9 +265,10 @@ def _ruling_rows(message: TakeRulingBack | RulingTakenBack) -> list[Place]:
     return [t.Ruling.place(message.election, message.number)]
 
 
-@decision(_ruling_rows)
+@decision(_ruling_rows, _round_rows)
 def take_ruling_back(view: View, cmd: TakeRulingBack, now_us: int) -> Decided:
     eid, order = organised_by(view, cmd.election, cmd.organiser).eid, cmd.order or UNSET
+    _require_unchanged(view, cmd.version)
     return happens(
         RulingTakenBack(
             command=cmd.command,
