@@ -195,7 +195,11 @@ async def allow_one_office(services: Services, election: bytes) -> None:
 
 
 async def _require_one_office_each(services: Services, call: Call, refusal: str) -> None:
-    """The count leaves a winner out of later contests. It cannot do that for a position without a contest."""
+    """The count leaves a winner out of later contests. It cannot do that for a position without a contest.
+
+    The definition's own check knows only names, and no Yes or No on a nominee. What is read here cannot go stale: the
+    leader takes a draft only for the version that was read, and opens it only if the accepted nominees are unchanged.
+    """
     accepted = [row for row in await services.ask(nominations.of, call.id) if row.state == ACCEPTED]
     texts, candidacies = await read_texts(services, accepted), Counter(row.nominee for row in accepted)
     for number, position in enumerate(call.text.positions):

@@ -147,6 +147,9 @@ async def test_with_one_office_each_nobody_is_unopposed_beside_another_nominatio
     await town.organiser.amend(unb64(call.id), {"one_office": False})
     await call.ask(call.organiser, "POST", "/ballot", {})
     assert await refusal(town.organiser.amend(unb64(call.id), {"one_office": True})) == "BadDefinition"
+    if unopposed == "elected":  # The draft itself says so, and the leader checks that at the opening.
+        await call.ask(call.organiser, "DELETE")
+        assert await refusal(town.organiser.amend(unb64(call.id), {"one_office": True})) == "BadDefinition"
 
 
 async def test_after_a_hand_over_members_and_the_committees_mail_reach_the_successor(town):

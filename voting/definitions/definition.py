@@ -208,7 +208,7 @@ def check_definition(definition: Definition) -> None:
     check_questions(definition.questions)
     _check_nominees(definition)
     if definition.one_office is not msgspec.UNSET:
-        check_one_office(definition.one_office, definition.questions)
+        check_one_office(definition.one_office, definition.questions, definition.unopposed or ())
     if not 0 <= definition.opens_us <= document.MAX_INTEGER:
         raise DefinitionError("the opening time is out of range")
     if definition.closes_us != 0 and not definition.opens_us < definition.closes_us <= document.MAX_INTEGER:

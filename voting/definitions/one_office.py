@@ -4,9 +4,11 @@ With `true`, candidates of the same name are the same person. A list says exactl
 has the names of one person. Candidates whom it does not list are then different people, whatever their names.
 """
 
+from collections import Counter
 from collections.abc import Sequence
 
 from .question import DefinitionError, Question
+from .unopposed import Unopposed
 
 OneOffice = bool | list[list[str]]
 
@@ -18,16 +20,25 @@ def person_of(one_office: OneOffice, name: str) -> str | None:
     return next((names[0] for names in one_office if name in names), None)
 
 
-def check_one_office(one_office: OneOffice, questions: Sequence[Question]) -> None:
-    """Raises DefinitionError."""
-    if one_office is True:
-        return
+def check_one_office(one_office: OneOffice, questions: Sequence[Question], unopposed: Sequence[Unopposed] = ()) -> None:
+    """Somebody who is unopposed stands nowhere else, because no count could leave them out. Raises DefinitionError."""
+    ballots = [{*question.options, *question.declared} for question in questions if question.method != "motion"]
+    if one_office is not True:
+        _check_people(one_office or [], ballots)
+    offices = [*ballots, *(set(seats.names) for seats in unopposed)] if unopposed else []
+    candidacies = Counter(person_of(one_office, name) for names in offices for name in names)
+    for seats in unopposed:
+        for name in seats.names:
+            if (person := person_of(one_office, name)) is not None and candidacies[person] > 1:
+                raise DefinitionError(f"{name!r} is unopposed for {seats.position!r}, and may hold one office only")
+
+
+def _check_people(one_office: list[list[str]], ballots: Sequence[set[str]]) -> None:
     if not one_office or not all(one_office):
         raise DefinitionError("one_office is true, or lists the names of each person who stands more than once")
     listed = [name for names in one_office for name in names]
     if len(set(listed)) < len(listed):
         raise DefinitionError("one_office lists a name twice")
-    ballots = [{*question.options, *question.declared} for question in questions if question.method != "motion"]
     for names in one_office:
         if unknown := set(names).difference(*ballots):
             raise DefinitionError(f"one_office lists {min(unknown)!r}, who is not a candidate")

@@ -115,6 +115,12 @@ RULING_ATTACKS = {
     "one office each takes two rivals for one person": Attack(
         "MalformedDefinition", defined(one_office=[["Ada", "Bo"]])
     ),
+    "somebody is unopposed for one office and stands for another": Attack(
+        "MalformedDefinition", defined(one_office=True, unopposed=[{"position": "Auditor", "names": ["Ada"]}])
+    ),
+    "somebody is unopposed for two offices": Attack(
+        "MalformedDefinition", defined(one_office=True, unopposed=[{"position": it, "names": ["Jo"]} for it in "AB"])
+    ),
     "one office each is not in the draft": forged(
         "DraftDiffers", lambda log: seal_drafts(redrafted(log, one_office=False)), "ElectionOpened"
     ),

@@ -94,7 +94,7 @@ export function readDefinition(data) {
   const read = questions.map(readQuestion);
   demand(read.reduce((sum, question) => sum + question.candidates.length ** 2, 0) <= MAX_FIGURES, "too many options");
   checkNominees(value);
-  demand(value.one_office === undefined || isOneOffice(value.one_office, read), "one office each");
+  demand(value.one_office === undefined || isOneOffice(value.one_office, read, value.unopposed), "one office each");
   demand(isInt(opens) && opens >= 0 && isInt(closes), "a time is no number");
   demand(closes === 0 || opens < closes, "the election closes before it opens");
   const { counts_us: counts = 0 } = value;

@@ -9,12 +9,28 @@ export function personOf(oneOffice, name) {
   return oneOffice ? name : undefined;
 }
 
-/** @param {unknown} value @param {{method: string, options: string[], declared: string[]}[]} questions */
-export function isOneOffice(value, questions) {
-  if (!Array.isArray(value)) return value === true;
+/**
+ * Somebody who is unopposed stands nowhere else, because no count could leave them out.
+ * @param {unknown} value @param {{method: string, options: string[], declared: string[]}[]} questions
+ * @param {{names: string[]}[]} [unopposed]
+ */
+export function isOneOffice(value, questions, unopposed = []) {
   const ballots = questions
     .filter(({ method }) => method !== "motion")
     .map(({ options, declared }) => [...options, ...declared]);
+  if (value !== true && !isListOfPeople(value, ballots)) return false;
+  const elected = unopposed.map(({ names }) => names);
+  const people = elected.flat().map((name) => personOf(value, name));
+  const offices = people.length ? [...ballots, ...elected] : [];
+  const candidacies = offices.flatMap((names) => [...new Set(names)]).map((name) => personOf(value, name));
+  return people.every(
+    (person) => person === undefined || candidacies.indexOf(person) === candidacies.lastIndexOf(person),
+  );
+}
+
+/** @param {unknown} value @param {string[][]} ballots @returns {value is string[][]} */
+function isListOfPeople(value, ballots) {
+  if (!Array.isArray(value)) return false;
   /** @param {unknown} names */
   const isPerson = (names) =>
     Array.isArray(names) &&
