@@ -134,7 +134,12 @@ def _annex(election: Fields) -> Iterator[str]:
 def _on_paper(results: Results) -> Iterator[str]:
     if paper := results.get("paper"):
         count, second = results["accounting"]["on_paper"], " and confirmed by another" * paper["confirmed"]
-        yield f"By hand: {count}" if paper["by_hand"] else f"On paper: {count}, entered by one organiser{second}"
+        slips = paper.get("slips", 0)  # An earlier server does not say.
+        if not paper["by_hand"]:
+            yield f"On paper: {count}, entered by one organiser{second}"
+        else:
+            yield from [f"On paper slips: {slips}"] if slips else []
+            yield from [f"By hand: {count - slips}"] if count > slips or not slips else []
         if paper["exposed"]:
             yield f"Paper ballots that were too few to be sure of their secrecy: {paper['exposed']}"
 
