@@ -22,6 +22,7 @@ from ..voting.counting.at_opening import OtherVerdict
 from ..voting.counting.conditions import rule_of
 from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import QuestionOutcome, outcomes_of
+from ..voting.counting.unopposed import UnopposedResult, decide_unopposed
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.moment import to_time, zone_of
 from ..voting.definitions.question import Question
@@ -72,6 +73,7 @@ class Occasion(NamedTuple):
     notices: Sequence[str] = ()  # Those that stand beside the result.
     unfinished: Sequence[int] = ()  # For each question, the unfinished votes if they could have changed it.
     positions: Sequence[str] = ()  # For which members may nominate.
+    unopposed: Sequence[UnopposedResult] = ()  # After the rulings. Without them, the draft's are told.
 
     def values(self, kind: Kind, language: Language) -> dict[str, str]:
         """What the election gives to a letter of this kind."""
@@ -82,6 +84,7 @@ class Occasion(NamedTuple):
         told = ["\n".join([*self._told(at, language)][first_line:]) for at in range(len(self.outcomes))]
         numbered = [f"{number}. {title}" for number, title in enumerate(self.items, 1)]
         named = [word("named_meeting" if self.is_meeting else "named", language)] if draft.is_named else []
+        unopposed = self.unopposed or decide_unopposed(self.id, len(draft.questions), draft.unopposed or ())
         known = {
             "link": f"{self.site}/{PAGES.get(kind, 'vote')}/#{self.id}",
             "description": "\n\n".join(filter(None, [draft.description, *named])),
@@ -96,7 +99,7 @@ class Occasion(NamedTuple):
             "closes": moment(draft.closes_us, zone, language) or by_hand,
             "count": self._count_wait(zone, language),
             "positions": "\n".join(self.positions),
-            "outcome": "\n\n".join([*told, *unopposed_sentences(catalogue(language), draft.unopposed or ()), *named]),
+            "outcome": "\n\n".join([*told, *unopposed_sentences(catalogue(language), unopposed), *named]),
         }
         return {name: value for name, value in known.items() if name in placeholders(kind, language)}
 

@@ -12,6 +12,7 @@ from ..voting.counting.contest import BallotsNeeded
 from ..voting.counting.decision import Decision, Ruling
 from ..voting.counting.rounds import CountedRound, continues, decide_rounds
 from ..voting.counting.second_round import may_have_further_round
+from ..voting.counting.unopposed import UnopposedResult, decide_unopposed
 from ..voting.definitions.definition import Definition, decode_definition
 from ..voting.presence import lacks_quorum
 from ..voting.rulings import in_force
@@ -124,6 +125,17 @@ async def decisions_in(
         while len(_kept) > KEPT_DECISIONS:
             del _kept[next(iter(_kept))]
     return decided[b64(row.election)]
+
+
+async def unopposed_of(
+    connection: Connection, row: ElectionRow, *, adding: Ruling | None = None, without: int = 0
+) -> list[UnopposedResult]:
+    """Who holds the positions that needed no vote. There are none before the opening. See `decisions_of`."""
+    if not row.definition or not (definition := _definition(row)).unopposed:
+        return []
+    rows = [ruling for ruling in await rulings_of(connection, row.election) if ruling.number != without]
+    rulings = [*(ruling for _, ruling in in_force(rows)), *filter(None, [adding])]
+    return decide_unopposed(b64(row.election), len(definition.questions), definition.unopposed, rulings)
 
 
 async def _decided(

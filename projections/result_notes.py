@@ -17,7 +17,7 @@ from ..voting.tally import valid_ballots
 from ..voting.weight import Weight, as_number, in_units
 from . import corrections, franchises
 from .corrections import CorrectionRow
-from .decisions import decisions_of
+from .decisions import decisions_of, unopposed_of
 from .queries import ElectionRow
 from .rows import Connection
 
@@ -76,6 +76,7 @@ async def with_result_notes(connection: Connection, row: ElectionRow, occasion: 
     notices = standing_notices((await corrections.of(connection, [row.election]))[row.election])
     return occasion._replace(
         decisions=decisions,
+        unopposed=await unopposed_of(connection, row),
         unfinished=[silent_voters(row) * could for could in could_change],
         notices=[notice.text for notice in notices],
     )

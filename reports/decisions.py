@@ -10,8 +10,8 @@ from ..voting.counting.conditions import MOTION, none_of
 from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import QuestionOutcome
 from ..voting.counting.seating import FurtherCount, Seat
+from ..voting.counting.unopposed import UnopposedResult
 from ..voting.definitions.question import Question
-from ..voting.definitions.unopposed import Unopposed
 from .catalogue import Catalogue
 
 SEAT_RULES = {"limits", "terms", "replacement"}
@@ -77,11 +77,16 @@ def decision_sentences(words: Catalogue, question: Question, decision: Decision)
     return [verdict_sentence(words, question, decision), *explanations(words, question, decision)]
 
 
-def unopposed_sentence(words: Catalogue, seats: Unopposed) -> str:
-    return words("decision.unopposed", names=words.join(seats.names))
+def unopposed_sentence(words: Catalogue, seats: UnopposedResult) -> str:
+    decision, accepted = seats.decision, [seat.name for seat in seats.decision.seats if seat.accepted]
+    sentences = [words("decision.unopposed", names=words.join(seats.names))] if seats.names else []
+    sentences += [words("decision.accepted", names=words.join(accepted))] if accepted else []
+    sentences += [words(f"decision.passed.{gone.reason}", name=gone.name) for gone in decision.passed_over]
+    sentences += [words("charts.seats.open", count=decision.open_seats)] if decision.open_seats else []
+    return " ".join(sentences)
 
 
-def unopposed_sentences(words: Catalogue, elected: Iterable[Unopposed]) -> list[str]:
+def unopposed_sentences(words: Catalogue, elected: Iterable[UnopposedResult]) -> list[str]:
     """Each position, and below it who takes it without a vote."""
     return [f"{seats.position}\n{unopposed_sentence(words, seats)}" for seats in elected]
 

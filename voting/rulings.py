@@ -6,6 +6,8 @@ import msgspec
 
 from . import tables as t
 from .counting.decision import Decision, Ruling
+from .counting.seat_rules import candidates_of
+from .definitions.definition import Definition
 
 
 def ruling_of(row: t.Ruling) -> Ruling:
@@ -17,6 +19,13 @@ def ruling_of(row: t.Ruling) -> Ruling:
 def in_force(rows: Iterable[t.Ruling]) -> list[tuple[int, Ruling]]:
     """Each with the index of its entry."""
     return [(row.made_at, ruling_of(row)) for row in rows if not row.taken_back_us]
+
+
+def nominees_of(definition: Definition, number: int) -> list[str]:
+    """Those of a question, or of an unopposed position, whose numbers follow those of the questions."""
+    if number < len(definition.questions):
+        return list(candidates_of(definition.questions[number]).values())
+    return (definition.unopposed or [])[number - len(definition.questions)].names
 
 
 def misfit(ruling: Ruling, decision: Decision) -> str:

@@ -10,9 +10,9 @@ from ..reports.catalogue import catalogue
 from ..reports.decisions import decision_sentences, unopposed_sentence
 from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import Counted, QuestionOutcome, outcomes_of, percent, with_point
+from ..voting.counting.unopposed import UnopposedResult
 from ..voting.counting.words import amount, headline, remarks
 from ..voting.definitions.question import Question
-from ..voting.definitions.unopposed import Unopposed
 from ..voting.harmless import csv_file
 
 Results = Mapping[str, Any]
@@ -56,8 +56,8 @@ def decision_lines(results: Results) -> Iterator[str]:
     yield ""
 
 
-def _unopposed(results: Results) -> list[Unopposed]:
-    return msgspec.convert(results.get("unopposed", []), list[Unopposed])
+def _unopposed(results: Results) -> list[UnopposedResult]:
+    return msgspec.convert(results.get("unopposed", []), list[UnopposedResult])
 
 
 def _other_decision(results: Results, number: int) -> Decision | None:
@@ -86,6 +86,7 @@ def result_sheet(results: Results) -> bytes:
     for seats in _unopposed(results):
         note = unopposed_sentence(catalogue("en"), seats)
         rows += [{"question": seats.position, "option": name, "elected": "yes", "note": note} for name in seats.names]
+        rows += [] if seats.names else [{"question": seats.position, "note": note}]
     return csv_file([COLUMNS, *([row.get(column) for column in COLUMNS] for row in rows)])
 
 

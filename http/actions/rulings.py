@@ -10,11 +10,10 @@ from ...projections import decisions, queries
 from ...projections.rows import Connection, column
 from ...voting import commands as c
 from ...voting.counting.decision import Decision, Ruling
-from ...voting.counting.seat_rules import candidates_of
 from ...voting.definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, decode_definition
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.rulings import MAX_RULINGS, DecisionVersion, Kind
-from ...voting.rulings import misfit
+from ...voting.rulings import misfit, nominees_of
 from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -32,14 +31,15 @@ _IS_DONE = "select 1 from commands where command = %b"
 class RulingBody(Input, frozen=True):
     """For a `tie`, `candidates` are all who are tied, and those `chosen` come first; a motion's are its yes and no.
     Any other kind names one candidate. With `new_vote`, the seat waits for a further round instead of being filled by
-    the rules. `question` counts from 0. The `reason` is public for good; a preview needs none.
+    the rules. `question` counts from 0, and goes on through the `unopposed` positions. The `reason` is public for good;
+    a preview needs none.
 
     With the results' `decision_version`, it is refused if the decision has changed since they were read.
     """
 
     kind: Kind
     candidates: Names
-    question: Annotated[int, msgspec.Meta(ge=0, lt=MAX_QUESTIONS)] = 0
+    question: Annotated[int, msgspec.Meta(ge=0, lt=2 * MAX_QUESTIONS)] = 0
     chosen: Names = msgspec.field(default_factory=list)
     new_vote: bool = False
     reason: Words = ""
@@ -62,7 +62,7 @@ class TakeBackBody(Input, frozen=True):
 
 
 class DecisionPreview(msgspec.Struct, frozen=True):
-    """The `decision` of each question as it would then be."""
+    """The `decision` of each question, and then of each unopposed position, as it would then be."""
 
     decision: list[Decision]
 
@@ -72,7 +72,7 @@ async def preview_ruling(services: Services, user: bytes, election: bytes, body:
         row = await own_election(connection, election, user)
         _require_version(await _version(connection, row), body.decision_version)
         await _require_fit(connection, row, body.ruling)
-        return DecisionPreview(await decisions.decisions_of(connection, row, adding=body.ruling) or [])
+        return DecisionPreview(await _decisions(connection, row, adding=body.ruling))
 
 
 async def preview_taking_back(services: Services, user: bytes, election: bytes, body: TakeBackBody) -> DecisionPreview:
@@ -82,7 +82,7 @@ async def preview_taking_back(services: Services, user: bytes, election: bytes, 
         rulings = await decisions.rulings_of(connection, election)
         if not any(ruling.number == body.number and not ruling.taken_back_us for ruling in rulings):
             raise Refused("NoSuchRuling", "no such ruling is in force")
-        return DecisionPreview(await decisions.decisions_of(connection, row, without=body.number) or [])
+        return DecisionPreview(await _decisions(connection, row, without=body.number))
 
 
 async def make_ruling(
@@ -130,14 +130,24 @@ def _require_version(current: DecisionVersion, asked: int | None) -> None:
         raise Refused("DecisionChanged", "a ruling or a further round has changed the decision: read it again")
 
 
+async def _decisions(
+    connection: Connection, row: queries.ElectionRow, *, adding: Ruling | None = None, without: int = 0
+) -> list[Decision]:
+    """Of the questions and the unopposed positions. There are none before the count."""
+    if (decided := await decisions.decisions_of(connection, row, adding=adding, without=without)) is None:
+        return []
+    unopposed = await decisions.unopposed_of(connection, row, adding=adding, without=without)
+    return [*decided, *(seats.decision for seats in unopposed)]
+
+
 async def _require_fit(connection: Connection, row: queries.ElectionRow, ruling: Ruling) -> None:
-    if (decided := await decisions.decisions_of(connection, row)) is None:
+    if not (decided := await _decisions(connection, row)):
         raise Refused("NotCounted", f"there is no result yet: the election is {row.status}")
     if ruling.question >= len(decided):
         raise Refused("BadRuling", f"there is no such question: the election has {len(decided)}, numbered from 0")
     if problem := misfit(ruling, decided[ruling.question]):
         raise Refused("BadRuling", problem)
-    names = candidates_of(decode_definition(row.definition or b"").questions[ruling.question]).values()
+    names = nominees_of(decode_definition(row.definition or b""), ruling.question)
     if ruling.kind != "tie" and ruling.candidates[0] not in names:
         raise Refused("BadRuling", f"{ruling.candidates[0]!r} is none of the candidates: {', '.join(names)}")
 

@@ -20,6 +20,7 @@ from ...reports.document import (
     TextBlock,
 )
 from ...reports.numbering import NumberedItem, number_items
+from ...voting.counting.unopposed import UnopposedResult, decide_unopposed
 from ...voting.definitions.moment import to_time
 from ...voting.scheme import is_named_vote
 from ..actions.scheme import actions_of
@@ -79,11 +80,14 @@ class _Sheet(VoteWriter):
             decided, *more = [*self.verdict(vote, number, with_figures=False), *self.warnings(vote, number)]
             verdict = "\n".join(filter(None, [decided, " ".join(more)]))
             rows.append([label, "\n".join([subject, *self.notices(vote, number)]), verdict])
-        rows += [
-            ["", seats.position, unopposed_sentence(self.words, seats)] for seats in self.record.election.unopposed
-        ]
+        rows += [["", seats.position, unopposed_sentence(self.words, seats)] for seats in self.unopposed()]
         columns = [TableColumn(self.words(f"minutes.summary.{name}")) for name in ("number", "subject", "decision")]
         return self.section("decision.title", [TableBlock(columns, rows)] if rows else [])
+
+    def unopposed(self) -> list[UnopposedResult]:
+        election = self.record.election
+        held = next((vote for vote in self.record.votes if vote.election.id == election.id), None)
+        return held.results.unopposed if held else decide_unopposed(b64(election.id), 0, election.unopposed)
 
     def attachments(self) -> Fact:
         elections = [self.record.election, *(vote.election for vote in self.record.votes)]
@@ -166,9 +170,16 @@ class _ElectionSheet(_Sheet):
             *self.summary((str(at + 1), question.text, first, at) for at, question in questions),
             *self.section("minutes.vote", [facts]),
             *chain.from_iterable(self._question(at) for at, _ in questions),
+            *self._rulings_on_unopposed(),
             *self.section("corrected", chain(*(self.corrections(own_corrections(it)) for it in self.record.votes))),
         ]
         return self.assemble(body, [SignatureLine(words(f"minutes.{role}")) for role in ("officer", "secretary")])
+
+    def _rulings_on_unopposed(self) -> Iterator[Block]:
+        for number, seats in enumerate(self.unopposed(), len(self._first.results.questions)):
+            if rulings := list(self.rulings(self._first, number)):
+                yield from (HeadingBlock(seats.position), TextBlock(unopposed_sentence(self.words, seats), "decision"))
+                yield from rulings
 
     def _question(self, number: int) -> Iterator[Block]:
         first, votes = self._first, {vote.id: vote for vote in self.record.votes}

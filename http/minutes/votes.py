@@ -173,7 +173,7 @@ class VoteWriter:
         yield from paragraph(report.method(), *report.minor_lots(), style="detail")
         yield from report.tables()
         yield from roll_call_table(words, self.record, vote, number)
-        yield from self._rulings(vote, number)
+        yield from self.rulings(vote, number)
 
     def _report(self, vote: VoteRecord, number: int) -> CountReport:
         results, tally = vote.results, vote.results.tally
@@ -192,7 +192,7 @@ class VoteWriter:
             in_meeting=bool(vote.election.meeting),
         )
 
-    def _rulings(self, vote: VoteRecord, number: int) -> Iterator[Block]:
+    def rulings(self, vote: VoteRecord, number: int) -> Iterator[Block]:
         words = self.words
         for ruling in vote.results.rulings:
             if (ruling.election, ruling.question) != (vote.election.id, number):

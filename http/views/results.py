@@ -6,10 +6,11 @@ from typing import Annotated
 
 import msgspec
 
+from ...ledger.format.base64url import b64
 from ...ledger.format.frame import parse_frame, read_u64
 from ...projections import corrections, franchises, history, paper, queries
 from ...projections.anonymity import sets_of
-from ...projections.decisions import decision_version, decisions_in, rounds_of
+from ...projections.decisions import decision_version, decisions_in, rounds_of, unopposed_of
 from ...projections.result_notes import BallotNotice, most_votes, silent_could_change, silent_voters, standing_notices
 from ...projections.rows import Connection
 from ...replay.audit.report import CAVEAT
@@ -19,10 +20,10 @@ from ...voting.counting.at_opening import OtherVerdict
 from ...voting.counting.decision import Decision
 from ...voting.counting.outcome import QuestionOutcome, outcomes_of
 from ...voting.counting.result_types import CountDocument
+from ...voting.counting.unopposed import UnopposedResult, decide_unopposed
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.question import Question
-from ...voting.definitions.unopposed import Unopposed
 from ...voting.franchise import Franchise
 from ...voting.life_cycle import PUBLISHED, TALLIED
 from ...voting.paper import decode_paper
@@ -109,7 +110,7 @@ class ResultsView(msgspec.Struct, frozen=True):
     rulings: list[RulingView] = []
     notices: Annotated[list[BallotNotice], doc("They may correct a question, so show them with its verdict.")] = []
     in_meeting: Annotated[bool, doc("It is a vote of a meeting, whose roll has those who were present.")] = False
-    unopposed: Annotated[list[Unopposed], doc("Who is elected without a vote.")] = []
+    unopposed: Annotated[list[UnopposedResult], doc("Who is elected without a vote, after the rulings.")] = []
 
 
 def accounting_of(
@@ -151,6 +152,8 @@ async def results_of(services: Services, connection: Connection, row: queries.El
     sets = [] if tally is None else await sets_of(connection, row, draft)
     rounds = await rounds_of(connection, row)
     decided = await decisions_in(connection, row, rounds)
+    unopposed = await unopposed_of(connection, row) if draft.unopposed else []
+    ruled = [*decided, *(seats.decision for seats in unopposed)] if decided else []
     corrected = (await corrections.of(connection, [row.election]))[row.election]
     return ResultsView(
         status=row.status.value,
@@ -173,10 +176,10 @@ async def results_of(services: Services, connection: Connection, row: queries.El
         paper=await _paper_result(connection, row) if tally and "paper" in tally else None,
         decision=decided,
         decision_version=decision_version(rounds),
-        rulings=await ruling_views(connection, row, decided) if decided else [],
+        rulings=await ruling_views(connection, row, ruled) if ruled else [],
         notices=standing_notices(corrected),
         in_meeting=bool(row.meeting),
-        unopposed=draft.unopposed or [],
+        unopposed=unopposed or decide_unopposed(b64(row.election), len(draft.questions), draft.unopposed or ()),
     )
 
 

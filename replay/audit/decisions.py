@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from ...voting import tables as t
 from ...voting.counting.decision import Decision
 from ...voting.counting.rounds import CountedRound, continues, decide_rounds
+from ...voting.counting.unopposed import UnopposedResult, decide_unopposed
 from ...voting.definitions import document
 from ...voting.presence import Headcount, lacks_quorum
 from ...voting.rulings import in_force, ruling_of
@@ -54,6 +55,13 @@ def _lacks_quorum(state: AuditState, election: AuditedElection) -> bool:
 def _rulings(state: AuditState, election: AuditedElection) -> list[t.Ruling]:
     rows = (state.tables.get(t.Ruling, election.election, number + 1) for number in range(election.row.rulings))
     return [row for row in rows if row]
+
+
+def unopposed_in(state: AuditState, election: AuditedElection) -> list[UnopposedResult]:
+    if not election.row.eid:
+        return []
+    definition, rulings = election.definition, [ruling for _, ruling in in_force(_rulings(state, election))]
+    return decide_unopposed(election.election.hex(), len(definition.questions), definition.unopposed or (), rulings)
 
 
 def ruling_reports(state: AuditState, election: AuditedElection) -> list[RulingReport]:

@@ -14,6 +14,7 @@ from msgspec import to_builtins
 from ...ledger.format.newer import NEWER
 from ...voting import events
 from ...voting.counting.decision import Decision
+from ...voting.counting.unopposed import UnopposedResult
 from ...voting.franchise import Franchise
 
 # How many findings with the same name are kept. A log without its first entry would otherwise fill the memory.
@@ -280,6 +281,7 @@ class ElectionReport:
     fingerprints: Sequence[str] = ()  # Of the trustees' key, with their names and how many are needed.
     rulings: Sequence[RulingReport] = ()
     decision: Sequence[Decision] | None = None
+    unopposed: Sequence[UnopposedResult] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -347,6 +349,8 @@ class Report:
         for election in elections:
             del election["series"], election["verified_steps"], election["named"], election["fingerprints"]
             election["decision"] = to_builtins(election["decision"])
+            if unopposed := election.pop("unopposed"):
+                election["unopposed"] = to_builtins(unopposed)
             if not election["rejected_steps"]:
                 del election["rejected_steps"]
         return {

@@ -31,7 +31,7 @@ from .chain import ChainCheck
 from .codes import check_organisers, with_codes
 from .corrections import corrections_of, other_verdicts
 from .count import Recount, check_attestations
-from .decisions import decisions_in, ruling_reports
+from .decisions import decisions_in, ruling_reports, unopposed_in
 from .meetings import meetings_in
 from .pool import Pool
 from .report import ElectionReport, Findings, Level, Report, reaches
@@ -196,5 +196,6 @@ def _report(state: AuditState, election: AuditedElection, recount: Recount) -> E
         corrections=corrections_of(state, row.election),
         at_opening=other_verdicts(state, row.election, recount.document),
         rulings=ruling_reports(state, election),
+        unopposed=unopposed_in(state, election),
     )
     return election.scheme.complete(report)

@@ -23,6 +23,7 @@ from tests.world.rulings import (
     ruled_meeting_log,
     ruling,
     taking_back,
+    unopposed_log,
     version_of,
 )
 
@@ -46,6 +47,14 @@ def test_an_audit_derives_the_decision_from_the_rulings_in_force(log):
     assert (board.seats[1].name, board.seats[1].term, board.passed_over[0].detail) == ("Flo", "short", "Acme")
     lines = "\n".join(election_lines(election))
     assert "DECISION: Elected: Cy. A ruling changed this." in lines and "TAKEN BACK: A mistake." in lines
+
+
+def test_an_unopposed_winner_declines_and_her_seat_stays_open():
+    election = audited_election(unopposed_log())
+    [auditors] = election.unopposed
+    assert (auditors.names, auditors.decision.open_seats, auditors.decision.seats[0].accepted) == (["Jo"], 1, True)
+    assert not any(decision.by_ruling for decision in election.decision)
+    assert "Auditors (unopposed) Elected: Jo. 1 seat not filled" in "\n".join(election_lines(election))
 
 
 def test_a_meeting_that_needs_its_quorum_decides_nothing_without_it():

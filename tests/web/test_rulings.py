@@ -4,6 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
+from ballot.people.results import result_text
 from ballot.voting.counting.decision import Ruling
 from ballot.voting.definitions.question import Question
 from tests.support.minutes import minutes_text
@@ -100,6 +101,39 @@ async def test_a_stale_page_records_nothing_and_a_seat_that_nobody_wants_gets_ne
         await page.get_by_role("button", name="Prepare a second round").click()
         await page.wait_for_url("**/open")
         await expect(page.locator("main")).to_contain_text("Di")
+
+
+async def test_an_unopposed_winner_declines_and_that_is_taken_back(town, console):
+    voter, organiser = await town.voter(), town.organiser
+    election = await organiser.draft("Club", [Question("Dues?", "motion", ["Yes", "No"], 1)], scheme="open")
+    await organiser.amend(election, {"unopposed": [{"position": "Treasurer", "names": ["Jo"]}]})
+    await organiser.upload_roll(election, [voter.account.email])
+    await organiser.open(election)
+    await town.caught_up()
+    await town.vote(voter, await voter.fetch_election(election), [0])
+    await town.counted(election)
+    async with console.at(f"{b64(election)}/results") as sue:
+        form, decisions = sue.page.locator("#rulings"), sue.page.locator(".decisions")
+
+        async def record(kind, preview, reason):
+            await form.get_by_label("What happened?").select_option(kind)
+            await form.get_by_label("Reason").fill(reason)
+            await form.get_by_role("button", name="Show what would change").click()
+            await expect(form).to_contain_text(f"Treasurer → {preview}")
+            await form.get_by_role("button", name="Record the ruling").click()
+            await expect(decisions).to_contain_text(reason)
+
+        await form.locator("summary").click()
+        await record("declined", "Seats left open: 1.", "She moves abroad.")
+        await expect(decisions).to_contain_text("Jo declined. 1 seat stays open.")
+        await look(sue.page, "ruling-unopposed")
+        mail = await town.organiser_account.api.ask("GET", f"/api/elections/{b64(election)}/mail/preview?kind=result")
+        minutes = await minutes_text(organiser, election)
+        for text in (mail.json()["text"], minutes, result_text(await organiser.results(election))):
+            assert "Jo declined. 1 seat stays open." in text and "Elected unopposed" not in text
+        assert "She moves abroad." in minutes
+        await record("take_back", "Elected: Jo.", "She stays after all.")
+        await expect(decisions).to_contain_text("Elected unopposed, without a vote: Jo.")
 
 
 async def test_one_office_each_is_read_back_before_the_opening_and_on_the_public_page(town, console):

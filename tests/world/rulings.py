@@ -8,6 +8,7 @@ from ballot.schemes.blind.voting.definition import pad_length
 from ballot.voting import commands as c
 from ballot.voting import orders
 from ballot.voting.definitions.question import Question
+from ballot.voting.definitions.unopposed import Unopposed
 from ballot.voting.election.rulings import DecisionVersion
 from tests.world.coded import CodedLog
 from tests.world.election import ELECTION, ORGANISER, ElectionLog
@@ -69,6 +70,18 @@ class RuledLog(ElectionLog):
         self.carry_out(command)
 
 
+class UnopposedLog(RuledLog):
+    """The auditors have the number 4. Jo accepts, Kim declines, and that Jo resigns is taken back."""
+
+    extra_fields = RuledLog.extra_fields | {"unopposed": [Unopposed("Auditors", ["Jo", "Kim"])]}
+
+    def rule(self):
+        for kind, name in (("accepted", "Jo"), ("declined", "Kim"), ("resigned", "Jo")):
+            self.carry_out(ruling(self, 4, kind, [name]))
+        self.carry_out(taking_back(self, 3))
+        return self
+
+
 class CodedRuledLog(RuledLog, CodedLog):
     def _signed(self, act, command):
         self._act(act, command)
@@ -102,6 +115,11 @@ def just_counted():
 @cache
 def ruled_log():
     return RuledLog().rule()
+
+
+@cache
+def unopposed_log():
+    return UnopposedLog().rule()
 
 
 @cache

@@ -60,7 +60,8 @@ def decide_rounds(rounds: Sequence[CountedRound]) -> dict[str, list[Decision]]:
                 steps.append((counted.counted_at, LaterRound(place, counted.contest(number))))
             own.append(place)
             links[place].append(RoundLink(counted.election, number))
-        steps += [(at, _moved(ruling, own[ruling.question])) for at, ruling in counted.rulings]
+        rulings = [(at, ruling) for at, ruling in counted.rulings if ruling.question < len(own)]  # See `.unopposed`.
+        steps += [(at, _moved(ruling, own[ruling.question])) for at, ruling in rulings]
     decisions = _decide(contests, steps, one_office)
     return {name: [replace(decisions[at], rounds=links[at]) for at in own] for name, own in places.items()}
 

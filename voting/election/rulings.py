@@ -21,6 +21,7 @@ from ..counting.seat_rules import candidates_of, is_recounted
 from ..definitions.decision_rules import has_decision_rules
 from ..definitions.definition import MAX_OPTIONS
 from ..life_cycle import TALLIED, When
+from ..rulings import nominees_of
 from ..state import Place, View, put
 from ..versions import needs_version
 from .book import (
@@ -165,7 +166,8 @@ def an_organiser_rules_with_a_reason(view: View, event: RulingMade, now_us: int)
         raise _wrong("the vote was annulled")
     if event.number != election.rulings + 1 or event.number > MAX_RULINGS:
         raise _wrong(f"rulings are numbered in order, up to {MAX_RULINGS}")
-    if event.question >= len(definition_of(election.definition).questions):
+    definition = definition_of(election.definition)
+    if event.question >= len(definition.questions) + len(definition.unopposed or ()):
         raise _wrong("there is no such question")
 
 
@@ -173,9 +175,12 @@ def an_organiser_rules_with_a_reason(view: View, event: RulingMade, now_us: int)
 def a_candidate_accepts_or_leaves(view: View, event: RulingMade, now_us: int) -> None:
     if event.kind == "tie":
         return
-    question = definition_of(election_of(view, event.election).definition).questions[event.question]
-    if len(event.candidates) != 1 or event.candidates[0] not in candidates_of(question).values():
+    definition = definition_of(election_of(view, event.election).definition)
+    names = nominees_of(definition, event.question)
+    if len(event.candidates) != 1 or event.candidates[0] not in names:
         raise _wrong("it must name one candidate of the question")
+    if event.new_vote and event.question >= len(definition.questions):
+        raise _wrong("a position that was unopposed has no further round: hold a new election for it")
     if event.chosen or (event.new_vote and event.kind == "accepted"):
         raise _wrong("the rules say who moves up, and only a vacancy leads to a new vote")
 
@@ -185,7 +190,8 @@ def a_tie_is_decided_among_the_tied(view: View, event: RulingMade, now_us: int) 
     if event.kind != "tie":
         return
     election = election_of(view, event.election)
-    if rule_of(definition_of(election.definition).questions[event.question], "ties") != "decide":
+    questions = definition_of(election.definition).questions
+    if event.question >= len(questions) or rule_of(questions[event.question], "ties") != "decide":
         raise _wrong("the question's rules let no ruling decide a tie", "TieDecidedWrongly")
     tied, chosen = set(event.candidates), set(event.chosen)
     is_choice = set() < chosen < tied and len(tied) + len(chosen) == len(event.candidates + event.chosen)

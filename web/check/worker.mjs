@@ -105,7 +105,7 @@ function shown(held, audited, isRight) {
     isUnsigned: isUnsigned(held),
     title: definition?.title ?? "",
     questions,
-    unopposed: definition?.unopposed,
+    unopposed: audited.unopposed,
     tally,
     outcome: tally && outcomesOf(questions, tally),
     decision: tally && audited.decision,

@@ -38,6 +38,7 @@ export function resultSheet(results) {
   for (const seats of results.unopposed ?? []) {
     const shared = { question: seats.position, elected: t("yes"), note: withoutMarks(unopposedSentence(seats)) };
     rows.push(...seats.names.map((option) => ({ ...shared, option })));
+    if (!seats.names.length) rows.push({ ...shared, elected: "" });
   }
   return sheet([COLUMNS.map(heading), ...rows.map((row) => COLUMNS.map((name) => row[name]))]);
 }

@@ -45,7 +45,7 @@ export class Rulings {
 
   /** @param {Results} results @param {{id: string}} election The election of these results, or a meeting's vote. */
   view(results, election) {
-    const decisions = results.decision ?? [];
+    const decisions = decisionsOf(results);
     const questions = [...decisions.keys()].filter((number) => kindsFor(results, number).length);
     if (this.desk.isObserver || results.annulled || !questions.length) return nothing;
     if (election.id !== this.#shown) {
@@ -74,7 +74,6 @@ export class Rulings {
    * @param {number[]} questions Those about which something can be recorded. @param {number} [tied] The first with a tie.
    */
   #form(results, election, questions, tied) {
-    const decisions = results.decision ?? [];
     const question = questions.includes(this.#typed.question) ? this.#typed.question : (tied ?? questions[0]);
     const kinds = kindsFor(results, question);
     const kind = kinds.includes(this.#typed.kind) ? this.#typed.kind : kinds[0];
@@ -82,7 +81,7 @@ export class Rulings {
     const who = people.find(([value]) => value === this.#typed.who)?.[0] ?? people[0][0];
     const asked = { ...this.#typed, question, kind, who };
     /** @type {[string, string][]} */
-    const titles = questions.map((number) => [String(number), results.questions[number].text]);
+    const titles = questions.map((number) => [String(number), titleOf(results, number)]);
     /** @param {Event} event */
     const submit = (event) => {
       event.preventDefault();
@@ -103,7 +102,7 @@ export class Rulings {
           ${titles.length > 1 ? this.#field("question", { value: String(question), options: titles, onInput: (value) => change({ question: Number(value), chosen: [] }) }) : nothing}
           ${this.#field("kind", { value: kind, options: kinds.map((value) => [value, t(`rulings.kind.${value}`)]), onInput: (value) => change({ kind: value }) })}
           ${kind === "tie" ? this.#tied(people, asked.chosen, change) : this.#field(kind === TAKE_BACK ? "which" : "who", { value: who, options: people, onInput: (value) => change({ who: value }) })}
-          ${isVacancy(decisions[question], asked) ? html`<div class="field"><div>${newVote}</div></div>` : nothing}
+          ${isVacancy(results, asked) ? html`<div class="field"><div>${newVote}</div></div>` : nothing}
           ${this.#field("reason", { value: asked.reason, hint: t("rulings.reason.hint"), maxlength: MOST_LETTERS, onInput: (reason) => this.#change({ ...asked, reason }, this.#changes) })}
           ${this.#changes ? notice({ kind: "warn", title: t("rulings.preview.title"), text: this.#changes.join(" ") }) : nothing}
           <div class="actions">${button(t(this.#changes ? "rulings.record" : "rulings.preview"), { type: "submit", busy: this.desk.busy })}</div>
@@ -146,7 +145,7 @@ export class Rulings {
 
   /** @param {Results} results @param {ReturnType<typeof blank>} asked */
   #preview(results, asked) {
-    const tied = results.decision?.[asked.question].tie?.candidates ?? [];
+    const tied = decisionsOf(results)[asked.question].tie?.candidates ?? [];
     if (asked.kind === "tie" && !(asked.chosen.length > 0 && asked.chosen.length < tied.length))
       return this.desk.refuse("ruling-chosen", t("rulings.chosen.wrong"));
     const { route, election, body } = requestFor(results, asked);
@@ -185,13 +184,22 @@ export class Rulings {
   }
 }
 
+/** Those of the questions, and then those of the unopposed positions. @param {Results} results @returns {Decision[]} */
+const decisionsOf = ({ decision, unopposed = [] }) =>
+  decision ? [...decision, ...unopposed.map((position) => position.decision)] : [];
+
+/** @param {Results} results @param {number} number */
+const titleOf = ({ questions, unopposed = [] }, number) =>
+  questions[number]?.text ?? unopposed[number - questions.length].position;
+
 /** What can be recorded about a question now. @param {Results} results @param {number} question */
 const kindsFor = (results, question) =>
   ["tie", "accepted", ...DEPARTURES, TAKE_BACK].filter((kind) => peopleFor(results, question, kind).length);
 
 /** Whom such a ruling can name, or which it can take back. @param {Results} results @param {number} question @param {string} kind @returns {[string, string][]} */
-function peopleFor({ decision, rulings = [] }, question, kind) {
-  const { seats = [], reserves = [], tie } = decision?.[question] ?? {};
+function peopleFor(results, question, kind) {
+  const { rulings = [] } = results;
+  const { seats = [], reserves = [], tie } = decisionsOf(results)[question];
   if (kind === TAKE_BACK) {
     return [...rulings.entries()]
       .filter(([, ruling]) => ruling.question === question && !ruling.taken_back)
@@ -213,23 +221,24 @@ function peopleFor({ decision, rulings = [] }, question, kind) {
   return names[kind].map((name) => [name, name]);
 }
 
-/** @param {Decision} decision @param {{kind: string, who: string}} asked */
-const isVacancy = ({ seats = [] }, { kind, who }) =>
-  DEPARTURES.includes(kind) && seats.some(({ name }) => name === who);
+/** Whether it frees a seat that a further round could fill. @param {Results} results @param {ReturnType<typeof blank>} asked */
+const isVacancy = ({ decision }, { question, kind, who }) =>
+  DEPARTURES.includes(kind) && Boolean(decision?.[question]?.seats?.some(({ name }) => name === who));
 
 /** It goes to the round of the tie, or to one in which the candidate stood. @param {Results} results @param {ReturnType<typeof blank>} asked @returns {Request} */
-function requestFor({ decision: decisions, decision_version: version, rulings = [] }, asked) {
+function requestFor(results, asked) {
+  const { decision_version: version, rulings = [] } = results;
   const { question, kind, who, chosen } = asked;
   if (kind === TAKE_BACK) {
     const { election, number } = rulings[Number(who)];
     return { route: "rulings/take-back", election, body: { number, decision_version: version } };
   }
-  const decision = /** @type {Required<Decision>} */ (decisions?.[question]);
+  const decision = /** @type {Required<Decision>} */ (decisionsOf(results)[question]);
   const { tie, seats, order, rounds } = decision;
   const ownRound = order.flat().includes(who) ? 1 : (seats.find(({ name }) => name === who)?.round ?? rounds.length);
   const { election, question: number } = rounds[(kind === "tie" ? (tie?.round ?? 1) : ownRound) - 1];
   const named = kind === "tie" ? { candidates: tie?.candidates, chosen } : { candidates: [who], chosen: [] };
-  const newVote = asked.newVote && isVacancy(decision, asked);
+  const newVote = asked.newVote && isVacancy(results, asked);
   return {
     route: "rulings",
     election,
@@ -238,12 +247,13 @@ function requestFor({ decision: decisions, decision_version: version, rulings = 
 }
 
 /** Every decision that would be another, in sentences. @param {Results} results @param {Decision[]} previewed */
-function differences({ questions, decision: decisions }, previewed) {
+function differences(results, previewed) {
+  const decisions = decisionsOf(results);
   const sentences = previewed.flatMap((after) => {
     const isSame = (/** @type {Decision} */ own) => JSON.stringify(own.rounds) === JSON.stringify(after.rounds);
-    const number = (decisions ?? []).findIndex(isSame);
-    if (!decisions || number < 0 || inWords(decisions[number]) === inWords(after)) return [];
-    return [`${questions[number].text} → ${inWords(after)}`];
+    const number = decisions.findIndex(isSame);
+    if (number < 0 || inWords(decisions[number]) === inWords(after)) return [];
+    return [`${titleOf(results, number)} → ${inWords(after)}`];
   });
   return sentences.length ? sentences : [t("rulings.preview.same")];
 }

@@ -2,7 +2,7 @@
 
 import { votesPicture } from "./charts/bars.mjs";
 import { resultCard, storiesOf, verdictOf, warnings } from "./charts/card.mjs";
-import { decidedSentence, explanations } from "./charts/decision.mjs";
+import { decidedSentence, explanations, rulingSentence } from "./charts/decision.mjs";
 import { resultImage, savePicture } from "./charts/image.mjs";
 import { idle } from "./charts/story.mjs";
 import {
@@ -25,7 +25,7 @@ export { storiesOf };
 /**
  * The result of every question, and whether it is final. Nothing before the count.
  * @param {{title: string, questions: any[], status: string, tally: any, outcome: any[], final: boolean, disputed: boolean,
- *   attestations: {node: number, agrees: boolean}[], unopposed?: import("./unopposed.mjs").Unopposed[]}} results
+ *   attestations: {node: number, agrees: boolean}[], unopposed?: import("./unopposed.mjs").Unopposed[], rulings?: any[]}} results
  *   What GET /api/elections/ID/results says.
  * @param {{servers?: number, actions?: unknown}} [options] `servers`: how many there are, so that it is known whether most
  *   have counted. `actions` follow the summary, or the only question.
@@ -36,14 +36,15 @@ export function resultView(results, { servers, actions } = {}) {
   const stories = storiesOf(results);
   const cards = stories.map((story) => questionResult(story, { title: results.title }));
   const hasSummary = stories.length > 1 || results.unopposed?.length;
-  return html`${notice({ kind: /** @type {"good"} */ (kind), text })}${hasSummary ? [summary(stories, results.unopposed), actions, cards] : [cards, actions]}`;
+  return html`${notice({ kind: /** @type {"good"} */ (kind), text })}${hasSummary ? [summary(stories, results.unopposed, results.rulings), actions, cards] : [cards, actions]}`;
 }
 
 /**
  * Every decision, without its figures.
  * @param {import("./charts/story.mjs").Story[]} stories @param {import("./unopposed.mjs").Unopposed[]} unopposed
+ * @param {any[]} rulings Those on the unopposed are listed here, because they have no card.
  */
-export function summary(stories, unopposed = []) {
+export function summary(stories, unopposed = [], rulings = []) {
   const line = (story) => {
     const { question, decision } = story;
     const details = [...(decision ? explanations(question, { ...decision, recounts: [] }) : []), ...warnings(story)];
@@ -52,9 +53,10 @@ export function summary(stories, unopposed = []) {
       <dd><strong>${decision ? decidedSentence(question, decision) : headline(story)}</strong> ${details.join(" ")}</dd>
     </div>`;
   };
-  const withoutVote = (seats) => html`<div data-verdict="elected">
+  const withoutVote = (seats, at) => html`<div data-verdict=${seats.decision?.verdict ?? "elected"}>
     <dt>${asWritten(seats.position)}</dt>
     <dd><strong>${unopposedSentence(seats)}</strong></dd>
+    ${rulings.filter(({ question }) => question === stories.length + at).map((ruling) => html`<dd class="soft">${rulingSentence(ruling)}</dd>`)}
   </div>`;
   const notices = [...new Set(stories.flatMap((story) => story.notices ?? []))];
   return html`<section class="decisions card">

@@ -1,15 +1,28 @@
 // @ts-check
 // Who is elected without a vote. It needs the messages "charts".
 
-import { listed } from "./charts/words.mjs";
+import { isolated, listed } from "./charts/words.mjs";
 import { asWritten } from "./components.mjs";
 import { t } from "./i18n.mjs";
 import { html, nothing } from "./vendor/lit-html.js";
 
-/** @typedef {import("#api").Schemas["Unopposed"]} Unopposed */
+/**
+ * @import { Schemas } from "#api"
+ * @typedef {Schemas["Unopposed"] & {decision?: Schemas["Decision"]}} Unopposed Only a result has the decision.
+ */
 
-/** @param {Unopposed} seats */
-export const unopposedSentence = ({ names }) => t("decision.unopposed", { names: listed(names) });
+/** @param {Unopposed} position */
+export function unopposedSentence({ names, decision }) {
+  const { seats = [], passed_over: gone = [], open_seats: count = 0 } = decision ?? {};
+  const accepted = seats.filter((seat) => seat.accepted).map(({ name }) => name);
+  const sentences = [
+    names.length ? t("decision.unopposed", { names: listed(names) }) : "",
+    accepted.length ? t("decision.accepted", { names: listed(accepted) }) : "",
+    ...gone.map(({ name, reason }) => t(`decision.passed.${reason}`, { name: isolated(name) })),
+    count ? t("charts.seats.open", { count }) : "",
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
 
 /** Where there is no summary of decisions to list them. @param {{unopposed?: Unopposed[]}} election */
 export function unopposedView({ unopposed = [] }) {

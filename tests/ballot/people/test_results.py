@@ -6,7 +6,9 @@ import msgspec
 
 from ballot.people.results import result_sheet, result_text
 from ballot.voting.counting.decision import decide_election
+from ballot.voting.counting.unopposed import decide_unopposed
 from ballot.voting.definitions.question import Question
+from ballot.voting.definitions.unopposed import Unopposed
 from tests.support.counts import letters, papers, question, ranks, tallied
 from tests.support.decisions import lettered, limit
 
@@ -71,7 +73,7 @@ def test_text_and_table_name_those_who_hold_the_seats_and_not_those_whom_the_cou
     counted = lettered("approval", "ABC", "1 ABC 1 AB 1 A", seats=2, limits=[limit("AB", at_most=1)])
     shown = results(counted.question, counted.ballots.items()) | {
         "decision": msgspec.to_builtins(decide_election([counted])),
-        "unopposed": [{"position": "Auditor", "names": ["Jo"]}],
+        "unopposed": msgspec.to_builtins(decide_unopposed("", 1, [Unopposed("Auditor", ["Jo"])])),
     }
     table = list(csv.DictReader(result_sheet(shown).decode("utf-8-sig").splitlines()))
     assert [row["option"] for row in table if row["elected"]] == ["A", "C", "Jo"]

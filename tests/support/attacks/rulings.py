@@ -14,7 +14,7 @@ from tests.support.attacks.waiting import unsigned
 from tests.world.election import ELECTION, ORGANISER, WEIGHTED, ElectionLog
 from tests.world.log import Draft, seal_drafts
 from tests.world.meeting import MEETING
-from tests.world.rulings import coded_ruled_log, ruled_log, ruled_meeting_log
+from tests.world.rulings import coded_ruled_log, ruled_log, ruled_meeting_log, unopposed_log
 
 MADE, TAKEN_BACK = "RulingMade", "RulingTakenBack"
 TIE, DECLINES = 0, 2
@@ -30,6 +30,10 @@ def tie(**changes):
 
 def departure(**changes):
     return forged("RuledWrongly", edit(MADE, DECLINES, **changes))
+
+
+def on_unopposed(finding="RuledWrongly", **changes):
+    return forged(finding, edit(MADE, 1, **changes), log=unopposed_log)
 
 
 def annulment(log):
@@ -80,6 +84,7 @@ def honest():
         "further thresholds and counting options": counting_rules_log().records(),
         "rulings": ruled_log().records(),
         "rulings with codes": coded_ruled_log().records(),
+        "rulings on the unopposed": unopposed_log().records(),
         "rulings in a meeting": ruled_meeting_log().records(),
         "a meeting just below its quorum": ruled_meeting_log(">5/8").records(),
         "a meeting just at its quorum": ruled_meeting_log("5").records(),
@@ -131,6 +136,12 @@ RULING_ATTACKS = {
     "a ruling is about no question": departure(question=9),
     "somebody declines who is no candidate": departure(candidates=["Ada"]),
     "a ruling names the successor": departure(chosen=["Ed"]),
+    "somebody declines a position for which another was unopposed": on_unopposed(candidates=["Ada"]),
+    "a ruling is about no unopposed position": on_unopposed(question=5),
+    "an unopposed position gets a further round": on_unopposed(new_vote=True),
+    "a tie is decided among the unopposed": on_unopposed(
+        "TieDecidedWrongly", kind="tie", candidates=["Jo", "Kim"], chosen=["Jo"]
+    ),
     "an annulled vote gets a ruling": forged(
         "RuledWrongly", insert("TallyPublished", annulment), log=ruled_meeting_log
     ),

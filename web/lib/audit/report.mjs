@@ -1,6 +1,7 @@
 // @ts-check
 // What an audit says in the end: of each election, of each meeting, and of the log as a whole.
 
+import { decideUnopposed } from "../counting/unopposed.mjs";
 import { hex, unhex } from "../format/bytes.mjs";
 import { fingerprint } from "../format/codes.mjs";
 import { NEWER } from "../format/newer.mjs";
@@ -28,6 +29,7 @@ export async function reportOn(state, election, run, tell) {
   const rejected = scheme?.rejectedSteps?.(election) ?? [];
   const issued = voted.size - election.paper.voters.size;
   const way = definition?.way ?? "mail";
+  const inForce = election.rulings.filter((ruling) => !ruling.taken_back);
   return {
     election: hex(election.id),
     eid: hex(election.eid),
@@ -55,6 +57,7 @@ export async function reportOn(state, election, run, tell) {
     at_opening: otherVerdicts(election, count),
     paper: paperReport(election, count),
     rulings: election.rulings,
+    ...(definition?.unopposed && { unopposed: decideUnopposed(hex(election.id), definition, inForce) }),
     decision: /** @type {import("../counting/decision.mjs").Decision[] | null} */ (null),
   };
 }

@@ -60,7 +60,8 @@ export function decideRounds(rounds) {
       own.push(place ?? matters.length - 1);
       matters[own[number]].links.push({ election, question: number });
     }
-    steps.push(...rulings.map((ruling) => ({ ...ruling, question: own[ruling.question] })));
+    const onQuestions = rulings.filter(({ question }) => question < own.length); // See unopposed.mjs.
+    steps.push(...onQuestions.map((ruling) => ({ ...ruling, question: own[ruling.question] })));
     return own;
   });
   const decisions = decideBefore(Infinity);

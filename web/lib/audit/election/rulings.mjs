@@ -23,16 +23,19 @@ function anOrganiserRulesWithAReason({ event, election }) {
   ensure(!isAnnulled(election), "count", "RuledWrongly", "the vote was annulled");
   const isNext = event.number === election.rulings.length + 1 && event.number <= MAX_RULINGS;
   ensure(isNext, "count", "RuledWrongly", "rulings are numbered in order");
-  ensure(definitionOf(election).questions[event.question], "count", "RuledWrongly", "there is no such question");
+  const { questions, unopposed = [] } = definitionOf(election);
+  ensure(event.question < questions.length + unopposed.length, "count", "RuledWrongly", "there is no such question");
 }
 
 /** @param {Step<"RulingMade">} step */
 function aCandidateAcceptsOrLeaves({ event, election }) {
   if (event.kind === "tie") return;
-  const names = [...candidatesOf(definitionOf(election).questions[event.question]).values()];
+  const { questions, unopposed = [] } = definitionOf(election);
+  const question = questions[event.question];
+  const names = question ? [...candidatesOf(question).values()] : unopposed[event.question - questions.length].names;
   const isCandidate = event.candidates.length === 1 && names.includes(event.candidates[0]);
   ensure(isCandidate, "count", "RuledWrongly", "it must name one candidate of the question");
-  const saysMore = event.chosen.length > 0 || (event.new_vote && event.kind === "accepted");
+  const saysMore = event.chosen.length > 0 || (event.new_vote && (event.kind === "accepted" || !question));
   ensure(!saysMore, "count", "RuledWrongly", "the rules say who moves up");
 }
 
@@ -40,7 +43,7 @@ function aCandidateAcceptsOrLeaves({ event, election }) {
 function aTieIsDecidedAmongTheTied({ event, election }) {
   if (event.kind !== "tie") return;
   const { candidates: tied, chosen } = event;
-  const isAllowed = definitionOf(election).questions[event.question].rules.ties === "decide";
+  const isAllowed = definitionOf(election).questions[event.question]?.rules.ties === "decide";
   ensure(isAllowed, "count", "TieDecidedWrongly", "the question's rules let no ruling decide a tie");
   const areDistinct = [tied, chosen].every((names) => new Set(names).size === names.length);
   const isChoice = chosen.length > 0 && chosen.length < tied.length && chosen.every((name) => tied.includes(name));
