@@ -14,7 +14,7 @@ from ..voting.definitions.definition import Definition, Roll, decode_definition,
 from ..voting.definitions.meeting import Excluded, Guest, InMeeting, census
 from ..voting.definitions.way import Way
 from ..voting.franchise import Franchise, decimals_of
-from ..voting.merging import class_for
+from ..voting.merging import class_for, group_for
 from ..voting.orders import MOST_ORDERED
 from ..voting.roll_leaf import roll_leaf
 from ..voting.weight import Weight, in_units, normal_weight, split
@@ -168,7 +168,8 @@ class CodeKeeper:
             definition = decode_definition(document)
         if (definition.organiser_key, definition.way or "mail") != (self._key.public.hex(), compared.election["way"]):
             raise Untrusted("the opening names another key or way than the code file")
-        roll = compared.roll if vote else _as_merged(compared.roll, definition)
+        compared = compared._replace(roll=(_regrouped if vote else _as_merged)(compared.roll, definition))
+        roll = compared.roll
         if definition.meeting and definition.meeting.entitled is not msgspec.UNSET:
             roll = [msgspec.structs.replace(line, weight=Decimal(1)) for line in roll]
         if definition.roll != _frozen([line for line in roll if present is None or line.id in present], digests):
@@ -220,6 +221,13 @@ def _as_merged(roll: Sequence[OnRoll], definition: Definition) -> list[OnRoll]:
         msgspec.structs.replace(line, weight=Decimal(moves[franchise].weight), group=moves[franchise].group)
         for line, franchise in zip(roll, listed, strict=True)
     ]
+
+
+def _regrouped(roll: Sequence[OnRoll], definition: Definition) -> list[OnRoll]:
+    """In a meeting, a member may be in another group only if that gets the same questions. Weights stay."""
+    groups = [line.group for line in definition.meeting.members] if definition.meeting else []
+    moves = {group: group_for(definition.questions, groups, group or "") for group in {line.group for line in roll}}
+    return [msgspec.structs.replace(line, group=moves[line.group]) for line in roll]
 
 
 def _has_classes_for(roll: Sequence[OnRoll], definition: Definition) -> bool:

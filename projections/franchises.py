@@ -1,7 +1,7 @@
 """How many voters an election has of each weight and group."""
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from ..voting.franchise import Franchise
 from ..voting.weight import joined, split
@@ -38,6 +38,18 @@ async def listed(connection: Connection, election: bytes) -> Counter[Franchise]:
         voters[_franchise(*classes[:3])] -= moved
         voters[_franchise(*classes[3:])] += moved
     return +voters
+
+
+async def listed_among(connection: Connection, election: bytes, voters: Collection[bytes]) -> Counter[Franchise]:
+    """As `listed`, for some of the voters."""
+    query = """select coalesce(listed_weight, weight),
+                      case when listed_weight is null then decimals else listed_decimals end,
+                      case when listed_weight is null then "group" else listed_group end, count(*)
+               from roll where election = %b and voter = any(%b::bytea[]) and weight is not null group by 1, 2, 3"""
+    found = Counter[Franchise]()
+    for *franchise, size in await select(connection, query, (election, list(voters))):
+        found[_franchise(*franchise)] += size
+    return found
 
 
 async def are_merged(connection: Connection, election: bytes) -> bool:

@@ -10,7 +10,7 @@ from .counting.conditions import rule_of
 from .counting.heads import is_by_heads
 from .definitions.draft import ElectionDraft
 from .definitions.question import Question
-from .franchise import Franchise
+from .franchise import Franchise, exposed, unweighted
 
 Moves = Mapping[Franchise, Franchise]
 """The class into which each class is merged."""
@@ -50,13 +50,34 @@ def merges(draft: ElectionDraft, voters: Mapping[Franchise, int]) -> dict[Franch
 def meeting_merges(
     meeting: ElectionDraft, votes: Sequence[ElectionDraft], members: Mapping[Franchise, int]
 ) -> dict[Franchise, Franchise]:
-    """The same for a meeting's list, whose groups serve all its `votes`. The weights stay, for the quorum. A list that
-    the chair's code file vouches for is not merged.
+    """The same for a meeting's list, whose groups serve all these `votes`. The weights stay, for the quorum. A group
+    moves with all its weights, because a vote by heads drops those.
     """
-    if meeting.way or all(vote.is_named for vote in votes):
+    if all(vote.is_named for vote in votes):
         return {}
     questions = [question for vote in votes for question in vote.questions]
-    return _merges(members, lambda listed: listed._replace(group=essential(questions, listed).group), in_part=True)
+    groups = _merges(unweighted(members), lambda group: essential(questions, group), in_part=not meeting.way)
+    moves = {listed: groups.get(Franchise(1, listed.group)) for listed in members}
+    return {listed: listed._replace(group=new.group) for listed, new in moves.items() if new}
+
+
+def vote_merges(
+    meeting: ElectionDraft,
+    agenda: Sequence[ElectionDraft],
+    vote: ElectionDraft,
+    members: Mapping[Franchise, int],
+    entitled: Mapping[Franchise, int],
+) -> dict[Franchise, Franchise]:
+    """The moves on a meeting's list before one `vote`. During a meeting, every move is a public correction. So groups
+    that only other votes tell apart are merged only if that leaves fewer of the `entitled` without a secret vote.
+    """
+
+    def exposed_after(moves: Moves) -> int:
+        classes = merged(entitled, moves)
+        return sum(exposed(unweighted(classes) if all(map(is_by_heads, vote.questions)) else classes).values())
+
+    shared, own = meeting_merges(meeting, agenda, members), meeting_merges(meeting, [vote], members)
+    return own if exposed_after(own) < exposed_after(shared) else shared
 
 
 def _merges(
@@ -92,3 +113,8 @@ def class_for(questions: Sequence[Question], classes: Collection[Franchise], lis
         return listed
     wanted = essential(questions, listed)
     return next((franchise for franchise in classes if essential(questions, franchise) == wanted), listed)
+
+
+def group_for(questions: Sequence[Question], groups: Collection[str], listed: str) -> str:
+    """As `class_for`, for a meeting's vote whose members are in these `groups`."""
+    return class_for(questions, [Franchise(1, group) for group in groups], Franchise(1, listed)).group

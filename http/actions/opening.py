@@ -140,7 +140,7 @@ async def prepare(
     """
     if version is not None and row.eid is None:
         row = await at_least_version(services, row, version)
-    called = await call_roll(services, row, user)
+    called = await call_roll(services, row, user, may_merge=may_merge)
     if called is None:
         draft, salt = (await services.ask(services.documents, [row]))[row.election]
     else:

@@ -28,8 +28,9 @@ from ...voting.life_cycle import DRAFT, OPEN
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import known_election, meeting_row
+from ..views.secrecy import planned_moves
 from .meeting_sync import follow_people, in_meeting
-from .merging import merge_as_planned
+from .merging import merge_classes
 
 LONGEST_VOTE_US = 86_400_000_000
 """With codes a vote needs a closing time, to end even without the code file."""
@@ -65,8 +66,8 @@ class RollCall:
         return c.OpenMeetingVote(opening.election, opening.organiser, self.meeting_version, roll, opening)
 
 
-async def call_roll(services: Services, row: queries.ElectionRow, user: bytes) -> RollCall | None:
-    """None unless this is a meeting's vote that waits to be opened.
+async def call_roll(services: Services, row: queries.ElectionRow, user: bytes, *, may_merge: bool) -> RollCall | None:
+    """None unless this is a meeting's vote that waits to be opened. `may_merge` is as for `prepare` in `opening.py`.
 
     Raises Refused (IsAMeeting, MeetingNotBegun, MeetingEnded, VoteRunning, RollEmpty, RollTooLarge, DraftChanged),
     Unavailable.
@@ -92,7 +93,9 @@ async def call_roll(services: Services, row: queries.ElectionRow, user: bytes) -
     draft, salt = await _draft(services, listed, vote)
     voters = await _voters(services, listed.election, vote.election, entitled)
     drafted = decode_draft(draft)
-    if moves := await merge_as_planned(services, listed, user, drafted):
+    async with services.reading() as connection:
+        planned = await planned_moves(services, connection, vote, drafted) if may_merge or not drafted.way else {}
+    if moves := await merge_classes(services, listed, user, planned):
         voters = await in_turns(lambda new: replace(new, group=moves.get(new.franchise, new.franchise).group), voters)
     if drops_weights(drafted):
         voters = await in_turns(lambda voter: replace(voter, weight=1), voters)

@@ -5,13 +5,13 @@ from typing import Annotated
 
 import msgspec
 
-from ...projections import franchises, queries
+from ...projections import franchises, meetings, queries
 from ...projections.anonymity import Action, sets_of
 from ...projections.rows import Connection
 from ...voting.anonymity import WARNINGS, AnonymitySet, Cause, exposure, small
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.life_cycle import Status
-from ...voting.merging import Moves, meeting_merges, merges
+from ...voting.merging import Moves, meeting_merges, merges, vote_merges
 from ...voting.weight import as_number
 from ..plumbing.parse import doc
 from ..plumbing.problems import Refused
@@ -62,7 +62,12 @@ async def planned_moves(
         return {}
     meeting, votes = await known_election(connection, row.meeting), await queries.votes_of(connection, row.meeting)
     agenda = [await services.draft(connection, vote) for vote in votes if vote.eid or vote.status is Status.DRAFT]
-    return meeting_merges(await services.draft(connection, meeting), agenda, listed)
+    settings = await services.draft(connection, meeting)
+    if row.is_meeting:
+        return meeting_merges(settings, agenda, listed)
+    entitled = await meetings.entitled(connection, row.meeting, await meetings.excluded(connection, row.election))
+    expected = await franchises.listed_among(connection, row.meeting, entitled) if entitled else listed
+    return vote_merges(settings, agenda, draft, listed, expected)
 
 
 async def secrecy_view(

@@ -20,7 +20,7 @@ from ballot.people.paper_cli import _Piles
 from ballot.replay.count.paper_file import Owner, PaperLine
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.schemes.mixnet.commands.visit import _show
-from ballot.voting.definitions.definition import decode_definition
+from ballot.voting.definitions.definition import decode_definition, election_id
 from ballot.voting.definitions.question import Question
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from tests.cluster.test_erasure import private_parts
@@ -373,3 +373,35 @@ async def test_a_meeting_keeps_only_the_groups_that_its_agenda_uses(town):
     await chair.end()
     report = await town.audit()
     assert report.passed, report.findings
+
+
+async def test_a_meeting_with_codes_splits_a_vote_by_a_small_group_only_if_that_vote_needs_it(town):
+    organiser = Organiser(town.organiser_account.api)
+    chair = await organiser.call_meeting("Students")
+    file = new_code_file(chair.meeting)
+    groups = ["L1"] * 3 + ["L2"] * 3 + ["M1"]
+    file.members.extend(CodeHolder(voter=new_voter_id(), number=f"{at}", group=name) for at, name in enumerate(groups))
+    keeper = CodeKeeper(organiser, file)
+    await keeper.adopt(chair.meeting, "code")
+    await keeper.enrol(await keeper.compare(chair.meeting), file.members)
+    speaker = Question("Masters' speaker?", "plurality", ["Noé", "Zoé"], 1, groups=["M1"])
+    for_masters = await chair.add_vote({"title": "Speaker", "questions": msgspec.to_builtins([speaker])})
+    for_all, last = await chair.add_vote(motion()), await chair.add_vote(motion())
+    await chair.begin()
+    for member in file.members:
+        await chair.mark(unb64(member.voter), present=True)
+    await chair.exclude(for_all, unb64(file.members[0].voter), "It is her contract.")
+
+    async def hold(vote, eid=None):
+        eid = eid or (await keeper.prepare_opening(await keeper.compare(chair.meeting), vote)).eid
+        await organiser.open(vote, eid)
+        await organiser.cancel(vote)
+        return [group for group, _ in await classes(town, vote)]
+
+    assert await hold(for_masters) == ["", "M1"]
+    assert (await organiser.election(for_masters))["corrections"] == []
+    assert await warnings(town, for_all) == []
+    assert await hold(for_all) == [""]
+    as_earlier_programs_ask = await organiser.prepare_opening(last)
+    assert await hold(last, election_id(unb64(as_earlier_programs_ask["definition"]))) == ["L1", "L2", "M1"]
+    await chair.end()

@@ -266,7 +266,7 @@ async def test_an_opening_with_other_registrars_than_all_members_need_is_not_sig
     monkeypatch.undo()
     by_heads = await chair.add_vote(motion(count_by="heads"))
     registrars = (await keeper.prepare_opening(compared, by_heads)).definition.registrars
-    assert [(registrar.weight, registrar.group) for registrar in registrars] == [(1, ""), (1, "Youth")]
+    assert [(registrar.weight, registrar.group) for registrar in registrars] == [(1, "")]
 
 
 async def test_no_reminder_is_planned_where_no_server_has_an_address(town: Town) -> None:

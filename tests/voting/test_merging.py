@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from ballot.voting.definitions.draft import ElectionDraft
 from ballot.voting.definitions.question import Question
 from ballot.voting.franchise import Franchise
-from ballot.voting.merging import MAX_MOVED, class_for, meeting_merges, merged, merges
+from ballot.voting.merging import MAX_MOVED, class_for, meeting_merges, merged, merges, vote_merges
 
 CHAIR = Question("Chair?", "plurality", ["Ada", "Bo"], 1)
 BY_HEADS = Question("Shall we?", "motion", ["Yes", "No"], 1, {"count_by": "heads"})
@@ -58,7 +58,24 @@ def test_a_meeting_keeps_its_weights_and_the_groups_that_its_agenda_uses():
 
     assert after(BY_HEADS) == {(1, ""): 24, (2, ""): 2}
     assert after(BY_HEADS, replace(CHAIR, groups=["L1"])) == {(1, "L1"): 8, (1, ""): 16, (2, ""): 2}
-    assert len(after(CHAIR, way="code")) == len(after()) == 6
+    assert after(CHAIR, way="code") == after(CHAIR) and len(after()) == 6
+
+
+def test_a_meeting_merges_a_group_whose_weight_nobody_else_has():
+    owners = {Franchise(2, "North"): 1, Franchise(3, "South"): 1}
+    moves = meeting_merges(ElectionDraft("Meeting", [], 0, 0), [ElectionDraft("Vote", [BY_HEADS], 0, 0)], owners)
+    assert merged(owners, moves) == {(2, ""): 1, (3, ""): 1}
+
+
+@pytest.mark.parametrize(("present", "groups"), [(4, {""}), (5, {"", "L1"})])
+def test_a_group_that_another_vote_needs_is_merged_if_too_few_of_it_are_present(present, groups):
+    meeting, plain = ElectionDraft("Meeting", [], 0, 0), ElectionDraft("Vote", [CHAIR], 0, 0)
+    agenda = [plain, replace(plain, questions=[replace(CHAIR, groups=["L1"])])]
+    entitled = YEARS | {Franchise(1, "L1"): present}
+    found = [
+        {group for _, group in merged(YEARS, vote_merges(meeting, agenda, vote, YEARS, entitled))} for vote in agenda
+    ]
+    assert found == [groups, {"", "L1"}]
 
 
 def test_on_a_large_roll_only_the_small_classes_move():

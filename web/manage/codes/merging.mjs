@@ -43,3 +43,17 @@ export function merging(definition) {
   return /** @template {Franchise} Member @param {Member} member */ (member) =>
     known.has(name(member)) ? member : { ...member, ...byEssential.get(essential(questions, member)) };
 }
+
+/**
+ * The same for a meeting's vote, where only groups are merged. This is `group_for`.
+ * @param {{questions: Question[], meeting?: {members: {group: string}[]}}} definition
+ */
+export function regrouping({ questions, meeting }) {
+  const groups = [...new Set(meeting?.members.map(({ group }) => group))];
+  const asked = (/** @type {string} */ group) => essential(questions, { weight: 1, group });
+  return /** @template {Franchise} Member @param {Member} member */ (member) => {
+    const listed = member.group ?? "";
+    const group = groups.includes(listed) ? listed : groups.find((other) => asked(other) === asked(listed));
+    return { ...member, group: group ?? listed };
+  };
+}
