@@ -24,7 +24,7 @@ HOUSEHOLD = 20
 _TITLES, _GENERATION = frozenset(NAMES["title"].split("|")), re.compile(NAMES["generation"])
 _PLAIN_LETTERS = str.maketrans({"ø": "o", "ł": "l", "đ": "d", "\u0131": "i", "æ": "a", "œ": "o", "'": "", "\u2019": ""})
 _UMLAUT, _WORD = re.compile("(?<=[aou])e"), re.compile(r"[^\s!-/:-@\[-`{-~\u00b7\u2010-\u2015\u3001\u30fb]+")
-_ZEROS = re.compile("(?<![0-9])0+(?=[0-9])")
+_ZEROS, _DIGIT = re.compile("(?<![0-9])0+(?=[0-9])"), re.compile("[0-9]")
 
 
 def unpadded(number: str) -> str:
@@ -66,9 +66,13 @@ def _parts(name: str) -> list[str]:
     """Full names that are alike have one of these in common: their letters, or a word with the initial of another.
     A name with a number in it, such as "Flat 12", has none.
     """
-    words = name_key(name).split()[:8]
-    pairs = [f"{word} {other[0]}" for word, other in permutations(words, 2) if len(word) > 1]
-    return [] if re.search("[0-9]", name) else [*_joined(name), *pairs]
+    return [] if _DIGIT.search(name) else [*_joined(name), *words_with_initials(name)]
+
+
+def words_with_initials(name: str) -> list[str]:
+    """Each word with the initial of each other one. Nodes store tags made of them."""
+    words = [] if _DIGIT.search(name) else name_key(name).split()[:8]
+    return [f"{word} {other[0]}" for word, other in permutations(words, 2) if len(word) > 1]
 
 
 def first_name(name: str) -> str:

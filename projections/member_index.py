@@ -12,7 +12,7 @@ from typing import NamedTuple
 from ..ledger.format.entry import Entry
 from ..ledger.store.vault import Vault
 from ..ledger.turns import take_turn
-from ..lists.likeness import Lookalikes, name_key, shorter_keys, unpadded
+from ..lists.likeness import Lookalikes, name_key, shorter_keys, unpadded, words_with_initials
 from ..voting.election.addresses import AddressTag, ListedAddress, PrivateAddresses
 from ..voting.election.lookalikes import Matches
 from ..voting.election.messages import read_private
@@ -36,14 +36,21 @@ _CONDITIONS = {
 }
 _CANDIDATES = " union all ".join(_BY.format(asked=asked, condition=sql) for asked, sql in _CONDITIONS.items())
 # This reads the whole roll. An index would slow down every upload, for the few voters who come late.
-_NAMESAKES = """
+_SHORT_TAG = 6
+_NAMESAKES = f"""
 select voter, tag, address_at from roll_tags where election = %(election)b and (name_tag = any(%(names)b::bytea[])
-    or name_tag is not null and (select roll_size from elections where election = %(election)b) <= %(small)s)"""
+    or name_tag is not null and (select roll_size from elections where election = %(election)b) <= %(small)s)
+union
+select voter, tag, address_at from roll_tags, generate_series(1, length(initial_tags), {_SHORT_TAG}) as place
+where election = %(election)b
+  and substring(initial_tags from place for {_SHORT_TAG}) in (select unnest(%(initials)b::bytea[]))"""
 SMALL_ROLL = 500
-"""No tag finds a longer name, or one with initials. On a roll up to this size, a late voter is compared with all."""
+"""No tag finds a last name that lost a space. On a roll up to this size, a late voter is compared with all."""
 _SET_TAGS = """
-update roll_tags set number_tag = new.number, name_tag = new.name, unpadded_tag = new.unpadded
-from unnest(%b::bytea[], %b::bytea[], %b::bytea[], %b::bytea[]) as new (tag, number, name, unpadded)
+update roll_tags
+set number_tag = new.number, name_tag = new.name, unpadded_tag = new.unpadded, initial_tags = new.initials
+from unnest(%b::bytea[], %b::bytea[], %b::bytea[], %b::bytea[], %b::bytea[])
+    as new (tag, number, name, unpadded, initials)
 where election = %b and roll_tags.tag = new.tag"""
 
 
@@ -51,7 +58,17 @@ def search_tags(address_tag: AddressTag, election: bytes, member: ListedAddress)
     """The columns of `roll_tags` that each node makes itself. A name has another tag in each election."""
     number, plain = _number_tags(address_tag, member)
     name = _name_tag(address_tag, election, name_key(member.name)) if member.name else None
-    return {"number_tag": number or None, "name_tag": name, "unpadded_tag": None if plain == number else plain}
+    return {
+        "number_tag": number or None,
+        "name_tag": name,
+        "unpadded_tag": None if plain == number else plain,
+        "initial_tags": b"".join(_initial_tags(address_tag, election, member.name)) or None,
+    }
+
+
+def _initial_tags(address_tag: AddressTag, election: bytes, name: str) -> list[bytes]:
+    """One of them is the same for "E. Lund", "Eva Lund" and "Eva Maria Lund"."""
+    return [_name_tag(address_tag, election, part)[:_SHORT_TAG] for part in words_with_initials(name)] if name else []
 
 
 def _number_tags(address_tag: AddressTag, member: ListedAddress | NewVoter) -> tuple[bytes, bytes]:
@@ -185,7 +202,8 @@ class MemberIndex:
             keys = {key for new in voters if new.name for key in (name_key(new.name), *shorter_keys(new.name))}
             names = [_name_tag(self._address_tag, self._election, key) for key in keys]
             asked = {"election": self._election, "names": BytesArray(names), "small": SMALL_ROLL if names else 0}
-            rows += await select(connection, _NAMESAKES, asked)
+            initials = {tag for new in voters for tag in _initial_tags(self._address_tag, self._election, new.name)}
+            rows += await select(connection, _NAMESAKES, asked | {"initials": BytesArray(list(initials))})
         # Mostly a list is sent again as it was, and no private part needs to be opened.
         by_tag = {new.tag: new for new in voters}
         self.add(RollRecord.of(voter, by_tag[tag]) for voter, tag, _ in rows if tag in by_tag)
