@@ -29,13 +29,13 @@ WHOLE = {
     "|ecognome)|propietario|imięinazwisko|adsoyad|adısoyadı|піб|الاسم(الكامل)?|姓名|氏名|名前"
     "|vorundnachname|namevorname",
     "first name": "(first|given|fore|christian)names?|first|vorname|prénom|nombre|nome|voornaam|imię|adı?"
-    "|förnamn|fornavn|etunimi|імя|імʼя|الاسمالأول|名"
-    f"|prénom{_OF_MEMBER}|members?firstname",
+    "|förnamn|fornavn|etunimi|jméno|keresztnév|імя|імʼя|الاسمالأول|名"
+    f"|prénom{_OF_MEMBER}|(members?|attendee)firstname",
     "calling name": "roepnaam|rufname",
     "infix": "tussenvoegsels?|tussenv|voorvoegsels?|(last|sur)nameprefix",
     "last name": "(last|family|sur)name|last|(nach|familien|zu)name|nomdefamille|apellidos?|cognome|sobrenome"
     "|apelido|achternaam|nazwisko|soyadı?|efternamn|efternavn|sukunimi|прізвище|اسمالعائلة|姓"
-    f"|nom{_OF_MEMBER}|members?(last|sur)name",
+    f"|etternavn|příjmení|vezetéknév|nom{_OF_MEMBER}|(members?|attendee)(last|sur)name",
     "group": "groups?|section|branch|department|division|chapter|region|district|constituency|category|class|gruppe"
     "|abteilung|sparte|sektion|bezirk|ortsverband|groupe|collège|grupo|sección|seção|gruppo|sezione|groep"
     "|afdeling|grupa|oddział|grup|şube|група|відділ|المجموعة|الفرع|分会|部门|支部",
@@ -98,6 +98,7 @@ space after it. And the word before the last item.
 _ADDRESS = r"[^\s@<>()\[\]:,;]{1,64}@[^\s@<>()\[\]:,;&]{1,255}"
 REWRITTEN = {
     r"^(?: ?>){1,9} ?": "",
+    r"^mailto:([^\s?]{1,2000})\?[^\s]{0,2000}$": r"\1",
     rf"\[([^\[\]]{{1,200}})\]\(mailto:({_ADDRESS})\)": r"\1 <\2>",
     rf"({_ADDRESS}) ?<mailto:\1>": r"\1",
     rf"(?:[\[\u2039\uff1c]|&lt;|<(?=mailto:))(?:mailto:)?({_ADDRESS})(?:[\]>\u203a\uff1e]|&gt;)": r"<\1>",
@@ -110,7 +111,7 @@ REWRITTEN = {
     r'^[^@<>",;:\t]{1,40}[:\uff1a] *;?,? *(?=[^:\t@]{1,200}@[^:\t@]{1,300}@[^:\t]{1,300})': "",
     rf"(@[^@]{{1,300}}[,;] {_ADDRESS})\.$": r"\1",
 }
-"""How programs and people write recipients, and the plain form of that. In order: a quoted mail; a link in Markdown;
-one in Outlook; other brackets; other quotes; a remark after the name; other commas and semicolons; "and"; slashes;
-any label before several recipients; the full stop after them.
+"""How programs and people write recipients, and the plain form of that. In order: a quoted mail; a link with a subject;
+one in Markdown or Outlook; other brackets; other quotes; a remark after the name; other commas and semicolons;
+"and"; slashes; any label before several recipients; the full stop after them.
 """

@@ -56,6 +56,7 @@ RECIPIENTS = {
             f"undisclosed-recipients:;, {EVA}<mailto:{EVA}>, {MAX} / {INES}",
             f"{EVA}\u3001{MAX}\u060c {INES}",
             f"•{EVA}\n•{MAX}\n•{INES}",
+            f"mailto:{EVA},{MAX},{INES}?subject=Vote",
         )
     },
     "a remark after a name": naming(
@@ -110,6 +111,17 @@ EXPORTS = {
     "a couple with similar names": naming(
         f"Name;E-mail\nPaul Roth;{MAX}\nPaula Roth;{MAX}", f"|Paul Roth|{MAX}|1||", f"|Paula Roth|{MAX}|1||"
     ),
+    **{
+        f"a couple under the headings {headings}": naming(
+            f"{headings};E-mail\nEva;Lund;{EVA}\nPer;Lund;{EVA}", NAMED[0], f"|Per Lund|{EVA}|1||"
+        )
+        for headings in (
+            "Fornavn;Etternavn",
+            "Jméno;Příjmení",
+            "Keresztnév;Vezetéknév",
+            "Attendee First Name;Attendee Last Name",
+        )
+    },
     "delegations": naming(f"Delegation;E-mail;Votes\nSpain;{EVA};6", f"|Spain|{EVA}|6||"),
     "Dutch names": naming(
         f"Roepnaam;Tussenvoegsel;Achternaam;E-mail\nJan;van der;Berg;{EVA}\nEls;van der;Berg;{EVA}\nPiet;;Smit;{MAX}",

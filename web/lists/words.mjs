@@ -13,10 +13,10 @@ export const WHOLE = {
   "vague number": "n|no|nr|id|number|nummer|num[eé]ro|número|номер|编号|番号",
   "company": "(company|organi[sz]ation|business|household|firm)(name)?|firma|firmenname|unternehmen|société|raisonsociale|entreprise|empresa|razónsocial|ragionesociale|azienda|bedrijf(snaam)?|organisatie|d[eé]l[eé]gation|delegación|delegazione|delegatie|member(organi[sz]ation|club)|mitgliedsverein",
   "name": "(full|members?|voter|owners?|display|contact)?name|member|voter|owner|mitglied|eigentümer(in)?|naam|navn|namn|nimi|nom(complet|etprénom|prénom)?|(co)?propriétaire|nombre(completo|yapellidos)|nome(completo|ecognome)|propietario|imięinazwisko|adsoyad|adısoyadı|піб|الاسم(الكامل)?|姓名|氏名|名前|vorundnachname|namevorname",
-  "first name": "(first|given|fore|christian)names?|first|vorname|prénom|nombre|nome|voornaam|imię|adı?|förnamn|fornavn|etunimi|імя|імʼя|الاسمالأول|名|prénom(del|du)?(adhérente?|membre|participante?)|members?firstname",
+  "first name": "(first|given|fore|christian)names?|first|vorname|prénom|nombre|nome|voornaam|imię|adı?|förnamn|fornavn|etunimi|jméno|keresztnév|імя|імʼя|الاسمالأول|名|prénom(del|du)?(adhérente?|membre|participante?)|(members?|attendee)firstname",
   "calling name": "roepnaam|rufname",
   "infix": "tussenvoegsels?|tussenv|voorvoegsels?|(last|sur)nameprefix",
-  "last name": "(last|family|sur)name|last|(nach|familien|zu)name|nomdefamille|apellidos?|cognome|sobrenome|apelido|achternaam|nazwisko|soyadı?|efternamn|efternavn|sukunimi|прізвище|اسمالعائلة|姓|nom(del|du)?(adhérente?|membre|participante?)|members?(last|sur)name",
+  "last name": "(last|family|sur)name|last|(nach|familien|zu)name|nomdefamille|apellidos?|cognome|sobrenome|apelido|achternaam|nazwisko|soyadı?|efternamn|efternavn|sukunimi|прізвище|اسمالعائلة|姓|etternavn|příjmení|vezetéknév|nom(del|du)?(adhérente?|membre|participante?)|(members?|attendee)(last|sur)name",
   "group": "groups?|section|branch|department|division|chapter|region|district|constituency|category|class|gruppe|abteilung|sparte|sektion|bezirk|ortsverband|groupe|collège|grupo|sección|seção|gruppo|sezione|groep|afdeling|grupa|oddział|grup|şube|група|відділ|المجموعة|الفرع|分会|部门|支部",
   "unit": "(flat|apartment|apt|unit|lot|plot|property|wohnungs?|whg|we|einheit|parzelle|appartement|piso|vivienda|fração|appartamento|interno|woning|lokal|mieszkanie|daire|квартира|الشقة|房号|部屋)(no|nr|number|nummer)?",
   "street": "(postal|mailing|home|street)?address(line)?[1-3]?|street|(post)?anschrift|stra(ß|ss)e(und)?(hausnummer|nr)?|adresse(postale)?|rue|dirección|calle|indirizzo|via|endereço|morada|rua|adres|straat|ulica|адреса|العنوان|地址|住所",
@@ -65,6 +65,7 @@ export const PASTED = {
 // biome-ignore format: generated
 export const REWRITTEN = {
   "^(?: ?>){1,9} ?": "",
+  "^mailto:([^\\s?]{1,2000})\\?[^\\s]{0,2000}$": "\\1",
   "\\[([^\\[\\]]{1,200})\\]\\(mailto:([^\\s@<>()\\[\\]:,;]{1,64}@[^\\s@<>()\\[\\]:,;&]{1,255})\\)": "\\1 <\\2>",
   "([^\\s@<>()\\[\\]:,;]{1,64}@[^\\s@<>()\\[\\]:,;&]{1,255}) ?<mailto:\\1>": "\\1",
   "(?:[\\[\\u2039\\uff1c]|&lt;|<(?=mailto:))(?:mailto:)?([^\\s@<>()\\[\\]:,;]{1,64}@[^\\s@<>()\\[\\]:,;&]{1,255})(?:[\\]>\\u203a\\uff1e]|&gt;)": "<\\1>",
