@@ -2,9 +2,13 @@
 
 import pytest
 
+from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import unb64
+from ballot.lists.members import RollMember
+from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from tests.cluster.test_code_commands import Club
 from tests.cluster.test_code_commands import club as club
+from tests.support.town import FRUIT
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -35,3 +39,32 @@ async def test_members_are_ticked_off_and_their_ballots_are_counted(club: Club):
     [outcome] = (await club.run("organiser", "results", club.id))["outcome"]
     assert (outcome["verdict"], outcome["quorum"]["reached"]) == ("carried", 2)
     assert outcome["paper"] == {"ballots": 2, "votes": 2, "spoilt": 1, "could_change": True}
+
+
+async def test_who_did_what_names_the_organiser_of_each_withdrawal_and_paper_step(town):
+    election = await town.open_for([RollMember(number="1")], [FRUIT], paper=True)
+    first, account = town.organiser, await town.account(password=True)
+    await first.committee(election).appoint(account.email, "organiser")
+    await town.caught_up(account)
+    second, [member] = Organiser(account.api), [voter["id"] async for voter in first.voters(election)]
+
+    def for_option(option):
+        return [PaperBatch([member], 1, "", [QuestionCount([AnswerCount([option], 1)], 0)])]
+
+    await second.withdraw_candidate(election, 0, FRUIT.options[-1], mail=False)
+    await first.tick_paper_voters(election, [unb64(member)])
+    await first.close(election)
+    await first.enter_paper_ballots(election, for_option(0))
+    await town.caught_up(account)
+    corrected = await second.enter_paper_ballots(election, for_option(1))
+    await town.caught_up()
+    await first.confirm_paper_ballots(election, unb64(corrected["entered"]["digest"]))
+    acts = (await first.committee(election).acts())["acts"][-6:]
+    assert [(act["kind"], act["by"]["email"] == account.email) for act in acts] == [
+        ("CandidateWithdrawn", True),
+        ("PaperVotersTicked", False),
+        ("ElectionClosed", False),
+        ("PaperBallotsEntered", False),
+        ("PaperBallotsEntered", True),
+        ("PaperBallotsConfirmed", False),
+    ]

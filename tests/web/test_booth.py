@@ -6,6 +6,7 @@ import pytest
 from playwright.async_api import Page, Route, expect
 
 from ballot.ledger.format.base64url import b64
+from ballot.voting.definitions.question import Question
 from tests.support.town import FRUIT
 from tests.web.polls import CASTS, HARBOUR, UNSENT, Polls, cast, choose, recorded
 from tests.web.shots import SIZES, SMALL, flaws
@@ -192,3 +193,13 @@ async def test_a_receipt_that_a_restore_has_outdated_is_no_obstacle_and_a_cancel
         await page.reload()
         await page.wait_for_selector("text=Nothing will be counted")
         assert not await page.locator(".recorded").count()
+
+
+async def test_the_field_for_a_written_name_says_that_it_may_give_the_ballot_away(polls: Polls) -> None:
+    email, chair = next(polls.emails), Question("Who shall chair?", "plurality", ["Ada", "Bo"], 1, write_ins=1)
+    election = await polls.town.open_for([email], [chair], audience="everyone")
+    async with polls.phone() as context:
+        page = await polls.enter(context, email, f"{polls.url}/vote/#{b64(election)}")
+        hint = "The name is published with the rest of your ballot, so an unusual one may give you away."
+        await expect(page.get_by_label("Write the name")).to_have_accessible_description(hint)
+    await polls.town.organiser.cancel(election)

@@ -295,6 +295,7 @@ async def tell(console: Console, name: str, folder: Path) -> None:
             await sue.press(".files button")
         await (await download.value).save_as(folder / "result.csv")
         rows = list(csv.reader((folder / "result.csv").read_text("utf-8-sig").splitlines()))
+        assert "Points" in rows[0], "the ballot paper's instruction has a similar key"
         assert rows[1][2] == "'=Ada", "a spreadsheet would have run it"
         await sue.press("main .actions button.main")
         await sue.press("dialog[open] button.main")
