@@ -10,7 +10,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import lru_cache
-from itertools import permutations
+from itertools import combinations, permutations
 from typing import Generic, TypeVar
 
 from ..voting.identity import folded
@@ -66,13 +66,37 @@ def _parts(name: str) -> list[str]:
     """Full names that are alike have one of these in common: their letters, or a word with the initial of another.
     A name with a number in it, such as "Flat 12", has none.
     """
-    return [] if _DIGIT.search(name) else [*_joined(name), *words_with_initials(name)]
+    words = name_key(name).split()[:8]
+    pairs = [f"{word} {other[0]}" for word, other in permutations(words, 2) if len(word) > 1]
+    return [] if _DIGIT.search(name) else [*_joined(name), *pairs]
 
 
-def words_with_initials(name: str) -> list[str]:
-    """Each word with the initial of each other one. Nodes store tags made of them."""
-    words = [] if _DIGIT.search(name) else name_key(name).split()[:8]
-    return [f"{word} {other[0]}" for word, other in permutations(words, 2) if len(word) > 1]
+def stored_keys(name: str) -> list[str]:
+    """If `Lookalikes.sharing` finds a name by another, one of these is among the other's `wanted_keys`, or the names
+    have the same key or a shorter one. Nodes store tags made of them.
+
+    >>> [not set(stored_keys("Eva Lund")).isdisjoint(wanted_keys(name)) for name in ("E. Lund", "Erik Lund")]
+    [True, False]
+    """
+    if _DIGIT.search(name):
+        return shorter_keys(name)
+    words = name_key(name).split()[:8]
+    return [*_common_keys(words), *(f"{word} {other[0]}." for word, other in permutations(words, 2) if len(word) > 1)]
+
+
+def wanted_keys(name: str) -> list[str]:
+    """Two names without initials must have two whole words in common, so that few others are found."""
+    if _DIGIT.search(name):
+        return [name_key(name)]
+    words = name_key(name).split()[:8]
+    pairs = [(word, other) for word, other in permutations(words, 2) if len(word) > 1]
+    shortened = (" ".join(sorted((word, other[0]))) for word, other in pairs)
+    return [*_common_keys(words), *shortened, *(f"{word} {other}." for word, other in pairs if len(other) == 1)]
+
+
+def _common_keys(words: list[str]) -> list[str]:
+    """All the letters, wherever the spaces are, and each pair of the sorted words."""
+    return ["".join(sorted("".join(words))), *map(" ".join, combinations(words, 2))]
 
 
 def first_name(name: str) -> str:

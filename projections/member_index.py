@@ -12,7 +12,7 @@ from typing import NamedTuple
 from ..ledger.format.entry import Entry
 from ..ledger.store.vault import Vault
 from ..ledger.turns import take_turn
-from ..lists.likeness import Lookalikes, name_key, shorter_keys, unpadded, words_with_initials
+from ..lists.likeness import Lookalikes, name_key, shorter_keys, stored_keys, unpadded, wanted_keys
 from ..voting.election.addresses import AddressTag, ListedAddress, PrivateAddresses
 from ..voting.election.lookalikes import Matches
 from ..voting.election.messages import read_private
@@ -35,22 +35,19 @@ _CONDITIONS = {
     "names": "name_tag = asked.value and mailbox is null",
 }
 _CANDIDATES = " union all ".join(_BY.format(asked=asked, condition=sql) for asked, sql in _CONDITIONS.items())
-# This reads the whole roll. An index would slow down every upload, for the few voters who come late.
 _SHORT_TAG = 6
+# This reads the whole roll. An index would slow down every upload, for the few voters who come late.
 _NAMESAKES = f"""
-select voter, tag, address_at from roll_tags where election = %(election)b and (name_tag = any(%(names)b::bytea[])
-    or name_tag is not null and (select roll_size from elections where election = %(election)b) <= %(small)s)
+select voter, tag, address_at from roll_tags where election = %(election)b and name_tag = any(%(names)b::bytea[])
 union
-select voter, tag, address_at from roll_tags, generate_series(1, length(initial_tags), {_SHORT_TAG}) as place
+select voter, tag, address_at from roll_tags, generate_series(1, length(likeness_tags), {_SHORT_TAG}) as place
 where election = %(election)b
-  and substring(initial_tags from place for {_SHORT_TAG}) in (select unnest(%(initials)b::bytea[]))"""
-SMALL_ROLL = 500
-"""No tag finds a last name that lost a space. On a roll up to this size, a late voter is compared with all."""
+  and substring(likeness_tags from place for {_SHORT_TAG}) in (select unnest(%(likenesses)b::bytea[]))"""
 _SET_TAGS = """
 update roll_tags
-set number_tag = new.number, name_tag = new.name, unpadded_tag = new.unpadded, initial_tags = new.initials
+set number_tag = new.number, name_tag = new.name, unpadded_tag = new.unpadded, likeness_tags = new.likenesses
 from unnest(%b::bytea[], %b::bytea[], %b::bytea[], %b::bytea[], %b::bytea[])
-    as new (tag, number, name, unpadded, initials)
+    as new (tag, number, name, unpadded, likenesses)
 where election = %b and roll_tags.tag = new.tag"""
 
 
@@ -58,17 +55,18 @@ def search_tags(address_tag: AddressTag, election: bytes, member: ListedAddress)
     """The columns of `roll_tags` that each node makes itself. A name has another tag in each election."""
     number, plain = _number_tags(address_tag, member)
     name = _name_tag(address_tag, election, name_key(member.name)) if member.name else None
+    likenesses = _short_tags(address_tag, election, stored_keys(member.name) if member.name else ())
     return {
         "number_tag": number or None,
         "name_tag": name,
         "unpadded_tag": None if plain == number else plain,
-        "initial_tags": b"".join(_initial_tags(address_tag, election, member.name)) or None,
+        "likeness_tags": b"".join(likenesses) or None,
     }
 
 
-def _initial_tags(address_tag: AddressTag, election: bytes, name: str) -> list[bytes]:
-    """One of them is the same for "E. Lund", "Eva Lund" and "Eva Maria Lund"."""
-    return [_name_tag(address_tag, election, part)[:_SHORT_TAG] for part in words_with_initials(name)] if name else []
+def _short_tags(address_tag: AddressTag, election: bytes, keys: Iterable[str]) -> list[bytes]:
+    """A chance match does no harm, because the names are compared afterwards."""
+    return [_name_tag(address_tag, election, key)[:_SHORT_TAG] for key in keys]
 
 
 def _number_tags(address_tag: AddressTag, member: ListedAddress | NewVoter) -> tuple[bytes, bytes]:
@@ -201,9 +199,10 @@ class MemberIndex:
         if self._has_begun:
             keys = {key for new in voters if new.name for key in (name_key(new.name), *shorter_keys(new.name))}
             names = [_name_tag(self._address_tag, self._election, key) for key in keys]
-            asked = {"election": self._election, "names": BytesArray(names), "small": SMALL_ROLL if names else 0}
-            initials = {tag for new in voters for tag in _initial_tags(self._address_tag, self._election, new.name)}
-            rows += await select(connection, _NAMESAKES, asked | {"initials": BytesArray(list(initials))})
+            keys = {key for new in voters if new.name for key in wanted_keys(new.name)}
+            likenesses = _short_tags(self._address_tag, self._election, keys)
+            asked = {"election": self._election, "names": BytesArray(names), "likenesses": BytesArray(likenesses)}
+            rows += await select(connection, _NAMESAKES, asked) if names else []
         # Mostly a list is sent again as it was, and no private part needs to be opened.
         by_tag = {new.tag: new for new in voters}
         self.add(RollRecord.of(voter, by_tag[tag]) for voter, tag, _ in rows if tag in by_tag)

@@ -340,7 +340,7 @@ class VoterTag(TableRow, frozen=True):
     number_tag: bytes | None = None
     name_tag: bytes | None = None  # Each node makes it: see `projections/member_index.py`.
     unpadded_tag: bytes | None = None  # Likewise, if the number has leading zeros: of the number without them.
-    initial_tags: bytes | None = None
+    likeness_tags: bytes | None = None
 
 
 @table("replacements", Scope.RULES)

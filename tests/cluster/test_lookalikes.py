@@ -11,7 +11,6 @@ from ballot.client.voter import Voter
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64
 from ballot.lists.members import RollMember
-from ballot.projections.member_index import SMALL_ROLL
 from tests.cluster.test_commands import QuickShell
 from tests.cluster.test_meetings import motion
 from tests.cluster.test_one_vote import Roll
@@ -55,7 +54,7 @@ async def test_two_spellings_at_the_same_moment_make_one_voter(town):
     assert causes(await (await Roll.of(town, "bo@x.example")).upload(*spellings)) == ["alike"] * 2
 
 
-@pytest.mark.parametrize("others", [0, SMALL_ROLL])
+@pytest.mark.parametrize("others", [0, 600])
 async def test_any_detail_of_somebody_who_has_voted_needs_an_answer(town, others):
     account, crowd = await town.account(), [f"{1000 + number}||" for number in range(others)]
     roll = await Roll.of(town, *members(f"007|Eva Lund|{account.email}", "008|Max Roth|max@x.example", *crowd))
@@ -66,7 +65,7 @@ async def test_any_detail_of_somebody_who_has_voted_needs_an_answer(town, others
     answer = await roll.upload(*sharing, *members("23|Ina Roth|max@x.example"))
     assert (answer["accepted"], causes(answer)) == (1, ["alike"] * 5)
     assert "who has voted" in answer["refused"][0]["reason"]
-    for name in ("E. Lund", "Eva Maria van der Lund"):
+    for name in ("E. Lund", "Eva Maria van der Lund", "Evalund"):
         assert causes(await roll.upload(*members(f"27|{name}|"))) == ["alike"]
     partner = {"number": "24", "name": "Per Lund", "email": account.email}
     assert await refusal(roll.ask("POST", "/changes", {"add": [partner]})) == "MayBeOnRoll"

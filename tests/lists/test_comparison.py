@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from ballot.lists.comparison import RollEntry, compare
+from ballot.lists.likeness import Lookalikes, name_key, shorter_keys, stored_keys, wanted_keys
 from ballot.lists.members import RollMember
 from ballot.voting.identity import Identity, IdentityIndex, is_same
 from tests.support import node
@@ -195,3 +196,14 @@ def test_the_index_and_the_page_find_exactly_who_is_the_same() -> None:
         for (const one of people)
           console.log(JSON.stringify([...people.keys()].filter((at) => isFound(one, people[at]))));"""
     assert node.evaluate(code) == same
+
+
+def test_the_keys_that_nodes_store_find_every_name_that_a_comparison_finds() -> None:
+    words = "Eva", "E.", "Maria", "M.", "Evamaria", "Lund", "Dr.", "Jr.", "12"
+    names = [" ".join(chosen) for size in (1, 2, 3, 4) for chosen in itertools.combinations(words, size)]
+    for known in names:
+        index = Lookalikes[str]()
+        index.add(RollMember(name=known), known)
+        for new in (name for name in names if any(index.sharing(RollMember(name=name)))):
+            is_namesake = name_key(known) in (name_key(new), *shorter_keys(new))
+            assert is_namesake or set(stored_keys(known)) & set(wanted_keys(new)), (known, new)

@@ -170,7 +170,7 @@ def test_every_table_has_rows_in_these_logs_so_that_all_columns_are_compared() -
     empty = [
         f"{name}.{column}"
         for name, table in TABLES.items()
-        for column in set(table.columns) - {"name_tag", "unpadded_tag", "initial_tags"}  # Those need a node's key.
+        for column in set(table.columns) - {"name_tag", "unpadded_tag", "likeness_tags"}  # Those need a node's key.
         if all(row[column] is None for state in states for row in state[name].values())
     ]
     assert not empty, empty

@@ -1,6 +1,6 @@
--- The leader finds a member whose name is written with initials, or with fewer words, on a roll of any size.
+-- The leader finds a member whose name is written with initials, fewer words or other spaces, on a roll of any size.
 
-alter table roll_tags add column initial_tags bytea;
+alter table roll_tags add column likeness_tags bytea;
 
 -- The node makes the tags when it starts.
 insert into untagged_entries
