@@ -10,7 +10,7 @@ from .counting.conditions import rule_of
 from .counting.heads import is_by_heads
 from .definitions.draft import ElectionDraft
 from .definitions.question import Question
-from .franchise import Franchise, exposed, unweighted
+from .franchise import CROWD, Franchise, exposed, unweighted
 
 Moves = Mapping[Franchise, Franchise]
 """The class into which each class is merged."""
@@ -69,15 +69,16 @@ def vote_merges(
     entitled: Mapping[Franchise, int],
 ) -> dict[Franchise, Franchise]:
     """The moves on a meeting's list before one `vote`. During a meeting, every move is a public correction. So groups
-    that only other votes tell apart are merged only if that leaves fewer of the `entitled` without a secret vote.
+    that only other votes tell apart are merged only if that helps some of the `entitled` who hide among too few.
     """
 
-    def exposed_after(moves: Moves) -> int:
+    def shortfall(moves: Moves) -> int:
         classes = merged(entitled, moves)
-        return sum(exposed(unweighted(classes) if all(map(is_by_heads, vote.questions)) else classes).values())
+        small = exposed(unweighted(classes) if all(map(is_by_heads, vote.questions)) else classes)
+        return sum(size * (CROWD - size) for size in small.values())
 
     shared, own = meeting_merges(meeting, agenda, members), meeting_merges(meeting, [vote], members)
-    return own if exposed_after(own) < exposed_after(shared) else shared
+    return own if shortfall(own) < shortfall(shared) else shared
 
 
 def _merges(
