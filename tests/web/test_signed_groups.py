@@ -37,4 +37,3 @@ async def test_a_group_shows_only_on_the_ballots_of_the_vote_that_needs_it(club)
         await page.click("text=Open the vote for 2 members")
         await page.wait_for_selector("text=Close the vote")
     assert [await classes(club.town, vote) for vote in votes] == [[("", 1), ("North", 1)], [("", 1)]]
-    await chair.end()
