@@ -6,7 +6,9 @@ from typing import Any
 import msgspec
 
 from ..ledger.format.entry import parse
+from ..voting.election.nominations import NominationChanged
 from ..voting.events import KINDS, Cause
+from .private import PrivateReader
 from .rows import Connection, column, select
 
 COMMITTEE = "committee"
@@ -35,6 +37,13 @@ ROLES = roles_of("%(user)b")
 
 ACTS = [kind for kind, event in KINDS.items() if event.cause in (Cause.ORGANISER, Cause.ADMIN)]
 """The kinds of entries that organisers and admins cause."""
+NOMINATION_ACTS = {
+    "enter": "NominationEntered",
+    "accept": "NominationAccepted",
+    "reject": "NominationRejected",
+    "erase": "NominationErased",
+}
+"""The committee's steps in nominations. In public, their entries look like those of members."""
 
 # The election stands before all long fields.
 _ACTS = """
@@ -76,15 +85,22 @@ class _Doers(msgspec.Struct):
     listed: Any = None  # Of a `VoterChanged` that merges classes.
 
 
-async def acts(connection: Connection, election: bytes, drafted_at: int, replaces: bytes | None = None) -> list[Act]:
-    """What people did to an election, oldest first.
+async def acts(
+    connection: Connection,
+    election: bytes,
+    drafted_at: int,
+    replaces: bytes | None = None,
+    private: PrivateReader | None = None,
+) -> list[Act]:
+    """What people did to an election, oldest first. With `private`, also what the committee did to nominations.
 
     If it `replaces` another, the key that corrected that one was recorded there.
     """
     found: list[Act] = []
     organiser, key, key_until = b"", b"", 0
     elections = [election, replaces] if replaces else [election]
-    for header, public in await select(connection, _ACTS, (drafted_at - 1, [*ACTS, "ApiKeyUsed"], elections)):
+    kinds = [*ACTS, "ApiKeyUsed", "NominationChanged"]
+    for header, public in await select(connection, _ACTS, (drafted_at - 1, kinds, elections)):
         try:
             said = msgspec.msgpack.decode(public, type=_Doers)
         except msgspec.MsgspecError:
@@ -97,16 +113,21 @@ async def acts(connection: Connection, election: bytes, drafted_at: int, replace
             continue
         organiser = said.organiser or organiser
         api_key = key if entry.index <= key_until else b""
-        user = said.actor or said.by or organiser
+        kind, user = entry.kind, said.actor or said.by or organiser
+        if kind == "NominationChanged":
+            changed = await private.read(connection, entry.index, NominationChanged.Private) if private else None
+            if changed is None or not changed.organiser:
+                continue
+            kind, user = NOMINATION_ACTS[changed.step], changed.organiser
         if entry.kind == "VoterChanged" and said.listed and said.command is None:  # It is part of the opening.
             continue
         if entry.kind in ("CommitteeChanged", "PaperVotersTicked") and said.command is None:
             # It is part of the hand-over or the slips that follow.
             continue
-        if found and (found[-1].kind, found[-1].user, found[-1].api_key) == (entry.kind, user, api_key):
+        if found and (found[-1].kind, found[-1].user, found[-1].api_key) == (kind, user, api_key):
             found[-1].count += 1
         else:
-            found.append(Act(entry.index, entry.time_us, entry.kind, user, api_key))
+            found.append(Act(entry.index, entry.time_us, kind, user, api_key))
     return found
 
 

@@ -17,12 +17,12 @@ async def current_contact(
         return contact
     entries = [await queries.entry(connection, index) for index in (row.drafted_at, *hand_overs)]
     earlier = {named_in(entry.public, "organiser") for entry in entries if entry} - {row.organiser}
-    if address not in [await _address_of(connection, private, user) for user in earlier if user]:
+    if address not in [await address_of(connection, private, user) for user in earlier if user]:
         return contact
-    return await _address_of(connection, private, row.organiser) or contact
+    return await address_of(connection, private, row.organiser) or contact
 
 
-async def _address_of(connection: Connection, private: PrivateReader, user: bytes) -> str:
+async def address_of(connection: Connection, private: PrivateReader, user: bytes) -> str:
     account = await queries.account_by_user(connection, user)
     hidden = await private.read(connection, account.address_at, PrivateAddress) if account else None
     return hidden.address if hidden else ""

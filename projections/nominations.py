@@ -20,6 +20,12 @@ select election, position, nominee, nomination, state, supporters, profile_at, p
        on_paper, told, at
 from nominations where election = %b order by position, nomination"""
 _SUPPORT = "select position, nominee, member from nomination_support where election = %b and in_force order by at"
+_SUPPORTERS_TOLD = """
+select member from nomination_support
+where election = %b and position = %b and nominee = %b and in_force and at <= %b order by at"""
+_MAIL_DUE = """
+select mail, election, position, nominee, news, news_at, recipient, is_organiser, attempts, retry_us, at
+from nomination_mail where election = %b and retry_us <= %b order by mail limit %b"""
 _PARTICIPANT = """
 select member from nomination_participants where election = %b and member = any(%b::bytea[]) order by member limit 1"""
 _STORED = """
@@ -56,6 +62,20 @@ async def supporters(connection: Connection, election: bytes) -> dict[tuple[int,
     for position, nominee, member in await select(connection, _SUPPORT, (election,)):
         found.setdefault((position, nominee), []).append(member)
     return found
+
+
+async def elections_with_mail(connection: Connection, now_us: int) -> list[bytes]:
+    return await column(connection, "select distinct election from nomination_mail where retry_us <= %b", (now_us,))
+
+
+async def mail_due(connection: Connection, election: bytes, now_us: int, limit: int) -> list[n.WaitingMail]:
+    """The oldest first."""
+    return _read(n.WaitingMail, await select(connection, _MAIL_DUE, (election, now_us, limit)))
+
+
+async def supporters_told(connection: Connection, mail: n.WaitingMail) -> list[bytes]:
+    """Whoever came to support the nomination after this news knows it already."""
+    return await column(connection, _SUPPORTERS_TOLD, (mail.election, mail.position, mail.nominee, mail.news_at))
 
 
 async def participant(connection: Connection, election: bytes, voter: bytes) -> bytes:

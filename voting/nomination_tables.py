@@ -60,3 +60,19 @@ class NominationText(TableRow, frozen=True):
     stored_at: int
     nomination: bytes = b""
     author: bytes = b""  # Empty for the committee.
+
+
+@table("nomination_mail", Scope.NODES)
+class WaitingMail(TableRow, frozen=True):
+    """News of a nomination that no node has claimed yet. Without a `recipient`, it is for everybody concerned."""
+
+    mail: bytes  # These ids sort by the time of the news.
+    election: bytes = b""
+    position: int = 0
+    nominee: bytes = b""
+    news: str = ""
+    news_at: int = 0
+    recipient: bytes = b""
+    is_organiser: bool = False
+    attempts: int = 0
+    retry_us: int = 0

@@ -16,7 +16,7 @@ from ...voting import nomination_tables as n
 from ...voting.definitions.definition import MAX_NAME, check_questions
 from ...voting.definitions.looks import check_apart
 from ...voting.definitions.question import About, DefinitionError, Question
-from ...voting.election.nominations import ChangeNomination, NominationChanged, Step
+from ...voting.election.nominations import ChangeNomination, Step
 from ...voting.nominations import MAX_DETAIL, MAX_STATEMENT, OpenPosition, Profile, require_details
 from ..plumbing.limits import Limit
 from ..plumbing.parse import Input
@@ -25,7 +25,6 @@ from ..services import Services, derive_id
 from ..views.nominations import Call, read_call
 from .amending import on_newest_draft
 from .member_lookup import member_named, own_elector
-from .nomination_mail import mail_news
 from .texts import tidy_line, tidy_text
 
 STEPS = Limit(200, 3600)
@@ -85,14 +84,8 @@ async def count_step(services: Services, resp: Response, actor: Actor) -> None:
 
 
 async def take_step(services: Services, actor: Actor, step: Step, position: int, nominee: bytes, **more: Any) -> None:
-    """Records it, and sends the mails that the leader found due."""
     who = actor.call.id, actor.organiser, actor.member, actor.voter
-    recorded = await services.record(ChangeNomination(actor.command, *who, step, position, nominee, **more))
-    if not recorded.new or step == "erase":
-        return
-    changed = await services.ask(services.private.read, recorded.index, NominationChanged.Private)
-    if changed and changed.news:
-        await mail_news(services, actor.call, changed.row.nomination, changed.news)
+    await services.record(ChangeNomination(actor.command, *who, step, position, nominee, **more))
 
 
 async def nomination_named(services: Services, election: bytes, nomination: bytes) -> n.Nomination:

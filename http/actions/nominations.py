@@ -39,7 +39,6 @@ from ..views.nominations import Call, profile_in, read_call, read_texts
 from .amending import Version, encoded, on_newest_draft
 from .member_lookup import member_named
 from .nominating import Actor, ProfileBody, encoded_profile, limited, nomination_named, step_on, take_step
-from .nomination_mail import mail_news
 
 MAX_SUPPORTERS, MAX_REASON = 1000, 2000
 
@@ -172,16 +171,18 @@ async def put_on_ballot(services: Services, user: bytes, election: bytes) -> Non
         )
         questions, unopposed = fill_ballot(draft.questions, call.text, accepted, words)
         names = {row.nomination: profile_in(texts, row.profile_at).name for row in rows}
-        elected = [row for row in rows if _is_among(unopposed, call, row, names[row.nomination])]
+        newly_elected = tuple(
+            (row.position, row.nominee)
+            for row in rows
+            if _is_among(unopposed, call, row, names[row.nomination])
+            and not _is_among(draft.unopposed or [], call, row, names[row.nomination])
+        )
         if draft.one_office:
             await _require_one_office_each(services, call, "NominationsPending")
         document = await encoded(replace(draft, questions=questions, unopposed=unopposed or UNSET), unfinished=True)
         amendment = c.AmendElection(secrets.token_bytes(16), election, user, document, call.election.draft_changes)
         versions = call.row.changes, call.row.written_at
-        await services.record(FillBallot(secrets.token_bytes(16), election, user, amendment, *versions))
-        for row in elected:
-            if not _is_among(draft.unopposed or [], call, row, names[row.nomination]):
-                await mail_news(services, call, row.nomination, ["elected"])
+        await services.record(FillBallot(secrets.token_bytes(16), election, user, amendment, *versions, newly_elected))
 
     await services.ask(own_election, election, user)
     await on_newest_draft(services, attempt)

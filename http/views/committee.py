@@ -33,7 +33,11 @@ class CommitteeView(msgspec.Struct, frozen=True):
 
 
 class ActView(msgspec.Struct, frozen=True):
-    """`count` entries of one `kind` in a row, from entry `index` on. `api_key` names the key that a script used."""
+    """`count` entries of one `kind` in a row, from entry `index` on. `api_key` names the key that a script used.
+
+    The committee's steps in nominations are of the kinds `NominationEntered`, `NominationAccepted`,
+    `NominationRejected` and `NominationErased`.
+    """
 
     index: int
     at: datetime | None
@@ -69,7 +73,7 @@ async def committee_view(services: Services, election: bytes) -> CommitteeView:
 
 async def act_list(services: Services, user: bytes, election: bytes) -> ActList:
     row = await services.ask(own_election, election, user)
-    found = await services.ask(committee.acts, election, row.drafted_at, row.replaces)
+    found = await services.ask(committee.acts, election, row.drafted_at, row.replaces, services.private)
     if row.is_meeting:
         for vote in await services.ask(queries.votes_of, election):
             if vote.opened_at and vote.paper_changed_at:

@@ -10,6 +10,7 @@ import asyncio
 import logging
 import secrets
 from collections import Counter
+from collections.abc import Awaitable, Callable
 from functools import partial
 
 from psycopg import AsyncConnection
@@ -23,12 +24,15 @@ from ...mail.message import MailMessage
 from ...mail.transport import Delivery, MailDown
 from ...voting import commands as c
 from ...voting.election.mail import ISSUED, ORDERED
+from ...voting.election.nomination_mail import UpdateNominationMail
+from .. import nominations
 from ..rows import Connection
 from ..scheme import node_schemes
 from . import mail_due
 from .duty import Bulkhead, ask
 from .mail_due import Lost, MailRound, Place
 from .mail_writing import MailSender, Messages, Writer
+from .nomination_mail import NominationWriter, Written, to_try_again
 
 log = logging.getLogger("ballot.mail")
 
@@ -39,13 +43,17 @@ BATCH = 200
 LOST_AFTER_US = 120_000_000
 STOP_S = 5.0
 
+Sending = Callable[[], Awaitable[c.Command | None]]
+"""Sends what a claim covers, and returns the report, if one is needed."""
+
 
 class Mailing:
     def __init__(self, node: Node, dsn: str, post: MailSender) -> None:
         self._node, self._dsn = node, dsn
         self._writer, self._sender = Writer(post, node.table, node.settings.vault), BulkSender(post.provider)
         self._provider, self._languages = post.provider, post.languages
-        self._step: tuple[c.ClaimMail | c.ReportMail, Messages] | None = None
+        self._nomination_writer = NominationWriter(post, node.table, node.settings.vault)
+        self._step: tuple[c.Command, Sending | None] | None = None
         self._idle = asyncio.Event()
         self._idle.set()
         self._noted_at = float("-inf")
@@ -81,7 +89,7 @@ class Mailing:
     async def _work(self, connection: Connection) -> None:
         self._more = False
         try:
-            await self._finish(connection)
+            await self._finish()
             if self._node.core.role == LEADER and not self._sender.stopping:
                 await self._lead(connection)
             if not self._more:
@@ -95,7 +103,7 @@ class Mailing:
             log.exception("mail failed")
 
     async def _lead(self, connection: Connection) -> None:
-        """What comes first here gets the quota first: trustees, then mail that was ordered, then confirmations."""
+        """What comes first here gets the quota first: trustees, nominees, mail that was ordered, confirmations."""
         now_us, loop = self._node.clock.now_us(), asyncio.get_running_loop()
         await self._give_up(connection, now_us - LOST_AFTER_US)
         await self._try_login()
@@ -109,6 +117,8 @@ class Mailing:
             for calls in self._calls:
                 for due, trustees in await calls.due(connection, now_us):
                     await self._bulkhead.serve(due.election, partial(self._call, connection, due, trustees))
+        for election in await nominations.elections_with_mail(connection, now_us):
+            await self._bulkhead.serve(election, partial(self._tell_news, connection, election, now_us))
         for due in await mail_due.ordered(connection):
             await self._bulkhead.serve(due.election, partial(self._go_on, connection, due))
         for due in await mail_due.deferred(connection, now_us):
@@ -174,6 +184,22 @@ class Mailing:
             if len(issued) == room:
                 self._noted_at = float("-inf")
 
+    async def _tell_news(self, connection: Connection, election: bytes, now_us: int) -> None:
+        """Mails what became of nominations."""
+        if room := await self._room(connection):
+            await self._sender.open()
+            claim, written = await self._nomination_writer.next_batch(connection, election, now_us, room)
+            self._step = claim, partial(self._send_news, election, written)
+            self._more |= bool(claim.waiting) or len(claim.claimed) == room
+            await self._finish()
+
+    async def _send_news(self, election: bytes, written: Written) -> UpdateNominationMail | None:
+        outcomes = await self._sender.send([message for _, message in written])
+        states = Counter(outcome.state for outcome in outcomes)
+        log.info("mail about nominations", extra={"outcomes": dict(states)})
+        again = to_try_again(written, outcomes, self._node.clock.now_us())
+        return UpdateNominationMail(secrets.token_bytes(16), election, [], again) if again else None
+
     async def _mail(
         self, connection: Connection, due: MailRound, voters: list[bytes], room: int, *, last: bool = False
     ) -> None:
@@ -186,21 +212,21 @@ class Mailing:
             await self._sender.open()
             messages = await self._writer.write(connection, due, claim, voters)
         command = c.ClaimMail(claim, due.election, due.kind, due.round, voters, last)
-        self._step = command, messages
+        self._step = command, partial(self._send, connection, command, messages) if messages else None
         self._more |= len(voters) == room
-        await self._finish(connection)
+        await self._finish()
 
-    async def _finish(self, connection: Connection) -> None:
+    async def _finish(self) -> None:
         """Goes on with what was begun: claim, send, report. A step without an answer is done again."""
         while self._step is not None:
-            (command, messages), self._step = self._step, None
+            (command, send), self._step = self._step, None
             try:
                 refusal = await ask(self._node, command)
             except Unavailable:
-                self._step = command, messages
+                self._step = command, send
                 raise
-            if isinstance(command, c.ClaimMail) and messages and not refusal:
-                self._step = await self._send(connection, command, messages), []
+            if send and not refusal and (report := await send()):
+                self._step = report, None
 
     async def _send(self, connection: Connection, command: c.ClaimMail, messages: Messages) -> c.ReportMail:
         written = [(voter, message) for voter, message in messages if isinstance(message, MailMessage)]

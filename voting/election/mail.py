@@ -351,14 +351,18 @@ def report(view: View, cmd: ReportMail, now_us: int) -> Decided:
 
 
 def _settle(outcome: MailOutcome, attempt: int, now_us: int) -> Settled:
-    if outcome.state == "held":
+    voter, state, reason = outcome.voter, outcome.state, outcome.reason
+    if state == "deferred" and attempt >= MOST_ATTEMPTS:
+        return Settled(voter, "bounced", f"given up: {reason}", 0)
+    return Settled(voter, state, reason, retry_time(state, reason, attempt, now_us) if state in TO_RETRY else 0)
+
+
+def retry_time(state: str, reason: str, attempt: int, now_us: int) -> int:
+    """When a mail that was held or deferred is due again."""
+    if state == "held":
         # One that was refused goes behind the others, in case it is itself the cause.
-        return Settled(outcome.voter, "held", outcome.reason, now_us + (FIRST_RETRY_US if outcome.reason else 0))
-    if outcome.state != "deferred":
-        return Settled(outcome.voter, outcome.state, outcome.reason, 0)
-    if attempt >= MOST_ATTEMPTS:
-        return Settled(outcome.voter, "bounced", f"given up: {outcome.reason}", 0)
-    return Settled(outcome.voter, "deferred", outcome.reason, now_us + FIRST_RETRY_US * RETRY_FACTOR ** (attempt - 1))
+        return now_us + (FIRST_RETRY_US if reason else 0)
+    return now_us + FIRST_RETRY_US * int(RETRY_FACTOR ** (attempt - 1))
 
 
 def _report(

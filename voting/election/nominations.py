@@ -24,6 +24,7 @@ from .book import Changes, Decided, Denied, Happening, change, decision, electio
 from .drafts import AmendElection, DraftElection, amend_as
 from .erasing import PrivateErased
 from .messages import Cause, Command, Count, Event, Id, Number, PrivatePart, read_private
+from .nomination_mail import queued
 from .roll import weight_of
 from .topic import Topic
 
@@ -172,7 +173,8 @@ class NominationChanged(Event, frozen=True, kw_only=True):
     class Private(PrivatePart, frozen=True):
         """`row`: the nomination from now on. `text`: its column that points to the entry before this one, if any.
 
-        `support`: the members whose support begins or ends. `news`: the mails that are due.
+        `support`: the members whose support begins or ends. `news`: the mails that are due. `organiser`: who took the
+        step, if the committee did.
         """
 
         row: n.Nomination
@@ -181,6 +183,7 @@ class NominationChanged(Event, frozen=True, kw_only=True):
         text: str
         support: list[tuple[bytes, bool]]
         news: list[News]
+        organiser: bytes = b""
 
 
 def _nomination_rows(cmd: ChangeNomination) -> list[Place]:
@@ -210,7 +213,7 @@ def change_nomination(view: View, cmd: ChangeNomination, now_us: int) -> Decided
     after = replace(after, told=" ".join(dict.fromkeys([*before.told.split(), *news])))
     text = _TEXT_COLUMNS.get(cmd.step, "")
     changes_ballot = ACCEPTED in (before.state, after.state) and cmd.step not in ("propose", "support")
-    private = NominationChanged.Private(after, cmd.member, cmd.step, text, support, news)
+    private = NominationChanged.Private(after, cmd.member, cmd.step, text, support, news, cmd.organiser)
     stored = happens(NominationTextStored(election=cmd.election), cmd.text) if text else []
     changed = happens(
         NominationChanged(command=cmd.command, election=cmd.election, changes_ballot=changes_ballot), private
@@ -359,13 +362,18 @@ def nomination_changed(event: NominationChanged, entry: Entry) -> Changes:
         proposals = Plus(changed.step == "propose" and member == changed.member)
         asked = Plus("proposed" in changed.news and member == row.nominee)
         yield put(n.Participant, election, member, proposals=proposals, asked=asked)
+    news = changed.news or [""] * (changed.step == "propose")  # Every proposal looks alike in the public log.
+    yield from queued(entry, election, [(name, row.position, row.nominee) for name in news])
 
 
 # -- the ballot
 
 
 class FillBallot(Command, frozen=True):
-    """The `amendment` has the candidates who were accepted after this many `changes`, under the call in `version`."""
+    """The `amendment` has the candidates who were accepted after this many `changes`, under the call in `version`.
+
+    `elected`: the positions and nominees that it newly declares elected without a vote.
+    """
 
     command: bytes
     election: bytes
@@ -373,11 +381,15 @@ class FillBallot(Command, frozen=True):
     amendment: AmendElection
     changes: Count
     version: Number
+    elected: tuple[tuple[Count, Id], ...] = ()
 
 
 @TOPIC.event(Cause.ORGANISER, IN_DRAFT, correction=None, since=5)
 class BallotFilled(Event, frozen=True, kw_only=True):
     election: Id
+
+    class Private(PrivatePart, frozen=True):
+        elected: list[tuple[int, bytes]]
 
 
 @decision(_call_rows, lambda cmd: rows_for(cmd.amendment))
@@ -387,12 +399,15 @@ def fill_ballot(view: View, cmd: FillBallot, now_us: int) -> Decided:
         raise Denied("NominationsPending", f"members can nominate until {to_time(call.closes_us)}")
     if (cmd.changes, cmd.version) != (call.changes, call.written_at):
         raise Denied("DraftChanged", "the nominations changed meanwhile: ask again")
-    return amendment + happens(BallotFilled(command=cmd.command, election=cmd.election))
+    filled = BallotFilled(command=cmd.command, election=cmd.election)
+    return amendment + happens(filled, BallotFilled.Private(list(cmd.elected)))
 
 
 @change
 def ballot_filled(event: BallotFilled, entry: Entry) -> Changes:
     yield put(n.NominationCall, event.election, is_on_ballot=True)
+    if filled := read_private(entry, BallotFilled.Private):
+        yield from queued(entry, event.election, [("elected", *nomination) for nomination in filled.elected])
 
 
 # -- erasing
@@ -431,5 +446,5 @@ def erase_nominations(view: View, cmd: EraseNominations, now_us: int) -> Decided
 @change
 def nominations_erased(event: NominationsErased, entry: Entry) -> Changes:
     yield put(n.NominationCall, event.election, is_erased=True, changes=0)
-    for table in (n.Nomination, n.Support, n.Participant, n.NominationText):
+    for table in (n.Nomination, n.Support, n.Participant, n.NominationText, n.WaitingMail):
         yield clear(table, election=event.election)

@@ -1,0 +1,160 @@
+"""Tells those concerned what became of a nomination. `mailing.py` claims and sends what is written here."""
+
+import secrets
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from ...ledger.format.base64url import b64
+from ...ledger.store.table import LogTable
+from ...ledger.store.vault import Vault
+from ...ledger.turns import take_turn
+from ...mail.address import BadAddress
+from ...mail.letter import ANYBODY, Addressee, Letter, Letterhead, letter, word
+from ...mail.message import MailMessage, compose
+from ...mail.notices import letterhead, moment
+from ...mail.transport import Delivery
+from ...voting import nomination_tables as n
+from ...voting.definitions.draft import ElectionDraft, decode_draft
+from ...voting.definitions.moment import zone_of
+from ...voting.election.mail import MOST_ATTEMPTS, TO_RETRY, retry_time
+from ...voting.election.nomination_mail import UpdateNominationMail
+from ...voting.life_cycle import CANCELLED
+from ...voting.nominations import OpenPosition, Profile, Reason
+from ...voting.tables import ids_in
+from .. import nominations, personal_links, queries, replacements
+from ..branding import current_branding
+from ..contacts import address_of, current_contact
+from ..private import PrivateReader
+from ..rows import Connection
+from .mail_writing import MailSender
+
+TO_NOMINEE = ("proposed", "consented", "entered", "accepted", "rejected", "elected")
+TO_SUPPORTERS = ("consented", "accepted", "rejected", "withdrawn")
+TO_COMMITTEE = ("ready", "withdrawn")
+
+Written = list[tuple[n.WaitingMail, MailMessage]]
+
+
+class Person(NamedTuple):
+    address: str = ""
+    addressee: Addressee = ANYBODY
+
+
+@dataclass(frozen=True)
+class Call:
+    """What the letters of one batch share."""
+
+    draft: ElectionDraft
+    head: Letterhead
+    positions: Sequence[OpenPosition]
+    closes_us: int
+    nominations: Mapping[tuple[int, bytes], n.Nomination]
+
+
+class NominationWriter:
+    def __init__(self, post: MailSender, table: LogTable, vault: Vault) -> None:
+        self._post, self._table, self._vault, self._private = post, table, vault, PrivateReader(vault)
+
+    async def next_batch(
+        self, connection: Connection, election: bytes, now_us: int, room: int
+    ) -> tuple[UpdateNominationMail, Written]:
+        """The claim for the oldest news, and its messages. News of a cancelled election is dropped."""
+        row = await queries.election(connection, election)
+        assert row is not None, "elections stay for good"
+        claimed, mails = list[bytes](), list[n.WaitingMail]()
+        for waiting in await nominations.mail_due(connection, election, now_us, room):
+            if len(mails) < room:
+                claimed.append(waiting.mail)
+                mails += [] if row.status is CANCELLED else await _addressed(connection, row, waiting)
+        written = await self._write(connection, row, mails[:room]) if mails else []
+        return UpdateNominationMail(secrets.token_bytes(16), election, claimed, mails[room:]), written
+
+    async def _write(self, connection: Connection, row: queries.ElectionRow, mails: list[n.WaitingMail]) -> Written:
+        call, written = await self._call(connection, row), Written()
+        ids = {member for mail in mails for member in (mail.nominee, mail.recipient)}
+        members = await self._members(connection, row.election, call.draft, ids)
+        news: dict[bytes, tuple[str, str]] = {}
+        for mail in mails:
+            await take_turn()
+            to = members.get(mail.recipient, Person())
+            if mail.is_organiser:
+                to = Person(await address_of(connection, self._private, mail.recipient))
+            if (shared := mail.mail.removesuffix(mail.recipient)) not in news:
+                news[shared] = await self._texts(connection, call, mail, members.get(mail.nominee, Person()).addressee)
+            if to.address and mail.position < len(call.positions):
+                with suppress(BadAddress):
+                    text = self._letter(call, mail, to.addressee, *news[shared])
+                    written.append((mail, compose(self._post.sender, to.address, text)))
+        return written
+
+    async def _call(self, connection: Connection, row: queries.ElectionRow) -> Call:
+        document = row.draft or (await self._table.read_some([row.draft_at or 0]))[0].private
+        draft, call = decode_draft(document or b""), await nominations.call(connection, row.election)
+        assert call is not None, "there is no news without a call"
+        contact = await current_contact(connection, self._private, row, draft.contact)
+        head = letterhead(draft, await current_branding(connection))._replace(contact=contact)
+        positions = (await nominations.call_text(connection, self._private, call)).positions
+        found = {(it.position, it.nominee): it for it in await nominations.of(connection, row.election)}
+        return Call(draft, head, positions, call.closes_us, found)
+
+    async def _members(
+        self, connection: Connection, election: bytes, draft: ElectionDraft, ids: set[bytes]
+    ) -> dict[bytes, Person]:
+        """Those who are on the roll, by the id that they have in the nominations."""
+        newest = await replacements.newest_ids(connection, election)
+        found = await personal_links.recipients(connection, election, [newest.get(member, member) for member in ids])
+        listed = await self._private.members(connection, {(it.address_at, voter) for voter, it in found.items()})
+        has_links, people = self._post.personal_links and draft.personal_links, {}
+        for member in ids:
+            if known := listed.get(voter := newest.get(member, member)):
+                secret = personal_links.link_secret(self._vault, election, known, found[voter].generation)
+                to = Addressee(known.name, known.number, link_secret=secret if has_links else None)
+                people[member] = Person(known.address, to)
+        return people
+
+    async def _texts(
+        self, connection: Connection, call: Call, mail: n.WaitingMail, nominee: Addressee
+    ) -> tuple[str, str]:
+        """The nominee's name, and why she was rejected. If she has erased her texts, the roll names her."""
+        row = call.nominations.get((mail.position, mail.nominee))
+        profile = await self._private.read(connection, row.profile_at, Profile) if row and row.profile_at else None
+        reason = await self._private.read(connection, row.reason_at, Reason) if row and row.reason_at else None
+        return profile.name if profile else nominee.name or nominee.number or "…", reason.text if reason else ""
+
+    def _letter(self, call: Call, mail: n.WaitingMail, to: Addressee, name: str, reason: str) -> Letter:
+        language, position, election = call.draft.language, call.positions[mail.position].title, b64(mail.election)
+        page = f"manage/#{election}/nominations" if mail.is_organiser else f"nominate/#{election}"
+        link = f"{self._post.site}/{page}"
+        if mail.news == "proposed":
+            closes = moment(call.closes_us, zone_of(call.draft.time_zone or "UTC"), language)
+            return letter("proposed", language, call.head, to, link=link, position=position, closes=closes)
+        news = word(f"nomination_{mail.news}", language, name=name, position=position)
+        reason = reason if mail.news == "rejected" and mail.recipient == mail.nominee else ""
+        return letter("nomination", language, call.head, to, link=link, news=news, reason=reason)
+
+
+async def _addressed(connection: Connection, row: queries.ElectionRow, mail: n.WaitingMail) -> list[n.WaitingMail]:
+    """One mail for each person concerned."""
+    if mail.recipient:
+        return [mail]
+    members = [mail.nominee] if mail.news in TO_NOMINEE else []
+    if mail.news in TO_SUPPORTERS:
+        members += await nominations.supporters_told(connection, mail)
+    committee = dict.fromkeys([row.organiser, *ids_in(row.organisers or b"")]) if mail.news in TO_COMMITTEE else {}
+    people = [*((member, False) for member in members), *((user, True) for user in committee)]
+    return [replace(mail, mail=mail.mail + person, recipient=person, is_organiser=flag) for person, flag in people]
+
+
+def to_try_again(written: Written, outcomes: Sequence[Delivery], now_us: int) -> list[n.WaitingMail]:
+    """The mails that were certainly not sent. One that was held back has used no attempt."""
+    again = []
+    for (mail, _), outcome in zip(written, outcomes, strict=True):
+        attempts = mail.attempts + (outcome.state == "deferred")
+        if outcome.state in TO_RETRY and attempts < MOST_ATTEMPTS:
+            retry_us = retry_time(outcome.state, outcome.reason, attempts, now_us)
+            again.append(replace(mail, attempts=attempts, retry_us=retry_us))
+    return again
