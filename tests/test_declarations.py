@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from ballot.projections.committee import ACTS
+from ballot.projections.committee import ACTS, NOMINATION_ACTS
 from ballot.replay.audit.report import FINDINGS as ALL_FINDINGS
 from ballot.voting.election.book import rule
 from ballot.voting.election.messages import OrderedEvent
@@ -27,6 +27,7 @@ def test_the_pages_have_words_for_every_act_and_correction():
         return json.loads((ROOT / f"web/ui/messages/en/{name}.json").read_text()).keys()
 
     acts = {f"act.{kind}" for kind in ACTS if "election" in KINDS[kind].__struct_fields__}
+    acts |= {f"act.{kind}" for kind in NOMINATION_ACTS.values()}
     assert acts - keys("committee") == set()
     assert {f"corrected.{kind}" for kind in CORRECTIONS} - keys("corrections") == set()
 

@@ -21,6 +21,7 @@ from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import known_election, own_election
 from .amending import encoded
+from .attachments import removal_of_all
 from .copying import draft_copy, source_draft
 from .mailing import allow_news, notify_voters
 from .opening import open_election
@@ -97,14 +98,15 @@ async def _replace(
     *,
     mail: bool,
 ) -> None:
-    """The original is cancelled only once the copy is complete. If that is refused, the copy is dropped."""
+    """The original is cancelled only once the copy is complete. If that is refused, the copy is deleted."""
     replacement, version = derive_id(req, user), await services.ask(rolls.version, row.election)
     await draft_copy(services, req, user, row, draft, voters=True, second=replacement, mail=mail)
     try:
         command = derive_id(req, user, "reissue")
         await services.record(ReissueElection(command, row.election, user, replacement, version, order))
     except Refused:
-        await services.record(c.CancelElection(replacement, user))
+        amendment, files = await removal_of_all(services, user, replacement)
+        await services.record(c.DeleteDraft(derive_id(req, user, "drop"), replacement, user, amendment, files))
         raise
 
 

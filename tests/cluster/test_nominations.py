@@ -8,6 +8,7 @@ import psycopg
 import pytest
 
 from ballot.ledger.format.base64url import b64, unb64
+from tests.support.mail import text_of
 from tests.support.town import refusal
 from tests.support.waiting import until
 
@@ -123,6 +124,19 @@ async def test_without_a_contest_the_minutes_say_who_is_elected(town):
     minutes = await call.organiser.api.ask("GET", f"/api/elections/{call.id}/minutes?language=en")
     assert b"Elected unopposed, without a vote: Ada Berg." in minutes.body
     assert (await town.organiser.copy(unb64(call.id)))["unopposed"] == []
+    await until(lambda: any("elected without a vote" in text_of(it) for it in town.letters(to=call.members[0].email)))
+
+
+async def test_who_did_what_has_the_committees_steps_and_none_of_a_member(town):
+    call = await Called().begin(town)
+    await call.stand(call.members[0])
+    listed = await call.ask(call.organiser, "POST", "/entries", {"name": "Zoe Lind"})
+    for nomination, accept in zip(listed["nominations"], (True, False), strict=True):
+        verdict = {"accept": accept, "version": nomination["version"], "reason": "It came late."}
+        await call.ask(call.organiser, "POST", f"/entries/{nomination['id']}/decision", verdict)
+    acts = (await call.organiser.api.ask("GET", f"/api/elections/{call.id}/acts")).json()["acts"]
+    kinds = ["NominationsCalled", "NominationEntered", "NominationAccepted", "NominationRejected"]
+    assert [(act["kind"], act["by"]["email"]) for act in acts[-4:]] == [(kind, call.organiser.email) for kind in kinds]
 
 
 async def test_an_unopposed_candidate_faces_yes_and_no(town):

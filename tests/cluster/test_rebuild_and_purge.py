@@ -84,6 +84,28 @@ async def test_no_file_holds_what_was_erased(server):
     assert (await server.audit()).findings == []
 
 
+async def test_nomination_mail_that_waits_survives_a_crash_and_is_sent_once(server):
+    [node] = server.cluster.nodes
+    call = await Called().begin(server)
+    nominee, proposer, _ = call.members
+    # As if the mail server had asked for patience.
+    body = "begin new.retry_us = 1e17; return new; end"
+    query(node, f"create function postpone() returns trigger language plpgsql as '{body}'")
+    query(node, "create trigger postpone before insert on nomination_mail for each row execute function postpone()")
+    await call.ask(proposer, "POST", "/proposals", {"nominee": nominee.email})
+    await call.stand(nominee)
+    query(node, "drop function postpone cascade")
+    node.kill_ledger()
+    assert not server.letters("AGM", nominee.email)
+    node.start_ledger()
+    await asyncio.to_thread(server.cluster.wait_ready)
+    for _ in range(2):  # The first rebuild makes them due again, and the second must not.
+        assert (await ballot_at(node, "node", "rebuild"))[0] == 0
+        await asyncio.to_thread(server.cluster.wait_ready)
+        await until(lambda: not query(node, "select 1 from nomination_mail") and server.letters("AGM", proposer.email))
+    assert [len(server.letters("AGM", member.email)) for member in call.members] == [2, 1, 0]
+
+
 def tables(node):
     """Without those that a node's own jobs go on changing, and `enrolled_keys`, which every start fills anew."""
     moving = {"commands", "ledger_applied", "ledger_tile", "offered_keys", "known_keys", "cluster_members"}
@@ -111,6 +133,7 @@ async def test_a_rebuild_keeps_the_living_and_leaves_out_the_erased(server):
     await server.ready_to_cast(stays, running)
     is_told = "select 1 from mail where election = %s and kind = 'issued' and state = 'sent'"
     unfinished = "select 1 from casts union select 1 from mail_claims where not settled"
+    unfinished += " union select 1 from nomination_mail"
     await until(lambda: query(node, is_told, running.id) and not query(node, unfinished))
     before, mails = tables(node), len(server.letters(to=stays.account.email))
 

@@ -98,6 +98,17 @@ def test_proposals_cause_few_mails_and_look_alike_in_public() -> None:
     }
 
 
+def test_every_proposal_waits_for_one_claim_even_if_it_leads_to_no_mail() -> None:
+    call = Called()
+    for nominee in (ADA, ADA, "stranger"):
+        assert call.do(BO, "propose", nominee) == ""
+    queue = call.log.state.tables[n.WaitingMail.table]
+    assert [row["news"] for row in queue.values()] == ["proposed", "", "proposed"]
+    mails = [mail for (mail,) in queue]
+    assert call.submit(call.claim(*mails)) == "" and not queue
+    assert call.submit(call.claim(mails[0])) == "AlreadyClaimed"
+
+
 def test_a_repeated_command_is_the_same_entry() -> None:
     call = Called()
     command = call.step(BO, "propose", ADA)

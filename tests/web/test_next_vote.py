@@ -173,6 +173,9 @@ async def test_a_late_statement_and_an_own_label_reach_the_ballot_and_the_result
         await look(phone, "late-ballot")
         await phone.get_by_text(label).click()
         await vote(phone)
+        await phone.goto(f"{town.cluster.nodes[0].url}/e/#{b64(election)}")
+        await says(phone, "Added later: I kept the <b>books</b>.")
+        await look(phone, "late-public")
     await town.organiser.close(election)
     await until(lambda: any(f"The voters chose “{label}”" in text_of(mail) for mail in town.letters(to=email)))
     async with console.at(f"{b64(election)}/results") as sue:

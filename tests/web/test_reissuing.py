@@ -41,6 +41,10 @@ async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(c
         await press(page, "Send the corrected vote")
         await page.wait_for_url("**/sent")
         shown = await organiser.election(unb64(election_on(page)))
+    async with club.at(f"/e/#{b64(election)}") as public:
+        onward = public.get_by_role("link", name="Go to the corrected vote")
+        await expect(onward).to_have_attribute("href", f"/vote/#{shown['id']}")
+        await look(public, "replaced-public")
     board, chair = shown["questions"]
     assert (board["options"], board["rules"]["limits"][0]["candidates"]) == (
         ["Ada Berg", "Bo", "Cy"],

@@ -3,6 +3,7 @@
 from itertools import count
 
 from ballot.voting import commands as c
+from ballot.voting.election.nomination_mail import UpdateNominationMail
 from ballot.voting.election.nominations import CallForNominations, ChangeNomination, EraseNominations, FillBallot
 from ballot.voting.nominations import CallText, OpenPosition, Profile
 from tests.world.life import VOTING_US, Life
@@ -36,6 +37,9 @@ class Nominating:
         amendment = c.AmendElection(*self._named(), life.organiser, life.words())
         return FillBallot(*self._named(), life.organiser, amendment, changes, version)
 
+    def claim(self, *mails: bytes) -> UpdateNominationMail:
+        return UpdateNominationMail(*self._named(), list(mails), [])
+
     def erase(self, changes: int, *parts: int) -> EraseNominations:
         return EraseNominations(*self._named(), self.life.organiser, changes, parts)
 
@@ -45,7 +49,7 @@ def nominating(life: Life) -> list[c.Command]:
     nominations = Nominating(life)
     return [
         *(life.register("organiser"), life.draft(), life.add("ada")),
-        *(nominations.call(), nominations.step("ada", "consent", "ada"), nominations.erase(1)),
+        *(nominations.call(), nominations.step("ada", "consent", "ada"), nominations.claim(), nominations.erase(1)),
     ]
 
 

@@ -362,7 +362,8 @@ def nomination_changed(event: NominationChanged, entry: Entry) -> Changes:
         proposals = Plus(changed.step == "propose" and member == changed.member)
         asked = Plus("proposed" in changed.news and member == row.nominee)
         yield put(n.Participant, election, member, proposals=proposals, asked=asked)
-    news = changed.news or [""] * (changed.step == "propose")  # Every proposal looks alike in the public log.
+    # A proposal without news is queued too, so that all look alike in the public log.
+    news = [*changed.news] or [""] * (changed.step == "propose")
     yield from queued(entry, election, [(name, row.position, row.nominee) for name in news])
 
 

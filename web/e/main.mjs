@@ -132,8 +132,9 @@ const lines = (text) =>
     .filter(Boolean)
     .map((line) => html`<p>${linked(line)}</p>`);
 
-function mainButton({ status, voters }) {
+function mainButton({ status, voters, replaced_by: replacement }) {
   const link = (address, label, kind = "main") => html`<a class="button ${kind}" href=${address}>${label}</a>`;
+  if (replacement) return html`<div class="actions">${link(`/vote/#${replacement}`, t("replacement"))}</div>`;
   // Whoever comes here from "Your vote is recorded" must not be asked to vote again.
   const hasVoted = voters?.length && voters.every((voter) => voter.credential_issued);
   const toBallot = hasVoted ? link(`/vote/#${id}`, t("e.vote.own"), "") : link(`/vote/#${id}`, t("e.vote"));
@@ -186,11 +187,13 @@ function accounting({ roll, issued, cast, published, valid, invalid, unused, sil
   `;
 }
 
-function questions({ questions: asked, withdrawn, one_office: oneOffice }) {
+function questions({ questions: asked, withdrawn, statements = [], one_office: oneOffice }) {
   const option = (question, number) => (name, at) => {
     const { text = "", link = "", photo } = question.about?.[at] ?? {};
+    const late = statements.find((statement) => statement.question === number && statement.option === at);
+    const texts = [text, late && `${t("e.statement.late")} ${late.text}`].filter(Boolean);
     const title = link ? html`<a href=${link} rel="noopener noreferrer">${name}</a>` : name;
-    return html`<li>${photo ? html`<img class="photo" src=${photo} alt="" />` : nothing}<strong>${title}</strong>${withdrawn[number].includes(at) ? html` <span class="tag warn">${t("e.withdrawn")}</span>` : nothing}${text ? html`<div>${prose(text)}</div>` : nothing}</li>`;
+    return html`<li>${photo ? html`<img class="photo" src=${photo} alt="" />` : nothing}<strong>${title}</strong>${withdrawn[number].includes(at) ? html` <span class="tag warn">${t("e.withdrawn")}</span>` : nothing}${texts.map((part) => html`<div>${prose(part)}</div>`)}</li>`;
   };
   const one = (question, number) => html`
     <section class="card"><h3>${asWritten(question.text)}</h3>${fullText(question.full_text)}<p class="hint">${methodSentence(question)}</p>

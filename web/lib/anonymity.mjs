@@ -11,7 +11,7 @@
  */
 
 /** Among fewer people, a vote is not called secret. */
-const CROWD = 5;
+export const CROWD = 5;
 
 /** @param {WeightClass} weightClass */
 const keyOf = ({ weight, group }) => `${weight} ${group}`;

@@ -1,5 +1,6 @@
 // One vote of a meeting on a member's phone: a ballot for each member whom the login votes for, one after the other.
 
+import { CROWD } from "../lib/anonymity.mjs";
 import { NoAnswer } from "../lib/client/nodes.mjs";
 import { demand } from "../lib/client/reader.mjs";
 import { readDefinition } from "../lib/definitions/definition.mjs";
@@ -17,8 +18,6 @@ import { Slip } from "./slip.mjs";
 
 /** The phones of a hall ask for their part in a vote one after the other, so many milliseconds apart. */
 const APART_MS = 2;
-/** A vote is called secret if it hides among this many people. */
-const CROWD = 5;
 
 export class Round {
   /** @type {Slip[]} */

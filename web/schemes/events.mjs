@@ -62,6 +62,7 @@ export const KINDS = {
   NodeRemoved: { origin: text },
   PagesPublished: { digest: hash },
   TermOpened: { node: int },
+  NominationMailUpdated: { election: id },
   BallotFilled: { election: id },
   NominationChanged: { election: id, changes_ballot: truth },
   NominationTextStored: { election: id },

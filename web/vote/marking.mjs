@@ -4,7 +4,7 @@ import { isNamed, schemeOf } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
-import { t } from "../ui/i18n.mjs";
+import { locale, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { worded } from "../ui/rules.mjs";
 import { prose } from "../ui/text.mjs";
@@ -47,11 +47,16 @@ function choose(booth) {
     ${booth.shown?.replaces ? notice({ text: t("vote.replaces") }) : nothing}
     ${organisersNotice(booth)} ${franchise(booth)}
     ${booth.asked.length ? each(booth, ask) : notice({ text: t("vote.unasked") })}
+    ${booth.definition.unopposed?.map(withoutVote) ?? nothing}
     <div class="actions">
       ${button(t("vote.review"), { kind: "main", onClick: () => booth.review() })}
     </div>
   `;
 }
+
+/** Why a position is missing from the ballot. @param {{position: string, names: string[]}} seats */
+const withoutVote = ({ position, names }) =>
+  html`<p><strong>${asWritten(position)}</strong><br />${t("vote.unopposed", { names: new Intl.ListFormat(locale()).format(names) })}</p>`;
 
 /** The voter's own questions, each with its number in the definition. @param {Paper} booth */
 const each = ({ asked, definition }, view) => asked.map((number) => view(definition.questions[number], number));

@@ -13,6 +13,7 @@ import { nameIn } from "../proxy-list.mjs";
 import { address } from "../route.mjs";
 import { CallForm } from "./call-form.mjs";
 import { PaperForm } from "./paper-form.mjs";
+import { refusalText } from "./refusals.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -71,7 +72,7 @@ export class Screen {
       await work().catch(async (error) => {
         if (error instanceof Refused && error.refusal === "NominationChanged" && !this.#form) await this.#read();
         const hasOwnWords = error instanceof Refused && /^Bad|Voter|Member|Pending/.test(error.refusal ?? "");
-        throw hasOwnWords ? new Stopped(t("nominations.refused", { detail: error.message })) : error;
+        throw hasOwnWords ? new Stopped(refusalText(error.message)) : error;
       });
       await desk.reload();
       await this.#read();
