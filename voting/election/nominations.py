@@ -363,7 +363,7 @@ def nomination_changed(event: NominationChanged, entry: Entry) -> Changes:
         asked = Plus("proposed" in changed.news and member == row.nominee)
         yield put(n.Participant, election, member, proposals=proposals, asked=asked)
     # A proposal without news is queued too, so that all look alike in the public log.
-    news = [*changed.news] or [""] * (changed.step == "propose")
+    news: list[str] = [*changed.news] or [""] * (changed.step == "propose")
     yield from queued(entry, election, [(name, row.position, row.nominee) for name in news])
 
 
