@@ -39,13 +39,13 @@ TO_COMMITTEE = ("ready", "withdrawn")
 Written = list[tuple[n.WaitingMail, MailMessage]]
 
 
-class Person(NamedTuple):
+class _Person(NamedTuple):
     address: str = ""
     addressee: Addressee = ANYBODY
 
 
 @dataclass(frozen=True)
-class Call:
+class _Call:
     """What the letters of one batch share."""
 
     draft: ElectionDraft
@@ -80,18 +80,18 @@ class NominationWriter:
         news: dict[bytes, tuple[str, str]] = {}
         for mail in mails:
             await take_turn()
-            to = members.get(mail.recipient, Person())
+            to = members.get(mail.recipient, _Person())
             if mail.is_organiser:
-                to = Person(await address_of(connection, self._private, mail.recipient))
+                to = _Person(await address_of(connection, self._private, mail.recipient))
             if (shared := mail.mail.removesuffix(mail.recipient)) not in news:
-                news[shared] = await self._texts(connection, call, mail, members.get(mail.nominee, Person()).addressee)
+                news[shared] = await self._texts(connection, call, mail, members.get(mail.nominee, _Person()).addressee)
             if to.address and mail.position < len(call.positions):
                 with suppress(BadAddress):
                     text = self._letter(call, mail, to.addressee, *news[shared])
                     written.append((mail, compose(self._post.sender, to.address, text)))
         return written
 
-    async def _call(self, connection: Connection, row: queries.ElectionRow) -> Call:
+    async def _call(self, connection: Connection, row: queries.ElectionRow) -> _Call:
         document = row.draft or (await self._table.read_some([row.draft_at or 0]))[0].private
         draft, call = decode_draft(document or b""), await nominations.call(connection, row.election)
         assert call is not None, "there is no news without a call"
@@ -99,11 +99,11 @@ class NominationWriter:
         head = letterhead(draft, await current_branding(connection))._replace(contact=contact)
         positions = (await nominations.call_text(connection, self._private, call)).positions
         found = {(it.position, it.nominee): it for it in await nominations.of(connection, row.election)}
-        return Call(draft, head, positions, call.closes_us, found)
+        return _Call(draft, head, positions, call.closes_us, found)
 
     async def _members(
         self, connection: Connection, election: bytes, draft: ElectionDraft, ids: set[bytes]
-    ) -> dict[bytes, Person]:
+    ) -> dict[bytes, _Person]:
         """Those who are on the roll, by the id that they have in the nominations."""
         newest = await replacements.newest_ids(connection, election)
         found = await personal_links.recipients(connection, election, [newest.get(member, member) for member in ids])
@@ -113,11 +113,11 @@ class NominationWriter:
             if known := listed.get(voter := newest.get(member, member)):
                 secret = personal_links.link_secret(self._vault, election, known, found[voter].generation)
                 to = Addressee(known.name, known.number, link_secret=secret if has_links else None)
-                people[member] = Person(known.address, to)
+                people[member] = _Person(known.address, to)
         return people
 
     async def _texts(
-        self, connection: Connection, call: Call, mail: n.WaitingMail, nominee: Addressee
+        self, connection: Connection, call: _Call, mail: n.WaitingMail, nominee: Addressee
     ) -> tuple[str, str]:
         """The nominee's name, and why she was rejected. If she has erased her texts, the roll names her."""
         row = call.nominations.get((mail.position, mail.nominee))
@@ -125,7 +125,7 @@ class NominationWriter:
         reason = await self._private.read(connection, row.reason_at, Reason) if row and row.reason_at else None
         return profile.name if profile else nominee.name or nominee.number or "…", reason.text if reason else ""
 
-    def _letter(self, call: Call, mail: n.WaitingMail, to: Addressee, name: str, reason: str) -> Letter:
+    def _letter(self, call: _Call, mail: n.WaitingMail, to: Addressee, name: str, reason: str) -> Letter:
         language, position, election = call.draft.language, call.positions[mail.position].title, b64(mail.election)
         page = f"manage/#{election}/nominations" if mail.is_organiser else f"nominate/#{election}"
         link = f"{self._post.site}/{page}"
