@@ -1,7 +1,8 @@
 // @ts-check
 // The questions of a corrected vote. Rules, late statements and withdrawals follow a candidate whose name is corrected.
 
-import { aboutOf, MAX_ABOUT, tidyText, typedQuestion } from "./methods.mjs";
+import { MAX_ABOUT } from "../lib/definitions/checking.mjs";
+import { aboutOf, tidyText, typedQuestion } from "./methods.mjs";
 
 /**
  * @import { Schemas } from "#api"
