@@ -5,9 +5,12 @@ from types import SimpleNamespace
 
 import psycopg
 import pytest
+from redis.asyncio import Redis
 
 from ballot.host.servers import node_settings
 from ballot.ledger.format.base64url import b64
+from ballot.mail.limits import MailLimits
+from ballot.mail.provider import Provider
 from ballot.projections.rebuild import FOLDED, SUMS
 from tests.cluster.test_erasure import mailed, private_parts
 from tests.cluster.test_nominations import Called
@@ -87,23 +90,21 @@ async def test_no_file_holds_what_was_erased(server):
 async def test_nomination_mail_that_waits_survives_a_crash_and_is_sent_once(server):
     [node] = server.cluster.nodes
     call = await Called().begin(server)
-    nominee, proposer, _ = call.members
-    # As if the mail server had asked for patience.
-    body = "begin new.retry_us = 1e17; return new; end"
-    query(node, f"create function postpone() returns trigger language plpgsql as '{body}'")
-    query(node, "create trigger postpone before insert on nomination_mail for each row execute function postpone()")
+    nominee, proposer, latecomer = call.members
+    async with Redis.from_url(node.settings.redis_url) as redis:  # The pause ends when a node starts.
+        await Provider(None, redis, MailLimits()).note("quota", "enough for today")
     await call.ask(proposer, "POST", "/proposals", {"nominee": nominee.email})
     await call.stand(nominee)
-    query(node, "drop function postpone cascade")
     node.kill_ledger()
     assert not server.letters("AGM", nominee.email)
     node.start_ledger()
     await asyncio.to_thread(server.cluster.wait_ready)
-    for _ in range(2):  # The first rebuild makes them due again, and the second must not.
-        assert (await ballot_at(node, "node", "rebuild"))[0] == 0
-        await asyncio.to_thread(server.cluster.wait_ready)
-        await until(lambda: not query(node, "select 1 from nomination_mail") and server.letters("AGM", proposer.email))
-    assert [len(server.letters("AGM", member.email)) for member in call.members] == [2, 1, 0]
+    await until(lambda: server.letters("AGM", proposer.email))
+    assert (await ballot_at(node, "node", "rebuild"))[0] == 0
+    await asyncio.to_thread(server.cluster.wait_ready)
+    await call.stand(latecomer)  # Older news would be sent first.
+    await until(lambda: server.letters("AGM", latecomer.email))
+    assert [len(server.letters("AGM", member.email)) for member in call.members] == [2, 1, 1]
 
 
 def tables(node):

@@ -180,6 +180,7 @@ class Foundation:
     async def members_vote(self) -> None:
         async with self.following("Kim", "You are invited to vote") as page:
             await says(page, "Employer: Acme", "I have maintained our compiler", "without a vote: Jo.")
+            await expect(page.locator(".brand")).to_have_text("Open Compiler Foundation")
             await look(page, "ballot-unopposed")
             await expect(page.locator(".photo")).to_have_count(1)
         ranks = {name: place for place, name in enumerate(ORDER, 1)}

@@ -26,6 +26,7 @@ async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(c
         "Chair?", "schulze", ["Ada Breg", "Ed", "Nobody"], 3, {"default_option": "Nobody", "ratios": {"Ed": 2}}
     )
     election = await organiser.draft("Officers", [board, chair], closes_at=in_days(2).isoformat(), one_office=True)
+    await organiser.amend(election, {"audience": "everyone"})
     await organiser.upload_roll(election, [RollMember(email="renamed@next.example")])
     await organiser.open(election)
     await town.caught_up()

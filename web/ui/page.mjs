@@ -131,6 +131,7 @@ class Page {
   #shell() {
     const { wide, links, readsOnly, announcements } = this.options;
     const view = IS_TOO_OLD ? needsNewerBrowser : isSecureContext || readsOnly ? this.options.view : needsHttps;
+    const content = view(); // It may set `help`.
     const name = branding.name || ((isForVoting() || location.pathname === "/nominate/") && this.help.name);
     return html`
       <a class="skip" href="#main" @click=${skip}>${t("skip")}</a>
@@ -140,7 +141,7 @@ class Page {
           <nav aria-label=${t("menu")}>${links?.() ?? nothing}${this.#signOut()}${this.#languages()}</nav>
         </div>
       </header>
-      <main id="main" tabindex="-1" class=${wide ? "wide" : ""}>${view()}
+      <main id="main" tabindex="-1" class=${wide ? "wide" : ""}>${content}
         ${this.#hasSavedFile ? html`<p class="hint download-hint">${t("download.missing")}</p>` : nothing}</main>
       <footer class="bottom"><div class="bottom-row">
         ${this.#tookDetour ? html`<p role="status">${t("detour")}</p>` : nothing}
