@@ -105,7 +105,7 @@ def test_every_proposal_waits_for_one_claim_even_if_it_leads_to_no_mail() -> Non
     queue = call.log.state.tables[n.WaitingMail.table]
     assert [row["news"] for row in queue.values()] == ["proposed", "", "proposed"]
     mails = [mail for (mail,) in queue]
-    assert call.submit(call.claim(*mails)) == "" and not queue
+    assert call.submit(call.claim(*mails)) == "" and not call.log.state.tables[n.WaitingMail.table]
     assert call.submit(call.claim(mails[0])) == "AlreadyClaimed"
 
 
