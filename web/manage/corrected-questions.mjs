@@ -1,8 +1,7 @@
 // @ts-check
 // The questions of a corrected vote. Rules, late statements and withdrawals follow a candidate whose name is corrected.
 
-import { MAX_ABOUT } from "../lib/definitions/checking.mjs";
-import { aboutOf, tidyText, typedQuestion } from "./methods.mjs";
+import { aboutOf, MAX_ABOUT, tidyText, typedQuestion } from "./methods.mjs";
 
 /**
  * @import { Schemas } from "#api"

@@ -1,7 +1,6 @@
 // Questions, and the counting method that two plain questions lead to (docs/counting.md).
 
 import { CONDITIONS, SEAT_RULES, WITH_MAJORITY } from "../lib/counting/conditions.mjs";
-import { USUAL_NONE } from "../ui/rules.mjs";
 import { asFraction } from "./percentages.mjs";
 
 /** What is decided, and the ways to decide it; the first is proposed. */
@@ -15,6 +14,10 @@ const NUMBERED = ["schulze", "majority_judgement", "score", "star"];
 export const RARE = { yesno: [], one: [...NUMBERED, "borda"], several: ["meek", ...NUMBERED, "borda"] };
 const SINGLE = ["plurality", "motion"];
 const BEST_POINTS = 10;
+/** As the definition has it. The pages show it in the reader's language. */
+const NONE = "None of these";
+/** The longest text about an option, in characters. */
+export const MAX_ABOUT = 12_000;
 
 /**
  * @typedef {{text: string, link: string, photo?: string}} About
@@ -47,7 +50,7 @@ export const tidyText = (text) =>
 
 const optionsOf = ({ options, none, none_label: label = "" }) => [
   ...options.map(tidyText).filter(Boolean),
-  ...(none ? [tidyText(label) || USUAL_NONE] : []),
+  ...(none ? [tidyText(label) || NONE] : []),
 ];
 
 /** Those who can be elected. @param {TypedQuestion} question @returns {string[]} */
@@ -136,12 +139,12 @@ export function typedQuestion(question) {
   const { none_of_these: none, ...rules } = question.rules ?? {};
   const others = (list = []) => list.filter((_, at) => at !== none);
   const own = { rules, options: others(question.options), about: others(question.about), none: none !== undefined };
-  const label = question.options[none] ?? USUAL_NONE;
+  const label = question.options[none] ?? NONE;
   const typed = {
     ...blankQuestion(),
     ...question,
     ...own,
-    ...(label !== USUAL_NONE && { none_label: label }),
+    ...(label !== NONE && { none_label: label }),
     kind: kindOf(question),
   };
   return { ...typed, most: question.max_choices === proposed(typed) ? 0 : question.max_choices };

@@ -1,11 +1,10 @@
 // The options of a question: a line each, with a text, a link and a photo for whoever wants to say more.
 
-import { MAX_ABOUT } from "../lib/definitions/checking.mjs";
 import { pastedOptions } from "../lists/items.mjs";
 import { button, field, lengthError } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { seatsOf, tidyQuestion } from "./methods.mjs";
+import { MAX_ABOUT, seatsOf, tidyQuestion } from "./methods.mjs";
 import { photoField } from "./photo.mjs";
 
 const MOST_OPTIONS = 200;

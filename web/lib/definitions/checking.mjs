@@ -2,8 +2,6 @@
 // What the common part of a definition and each scheme's part are checked with.
 
 export const MAX_NAME = 200;
-/** The longest text about an option, in characters. */
-export const MAX_ABOUT = 12_000;
 
 export class DefinitionError extends Error {}
 

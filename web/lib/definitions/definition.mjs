@@ -9,17 +9,7 @@ import { isSound } from "../cryptography/ed25519.mjs";
 import { unhex } from "../format/bytes.mjs";
 import { NEWER } from "../format/newer.mjs";
 import { schemeOf } from "../scheme/name.mjs";
-import {
-  DefinitionError,
-  demand,
-  hasExactly,
-  isHex,
-  isInt,
-  isObject,
-  isText,
-  MAX_ABOUT,
-  MAX_NAME,
-} from "./checking.mjs";
+import { DefinitionError, demand, hasExactly, isHex, isInt, isObject, isText, MAX_NAME } from "./checking.mjs";
 import { DocumentError, decode } from "./document.mjs";
 import { isShown, OTHER, textsFit, writeInFlaw } from "./names.mjs";
 import { isOneOffice } from "./one-office.mjs";
@@ -28,6 +18,7 @@ export { DefinitionError };
 
 const [MAX_QUESTIONS, MAX_OPTIONS, MAX_FIGURES] = [50, 200, 200_000];
 const [MAX_TITLE, MAX_TEXT] = [200, 2000];
+const MAX_ABOUT = 12_000;
 const MAX_DECIMALS = 9;
 const MAX_PROXIES = 1000;
 const FIELDS = "version title questions opens_us closes_us roll origin genesis".split(" ");
