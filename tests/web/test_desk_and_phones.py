@@ -158,9 +158,25 @@ async def an_election_and_a_name_come_from_the_floor(page):
     await page.click("main form button.main")
     await page.wait_for_selector(".now h2:has-text('Who shall audit?')")
     await page.click("text=Add a candidate, or amend")
+    await expect(page.get_by_role("heading", name="Amend: Who shall audit?")).to_be_focused()
     await page.fill("#option-0-1", "Cy")
+    await page.reload()
+    await expect(page.locator("#option-0-1")).to_have_value("Cy")
+    await fits_the_laptop(page, "Save the amendment", "amending")
     await page.click("main form button.main")
     await page.wait_for_selector(".now:has-text('Ada · Cy')")
+
+
+async def arrivals_do_not_make_the_desk_read_results_again(chair, page, ids):
+    """The clock's beat does, so one of several arrivals must pass without."""
+    for present in range(4, 12):
+        asked = []
+        page.on("request", lambda request, asked=asked: asked.append(request.url.rpartition("/")[2]))
+        await chair.mark(ids[f"Member {present}"], present=True)
+        await expect(page.locator(".people li", has_text=f"Member {present}")).to_contain_text("Mark as gone")
+        if not {"results", "committee", "notes"} & set(asked):
+            return
+    raise AssertionError("the desk reads everything at every arrival")
 
 
 async def test_the_chair_runs_a_meeting_from_one_desk_on_a_laptop(club):
@@ -190,6 +206,7 @@ async def test_the_chair_runs_a_meeting_from_one_desk_on_a_laptop(club):
         await page.wait_for_selector(".winner")
         await hears(page, "Is the roof mended? Carried")
         await fits_the_laptop(page, "Open the vote", "verdict")
+        await arrivals_do_not_make_the_desk_read_results_again(chair, page, ids)
         await the_vote_is_repeated_with_its_full_text_corrected(page)
         await an_election_and_a_name_come_from_the_floor(page)
     await chair.end()

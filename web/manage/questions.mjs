@@ -68,10 +68,13 @@ export class Screen {
   }
 
   view() {
+    return html`<h1>${t("questions")}</h1>${this.#nominations()}${this.form()}`;
+  }
+
+  form() {
     const { desk } = this;
     const more = button(t("questions.more"), { onClick: () => this.#add() });
     return html`
-      <h1>${t("questions")}</h1>${this.#nominations()}
       <form novalidate @submit=${(event) => this.#next(event)}>
         ${this.questions.map((question, number) => this.#question(question, number))}
         ${oneOfficeFields(this.questions, this.oneOffice, (value) => this.setOneOffice(value))} ${this.settings()} ${desk.problems()}

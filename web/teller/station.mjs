@@ -3,12 +3,12 @@
 
 import { lacksNames, openFirst } from "../manage/codes/names.mjs";
 import { Desk } from "../manage/desk.mjs";
+import { Follower } from "../manage/meeting/follower.mjs";
 import { Hands } from "../manage/meeting/hands.mjs";
-import { api, Refused } from "../ui/api.mjs";
+import { api } from "../ui/api.mjs";
 import { asWritten, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
-import { follow, oneAtATime, pauseMs } from "../ui/live.mjs";
-import { html, nothing } from "../ui/page.mjs";
+import { html } from "../ui/page.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -20,48 +20,36 @@ export class Station {
   #status = null;
   /** The vote that was opened last. @type {Schemas["ElectionView"] | undefined} */
   #vote;
-  #isLive = true;
-  #isBehind = false;
-  #hasEnded = false;
-  #unfollow = () => {};
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #retry;
+  #follower;
 
   /** Throws Refused, NoAnswer. @param {Page} page @param {string} id @param {(error?: unknown) => void} onRefused */
   static async open(page, id, onRefused) {
     const station = new Station(page, id, onRefused);
     await station.#refresh();
-    station.#unfollow = follow(id, station.#hear, station.#link);
+    station.#follower.start(id, station.#hear);
     return station;
   }
 
   /** @param {Page} page @param {string} id @param {(error?: unknown) => void} onRefused */
   constructor(page, id, onRefused) {
     this.id = id;
-    this.onRefused = onRefused;
+    this.#follower = new Follower(page, () => this.#read(), onRefused);
     this.desk = new Desk(page, onRefused);
     this.hands = new Hands(this.desk, (work) => this.desk.try(() => work().finally(this.#refresh)), { isTeller: true });
   }
 
   end() {
-    this.#hasEnded = true;
-    this.#unfollow();
-    clearTimeout(this.#retry);
+    this.#follower.end();
   }
 
   /** The clock's beat, too, has all read again: noted hands are not in the log. @param {string} name @param {{on_paper?: number}} fields */
   #hear = (name, fields) => {
-    if (name !== "presence" && (name !== "turnout" || fields.on_paper !== this.hands.count)) this.#catchUp();
+    if (name !== "presence" && (name !== "turnout" || fields.on_paper !== this.hands.count)) this.#follower.catchUp();
   };
 
-  /** @param {boolean} isLive @param {unknown} [refusal] */
-  #link = (isLive, refusal) => {
-    if (refusal) return this.onRefused(refusal);
-    this.#isLive = isLive;
-    this.desk.page.update();
-  };
+  #refresh = () => this.#follower.refresh();
 
-  #refresh = oneAtATime(async () => {
+  async #read() {
     const { desk, id } = this;
     const status = await api.get(`/api/meetings/${id}/status`);
     if (status.began_at) {
@@ -75,16 +63,6 @@ export class Station {
     }
     this.#status = status;
     desk.page.update();
-  });
-
-  async #catchUp() {
-    const failure = await this.#refresh().catch((error) => error);
-    clearTimeout(this.#retry);
-    if (this.#hasEnded) return;
-    if (failure instanceof Refused) return this.onRefused(failure);
-    this.#isBehind = Boolean(failure);
-    if (failure) this.#retry = setTimeout(() => this.#catchUp(), pauseMs(1));
-    this.desk.page.update();
   }
 
   /** The key of the message that says how things stand. */
@@ -104,10 +82,9 @@ export class Station {
 
   view() {
     const { desk } = this;
-    const offline = this.#isLive && !this.#isBehind ? nothing : notice({ kind: "warn", text: t("chair.offline") });
     const title = this.#isAtWork ? this.#vote?.title : t("teller.title");
     return html`<p class="soft">${asWritten(this.#status?.title)}</p><h1>${asWritten(title)}</h1>
-      ${offline} ${desk.problems()} ${this.#work()} ${desk.meanwhile()}`;
+      ${this.#follower.warning()} ${desk.problems()} ${this.#work()} ${desk.meanwhile()}`;
   }
 
   #work() {

@@ -53,7 +53,10 @@ export const unsavedVote = (desk) => kept(nameOf(desk));
 export const beginVote = (meeting, questions) => keep(keyOf(meeting.id), { ...typedVote(meeting), questions });
 
 export class Editor extends Questions {
-  /** @param {import("../desk.mjs").Desk} desk @param {ReturnType<typeof typedVote>} vote @param {() => void} onDone */
+  /**
+   * @param {import("../desk.mjs").Desk} desk @param {ReturnType<typeof typedVote>} vote
+   * @param {(added?: {id: string}) => void} onDone It gets the vote if that is new on the agenda.
+   */
   constructor(desk, vote, onDone) {
     super(desk);
     this.vote = vote;
@@ -83,8 +86,8 @@ export class Editor extends Questions {
     this.desk.page.update();
   }
 
-  view() {
-    return html`${super.view()}${this.edit?.view(() => this.save()) ?? nothing}`;
+  form() {
+    return html`${super.form()}${this.edit?.view(() => this.save()) ?? nothing}`;
   }
 
   settings() {
@@ -109,20 +112,17 @@ export class Editor extends Questions {
     const { desk, edit } = this;
     const questions = this.questions.map(tidyQuestion);
     if (edit && this.vote.isUntitled) edit.draft.title = titleOf(questions);
-    const send = () =>
-      edit
-        ? edit.save()
-        : api.post(`${desk.meetingPath}/votes`, {
-            questions,
-            one_office: this.oneOffice,
-            ...ownNaming(desk, this.vote),
-          });
-    if (await desk.try(send)) this.#leave();
+    let added;
+    const add = async () => {
+      const fields = { questions, one_office: this.oneOffice, ...ownNaming(desk, this.vote) };
+      added = await api.post(`${desk.meetingPath}/votes`, fields);
+    };
+    if (await desk.try(edit ? () => edit.save() : add)) this.#leave(added);
     else this.typed();
   }
 
-  #leave() {
+  #leave(added) {
     forget(nameOf(this.desk));
-    this.onDone();
+    this.onDone(added);
   }
 }

@@ -1,18 +1,18 @@
 // The chair's one screen during a meeting. All that it shows is read from the nodes, so any browser can take over.
 
 import { voteAnnouncement } from "../../meeting/announcements.mjs";
-import { api, NoAnswer } from "../../ui/api.mjs";
+import { api } from "../../ui/api.mjs";
 import { ask, asWritten, button, dialog, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
-import { follow, oneAtATime, pauseMs } from "../../ui/live.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { blankQuestion } from "../methods.mjs";
 import { prepareOpening } from "../opening.mjs";
 import { nameIn, readProxies } from "../proxy-list.mjs";
 import { address } from "../route.mjs";
 import { WeightClasses } from "../weight-classes.mjs";
-import { Editor, typedVote } from "./editor.mjs";
+import { Editor, typedVote, unsavedVote } from "./editor.mjs";
 import { Floor } from "./floor.mjs";
+import { Follower } from "./follower.mjs";
 import { Members } from "./members.mjs";
 import { Notes } from "./notes.mjs";
 import { Obstacles } from "./obstacles.mjs";
@@ -22,24 +22,28 @@ import { Tellers } from "./tellers.mjs";
 import { putFirst, waiting } from "./votes.mjs";
 import { Voting } from "./voting.mjs";
 
+/** In a large hall these events come every second. They change neither results, nor notes, nor tellers. */
+const NUMBERS = ["presence", "turnout"];
+
 export class Screen {
-  #isLive = true;
-  #isLeft = false;
-  /** Whether the newest reading failed. */
-  #isBehind = false;
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #retry;
+  #follower;
+  /** Whether the next reading includes what `NUMBERS` do not change. */
+  #readsAll = true;
   /** The newest vote, as the stream tells it. */
   #vote = null;
   /** While a vote is amended, or an election is taken from the floor. @type {Editor | null} */
   #editor = null;
-  #unfollow = () => {};
   /** The proxies that their holders have not accepted yet. @type {{member: any, holder: any}[]} */
   #offers = [];
 
   /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk) {
     this.desk = desk;
+    this.#follower = new Follower(
+      desk.page,
+      () => this.#read(),
+      (refusal) => (desk.problem = desk.explain(refusal)),
+    );
     this.voting = new Voting(desk, this.#refresh, (vote) => this.#amend(vote));
     this.members = new Members(desk, this.#refresh);
     this.obstacles = new Obstacles(desk);
@@ -53,54 +57,38 @@ export class Screen {
   async load() {
     const { desk } = this;
     await this.#loadParts();
-    const onLink = (isLive, refusal) => {
-      this.#isLive = isLive;
-      if (refusal) desk.problem = desk.explain(refusal);
-      desk.page.update();
-    };
-    this.#unfollow = follow(desk.election.id, (name, fields) => this.#hear(name, fields), onLink);
-    document.addEventListener("visibilitychange", this.#lookAgain);
+    const typed = unsavedVote(desk);
+    if (typed?.isFromDesk) this.#editor = this.#editorFor(typed);
+    this.#follower.start(desk.election.id, (name, fields) => this.#hear(name, fields));
   }
-
-  #lookAgain = () => document.hidden || this.#catchUp();
 
   end() {
-    document.removeEventListener("visibilitychange", this.#lookAgain);
-    this.#isLeft = true;
-    this.#unfollow();
+    this.#follower.end();
   }
 
-  /** The beat of the clock, too, has all read again: offers and noted hands are not in the log. */
+  /** The beat of the clock, too, has all read again: offers, noted hands and tellers have no event. */
   #hear(name, fields) {
     if (name === "vote") this.#vote = fields;
+    this.#readsAll ||= !NUMBERS.includes(name);
     const hasOtherHands = name === "turnout" && fields.on_paper !== this.voting.hands.count;
-    if (name !== "turnout" || this.voting.quorums || hasOtherHands) this.#catchUp();
+    if (name !== "turnout" || this.voting.quorums || hasOtherHands) this.#follower.catchUp();
     if (name !== "turnout") return;
     this.voting.turnout = fields;
     this.desk.page.update();
   }
 
   /** Throws Refused, NoAnswer. */
-  #refresh = oneAtATime(() => this.#read());
-
-  async #catchUp() {
-    const failure = await this.#refresh().catch((error) => error);
-    const [wasBehind, isBehind] = [this.#isBehind, failure instanceof NoAnswer];
-    this.#isBehind = isBehind;
-    clearTimeout(this.#retry);
-    if (isBehind && !this.#isLeft) this.#retry = setTimeout(() => this.#catchUp(), pauseMs(1));
-    if (isBehind !== wasBehind) this.desk.page.update();
-  }
+  #refresh = () => this.#follower.refresh();
 
   async #read() {
     const { desk } = this;
-    const meeting = this.#isLeft ? null : await api.get(desk.meetingPath);
-    if (this.#isLeft) return;
+    const meeting = this.#follower.hasEnded ? null : await api.get(desk.meetingPath);
+    if (this.#follower.hasEnded) return;
     const { stage } = this.voting;
     desk.meeting = meeting;
     desk.take(meeting.list);
     if (meeting.state === "ended") return desk.go("minutes");
-    if (stage !== this.voting.stage) document.querySelector(".room-vote .scrolls")?.scrollTo(0, 0);
+    if (stage !== this.voting.stage && !this.#editor) document.querySelector(".room-vote .scrolls")?.scrollTo(0, 0);
     await this.#loadParts();
     desk.page.update();
   }
@@ -112,15 +100,14 @@ export class Screen {
       ? []
       : [this.classes.load(next), meeting.state === "planned" && this.obstacles.load()];
     const opening = prepareOpening(this.desk, next ?? this.desk.election);
-    return Promise.all([
-      this.voting.load(),
-      this.members.load(),
-      this.#loadProxies(),
-      this.notes.load(),
-      this.tellers.load(),
-      opening,
-      ...forNextVote,
-    ]);
+    const readsAll = this.#readsAll;
+    this.#readsAll = false;
+    const seldom = readsAll ? [this.notes.load(), this.tellers.load()] : [];
+    const always = [this.voting.load(readsAll), this.members.load(), this.#loadProxies(), opening];
+    return Promise.all([...always, ...seldom, ...forNextVote]).catch((error) => {
+      this.#readsAll ||= readsAll;
+      throw error;
+    });
   }
 
   async #loadProxies() {
@@ -139,29 +126,40 @@ export class Screen {
   }
 
   #electFromFloor() {
-    const before = new Set(this.desk.meeting.votes.map(({ id }) => id));
-    const typed = { ...typedVote(this.desk.meeting), questions: [blankQuestion()] };
-    this.#edit(typed, async () => {
-      const added = waiting(this.desk.meeting).filter(({ id }) => !before.has(id));
-      if (added.length) await putFirst(this.desk, added.slice(-1));
+    this.#edit({ ...typedVote(this.desk.meeting), questions: [blankQuestion()] });
+  }
+
+  #edit(typed) {
+    this.desk.problem = null;
+    this.#editor = this.#editorFor({ ...typed, isFromDesk: true });
+    this.desk.page.update();
+    document.getElementById("amending")?.focus();
+  }
+
+  #editorFor(typed) {
+    const { desk } = this;
+    return new Editor(desk, typed, async (added) => {
+      await desk.try(() => (added ? putFirst(desk, [added]) : Promise.resolve()).finally(this.#refresh));
+      this.#editor = null;
+      desk.page.turn();
+      document.querySelector(".room-vote .scrolls")?.scrollTo(0, 0);
     });
   }
 
-  #edit(typed, afterwards = async () => {}) {
-    const { desk } = this;
-    this.#editor = new Editor(desk, typed, async () => {
-      await desk.try(() => this.#refresh().then(afterwards));
-      this.#editor = null;
-      desk.page.turn();
-    });
-    desk.page.turn();
+  /** It takes the place of the vote, so that the agenda and the attendance stay in view. */
+  #amending() {
+    const { meeting } = this.desk;
+    const vote = meeting.votes.find(({ id }) => id === this.#editor.vote.id);
+    const isTooLate = vote && !waiting(meeting).includes(vote) && !this.desk.problem;
+    return html`<div class="amending">
+      <h2 id="amending" tabindex="-1">${vote ? t("chair.amend.of", vote) : t("chair.floor.election")}</h2>
+      ${isTooLate ? notice({ kind: "warn", text: t("refused.NotADraft") }) : nothing} ${this.#editor.form()}</div>`;
   }
 
   view() {
     const { desk } = this;
-    if (this.#editor) return html`<div class="amending">${this.#editor.view()}</div>`;
     const title = html`<h1>${asWritten(desk.meeting.title)}</h1>`;
-    const offline = this.#isLive && !this.#isBehind ? nothing : notice({ kind: "warn", text: t("chair.offline") });
+    const offline = this.#follower.warning();
     return desk.meeting.state === "planned"
       ? html`${title} ${offline} ${this.#planned()}`
       : this.#running(title, offline);
@@ -188,12 +186,14 @@ export class Screen {
     const withoutPhone = vote ? this.voting.hands.withoutPhone(roll, this.slips.button(vote, roll)) : nothing;
     const warnings = html`${withoutPhone} ${this.members.lingering()} ${this.#unaccepted()} ${exposed}`;
     const election = button(t("chair.floor.election"), { onClick: () => this.#electFromFloor() });
-    const mayEnd = !(desk.isObserver || this.voting.isOpen || this.voting.hands.count);
+    const mayAdd = !(desk.isObserver || this.#editor);
+    const mayEnd = mayAdd && !(this.voting.isOpen || this.voting.hands.count);
     const isEndNext = mayEnd && this.voting.isFinished && !desk.meeting.adjourned_at;
+    const atHand = () => (desk.meeting.adjourned_at ? this.#adjourned() : this.voting.view(warnings));
     return html`${this.slips.sheet}<div class="room">
       <div class="room-head">${title} ${this.#presence()}</div>
       <section class="room-vote" aria-label=${t("chair.vote")}><div class="scrolls" tabindex="0">
-        ${offline} ${desk.problems()} ${desk.meeting.adjourned_at ? this.#adjourned() : this.voting.view(warnings)}
+        ${offline} ${this.#editor ? this.#amending() : html`${desk.problems()} ${atHand()}`}
         ${isEndNext ? this.#ending(true) : nothing}
       </div></section>
       <section class="room-people scrolls" tabindex="0" aria-label=${t("chair.who")}>
@@ -201,7 +201,7 @@ export class Screen {
       </section>
       <section class="room-agenda scrolls" tabindex="0" aria-label=${t("stage.agenda")}>
         ${runningOrder(desk, this.notes, this.voting.isOpen)}
-        ${desk.isObserver ? nothing : html`${this.floor.view()} <p>${election}</p>`}
+        ${mayAdd ? html`${this.floor.view()} <p>${election}</p>` : nothing}
         ${this.tellers.view()} ${this.#addresses()} ${this.#lostFile()} ${mayEnd && !isEndNext ? this.#ending(false) : nothing}
       </section>
     </div>`;

@@ -78,12 +78,12 @@ export class Voting {
     return this.desk.meeting.votes.some((vote) => vote.first_round === id && vote.status !== "cancelled");
   }
 
-  async load() {
+  /** @param {boolean} mayBeRuled Whether somebody else's ruling may have changed the decision since it was read. */
+  async load(mayBeRuled) {
     await Promise.all([this.#loadQuorums(), this.hands.load(this.#last)]);
     if (!this.isOpen) await this.exclusions.load();
     const { id, status } = this.#last ?? {};
-    // Read every time, because somebody else's ruling can change the decision after the count.
-    if (status === "tallied") await this.#readResults(id);
+    if (status === "tallied" && (mayBeRuled || id !== this.#counted.id)) await this.#readResults(id);
   }
 
   async #readResults(id) {
