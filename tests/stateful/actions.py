@@ -307,7 +307,7 @@ async def vote(club: Club, who, by_link):
         for voter_id in await club.ballots_for(way_in):
             login, store = await club.login(way_in), MemoryStore()
             voter = Voter(login.account, club.town.log(store=store), store, quick_ballot_key, voter_id, login.code)
-            answer = len(club.ballots) % 2
+            answer = len(club.ballots) % min(2, len(club.tab(0).vote["questions"][0]["options"]))
             try:
                 await club.town.vote(voter, election := await voter.fetch_election(club.vote), [answer])
             except Refused as refused:

@@ -25,6 +25,7 @@ from tests.support.town import Town
 CONTACT = "office@example.org"
 MOTION = {"text": "Are the accounts approved?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}
 CHAIR = {"text": "Who shall chair?", "method": "plurality", "options": ["Ada", "Bo", "Cy"], "max_choices": 1}
+CASTING_VOTE = {"rules": {"ties": "decide"}}
 
 
 @dataclass(frozen=True)
@@ -58,6 +59,7 @@ class View:
     attendance: Any
     vote: dict[str, Any]
     entitled: list[dict[str, Any]]
+    nominations: dict[str, Any] | None
 
     def row_of(self, member: Member) -> dict[str, Any]:
         return next((row for row in self.roll if member.is_in(row)), None) or skip(f"{member.key} is not on the roll")
@@ -87,6 +89,7 @@ class Club:
     `agreed` has the pairs of members who may know each other's id. `ballots` counts them by vote and member,
     and `named_answers` has what each said in a named vote.
     `barred` has, by vote, the ids of guests and excluded members. `annulled` has the reasons, by vote.
+    `called` has the elections with nominations.
     """
 
     def __init__(self, town: Town, office: Office, pages: Pages, *, is_meeting: bool, scheme: str = "blind"):
@@ -102,6 +105,7 @@ class Club:
         self.ballots: Counter[tuple[bytes, str]] = Counter()
         self.barred: defaultdict[bytes, set[str]] = defaultdict(set)
         self.annulled: dict[bytes, str] = {}
+        self.called: set[bytes] = set()
         self.named_answers: dict[tuple[bytes, str], int] = {}
         self.logins: dict[str, Login] = {}
         self.tokens: dict[str, Login] = {}
@@ -121,8 +125,9 @@ class Club:
             self.election = self.vote = (await organiser.call_meeting("General meeting", **fields)).meeting
             await organiser.chair(self.election).begin()
         else:
+            question = CHAIR if self.scheme == "mixnet" else CHAIR | CASTING_VOTE
             self.election = self.vote = await organiser.draft(
-                "Annual vote", [CHAIR], late_voters=True, count_waits=True, paper=True, **fields
+                "Annual vote", [question], late_voters=True, count_waits=True, paper=True, **fields
             )
         await self.seat_the_committee()
         if self.scheme == "mixnet":
@@ -182,6 +187,10 @@ class Club:
     def meeting_path(self) -> str:
         return f"/api/meetings/{b64(self.election)}" if self.is_meeting else skip("this is no meeting")
 
+    @property
+    def nominations_path(self) -> str:
+        return f"/api/nominations/{b64(self.election)}"
+
     def tab(self, age: int) -> View:
         """As it stood so many changes ago."""
         return self.views[max(-1 - age, -len(self.views))]
@@ -203,7 +212,10 @@ class Club:
         if self.vote != self.election:
             at_vote = f"/api/elections/{b64(self.vote)}"
             vote, (entitled, _) = await asyncio.gather(get(at_vote), roll_at(at_vote))
-        view = View(election, roll, roll_version, committee, proxies["proxies"], attendance, vote, entitled)
+        nominations = await get(self.nominations_path) if self.election in self.called else None
+        view = View(
+            election, roll, roll_version, committee, proxies["proxies"], attendance, vote, entitled, nominations
+        )
         self.member_of |= {row["id"]: member for member in self.members.values() for row in roll if member.is_in(row)}
         if [view] != self.views[-1:]:
             self.views.append(view)

@@ -171,6 +171,39 @@ async def whoever_has_withdrawn_is_not_elected(club: Club, view: View):
             assert outcome["withdrawn"]["options"] == withdrawn and set(withdrawn).isdisjoint(outcome["winners"])
 
 
+async def a_member_is_nominated_once_and_supports_once(club: Club, view: View):
+    def members(people):
+        return Counter(key for person in people if person for key, it in club.members.items() if it.is_in(person))
+
+    entries = view.nominations["nominations"] if view.nominations else []
+    on_roll = {row["id"] for row in view.roll}
+    nominees = [entry["member"] for entry in entries if entry["member"] and entry["member"]["id"] in on_roll]
+    assert set(members(nominees).values()) <= {1}, f"a member is nominated twice: {entries}"
+    for entry in entries:
+        assert set(members([entry["member"], *entry["supporters"]]).values()) <= {1}, f"counted twice: {entry}"
+        assert entry["supporter_count"] == len(entry["supporters"])
+
+
+async def exactly_the_accepted_nominees_are_elected(club: Club, view: View):
+    if view.nominations and view.election["status"] == "draft":
+        accepted = [entry for entry in view.nominations["nominations"] if entry["state"] == "accepted"]
+        assert all(entry["version"] and entry["supporter_count"] for entry in accepted), "consent or support is missing"
+        if view.nominations["on_ballot"]:
+            elected = [name for seats in view.election["unopposed"] for name in seats["names"]]
+            assert sorted(elected) == sorted(entry["name"] for entry in accepted)
+    elif view.nominations:
+        assert view.nominations["on_ballot"], "it was opened before its nominations were finished"
+
+
+async def a_member_sees_only_her_own_and_accepted_nominations(club: Club, view: View):
+    """Or one that she supports. Nobody here lists a nomination for all to see."""
+    for row in [row for row in view.roll if row["email"] and view.nominations][:1]:
+        api = (await club.login(row["email"])).account.api
+        for entry in (await api.ask("GET", f"{club.nominations_path}/own?voter={row['id']}")).json()["nominations"]:
+            assert entry["own"] or entry["state"] == "accepted" or (entry["supported"] and entry["version"])
+            assert entry["member"] is None and entry["supporters"] is None
+
+
 async def personal_links_keep_their_promises(club: Club, view: View):
     await a_link_works_until_its_member_leaves_the_roll(club, view)
     await a_link_gives_one_members_ballots_and_nothing_else(club, view)
@@ -194,5 +227,8 @@ INVARIANTS = (
     a_teller_does_nothing_else,
     guests_and_the_excluded_have_no_vote,
     an_annulled_vote_stays_with_its_reason,
+    a_member_is_nominated_once_and_supports_once,
+    exactly_the_accepted_nominees_are_elected,
+    a_member_sees_only_her_own_and_accepted_nominations,
 )
 """They are checked at the same time."""

@@ -11,7 +11,7 @@ from tests.support.town import refusal
 
 qualities = st.sampled_from(["slow", "broken", "lossy", "good"])
 OWN = "Your own vote"
-ANSWERS = {"Yes": 0, "Cy": 2}
+ANSWERS = ("Yes", "Cy")
 """The motion's first answer, and the candidate who never withdraws."""
 
 
@@ -54,6 +54,9 @@ async def show_notice(club: Club, by):
 async def vote_on_the_phone(club: Club):
     """On whatever ballot it shows, however old that is, and over the connection that it has."""
     phone, before = phone_of(club), club.tab(0)
+    options = before.vote["questions"][0]["options"] if before.vote["questions"] else ANSWERS
+    if not set(ANSWERS) & set(options):
+        skip("Cy does not stand in this round")
     if "Whose vote is this?" in await phone.lines() and await phone.tap("As proxy for"):
         await phone.connect("good")
         await phone.settled()
@@ -75,7 +78,7 @@ async def vote_on_the_phone(club: Club):
         is_right = voter == club.pages.link.voter if whose.startswith(OWN) else club.member_of[voter].is_named_in(whose)
         assert is_right, f"the ballot said {whose!r}, and was cast for {club.member_of[voter].key}"
         club.ballots[club.vote, voter] += 1
-        club.named_answers |= {(club.vote, voter): ANSWERS[tapped[0]]} if view.vote["scheme"] == "open" else {}
+        club.named_answers |= {(club.vote, voter): options.index(tapped[0])} if view.vote["scheme"] == "open" else {}
     is_told = len(RECORDED.findall(" ".join(after))) > len(RECORDED.findall(" ".join(shown)))
     assert is_told == was_cast, f"the phone says {after}"
     if was_cast:

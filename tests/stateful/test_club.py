@@ -1,7 +1,7 @@
 """Organisers and members do random things through the real routes, and the invariants hold after every step.
 
-Clubs use the ballot schemes in turn. `actions.py` and `desk_actions.py` have what they do, and `invariants.py` what
-must hold. A phone and the chair's desk stay open meanwhile: see `page_actions.py`. CI always
+Clubs use the ballot schemes in turn. `actions.py`, `desk_actions.py` and `nomination_actions.py` have what they do, and
+`invariants.py` what must hold. A phone and the chair's desk stay open meanwhile: see `page_actions.py`. CI always
 draws the same steps; `make search` draws others, for longer. A failure prints the steps that led to it.
 They are not shrunk, because races do not repeat.
 """
@@ -25,6 +25,7 @@ from tests.stateful.actions import (
     annul,
     close_vote,
     come_or_go,
+    correct_address,
     mark,
     open_vote,
     record_proxy,
@@ -34,8 +35,27 @@ from tests.stateful.actions import (
     withdraw_candidate,
 )
 from tests.stateful.club import CHAIR, Club, Office, Skipped
-from tests.stateful.desk_actions import amend_vote, appoint_teller, make_ruling, take_from_the_floor, tick_off_as_teller
+from tests.stateful.desk_actions import (
+    add_further_round,
+    amend_vote,
+    appoint_teller,
+    decide_tie,
+    make_ruling,
+    take_from_the_floor,
+    take_ruling_back,
+    tick_off_as_teller,
+)
 from tests.stateful.invariants import INVARIANTS, no_answer_gave_anything_away
+from tests.stateful.nomination_actions import (
+    call_for_nominations,
+    decide_nomination,
+    enter_nomination,
+    finish_nominations,
+    propose,
+    stand,
+    support,
+    withdraw_nomination,
+)
 from tests.stateful.page_actions import (
     change_connection,
     check_pages,
@@ -194,17 +214,27 @@ MISHAPS = {
     "desk": [
         [step(tap_on_the_phone, label="I am here"), step(mark, by=0, age=0, who="bob", present=True)],
         [step(take_from_the_floor, by=0, question=CHAIR), step(amend_vote, by=1, age=0), OPEN],
-        [step(appoint_teller, by=0, appointed=True), step(tick_off_as_teller, age=0, who="bob", how="slip")],
-        [
-            step(tick_off_as_teller, age=0, who="bob", how="undo"),
-            step(tick_off_as_teller, age=0, who="bob", how="hand"),
-        ],
+        [step(appoint_teller, by=0, appointed=True), step(tick_off_as_teller, age=0, who="bob", how="hand")],
         [step(vote_on_the_phone), step(close_vote, by=0)],
+        [step(decide_tie, by=0, choice=-1)],
+        [step(take_ruling_back, by=1), step(add_further_round, by=0, field="best", is_nominated=False), OPEN],
+        [step(tick_off_as_teller, age=0, who="bob", how="slip"), step(close_vote, by=0)],
         [step(make_ruling, by=0, kind="declined")],
         [step(change_connection, quality="lossy"), step(adjourn, by=0, resume=True)],
     ],
     "election": [
-        [OPEN],
+        [
+            step(call_for_nominations, by=0),
+            step(propose, who="petra", proposer="bob"),
+            step(stand, who="petra"),
+            step(correct_address, by=0, age=0, who="bob", versioned=True),
+            step(support, who="petra", supporter="bob", method="PUT"),
+            step(decide_nomination, by=1, age=0, who="petra", accept=True),
+            step(enter_nomination, by=0, who="eli", supporter="ann"),
+            step(withdraw_nomination, who="eli"),
+            *2 * [step(finish_nominations, by=0)],
+            OPEN,
+        ],
         [step(change_connection, quality="slow"), step(withdraw_candidate, by=0, age=0, name="Ada")],
         [step(tick_off, by=0, age=0, who="ann", undo=False)],
         [step(tick_off, by=0, age=0, who="ann", undo=True)],
