@@ -95,6 +95,7 @@ async def test_open_phones_follow_marks_and_proxies_and_a_screen_reader_hears_it
         await town.organiser.close(election)
         for page in (holder, wall):
             await hears(page, "Is the budget approved? Not carried")
+        await expect(wall.locator(".goal-key")).to_be_visible()
         await look(wall, "wall-verdict")
         await the_header_of_the_wall_fades(wall)
         await chair.annul(election, "The text was wrong.")
@@ -167,6 +168,17 @@ async def an_election_and_a_name_come_from_the_floor(page):
     await page.wait_for_selector(".now:has-text('Ada · Cy')")
 
 
+async def a_colleague_opens_the_vote_that_is_being_amended(town, chair, page):
+    await page.click("text=Add a candidate, or amend")
+    await page.fill("#option-0-1", "Dee")
+    [election] = [vote["id"] for vote in (await chair.show())["votes"] if vote["title"] == "Who shall audit?"]
+    await town.organiser.open(unb64(election))
+    await expect(page.get_by_text("The vote is open already")).to_be_in_viewport()
+    await page.get_by_role("button", name="Cancel", exact=True).click()
+    await page.wait_for_selector(".now:has-text('Open now')")
+    await town.organiser.cancel(unb64(election))
+
+
 async def arrivals_do_not_make_the_desk_read_results_again(chair, page, ids):
     """The clock's beat does, so one of several arrivals must pass without."""
     for present in range(4, 12):
@@ -209,6 +221,7 @@ async def test_the_chair_runs_a_meeting_from_one_desk_on_a_laptop(club):
         await arrivals_do_not_make_the_desk_read_results_again(chair, page, ids)
         await the_vote_is_repeated_with_its_full_text_corrected(page)
         await an_election_and_a_name_come_from_the_floor(page)
+        await a_colleague_opens_the_vote_that_is_being_amended(town, chair, page)
     await chair.end()
 
 

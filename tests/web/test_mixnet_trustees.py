@@ -85,6 +85,18 @@ async def test_the_first_trustee_brings_the_mixnet_and_it_goes_with_the_last(clu
     assert await scheme() == "blind"
 
 
+async def test_a_meeting_of_named_votes_gets_the_mixnet_for_its_secret_ones(club, console):
+    chair = await club.town.organiser.call_meeting("Congress", named=True)
+    for fields in ({}, {"named": False}):
+        await chair.add_vote(motion() | fields)
+    await club.town.caught_up()
+    async with console.at(f"{b64(chair.meeting)}/trustees") as sue:
+        await invite(sue.page, "Tess", "tess@congress.example")
+    await club.town.caught_up()
+    await chair.add_vote(motion() | {"named": False})
+    assert [vote["scheme"] for vote in (await chair.show())["votes"]] == ["open", "mixnet", "mixnet"]
+
+
 async def test_in_a_meeting_a_page_from_a_disk_has_one_key_and_one_tap_for_each_vote(club, tmp_path):
     town, email = club.town, "tess@evening.example"
     chair, [ann] = await called(town, 1)

@@ -56,3 +56,11 @@ def test_the_reason_for_an_annulment_does_not_run_into_the_next_sentence():
 @pytest.mark.parametrize(("rules", "votes", "sentence"), CASES)
 def test_the_minutes_say_the_same(rules, votes, sentence):
     assert list(CountReport(catalogue("en"), *counted(rules, votes)).sentences()) == [sentence]
+
+
+def test_in_a_meeting_a_majority_of_the_roll_is_one_of_those_present():
+    question, result, outcome = msgspec.to_builtins(counted({"needs": ">=3/4", "of": "took_part"}, (11, 5, 0)))
+    question["rules"]["of"] = "roll"
+    script = SCRIPT.replace("storyOf(...counted)", "{ ...storyOf(...counted), inMeeting: true }")
+    [said] = node.evaluate(script.replace("COUNTED", json.dumps([[question, result, outcome]])))
+    assert said == ["11 of the 16 votes present were Yes, and 12 were needed (at least 3/4)."]

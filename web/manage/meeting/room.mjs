@@ -19,7 +19,7 @@ import { Obstacles } from "./obstacles.mjs";
 import { runningOrder } from "./running-order.mjs";
 import { SlipPrinter } from "./slips.mjs";
 import { Tellers } from "./tellers.mjs";
-import { putFirst, waiting } from "./votes.mjs";
+import { held, putFirst, waiting } from "./votes.mjs";
 import { Voting } from "./voting.mjs";
 
 /** In a large hall these events come every second. They change neither results, nor notes, nor tellers. */
@@ -150,7 +150,7 @@ export class Screen {
   #amending() {
     const { meeting } = this.desk;
     const vote = meeting.votes.find(({ id }) => id === this.#editor.vote.id);
-    const isTooLate = vote && !waiting(meeting).includes(vote) && !this.desk.problem;
+    const isTooLate = vote && held(meeting).includes(vote);
     return html`<div class="amending">
       <h2 id="amending" tabindex="-1">${vote ? t("chair.amend.of", vote) : t("chair.floor.election")}</h2>
       ${isTooLate ? notice({ kind: "warn", text: t("refused.NotADraft") }) : nothing} ${this.#editor.form()}</div>`;
