@@ -95,7 +95,7 @@ async def take_ruling_back(club: Club, by):
 
 @action(3, by=turns, field=st.sampled_from(["best", "all"]), is_nominated=st.booleans(), may_race=False)
 async def add_further_round(club: Club, by, field, is_nominated):
-    """It becomes the next vote. Outside a meeting it is a draft with a copy of the roll."""
+    """It becomes the next vote. Outside a meeting it is a draft with the same roll and trustees' key."""
     [decision] = (await results_of(club))["decision"]
     nominated = [{"question": 0, "name": f"Name {next(club.town.numbers)}"}] if is_nominated else []
     further = await Organiser(club.organiser(by).api).second_round(club.vote, field=field, nominated=nominated)
@@ -110,7 +110,6 @@ async def add_further_round(club: Club, by, field, is_nominated):
     else:
         club.election = club.vote
         club.views.clear()
-        await club.make_trustees_key()
 
 
 @action(2, by=turns, appointed=st.sampled_from([True, True, False]), may_race=False)

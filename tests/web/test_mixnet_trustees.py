@@ -86,7 +86,7 @@ async def test_the_first_trustee_brings_the_mixnet_and_it_goes_with_the_last(clu
 
 
 async def test_a_meeting_of_named_votes_gets_the_mixnet_for_its_secret_ones(club, console):
-    chair = await club.town.organiser.call_meeting("Congress", named=True)
+    chair = await club.town.organiser.call_meeting("Congress", scheme="open")
     for fields in ({}, {"named": False}):
         await chair.add_vote(motion() | fields)
     await club.town.caught_up()
