@@ -13,7 +13,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 OBSERVER = "watcher@example.org"
 SECOND_ROUND = """async () => {
   const { render } = await import("/ui/vendor/lit-html.js");
-  const { secondRound } = await import("/manage/copy.mjs");
+  const { secondRound } = await import("/manage/draft/copy.mjs");
   const offer = document.createElement("div");
   const results = { questions: [{ method: "plurality", options: [], rules: {} }], outcome: [{ verdict: "tied" }] };
   render(secondRound({ election: {} }, results), offer);

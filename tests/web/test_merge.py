@@ -63,7 +63,7 @@ COLLIDING = [  # mine, theirs, where
 
 def merges(cases: list[Any], preferred: str) -> list[dict[str, Any]]:
     return node.evaluate(f"""
-        const {{ mergeDrafts }} = await import("./web/manage/merge.mjs");
+        const {{ mergeDrafts }} = await import("./web/manage/draft/merge.mjs");
         for (const [mine, theirs] of {json.dumps(cases)})
             console.log(JSON.stringify(mergeDrafts({json.dumps(BASE)}, mine, theirs, "{preferred}")));""")
 
@@ -84,7 +84,7 @@ def test_a_collision_is_named_and_either_version_can_be_kept() -> None:
 def test_console_and_nodes_read_the_same_share_in_a_percentage() -> None:
     shares = {"25%": "1/4", "50%": "1/2", ">50%": ">1/2", ">=66,7%": ">=667/1000", "100%": "1/1", "2/3": "2/3"}
     [in_the_console] = node.evaluate(f"""
-        const {{ asFraction }} = await import("./web/manage/percentages.mjs");
+        const {{ asFraction }} = await import("./web/manage/questions/percentages.mjs");
         console.log(JSON.stringify({json.dumps(list(shares))}.map(asFraction)));""")
     assert in_the_console == list(map(as_fraction, shares)) == list(shares.values())
     for wrong in ("0%", "101%", "66.67%"):

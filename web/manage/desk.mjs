@@ -9,17 +9,17 @@ import { inAWeek } from "./clock.mjs";
 import { Keyring } from "./codes/keyring.mjs";
 import { loadCodeTools, usesCodes } from "./codes/loading.mjs";
 import { Stopped } from "./codes/prompt.mjs";
-import { createElection, newRequest } from "./creating.mjs";
-import { blank, draftOf } from "./draft.mjs";
-import { Edit } from "./edit.mjs";
-import { forget, forgetList, keep, kept, moveNewList } from "./keep.mjs";
+import { createElection, newRequest } from "./draft/creating.mjs";
+import { blank, draftOf } from "./draft/draft.mjs";
+import { Edit } from "./draft/edit.mjs";
+import { forget, forgetList, keep, kept, moveNewList } from "./draft/keep.mjs";
 import { address, NEW } from "./route.mjs";
 import { TrusteeKeys } from "./trustee-keys.mjs";
 
 /**
  * @import { Schemas } from "#api"
- * @import { Request } from "./creating.mjs"
- * @import { Draft } from "./draft.mjs"
+ * @import { Request } from "./draft/creating.mjs"
+ * @import { Draft } from "./draft/draft.mjs"
  * @typedef {Schemas["ElectionView"]} Election
  * @typedef {Draft & {request: Request, isSignedIn?: boolean}} NewDraft
  */

@@ -4,12 +4,12 @@ import { api } from "../ui/api.mjs";
 import { button, notice, progress } from "../ui/components.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
+import { staySignedIn } from "./account/staying.mjs";
 import { turnoutShare } from "./dashboard/figures.mjs";
-import { FromFile } from "./from-file.mjs";
-import { kept } from "./keep.mjs";
+import { FromFile } from "./draft/from-file.mjs";
+import { kept } from "./draft/keep.mjs";
 import { hasEverybodyVoted, nextStep, votesIn } from "./next.mjs";
 import { API_KEYS, address, NEW, NEW_MEETING, SUCCESSOR } from "./route.mjs";
-import { staySignedIn } from "./staying.mjs";
 
 const MAKING_MS = 2000;
 const REMIND_WITHIN_MS = 2 * 86_400_000;

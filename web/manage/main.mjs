@@ -6,40 +6,40 @@ import { button, progress } from "../ui/components.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { joinOtherTabs } from "../ui/other-tabs.mjs";
 import { html, nothing, openPage, replaceHash } from "../ui/page.mjs";
+import { Entry } from "./account/entry.mjs";
+import { WelcomeLink } from "./account/welcome.mjs";
 import { outdatedNote } from "./codes/notes.mjs";
 import { Desk } from "./desk.mjs";
-import { Entry } from "./entry.mjs";
-import { forgetAll, stopKeeping } from "./keep.mjs";
+import { forgetAll, stopKeeping } from "./draft/keep.mjs";
 import { meetingStages, meetingStep } from "./meeting/stages.mjs";
 import { nextStep } from "./next.mjs";
 import { address, NEW, readRoute, welcomeIn } from "./route.mjs";
 import { isOver, mayDraft, stages } from "./stages.mjs";
-import { WelcomeLink } from "./welcome.mjs";
 
 const SCREENS = {
   home: () => import("./home.mjs"),
-  keys: () => import("./api-keys.mjs"),
-  successor: () => import("./hand-over.mjs"),
+  keys: () => import("./account/api-keys.mjs"),
+  successor: () => import("./account/hand-over.mjs"),
   start: () => import("./simple/form.mjs"),
   review: () => import("./simple/review.mjs"),
   sent: () => import("./simple/sent.mjs"),
-  about: () => import("./about.mjs"),
-  questions: () => import("./questions.mjs"),
-  voters: () => import("./voters.mjs"),
+  about: () => import("./draft/about.mjs"),
+  questions: () => import("./questions/questions.mjs"),
+  voters: () => import("./roll/voters.mjs"),
   trustees: () => import("./trustees.mjs"),
-  dates: () => import("./dates.mjs"),
-  try: () => import("./trial.mjs"),
-  open: () => import("./open.mjs"),
-  live: () => import("./live.mjs"),
-  attendance: () => import("./attendance.mjs"),
+  dates: () => import("./draft/dates.mjs"),
+  try: () => import("./draft/trial.mjs"),
+  open: () => import("./draft/open.mjs"),
+  live: () => import("./dashboard/live.mjs"),
+  attendance: () => import("./roll/attendance.mjs"),
   letters: () => import("./codes/letters.mjs"),
   committee: () => import("./committee.mjs"),
   nominations: () => import("./nominations/screen.mjs"),
-  proxies: () => import("./proxies.mjs"),
+  proxies: () => import("./roll/proxies.mjs"),
   paper: () => import("./paper/screen.mjs"),
-  results: () => import("./results.mjs"),
-  copy: () => import("./copy.mjs"),
-  reissue: () => import("./reissue.mjs"),
+  results: () => import("./result/results.mjs"),
+  copy: () => import("./draft/copy.mjs"),
+  reissue: () => import("./dashboard/reissue.mjs"),
 };
 const OF_MEETINGS = {
   meeting: () => import("./meeting/about.mjs"),

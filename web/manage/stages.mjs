@@ -4,7 +4,7 @@ import { isNamed } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html } from "../ui/page.mjs";
-import { hasPassed } from "./keep.mjs";
+import { hasPassed } from "./draft/keep.mjs";
 import { meetingStages } from "./meeting/stages.mjs";
 import { trusteesWithoutKey } from "./next.mjs";
 import { address, NEW, readRoute } from "./route.mjs";

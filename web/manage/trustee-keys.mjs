@@ -9,7 +9,7 @@ import { fingerprintView } from "../ui/fingerprint.mjs";
 import { has, parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { Stopped } from "./codes/prompt.mjs";
-import { keep, kept } from "./keep.mjs";
+import { keep, kept } from "./draft/keep.mjs";
 
 /**
  * @import { Fingerprint, TrusteeProgress, Turns } from "../schemes/interface.mjs"

@@ -5,8 +5,8 @@ import { api } from "../ui/api.mjs";
 import { ask, button, dialog, field, notice } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { needsEveryTrustee } from "./doubts.mjs";
-import { lostKeys } from "./giving-up.mjs";
+import { needsEveryTrustee } from "./questions/doubts.mjs";
+import { lostKeys } from "./result/giving-up.mjs";
 import { isOneServer } from "./servers.mjs";
 import { takesTurns } from "./trustee-keys.mjs";
 

@@ -1,7 +1,7 @@
 // @ts-check
 // What a nominee says of herself: its fields, and how it is shown. The console uses both too.
 
-import { photoField } from "../manage/photo.mjs";
+import { photoField } from "../manage/questions/photo.mjs";
 import { asWritten, choice, field } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";

@@ -2,7 +2,7 @@
 
 import { follow } from "../../lib/client/issuing.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { wholeRoll } from "../roll-pages.mjs";
+import { wholeRoll } from "../roll/roll-pages.mjs";
 import { someOf } from "./names.mjs";
 
 /**

@@ -8,7 +8,7 @@ import { base64url } from "../../lib/format/bytes.mjs";
 import { Register } from "../../lists/members.mjs";
 import { Refused } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { wholeRoll } from "../roll-pages.mjs";
+import { wholeRoll } from "../roll/roll-pages.mjs";
 import { act } from "./acts.mjs";
 import { membersOf } from "./names.mjs";
 import { Stopped } from "./prompt.mjs";

@@ -3,7 +3,7 @@
 import { asWritten, button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { wholeRoll } from "../roll-pages.mjs";
+import { wholeRoll } from "../roll/roll-pages.mjs";
 import { loadCodeTools } from "./loading.mjs";
 import { someOf } from "./names.mjs";
 

@@ -7,7 +7,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames } from "../codes/names.mjs";
 import { votesIn } from "../next.mjs";
-import { wholeRoll } from "../roll-pages.mjs";
+import { wholeRoll } from "../roll/roll-pages.mjs";
 import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
 import { nameOf } from "./members.mjs";
 

@@ -4,12 +4,12 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { draftOf } from "../draft.mjs";
-import { Edit } from "../edit.mjs";
-import { forget, keep, kept } from "../keep.mjs";
-import { blankQuestion, ofKind, tidyQuestion, typedQuestion } from "../methods.mjs";
-import { namingField } from "../naming.mjs";
-import { Screen as Questions } from "../questions.mjs";
+import { draftOf } from "../draft/draft.mjs";
+import { Edit } from "../draft/edit.mjs";
+import { forget, keep, kept } from "../draft/keep.mjs";
+import { blankQuestion, ofKind, tidyQuestion, typedQuestion } from "../questions/methods.mjs";
+import { namingField } from "../questions/naming.mjs";
+import { Screen as Questions } from "../questions/questions.mjs";
 import { ownNaming } from "./votes.mjs";
 
 const LONGEST_TITLE = 200;

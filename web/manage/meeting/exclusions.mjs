@@ -9,9 +9,9 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames } from "../codes/names.mjs";
 import { Stopped } from "../codes/prompt.mjs";
-import { personNamed } from "../guests.mjs";
-import { nameIn } from "../proxy-list.mjs";
-import { wholeRoll } from "../roll-pages.mjs";
+import { personNamed } from "../roll/guests.mjs";
+import { nameIn } from "../roll/proxy-list.mjs";
+import { wholeRoll } from "../roll/roll-pages.mjs";
 
 /**
  * @typedef {import("../desk.mjs").Desk} Desk

@@ -4,9 +4,9 @@ import { api } from "../../ui/api.mjs";
 import { button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { conditionsFault, countByField, foldedForm, majorityFields } from "../conditions.mjs";
-import { tidyQuestion } from "../methods.mjs";
-import { answerFields, motionFault } from "../motion.mjs";
+import { conditionsFault, countByField, foldedForm, majorityFields } from "../questions/conditions.mjs";
+import { tidyQuestion } from "../questions/methods.mjs";
+import { answerFields, motionFault } from "../questions/motion.mjs";
 import { blankMotion } from "./editor.mjs";
 import { putFirst } from "./votes.mjs";
 

@@ -9,12 +9,12 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { named } from "../codes/names.mjs";
-import { forget, keep, kept } from "../keep.mjs";
+import { forget, keep, kept } from "../draft/keep.mjs";
 import { PaperForm } from "../paper/form.mjs";
 import { memberName } from "../paper/summary.mjs";
 import { isSingleChoice } from "../paper/typing.mjs";
 import { PaperVotes } from "../paper/votes.mjs";
-import { inOrder, wholeRoll } from "../roll-pages.mjs";
+import { inOrder, wholeRoll } from "../roll/roll-pages.mjs";
 import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
 import { adoptHands, partOf, shareHand } from "./hand-notes.mjs";
 

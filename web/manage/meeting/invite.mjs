@@ -3,7 +3,7 @@
 import { ask, button, dialog } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { Preview, Report } from "../mail.mjs";
+import { Preview, Report } from "../dashboard/mail.mjs";
 
 export class Screen {
   /** @param {import("../desk.mjs").Desk} desk */

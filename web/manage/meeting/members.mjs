@@ -7,8 +7,8 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
-import { nameIn } from "../proxy-list.mjs";
-import { wholeRoll } from "../roll-pages.mjs";
+import { nameIn } from "../roll/proxy-list.mjs";
+import { wholeRoll } from "../roll/roll-pages.mjs";
 
 /** So many are shown until the chair asks for all. */
 const SHOWN = 50;

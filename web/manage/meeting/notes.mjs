@@ -6,7 +6,7 @@ import { asWritten, button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { oneAtATime } from "../../ui/live.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { forget, keep, kept } from "../keep.mjs";
+import { forget, keep, kept } from "../draft/keep.mjs";
 import { itemsOf } from "./items.mjs";
 
 /**

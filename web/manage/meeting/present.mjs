@@ -7,8 +7,8 @@ import { saveFile } from "../../ui/files.mjs";
 import { locale, moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
-import { inOrder, wholeRoll } from "../roll-pages.mjs";
-import { label, sheet } from "../sheet.mjs";
+import { label, sheet } from "../result/sheet.mjs";
+import { inOrder, wholeRoll } from "../roll/roll-pages.mjs";
 import { nameOf } from "./members.mjs";
 
 /**

@@ -9,7 +9,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames } from "../codes/names.mjs";
 import { destroyNote } from "../codes/notes.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
-import { namedVotesOf, whoVotedHow } from "../naming.mjs";
+import { namedVotesOf, whoVotedHow } from "../questions/naming.mjs";
 import { Notes } from "./notes.mjs";
 import { held, heldList } from "./votes.mjs";
 

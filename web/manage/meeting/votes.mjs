@@ -8,7 +8,7 @@ import { t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { conditions, worded } from "../../ui/rules.mjs";
-import { onlyFor } from "../groups.mjs";
+import { onlyFor } from "../questions/groups.mjs";
 import { address } from "../route.mjs";
 
 export const waiting = ({ votes }) => votes.filter(({ status }) => ["draft", "frozen"].includes(status));

@@ -7,7 +7,7 @@ import { button, choice, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Stopped } from "../codes/prompt.mjs";
-import { forget, keep, kept } from "../keep.mjs";
+import { forget, keep, kept } from "../draft/keep.mjs";
 
 /**
  * @import { Schemas } from "#api"

@@ -9,7 +9,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
-import { nameIn } from "../proxy-list.mjs";
+import { nameIn } from "../roll/proxy-list.mjs";
 import { address } from "../route.mjs";
 import { CallForm } from "./call-form.mjs";
 import { PaperForm } from "./paper-form.mjs";

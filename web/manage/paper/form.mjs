@@ -6,7 +6,7 @@ import { normalForm, textsFit } from "../../lib/definitions/names.mjs";
 import { asWritten, button, choice, field } from "../../ui/components.mjs";
 import { plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { forget, keep, kept } from "../keep.mjs";
+import { forget, keep, kept } from "../draft/keep.mjs";
 import { ballotLine, markName, memberName, pileName } from "./summary.mjs";
 import * as typing from "./typing.mjs";
 

@@ -6,9 +6,9 @@ import { ask, asWritten, button, dialog, field, notice } from "../../ui/componen
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
-import { isCountHeld } from "../count-wait.mjs";
 import { nameOf } from "../meeting/members.mjs";
-import { rollPage } from "../roll-pages.mjs";
+import { isCountHeld } from "../result/count-wait.mjs";
+import { rollPage } from "../roll/roll-pages.mjs";
 import { PaperForm } from "./form.mjs";
 import { ballotPaper, sheetWords } from "./sheet.mjs";
 import { summary } from "./summary.mjs";

@@ -10,7 +10,7 @@ import { api } from "../../ui/api.mjs";
 import { worded } from "../../ui/rules.mjs";
 import { act } from "../codes/acts.mjs";
 import { named } from "../codes/names.mjs";
-import { inOrder } from "../roll-pages.mjs";
+import { inOrder } from "../roll/roll-pages.mjs";
 
 /** @import { Schemas } from "#api" */
 

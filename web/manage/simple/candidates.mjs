@@ -4,8 +4,8 @@
 import { field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
-import { byMethod, seatsOf, WAYS } from "../methods.mjs";
-import { optionLines } from "../options.mjs";
+import { byMethod, seatsOf, WAYS } from "../questions/methods.mjs";
+import { optionLines } from "../questions/options.mjs";
 
 const SEATS_OFFERED = 20;
 

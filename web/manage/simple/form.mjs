@@ -5,18 +5,18 @@ import { api } from "../../ui/api.mjs";
 import { button, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, svg } from "../../ui/page.mjs";
-import { deleting } from "../deleting.mjs";
-import { asList, canListVoters, votersOf } from "../earlier-voters.mjs";
-import { ListField } from "../list-field.mjs";
-import { blankQuestion } from "../methods.mjs";
-import { MOST_QUESTIONS, questionFault } from "../question-checks.mjs";
+import { deleting } from "../draft/deleting.mjs";
+import { blankQuestion } from "../questions/methods.mjs";
+import { MOST_QUESTIONS, questionFault } from "../questions/question-checks.mjs";
+import { asList, canListVoters, votersOf } from "../roll/earlier-voters.mjs";
+import { ListField } from "../roll/list-field.mjs";
 import { MEETING_FROM_START } from "../route.mjs";
 import { candidateFields } from "./candidates.mjs";
 import { Deadline } from "./deadline.mjs";
 import { obstacleIn } from "./sending.mjs";
 import { election, isUntouched, motion, proposedTitle, startFrom, startingPointOf } from "./starting-points.mjs";
 
-/** @import { TypedQuestion } from "../methods.mjs" */
+/** @import { TypedQuestion } from "../questions/methods.mjs" */
 
 const ICONS = {
   motion: "M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18zM8 12.500l2.800 2.800L16 9.500",

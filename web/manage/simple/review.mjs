@@ -8,12 +8,12 @@ import { api } from "../../ui/api.mjs";
 import { ask, asWritten, button, dialog, field, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing, replaceHash } from "../../ui/page.mjs";
-import { forgetList } from "../keep.mjs";
-import { ListField } from "../list-field.mjs";
-import { refusals } from "../list-preview.mjs";
-import { questionFault } from "../question-checks.mjs";
+import { forgetList } from "../draft/keep.mjs";
+import { questionFault } from "../questions/question-checks.mjs";
+import { WholeBallot } from "../questions/whole-ballot.mjs";
+import { ListField } from "../roll/list-field.mjs";
+import { refusals } from "../roll/list-preview.mjs";
 import { address, NEW } from "../route.mjs";
-import { WholeBallot } from "../whole-ballot.mjs";
 import { OwnKey } from "./own-key.mjs";
 import { enrol, obstacleIn, openAndInvite } from "./sending.mjs";
 

@@ -4,7 +4,7 @@
 import { api, Refused } from "../../ui/api.mjs";
 import { act } from "../codes/acts.mjs";
 import { scheduleResultMail } from "../dashboard/result-mail.mjs";
-import { addVoters, areInvited, nothingSent } from "../roll-sending.mjs";
+import { addVoters, areInvited, nothingSent } from "../roll/roll-sending.mjs";
 import { takesTurns } from "../trustee-keys.mjs";
 
 /**

@@ -4,9 +4,9 @@
 import { progress } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { Report } from "../mail.mjs";
+import { staySignedIn } from "../account/staying.mjs";
+import { Report } from "../dashboard/mail.mjs";
 import { address } from "../route.mjs";
-import { staySignedIn } from "../staying.mjs";
 
 export class Screen {
   isAlone = true;

@@ -2,7 +2,7 @@
 // What a simple vote can start from, and the title that it gets without anybody typing one.
 
 import { t } from "../../ui/i18n.mjs";
-import { blankQuestion, ofKind } from "../methods.mjs";
+import { blankQuestion, ofKind } from "../questions/methods.mjs";
 
 /**
  * @typedef {"motion" | "people" | "annual"} StartingPoint

@@ -1,7 +1,7 @@
 // @ts-check
 // What was typed for a simple vote goes along when it turns out to be a meeting.
 
-import { forget, kept, keptList, moveNewList } from "../keep.mjs";
+import { forget, kept, keptList, moveNewList } from "../draft/keep.mjs";
 import { beginVote } from "../meeting/editor.mjs";
 import { MEETING_FROM_START, NEW } from "../route.mjs";
 import { isUntouched, proposedTitle } from "./starting-points.mjs";

@@ -1,0 +1,216 @@
+// The mail to the voters: what it says, how long it takes, and what became of it.
+
+import { labelOf } from "../../lists/members.mjs";
+import { api } from "../../ui/api.mjs";
+import { button, field, notice, table } from "../../ui/components.mjs";
+import { locale, moment, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+
+const KINDS = ["invitation", "reminder", "dates", "notice", "issued", "release", "result", "cancellation"];
+const STATES = ["sent", "queued", "sending", "deferred", "bounced", "unknown"];
+const LOST = ["bounced", "unknown"];
+const MOVING = ["queued", "sending"];
+const LISTED = 50;
+const PREVIEWS = ["invitation", "reminder", "issued"];
+const HOUR_S = 3600;
+
+/** "3 days", "40 minutes" */
+export function duration(seconds) {
+  const [unit, size] =
+    seconds > 36 * HOUR_S ? ["day", 24 * HOUR_S] : seconds > 1.5 * HOUR_S ? ["hour", HOUR_S] : ["minute", 60];
+  const format = new Intl.NumberFormat(locale(), { style: "unit", unit, unitDisplay: "long" });
+  return format.format(Math.max(1, Math.round(seconds / size)));
+}
+
+/** How long the invitations take, and whether that leaves voters enough time. */
+export class Forecast {
+  #found = null;
+
+  constructor(desk) {
+    this.desk = desk;
+  }
+
+  /** The screens work without it. */
+  async load() {
+    this.#found = await api.get(`${this.desk.path}/mail/forecast`).catch(() => null);
+  }
+
+  /** For a vote with these dates, whose invitations begin now. */
+  before({ opens_at: opens, closes_at: closes }) {
+    if (!this.#found?.mails) return nothing;
+    const { mails: count, seconds } = this.#found;
+    const takes = t("mail.takes", { count, time: duration(seconds) });
+    const last = Date.now() + seconds * 1000;
+    const begins = Math.max(Date.now(), opens ? Date.parse(opens) : 0);
+    const isTight = seconds > HOUR_S && closes && last > (begins + Date.parse(closes)) / 2;
+    const text = `${this.#quota()} ${t("mail.last", { time: moment(last) })} ${isTight ? t("mail.tight") : ""}`;
+    const said =
+      seconds > HOUR_S
+        ? notice({ kind: isTight ? "warn" : "info", title: takes, text })
+        : html`<p class="soft">${takes}</p>`;
+    return html`${said}${this.#pause()}`;
+  }
+
+  /** While mail is on its way. */
+  during() {
+    if (!this.#found) return nothing;
+    const { seconds, paused } = this.#found;
+    if (paused) return this.#pause();
+    return seconds > 60
+      ? html`<p class="soft">${t("mail.rest", { time: duration(seconds) })} ${this.#quota()}</p>`
+      : nothing;
+  }
+
+  #quota() {
+    const { per_day: count, seconds } = this.#found;
+    return count && seconds > HOUR_S ? t("mail.quota", { count }) : "";
+  }
+
+  #pause() {
+    const { paused } = this.#found;
+    if (!paused) return nothing;
+    return notice({
+      kind: "warn",
+      title: t("mail.paused"),
+      text: t(paused === "quota" ? "mail.paused.quota" : "mail.paused.text"),
+    });
+  }
+}
+
+/** The letters as voters get them, folded away, and a test mail. */
+export class Preview {
+  #kind = "invitation";
+  #letter = null;
+  #tried = null;
+
+  constructor(desk, kinds = PREVIEWS) {
+    this.desk = desk;
+    this.kinds = kinds;
+  }
+
+  view() {
+    const kinds = field({
+      ...{ name: "letter", label: t("mail.kind"), value: this.#kind },
+      options: this.kinds.map((kind) => [kind, t(`mail.kind.${kind}`)]),
+      onInput: (kind) => this.#show(kind),
+    });
+    return html`
+      <details class="card" @toggle=${({ target }) => target.open && this.#show(this.#kind)}>
+        <summary><strong>${t("mail.preview")}</strong></summary>
+        ${this.kinds.length > 1 ? kinds : nothing} ${this.#letter ? letterView(this.#letter) : nothing} ${this.#outcome()}
+        ${button(t("mail.test"), { busy: this.desk.busy, onClick: () => this.#test() })}
+      </details>
+    `;
+  }
+
+  async #show(kind) {
+    this.#kind = kind;
+    this.#tried = null;
+    await this.desk.try(async () => {
+      this.#letter = await api.get(`${this.desk.path}/mail/preview?kind=${kind}`);
+    });
+  }
+
+  #test() {
+    return this.desk.try(async () => {
+      this.#tried = await api.post(`${this.desk.path}/mail/test`, { kind: this.#kind });
+    });
+  }
+
+  #outcome() {
+    if (!this.#tried) return nothing;
+    const { to: email, state, reason } = this.#tried;
+    return state === "sent"
+      ? notice({ text: t("mail.test.sent", { email }) })
+      : notice({ kind: "bad", title: t("mail.test.failed"), text: reason });
+  }
+}
+
+function letterView({ name, sender, reply_to: replyTo, subject, text }) {
+  const line = (key, value) => html`<dt>${t(key)}</dt><dd dir="auto">${value}</dd>`;
+  return html`
+    <div class="letter">
+      <dl>
+        ${line("mail.from", name ? `${name} <${sender}>` : sender)} ${line("mail.replies", replyTo ?? t("mail.replies.none"))}
+        ${line("mail.subject", subject)}
+      </dl>
+      <p dir="auto" translate="no">${text}</p>
+    </div>
+  `;
+}
+
+/** What became of the mail. */
+export class Report {
+  #counts = [];
+  #lost = [];
+  #isSentAgain = false;
+
+  /** @param {() => void} onMoving Called when mail sets out again. */
+  constructor(desk, onMoving = () => {}) {
+    this.desk = desk;
+    this.onMoving = onMoving;
+    this.forecast = new Forecast(desk);
+  }
+
+  async load() {
+    const lists = await Promise.all(
+      LOST.map((state) => api.get(`${this.desk.path}/mail?state=${state}&limit=${LISTED}`)),
+    );
+    this.#counts = lists[0].counts;
+    this.#lost = lists.flatMap(({ mail }) => mail);
+    if (this.isMoving) await this.forecast.load();
+  }
+
+  get isMoving() {
+    return MOVING.some((state) => this.count({ state }));
+  }
+
+  /** How many mails are of this `kind`, or in this `state`, or both. */
+  count(wanted) {
+    const fits = (one) => Object.entries(wanted).every(([name, value]) => one[name] === value);
+    return this.#counts.filter(fits).reduce((sum, { count }) => sum + count, 0);
+  }
+
+  /** Mails the roll. Throws Refused, NoAnswer. */
+  async order(kind) {
+    await api.post(`${this.desk.path}/mail`, { kind });
+    await this.load();
+    this.onMoving();
+  }
+
+  view() {
+    const kinds = KINDS.filter((kind) => this.count({ kind }));
+    if (!kinds.length) return nothing;
+    const states = STATES.filter((state) => this.count({ state }));
+    const columns = [
+      { label: t("live.mail.kind") },
+      ...states.map((state) => ({ label: t(`live.mail.${state}`), number: true })),
+    ];
+    const rows = kinds.map((kind) => [t(`live.mail.${kind}`), ...states.map((state) => this.count({ kind, state }))]);
+    return html`${table({ caption: t("live.mail.caption"), columns, rows })}
+      ${this.isMoving ? this.forecast.during() : nothing} ${this.#lostView()}`;
+  }
+
+  #lostView() {
+    const count = LOST.reduce((sum, state) => sum + this.count({ state }), 0);
+    const again = this.#isSentAgain ? notice({ text: t("mail.again.done") }) : nothing;
+    if (!count) return again;
+    const rows = this.#lost.map((one) => [labelOf(one), t(`live.mail.${one.state}`), one.reason]);
+    const columns = [{ label: t("voters.email") }, { label: t("live.mail.state") }, { label: t("voters.reason") }];
+    const caption = rows.length < count ? t("mail.lost.some", { shown: rows.length, count }) : t("live.lost.caption");
+    return html`
+      ${again} ${notice({ kind: "warn", title: t("live.lost", { count }), text: t("mail.again.text") })}
+      <div class="actions" ?hidden=${this.desk.isObserver}>${button(t("mail.again"), { busy: this.desk.busy, onClick: () => this.#again() })}</div>
+      ${table({ caption, columns, rows })}
+    `;
+  }
+
+  #again() {
+    return this.desk.try(async () => {
+      await api.post(`${this.desk.path}/mail/again`, {});
+      await this.load();
+      this.#isSentAgain = true;
+      this.onMoving();
+    });
+  }
+}

@@ -1,0 +1,207 @@
+// @ts-check
+// "Correct and send again": the texts of a vote that was sent, to be mended and sent in one step.
+
+import { timeLimit } from "../../lib/client/nodes.mjs";
+import { TRUSTEE_SCHEME } from "../../lib/scheme/name.mjs";
+import { api, Refused } from "../../ui/api.mjs";
+import { button, field, notice } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { fromField, inAWeek, toField } from "../clock.mjs";
+import { loadCodeTools } from "../codes/loading.mjs";
+import { tidyQuestion, tidyText } from "../questions/methods.mjs";
+import { optionLines } from "../questions/options.mjs";
+import { questionFault } from "../questions/question-checks.mjs";
+import { address } from "../route.mjs";
+import { OwnKey } from "../simple/own-key.mjs";
+import { openAndInvite } from "../simple/sending.mjs";
+import { proposedTitle } from "../simple/starting-points.mjs";
+import { corrected, toCorrect } from "./corrected-questions.mjs";
+
+/** @import { Schemas } from "#api" */
+
+/** A long roll takes a while to copy and to open. */
+const PATIENCE_MS = 600_000;
+
+/** As after "Keep votes secret from the server too". @param {Schemas["ElectionView"]} election */
+const holdsTheOnlyKey = ({ scheme, way, trustees, first_round: first }) =>
+  scheme === TRUSTEE_SCHEME && way === "mail" && !first && trustees.length === 1 && Boolean(trustees[0].user);
+
+export class Screen {
+  isAlone = true;
+  #reason = "";
+  /** After a lost answer, the same request goes on where it stopped. */
+  #key = crypto.randomUUID();
+  /** The closing time as its field would show it. */
+  #deadline;
+  /** A key serves one vote, so she makes a new one here. @type {OwnKey | null} */
+  #ownKey;
+
+  /** @param {import("../desk.mjs").Desk} desk */
+  constructor(desk) {
+    const { election } = desk;
+    const { title, description, closes_at: closes } = election;
+    this.desk = desk;
+    this.questions = toCorrect(election);
+    this.isOwnTitle = this.questions.length === 1 && title === proposedTitle(election);
+    const deadline = closes && toField(Date.parse(closes) > Date.now() ? closes : inAWeek());
+    this.typed = { title, description, closes_at: deadline ?? "" };
+    this.#deadline = toField(closes);
+    this.#ownKey = holdsTheOnlyKey(election) ? new OwnKey(desk) : null;
+  }
+
+  async load() {
+    await this.#ownKey?.require();
+  }
+
+  /** Trustees must make new keys, and a code file must sign the opening. */
+  get #needsMoreSteps() {
+    const { trustees, way } = this.desk.election;
+    return !this.#ownKey && (way !== "mail" || trustees.some(({ node }) => !node));
+  }
+
+  view() {
+    const { desk } = this;
+    const { id, description, closes_at: closes, replaced_by: replacement } = desk.election;
+    const reason = field({
+      name: "reason",
+      label: t("reissue.reason"),
+      value: this.#reason,
+      maxlength: 1000,
+      onInput: (value) => (this.#reason = value),
+    });
+    const send = t(this.#needsMoreSteps ? "reissue.continue" : "reissue.send");
+    return html`<div class="narrow reissue">
+      <h1>${t("live.again")}</h1>
+      <form class="card" novalidate @submit=${(/** @type {Event} */ event) => this.#submit(event)}>
+        ${this.isOwnTitle ? nothing : this.#field("title", t("about.title"), { maxlength: 200 })}
+        ${description ? this.#field("description", t("about.description"), { lines: true, maxlength: 5000 }) : nothing}
+        ${this.questions.map((question, number) => this.#question(question, number))}
+        ${closes ? this.#field("closes_at", t("dates.closes_at"), { type: "datetime-local" }) : nothing}
+        ${desk.mails ? reason : nothing}
+        ${this.#ownKey ? html`<h2>${t("reissue.key")}</h2><p>${t("reissue.key.text")}</p>${this.#ownKey.view()}` : nothing}
+        ${this.#consequences()} ${desk.problems()}
+        <div class="actions">
+          ${replacement ? html`<a class="button main" href=${address(replacement, "next")}>${t("replacement")}</a>` : button(send, { kind: "main", type: "submit", busy: desk.busy })}
+          ${desk.busy ? nothing : html`<a class="button quiet" href=${address(id, "live")}>${t("reissue.back")}</a>`}
+        </div>
+      </form>
+    </div>`;
+  }
+
+  /** @param {"title" | "description" | "closes_at"} name @param {string} label @param {object} options */
+  #field(name, label, options) {
+    const [value, error] = [this.typed[name], this.desk.errorAt(name)];
+    return field({ name, label, value, error, onInput: (typed) => (this.typed[name] = typed), ...options });
+  }
+
+  /** @param {import("../questions/methods.mjs").TypedQuestion} question @param {number} number */
+  #question(question, number) {
+    const { desk } = this;
+    /** @param {object} changes */
+    const change = (changes) => {
+      Object.assign(question, changes);
+      desk.page.update();
+    };
+    const text = field({
+      name: `text-${number}`,
+      label: this.questions.length > 1 ? t("questions.number", { number: number + 1 }) : t("simple.question"),
+      value: question.text,
+      maxlength: 2000,
+      error: desk.errorAt(`text-${number}`),
+      onInput: (value) => change({ text: value }),
+    });
+    const wording = field({
+      name: `wording-${number}`,
+      label: t("reissue.wording"),
+      value: question.full_text,
+      lines: true,
+      onInput: (value) => change({ full_text: value }),
+    });
+    return html`${text} ${desk.election.questions[number].full_text ? wording : nothing}
+      ${question.kind === "yesno" ? nothing : optionLines(question, number, change, desk)}`;
+  }
+
+  #consequences() {
+    const { issued, on_paper: onPaper, proxies_given: proxies, withdrawn } = this.desk.election;
+    const count = issued + onPaper;
+    const sentences = [
+      t(this.#needsMoreSteps ? "reissue.later" : "reissue.links"),
+      withdrawn.flat().length > 0 && t("reissue.withdrawn"),
+      proxies && t("reissue.proxies"),
+    ];
+    const title = count ? t("reissue.voted", { count }) : t("reissue.nobody");
+    return notice({ kind: count ? "warn" : "info", title, text: sentences.filter(Boolean).join(" ") });
+  }
+
+  /** @param {Event} event */
+  #submit(event) {
+    event.preventDefault();
+    const { desk, typed } = this;
+    const { questions } = corrected(this.questions, desk.election);
+    const isPast = desk.election.closes_at && !(Date.parse(fromField(typed.closes_at) ?? "") > Date.now());
+    const fault = [
+      ...questions.map(questionFault),
+      !this.#title && { field: "title", text: t("about.title.missing") },
+      isPast && { field: "closes_at", text: t("simple.until.past") },
+    ].find(Boolean);
+    if (fault) return desk.refuse(fault.field, fault.text);
+    if (this.#ownKey?.isReady() === false) return;
+    return desk.try(() => this.#send());
+  }
+
+  get #title() {
+    return this.isOwnTitle ? proposedTitle({ title: "", questions: this.questions }) : tidyText(this.typed.title);
+  }
+
+  /** A colleague may have added a statement or moved the deadline since this page was loaded. That is kept. */
+  async #changes() {
+    const { typed } = this;
+    const election = await api.get(this.desk.path);
+    const { questions, oneOffice } = corrected(this.questions, election);
+    return {
+      title: this.#title,
+      description: tidyText(typed.description),
+      questions: questions.map(tidyQuestion),
+      one_office: oneOffice,
+      reason: this.#reason,
+      ...(typed.closes_at !== this.#deadline && { closes_at: fromField(typed.closes_at) }),
+      ...(this.#ownKey && { send: false, mail: false }),
+    };
+  }
+
+  /** Throws Stopped, Refused, NoAnswer. */
+  async #send() {
+    const { id, status } = await this.#replace();
+    if (!this.#ownKey) return this.#show(id, status);
+    const draft = await api.get(`/api/elections/${id}?consistency=linearizable`);
+    await this.#ownKey.enrol(draft);
+    await openAndInvite(this.desk, draft, draft.version, this.#reason);
+    this.#show(id, "open");
+  }
+
+  /** @param {string} id @param {string} status */
+  #show(id, status) {
+    location.hash = address(id, status === "open" ? "sent" : "next");
+  }
+
+  /** Returns the corrected election. @returns {Promise<{id: string, status: string}>} */
+  async #replace() {
+    const { desk } = this;
+    const { election } = desk;
+    const isSigned = election.way !== "mail" && election.status !== "cancelled";
+    const query = isSigned ? `?order=${await (await loadCodeTools()).orderFor(desk, election, "cancel", {})}` : "";
+    const [body, headers] = [await this.#changes(), { "Idempotency-Key": this.#key }];
+    try {
+      const options = { signal: timeLimit(PATIENCE_MS) };
+      return await (await api.ask("POST", `${desk.path}/reissue${query}`, body, headers, options)).json();
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      this.#key = crypto.randomUUID();
+      await desk.reload();
+      // If only the opening failed, the corrected draft shows what it lacks.
+      if (!desk.election.replaced_by || error.refusal === "CannotReissue") throw error;
+      return { id: desk.election.replaced_by, status: "draft" };
+    }
+  }
+}

@@ -1,0 +1,83 @@
+// @ts-check
+// Attaches PDFs to a draft or a meeting, and removes them.
+
+import { api, Refused } from "../../ui/api.mjs";
+import { attachmentList } from "../../ui/attachments.mjs";
+import { button } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+
+/**
+ * @import { Desk } from "../desk.mjs"
+ * @import { Attachment } from "../../ui/attachments.mjs"
+ */
+
+const FIELD = "attachment";
+const MAX_BYTES = 20_000_000;
+
+/** What can be told without sending the file. @param {File} file @param {Attachment[]} attached */
+async function fault(file, attached) {
+  if (file.size > MAX_BYTES) return "attach.large";
+  if (!(await file.slice(0, 1024).text()).includes("%PDF-")) return "attach.wrong";
+  return attached.some(({ name, size }) => name === file.name && size !== file.size) ? "attach.taken" : "";
+}
+
+/** A new election is saved first. @param {Desk} desk @param {File} file */
+async function attach(desk, file) {
+  const wrong = await fault(file, desk.election.attachments ?? []);
+  if (wrong) return desk.refuse(FIELD, t(wrong, { name: file.name }));
+  if (!desk.draft.title.trim()) return desk.refuse("title", t("about.title.missing"));
+  const send = async () => {
+    const path = `${desk.path}/attachments?name=${encodeURIComponent(file.name)}&private=1`;
+    const headers = { "Content-Type": "application/pdf" };
+    desk.take(await (await api.ask("POST", path, undefined, headers, { body: file, signal: null })).json());
+  };
+  let refusal = "";
+  const isSaved = await desk.try(async () => {
+    if (!desk.election.attachments) await desk.save();
+    await desk.showing(t("attach.sending"), send).catch((/** @type {unknown} */ error) => {
+      if (!(error instanceof Refused && error.refusal === "BadDefinition")) throw error;
+      refusal = desk.explain(error).text;
+    });
+  });
+  if (refusal) desk.refuse(FIELD, refusal);
+  if (isSaved && !desk.meeting && !location.hash.includes(desk.election.id)) desk.go("about");
+}
+
+/** @param {Desk} desk */
+export function attachmentsField(desk) {
+  const { id, attachments = [], private_attachments: hidden = [] } = desk.election;
+  const error = desk.errorAt(FIELD);
+  /** @param {Attachment} attachment */
+  const remove = ({ sha256 }) =>
+    button(t("attach.remove"), {
+      kind: "quiet",
+      onClick: () => desk.try(async () => desk.take(await api.delete(`${desk.path}/attachments?sha256=${sha256}`))),
+    });
+  /** @param {Attachment} attachment */
+  const publish = ({ sha256 }) => {
+    const isPrivate = hidden.includes(sha256);
+    const path = /** @type {const} */ (`${desk.path}/attachments?sha256=${sha256}&private=${isPrivate ? 0 : 1}`);
+    return html`<span class="tag ${isPrivate ? "" : "warn"}">${t(isPrivate ? "attach.private" : "attach.public")}</span>
+      ${button(t(isPrivate ? "attach.publish" : "attach.unpublish"), {
+        kind: "quiet",
+        onClick: () => desk.try(async () => desk.take(await api.patch(path))),
+      })}`;
+  };
+  /** @param {{target: HTMLInputElement}} event */
+  const picked = async ({ target }) => {
+    const [file] = target.files ?? [];
+    if (file) await attach(desk, file);
+    target.value = "";
+  };
+  return html`<details class="rare" ?open=${attachments.length > 0 || Boolean(error)}><summary>${t("attach")}</summary>
+    ${attachmentList(desk.page, id, attachments, (attachment) => [publish(attachment), remove(attachment)])}
+    <div class="field">
+      <label for=${FIELD}>${t("attach.file")}</label>
+      <p class="hint" id="${FIELD}-hint">${t("attach.hint")}</p>
+      <input class="input" id=${FIELD} type="file" accept="application/pdf,.pdf" aria-describedby="${FIELD}-hint"
+        ?disabled=${desk.busy} @change=${picked} />
+      ${error ? html`<p class="error" id="${FIELD}-error" role="alert">${error}</p>` : nothing}
+    </div>
+  </details>`;
+}

@@ -1,0 +1,119 @@
+// A new draft from an election: a copy of it, or its second round.
+
+import { timeLimit } from "../../lib/client/nodes.mjs";
+import { DEFAULT_SCHEME } from "../../lib/scheme/name.mjs";
+import { api } from "../../ui/api.mjs";
+import { button, choice, field } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { inAWeek } from "../clock.mjs";
+import { roundBody, roundFields, undecidedQuestions } from "../result/next-round.mjs";
+import { asList, canListVoters, votersOf } from "../roll/earlier-voters.mjs";
+import { address, NEW } from "../route.mjs";
+import { mayDraft } from "../stages.mjs";
+import { draftOf } from "./draft.mjs";
+import { keep, keepList, kept } from "./keep.mjs";
+
+/** A long roll takes a while. */
+const COPYING_MS = 300_000;
+
+/** Makes the draft, and goes to this screen of it. One whose deadline has passed gets the usual week. */
+function draftFrom(desk, what, fields, screen) {
+  const { closes_at: closes } = desk.election;
+  const dates = closes && Date.parse(closes) <= Date.now() ? { closes_at: inAWeek() } : {};
+  return desk.try(async () => {
+    const patiently = { signal: timeLimit(COPYING_MS) };
+    const reply = await api.ask("POST", `${desk.path}/${what}`, { ...fields, ...dates }, {}, patiently);
+    location.hash = address((await reply.json()).id, screen);
+  });
+}
+
+export class Screen {
+  #hasVoters = true;
+
+  constructor(desk) {
+    this.desk = desk;
+    this.title = desk.election.title;
+  }
+
+  view() {
+    const { desk } = this;
+    const { roll_size: count, trustees } = desk.election;
+    const title = field({
+      ...{
+        name: "copy-title",
+        label: t(isItsOwnTitle(desk.election) ? "simple.question" : "copy.title"),
+        value: this.title,
+        maxlength: 200,
+      },
+      ...{ error: desk.errorAt("copy-title"), onInput: (value) => (this.title = value) },
+    });
+    const voters = choice({
+      ...{ name: "copy-voters", value: "yes", type: "checkbox", label: t("copy.voters", { count }) },
+      ...{ checked: this.#hasVoters, onChange: (checked) => (this.#hasVoters = checked) },
+    });
+    return html`
+      <h1>${t("stage.copy")}</h1>
+      <p class="lead">${t(isItsOwnTitle(desk.election) ? "copy.text.question" : "copy.text")}</p>
+      <form novalidate @submit=${(event) => this.#copy(event)}>
+        ${title} ${count ? voters : nothing}
+        ${trustees.some(({ node }) => !node) ? html`<p>${t("copy.trustees")}</p>` : nothing} ${desk.problems()}
+        <div class="actions">${button(t("copy.go"), { kind: "main", type: "submit", busy: desk.busy })}</div>
+      </form>
+    `;
+  }
+
+  #copy(event) {
+    event.preventDefault();
+    const title = this.title.trim();
+    if (!title) return this.desk.refuse("copy-title", t("copy.title.missing"));
+    const { desk } = this;
+    const { election } = desk;
+    if (!isItsOwnTitle(election)) return draftFrom(desk, "copy", { title, voters: this.#hasVoters }, "about");
+    const questions = [{ ...election.questions[0], text: title }];
+    const onServer = () => draftFrom(desk, "copy", { title, questions, voters: this.#hasVoters }, "questions");
+    // Another vote that is begun in this browser must not be lost.
+    if (!fitsSimpleForm(election) || kept(NEW)?.title) return onServer();
+    return desk.try(async () => {
+      const voters = this.#hasVoters ? await votersOf(election) : [];
+      const draft = draftOf({ ...election, title, questions, contact: election.current_contact ?? election.contact });
+      keep(NEW, { ...draft, opens_at: null, counts_at: null, closes_at: election.closes_at ?? inAWeek() });
+      keepList(NEW, { source: asList(voters), file: "", chosen: {} });
+      location.hash = address(NEW, "start");
+    });
+  }
+}
+
+/** A vote from the simple form is named after its one question. A copy without withdrawn candidates is not made here. */
+const isItsOwnTitle = ({ title, questions, withdrawn }) =>
+  questions.length === 1 && questions[0].text === title && !withdrawn.flat().length;
+
+/** Whether the simple form loses nothing of it. */
+const fitsSimpleForm = (election) =>
+  canListVoters(election) &&
+  election.scheme === DEFAULT_SCHEME &&
+  !(election.trustees.some(({ node }) => !node) || election.attachments.length || election.organiser_key) &&
+  !(election.paper || election.proxies || election.epochs || election.count_waits || election.meeting);
+
+export const leavesSeatOpen = (results) => undecidedQuestions(results).length > 0;
+
+/** The offer of a second round, if the result leaves something for it to decide. */
+export function secondRound(desk, results) {
+  const { first_round: first, second_round: second, second_round_status: status } = desk.election;
+  const link = (id, label) => (id ? html`<a class="button" href="#${id}">${t(label)}</a>` : nothing);
+  const links =
+    first || second
+      ? html`<div class="actions no-print">${link(second, "second.open")}${link(first, "second.first")}</div>`
+      : nothing;
+  // After a counted second round, only a ruling can free a seat of this one.
+  const isTaken = second && !(status === "tallied" && results.rulings?.length);
+  if (desk.isObserver || isTaken || !leavesSeatOpen(results) || results.annulled) return links;
+  const draft = () => draftFrom(desk, "second-round", roundBody(desk.election.id), "open");
+  return html`${links}
+    <section class="card no-print"><h2>${t("second.title")}</h2>
+      <p>${t("second.text")}</p>
+      ${roundFields(desk.election.id, results, () => desk.page.update())}
+      ${desk.election.meeting || mayDraft() ? button(t("second.go"), { busy: desk.busy, onClick: draft }) : html`<p>${t("second.ask")}</p>`}
+    </section>
+  `;
+}

@@ -1,0 +1,88 @@
+// @ts-check
+// A new draft from an election file: one that the console has saved, or that `ballot organiser draft` reads.
+
+import { api } from "../../ui/api.mjs";
+import { ask, asWritten, button, dialog } from "../../ui/components.mjs";
+import { pickFile } from "../../ui/files.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { inAWeek } from "../clock.mjs";
+import { Stopped } from "../codes/prompt.mjs";
+import { address } from "../route.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @import { Refused } from "../../ui/api.mjs"
+ * @typedef {{fields: Partial<Schemas["DraftBody"]>, trustees: {name: string, email: string}[]}} ElectionFile
+ */
+
+/** Dates that have passed give way to those of a new election. Throws Stopped. @param {string} text @returns {ElectionFile} */
+function read(text) {
+  let found;
+  try {
+    found = JSON.parse(text);
+  } catch {
+    throw new Stopped(t("file.wrong"));
+  }
+  const { trustees = [], ...fields } = found ?? {};
+  const areNamed = Array.isArray(trustees) && trustees.every((trustee) => trustee?.name && trustee.email);
+  if (typeof fields.title !== "string" || !Array.isArray(fields.questions) || !areNamed)
+    throw new Stopped(t("file.wrong"));
+  if (Date.parse(fields.opens_at) <= Date.now()) fields.opens_at = null;
+  if (Date.parse(fields.closes_at) <= Date.now()) fields.closes_at = inAWeek();
+  if (Date.parse(fields.counts_at) <= Date.now()) Object.assign(fields, { count_waits: true, counts_at: null });
+  return { fields, trustees };
+}
+
+export class FromFile {
+  /** @type {ElectionFile} */
+  #file = { fields: {}, trustees: [] };
+  /** The draft that was made of it. If an invitation is refused, a second try makes no second one. */
+  #id = "";
+
+  /** @param {import("../desk.mjs").Desk} desk */
+  constructor(desk) {
+    this.desk = desk;
+  }
+
+  view() {
+    return html`${button(t("file.open"), { kind: "quiet", onClick: () => this.#open() })}${this.#question()}`;
+  }
+
+  /** Nobody is mailed unasked. */
+  #question() {
+    const names = this.#file.trustees.map(({ name, email }) => html`<li>${asWritten(`${name}, ${email}`)}</li>`);
+    if (!names.length) return nothing;
+    return dialog({
+      ...{ id: "file-trustees", title: t("file.trustees"), text: html`<ul>${names}</ul>` },
+      ...{ yes: t("file.invite"), no: t("cancel"), onYes: () => this.desk.try(() => this.#draft()) },
+    });
+  }
+
+  async #open() {
+    const text = await pickFile();
+    await this.desk.try(async () => {
+      const before = this.#file;
+      this.#file = read(text);
+      if (JSON.stringify(before.fields) !== JSON.stringify(this.#file.fields)) this.#id = "";
+      if (!this.#file.trustees.length) return this.#draft();
+      this.desk.page.update();
+      ask("file-trustees");
+    });
+  }
+
+  async #draft() {
+    const { fields, trustees } = this.#file;
+    try {
+      this.#id ||= (await api.post("/api/elections?unfinished=1", fields)).id;
+    } catch (error) {
+      const { refusal = "", message } = /** @type {Refused} */ (error);
+      throw ["MalformedBody", "BadDefinition"].includes(refusal)
+        ? new Stopped(`${t("file.wrong")} (${message})`)
+        : error;
+    }
+    for (const { name, email } of trustees)
+      await api.post(`/api/elections/${this.#id}/trustees/invite`, { name, email });
+    location.hash = address(this.#id, "about");
+  }
+}

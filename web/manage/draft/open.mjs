@@ -1,0 +1,259 @@
+// The last look: what is there, what is missing, what can no longer be changed. Then the vote is opened.
+
+import { countSentence } from "../../e/state.mjs";
+import { trustSentence } from "../../e/trust.mjs";
+import { isNamed } from "../../lib/scheme/name.mjs";
+import { api } from "../../ui/api.mjs";
+import { asWritten, button, choice, field, notice } from "../../ui/components.mjs";
+import { moment, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { worded } from "../../ui/rules.mjs";
+import { unopposedView } from "../../ui/unopposed.mjs";
+import { yearOf } from "../clock.mjs";
+import { MissingCodes } from "../codes/missing.mjs";
+import { aboutLetters } from "../codes/notes.mjs";
+import { Stopped } from "../codes/prompt.mjs";
+import { Forecast } from "../dashboard/mail.mjs";
+import { scheduleResultMail } from "../dashboard/result-mail.mjs";
+import { missing } from "../next.mjs";
+import { closesFarAway, needsEveryTrustee } from "../questions/doubts.mjs";
+import { WholeBallot } from "../questions/whole-ballot.mjs";
+import { WeightClasses } from "../roll/weight-classes.mjs";
+import { address } from "../route.mjs";
+import { isOneServer } from "../servers.mjs";
+import { openVote, prepareOpening } from "./opening.mjs";
+
+const KEY_MAKING = ["enrol", "deal", "confirm"];
+
+/** The typing shows that the title was read, so accents and the form of quotation marks do not matter. */
+const plain = (text) =>
+  text
+    .normalize("NFKD")
+    .replace(/[\u0300-\u036f\s'"«»\u2018-\u201e]/g, "")
+    .toLowerCase();
+
+const goingOn = (questions) =>
+  t("second.between", { names: questions.map((question) => worded(question).options.join(", ")).join("; ") });
+
+/** Where a code and a mailbox belong together, an address cannot be corrected. */
+function whatStays({ late_voters: isLate, way }) {
+  if (!isLate) return "open.freezes.text";
+  return way === "both" ? "open.freezes.both" : "open.freezes.late";
+}
+
+export class Screen {
+  #typed = "";
+  /** The organisation, if the draft names none yet. */
+  #sender = "";
+  #invites = true;
+  /** Whether everybody is mailed the dates; null where nobody was invited with others. */
+  #mailsDates = null;
+  #isOneServer = false;
+  #isFarMeant = false;
+  #isChanged = false;
+
+  constructor(desk) {
+    this.desk = desk;
+    this.forecast = new Forecast(desk);
+    this.ballot = new WholeBallot(desk);
+    this.classes = new WeightClasses(desk);
+    this.codeless = new MissingCodes(desk);
+    this.#invites = desk.mails;
+  }
+
+  #watch() {
+    const { desk } = this;
+    this.end = desk.watch(
+      () => this.classes.load().then(() => api.get(desk.path)),
+      (election) => {
+        this.#follow(election);
+        // Leaving the screen would hide what went wrong with the opening.
+        if (election.status !== "draft" && !desk.problem) desk.redirect("live");
+      },
+    );
+  }
+
+  /** Nobody opens what they have not read: after a change by somebody else the title is typed again. */
+  #follow(election) {
+    if (election.version !== this.desk.election.version) {
+      this.desk.page.update(); // A template empties a field only if it knows that something is in it.
+      [this.#typed, this.#isChanged] = ["", true];
+    }
+    this.desk.take(election);
+  }
+
+  async load() {
+    this.#isOneServer = await isOneServer();
+    const opening = prepareOpening(this.desk, this.desk.election);
+    await Promise.all([this.forecast.load(), this.classes.load(), this.codeless.load(), opening]);
+    await this.desk.trusteeKeys.load(this.desk.election);
+    if (this.desk.election.corrections.length) {
+      const { counts } = await api.get(`${this.desk.path}/mail?limit=1`);
+      if (counts.some(({ kind }) => kind === "invitation")) this.#mailsDates = true;
+    }
+    this.#watch(); // Last, because nothing ends a screen that failed to load.
+  }
+
+  view() {
+    const { desk } = this;
+    if (desk.election.status !== "draft" && desk.problem) return this.#openedWithProblem();
+    const unsaved = desk.isUnsaved ? [{ screen: "questions", key: "next.unsaved" }] : [];
+    const faults = [...unsaved, ...missing(desk.election), ...this.classes.faults, ...this.#keyFaults()];
+    return html`
+      <h1>${t("open")}</h1>
+      <ul class="checklist">${this.#facts().map((fact) => this.#line(fact, faults))}</ul>
+      ${this.codeless.view()} ${this.ballot.view()} ${unopposedView(this.desk.election)} ${this.classes.warnings()}
+      ${desk.trusteeKeys.waiting(desk.election)} ${desk.trusteeKeys.comparison(desk.election)}
+      ${faults.length ? this.#notYet(faults[0]) : this.#form()} ${desk.problems()}
+    `;
+  }
+
+  #openedWithProblem() {
+    const { id, title } = this.desk.election;
+    return html`<h1>${asWritten(title)}</h1>${notice({ kind: "bad", text: this.desk.problem.text })}
+      <div class="actions"><a class="button main" href=${address(id, "live")}>${t("dashboard.actions")}</a></div>`;
+  }
+
+  #keyFaults() {
+    const stage = this.desk.trusteeKeys.of(this.desk.election)?.progress.stage;
+    return KEY_MAKING.includes(stage) ? [{ screen: "trustees", key: "prints.unready" }] : [];
+  }
+
+  /** @returns {{screen: string, text: string, weak?: boolean}[]} */
+  #facts() {
+    const {
+      title,
+      questions,
+      trustees,
+      roll_size: count,
+      keys_needed: needed,
+      closes_at: closes,
+      opens_at: opens,
+      first_round: isSecond,
+    } = this.desk.election;
+    const named = { screen: "trustees", text: t("naming.no_trustees") };
+    return [
+      { screen: "about", text: title },
+      { screen: "questions", text: isSecond ? goingOn(questions) : t("open.questions", { count: questions.length }) },
+      { screen: "voters", text: t("open.voters", { count }) },
+      isNamed(this.desk.election)
+        ? named
+        : {
+            screen: "trustees",
+            text: trustees.length
+              ? t("trustees.needed", { needed, count: trustees.length })
+              : t(this.#isOneServer ? "open.alone" : "open.cluster"),
+            weak: !trustees.length || needsEveryTrustee(needed, trustees.length),
+          },
+      {
+        screen: "dates",
+        text: `${opens ? t("open.opens", { time: moment(opens) }) : t("open.now")} ${closes ? t("open.closes", { time: moment(closes) }) : t("open.byhand")} ${countSentence(this.desk.election)}`.trim(),
+        weak: closesFarAway(this.desk.election),
+      },
+    ];
+  }
+
+  #line({ screen, text, weak = false }, faults) {
+    const fault = faults.find((one) => one.screen === screen);
+    const kind = fault ? "warn" : weak ? "weak" : "good";
+    return html`
+      <li class=${kind}>
+        <span class="check-mark" aria-hidden="true">${kind === "good" ? "✓" : "!"}</span>
+        <div><strong>${t(`stage.${screen}`)}</strong><span>${fault ? t(fault.key, fault.values) : text}</span></div>
+        <a href=${address(this.desk.election.id, screen)} aria-label=${t("open.change.of", { name: t(`stage.${screen}`) })}>${t("open.change")}</a>
+      </li>
+    `;
+  }
+
+  /** @param {import("../next.mjs").Step} first */
+  #notYet(first) {
+    return html`${notice({ kind: "warn", text: t("open.missing") })}
+      <div class="actions"><a class="button main" href=${address(this.desk.election.id, first.screen)}>${t(`open.to.${first.screen}`)}</a></div>`;
+  }
+
+  #form() {
+    if (this.classes.isWaiting) return this.classes.progress();
+    const { election, busy } = this.desk;
+    const typed = field({
+      ...{ name: "typed", label: t("open.type"), hint: election.title, value: this.#typed },
+      ...{ error: this.desk.errorAt("typed"), onInput: (value) => (this.#typed = value) },
+    });
+    const invites = choice({
+      ...{ name: "invites", value: "yes", type: "checkbox", checked: this.#invites },
+      label: t("open.invite"),
+      onChange: (checked) => (this.#invites = checked),
+    });
+    return html`
+      <form novalidate @submit=${(event) => this.#open(event)}>
+        ${this.#senderField()} ${this.#doubts()} <p>${trustSentence(election)} <a href="/check/" target="_blank">${t("e.way.more")}</a></p>
+        ${notice({ title: t("open.freezes"), text: t(whatStays(election)) })}
+        ${election.organiser_key ? notice({ title: t("stage.letters"), text: aboutLetters(election) }) : nothing}
+        ${closesFarAway(election) ? this.#far() : nothing} ${this.desk.mails ? [invites, this.forecast.before(election)] : nothing} ${this.#dates()}
+        ${this.#isChanged && !this.desk.problem ? notice({ kind: "warn", text: t("open.changed") }) : nothing} <div class="under">${typed}</div>
+        <div class="actions">${button(t(election.opens_at ? "open.schedule" : "open.go"), { kind: "main", type: "submit", busy })}</div>
+        ${busy ? html`<p role="status" class="under">${t("open.wait")}</p>` : nothing}
+      </form>
+    `;
+  }
+
+  /** Whoever began with the simple form has not been asked yet. */
+  #senderField() {
+    if (this.desk.election.organised_by) return nothing;
+    return field({
+      ...{ name: "organised_by", label: t("about.organised_by"), hint: t("about.organised_by.hint") },
+      ...{ value: this.#sender, maxlength: 200, onInput: (value) => (this.#sender = value) },
+    });
+  }
+
+  async #saveSender() {
+    if (this.desk.election.organised_by || !this.#sender.trim()) return;
+    const { desk } = this;
+    desk.take(await api.patch(desk.path, { organised_by: this.#sender.trim(), version: desk.election.version }));
+  }
+
+  #dates() {
+    if (this.#mailsDates === null) return nothing;
+    return choice({
+      ...{ name: "dates", value: "yes", type: "checkbox", checked: this.#mailsDates, label: t("correct.dates") },
+      onChange: (checked) => (this.#mailsDates = checked),
+    });
+  }
+
+  #doubts() {
+    const { id, trustees, keys_needed: needed } = this.desk.election;
+    if (!needsEveryTrustee(needed, trustees.length)) return nothing;
+    const text = html`${t("trustees.all")} <a href=${address(id, "trustees")}>${t("open.to.trustees")}</a>`;
+    return notice({ kind: "warn", title: t("trustees.all.title"), text });
+  }
+
+  #far() {
+    return choice({
+      ...{ name: "far", value: "yes", type: "checkbox", checked: this.#isFarMeant },
+      label: t("open.far", { year: yearOf(this.desk.election.closes_at) }),
+      onChange: (checked) => (this.#isFarMeant = checked),
+    });
+  }
+
+  async #open(event) {
+    event.preventDefault();
+    const { desk } = this;
+    if (plain(this.#typed) !== plain(desk.election.title)) return desk.refuse("typed", t("open.type.wrong"));
+    if (closesFarAway(desk.election) && !this.#isFarMeant) return desk.refuse("", t("open.far.missing"));
+    let isStopped = false; // The reason must stay on the screen, also if the vote has opened.
+    const done = await desk.try(async () => {
+      await desk.trusteeKeys.requireCompared(desk.election);
+      try {
+        await this.#saveSender();
+        desk.take(await openVote(desk, desk.election));
+      } catch (error) {
+        isStopped = error instanceof Stopped;
+        if (error.refusal === "DraftChanged") this.#follow(await api.get(desk.path));
+        throw error;
+      }
+      if (this.#invites) await api.post(`${desk.path}/mail`, { kind: "invitation" });
+      if (this.#invites) await scheduleResultMail(desk.path);
+      if (this.#mailsDates) await api.post(`${desk.path}/mail`, { kind: "dates" });
+    });
+    if (done || (!isStopped && desk.election.status !== "draft")) desk.go("live");
+  }
+}

@@ -1,0 +1,34 @@
+// @ts-check
+// Opens an election or a meeting's vote: with the organiser's signature where its voters have codes.
+
+import { act } from "../codes/acts.mjs";
+import { loadScheme } from "../scheme.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @import { Desk } from "../desk.mjs"
+ */
+
+const loadSigning = () => import("../codes/signing.mjs");
+
+/** @param {Desk} desk @param {Schemas["ElectionView"]} vote */
+const needsSignature = ({ meeting }, { way }) => way !== "mail" && !meeting?.code_file_lost_at;
+
+/**
+ * Loads all that `openVote` will need. A screen that offers it calls this first.
+ * @param {Desk} desk @param {Schemas["ElectionView"]} vote
+ */
+export async function prepareOpening(desk, vote) {
+  if (needsSignature(desk, vote)) await Promise.all([loadSigning(), loadScheme(vote)]);
+}
+
+/**
+ * Returns what the node answers. Throws Stopped, Refused, NoAnswer.
+ * @param {Desk} desk @param {Schemas["ElectionView"]} vote As it was shown.
+ */
+export async function openVote(desk, vote) {
+  if (needsSignature(desk, vote)) return (await loadSigning()).openSigned(desk, vote);
+  const opened = await act(desk, "open", { version: vote.version }, vote);
+  await desk.trusteeKeys.requireSameKey(vote, opened);
+  return opened;
+}

@@ -1,0 +1,131 @@
+// The ballot tried out: here, marked as a trial, and by colleagues in a vote of their own.
+
+import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../../lib/scheme/name.mjs";
+import { ALL } from "../../lists/columns.mjs";
+import { readRoll } from "../../lists/roll.mjs";
+import { api } from "../../ui/api.mjs";
+import { button, field, notice } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { namedNotice } from "../../vote/marking.mjs";
+import { Preview } from "../dashboard/mail.mjs";
+import { Example } from "../questions/example.mjs";
+import { address } from "../route.mjs";
+import { bodyOf } from "./draft.mjs";
+import { pass } from "./keep.mjs";
+
+const MOST_COLLEAGUES = 10;
+const LASTS_MS = 3 * 86_400_000;
+
+/** No election opens with a quorum above its roll, or with a question for nobody. Colleagues are few, and in no group. */
+const forFew = (question, voters) => ({
+  ...question,
+  groups: [],
+  rules: question.rules.quorum > voters ? { ...question.rules, quorum: voters } : question.rules,
+});
+
+export class Screen {
+  #emails = "";
+  #copy = "";
+  #cast = false;
+  #isMissing = false;
+
+  constructor(desk) {
+    this.desk = desk;
+    this.letters = new Preview(desk);
+    this.ballots = desk.draft.questions.map(() => new Example(desk.page));
+  }
+
+  view() {
+    return html`
+      <h1>${t("try")}</h1>
+      <p class="lead">${t("try.text")}</p>
+      ${this.#cast ? this.#recorded() : this.#booth()}
+      ${this.desk.mails ? this.letters.view() : nothing} ${this.#colleagues()}
+      <div class="actions">${button(t("onward"), { kind: this.#cast ? "main" : "plain", onClick: () => this.#next() })}</div>
+    `;
+  }
+
+  #next() {
+    pass("try", this.desk.election.id);
+    this.desk.go("open");
+  }
+
+  #booth() {
+    const { title, questions } = this.desk.draft;
+    const error = (at) => (this.#isMissing && !this.ballots[at].isAnswered ? t("vote.unanswered") : "");
+    return html`
+      <section class="trial" aria-label=${t("try.mark")}>
+        <p class="trial-mark">${t("try.mark")}</p>
+        ${namedNotice(this.desk.draft)} <h2>${title}</h2>
+        ${questions.map((question, at) => this.ballots[at].view(question, at, error(at)))}
+        <div class="actions">${button(t("try.cast"), { kind: "main", onClick: () => this.#finish() })}</div>
+      </section>
+    `;
+  }
+
+  #finish() {
+    this.#isMissing = this.ballots.some(({ isAnswered }) => !isAnswered);
+    this.#cast = !this.#isMissing;
+    this.desk.page.update();
+    document.querySelector(".trial [role=alert], .trial-done")?.scrollIntoView({ block: "center" });
+  }
+
+  #recorded() {
+    const again = () => {
+      this.#cast = false;
+      this.ballots = this.desk.draft.questions.map(() => new Example(this.desk.page));
+      this.desk.page.update();
+    };
+    return html`<div class="trial-done">${notice({ kind: "good", title: t("try.done"), text: t("try.done.text") })}
+      ${button(t("try.again"), { kind: "quiet", onClick: again })}</div>`;
+  }
+
+  #colleagues() {
+    const done = html`${t("try.copy.done")} <a href=${address(this.#copy, "live")}>${t("try.copy.see")}</a>`;
+    const emails = field({
+      name: "colleagues",
+      label: t("try.copy.emails"),
+      hint: t("try.copy.hint"),
+      lines: true,
+      value: this.#emails,
+      ...{ error: this.desk.errorAt("colleagues"), onInput: (value) => (this.#emails = value) },
+    });
+    return html`
+      <details class="card" ?open=${Boolean(this.#copy)}><summary><strong>${t("try.copy")}</strong></summary>
+        <p>${t("try.copy.text")}</p>
+        ${this.#copy ? notice({ kind: "good", text: done }) : nothing} ${emails} ${this.desk.problems()}
+        ${button(t("try.copy.send"), { busy: this.desk.busy, onClick: () => this.#send() })}
+      </details>
+    `;
+  }
+
+  async #send() {
+    const { members: voters, refused } = readRoll(this.#emails, { email: ALL });
+    if (!voters.length || refused.length) return this.desk.refuse("colleagues", t("try.copy.bad"));
+    if (voters.length > MOST_COLLEAGUES) return this.desk.refuse("colleagues", t("try.copy.many"));
+    if (await this.desk.try(() => this.#open(voters))) this.#emails = "";
+    this.desk.page.update();
+  }
+
+  /** A vote of its own, whose title says what it is. */
+  async #open(voters) {
+    const draft = bodyOf(this.desk.draft);
+    const title = t("try.copy.title", { title: draft.title }).slice(0, 200);
+    const closes_at = new Date(Date.now() + LASTS_MS).toISOString();
+    const { id } = await api.post("/api/elections", {
+      ...draft,
+      questions: draft.questions.map((question) => forFew(question, voters.length)),
+      title,
+      closes_at,
+      opens_at: null,
+      k: 0,
+      scheme: isNamed(draft) ? NAMED_SCHEME : DEFAULT_SCHEME,
+      audience: "signed-in",
+    });
+    await api.post(`/api/elections/${id}/roll`, { voters: voters.map(({ email }) => ({ email })) });
+    await api.post(`/api/elections/${id}/open`, {});
+    await api.post(`/api/elections/${id}/mail`, { kind: "invitation" });
+    this.#copy = id;
+  }
+}

@@ -1,0 +1,54 @@
+// A ballot to try: the booth's own, so that nobody sees another one on the day.
+
+import { normalForm } from "../../lib/definitions/names.mjs";
+import { html } from "../../ui/page.mjs";
+import { isAnswered, unmarked, written } from "../../vote/answers.mjs";
+import { questionView } from "../../vote/question.mjs";
+import { onlyFor } from "./groups.mjs";
+import { tidyQuestion } from "./methods.mjs";
+
+export class Example {
+  #marks = unmarked();
+  /** Of what the marks were made for: they fit no other question. */
+  #shape = "";
+
+  constructor(page) {
+    this.page = page;
+  }
+
+  get isAnswered() {
+    return isAnswered(this.#marks);
+  }
+
+  /** @param {any} typed A question as it is typed. */
+  view(typed, number, error = "") {
+    const question = shownQuestion(typed);
+    const shape = JSON.stringify([question.method, question.maxChoices, question.options.length]);
+    if (shape !== this.#shape) [this.#shape, this.#marks] = [shape, unmarked()];
+    const onChange = (marks) => {
+      this.#marks = marks;
+      this.page.update();
+    };
+    const onWrite = (name) => {
+      const marks = written(question, this.#marks, name, normalForm);
+      if (marks) onChange(marks);
+      return Boolean(marks);
+    };
+    return html`${onlyFor(question)}${questionView({ question, number, marks: this.#marks, error, onChange, onWrite })}`;
+  }
+}
+
+/** As the booth reads it from a definition; what is not typed yet is a line. */
+function shownQuestion(typed) {
+  const question = tidyQuestion(typed);
+  const options = question.options.length ? question.options : ["…", "…"];
+  const maxChoices = Math.max(1, question.options.length ? question.max_choices : options.length);
+  return {
+    ...question,
+    text: question.text || "…",
+    options,
+    maxChoices,
+    writeIns: question.write_ins,
+    fullText: question.full_text,
+  };
+}

@@ -1,0 +1,64 @@
+// @ts-check
+// Named votes in the console: the choice, which is folded away, its suggestion, and who voted how.
+
+import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME, TRUSTEE_SCHEME } from "../../lib/scheme/name.mjs";
+import { api } from "../../ui/api.mjs";
+import { button, choice } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { listedName, namedBallots, readNamedVotes } from "../../ui/named-votes.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { lacksNames, membersOf, openFirst } from "../codes/names.mjs";
+
+/**
+ * @import { NamedVote, NameOf } from "../../ui/named-votes.mjs"
+ * @import { Desk } from "../desk.mjs"
+ */
+
+/** @param {boolean} named @param {(named: boolean) => void} onChange */
+export function namingField(named, onChange, hint = "") {
+  const box = choice({
+    name: "named",
+    value: "yes",
+    type: "checkbox",
+    checked: named,
+    label: t("naming.choose"),
+    about: `${t("naming.hint")} ${hint}`,
+    onChange,
+  });
+  return html`<details class="rare" id="naming"><summary>${t(named ? "naming.named" : "naming.secret")}</summary>${box}</details>`;
+}
+
+/** For an election outside a meeting. If it is secret and has trustees, they shuffle its ballots. @param {Desk} desk */
+export function electionNamingField(desk) {
+  const { draft, election } = desk;
+  if (draft.scheme === TRUSTEE_SCHEME && election.scheme === TRUSTEE_SCHEME) return nothing;
+  const gainsTrustees = isNamed(election) && election.trustees?.length;
+  const secret = gainsTrustees ? TRUSTEE_SCHEME : DEFAULT_SCHEME;
+  return namingField(isNamed(draft), (named) => desk.type({ scheme: named ? NAMED_SCHEME : secret }));
+}
+
+/** @param {Desk} desk @param {{id: string, scheme: string}} vote An election, a meeting's list, or one of its votes. */
+export function namingSuggestion(desk, { id, scheme }) {
+  if (desk.isObserver || (id === desk.election.id && scheme !== DEFAULT_SCHEME)) return nothing;
+  const onClick = () => desk.try(() => api.patch(`/api/elections/${id}`, { named: true }).then(() => desk.reload()));
+  return html`<p>${t("naming.suggested")}</p><p>${button(t("naming.choose"), { busy: desk.busy, onClick })}</p>`;
+}
+
+/** Null unless this is a named vote that is counted. @param {{id: string, scheme: string, status: string}} vote */
+export const namedVotesOf = async (vote) =>
+  isNamed(vote) && vote.status === "tallied" ? readNamedVotes(vote.id) : null;
+
+/** With the way "code", only the code file has the names. @param {Desk} desk @returns {NameOf} */
+const namesIn = (desk) => (member) => {
+  const { file } = desk.codes;
+  return listedName((file && member.id && membersOf(file)?.get(member.id)) || member);
+};
+
+/** @param {Desk} desk @param {import("#api").Schemas["Question"][]} questions @param {NamedVote[] | null} votes */
+export function whoVotedHow(desk, questions, votes) {
+  if (!votes) return nothing;
+  const list = lacksNames(desk)
+    ? openFirst(desk, async () => {}, t("naming.code_file"))
+    : namedBallots(questions, votes, namesIn(desk));
+  return html`<section class="card"><h2>${t("named.list")}</h2>${list}</section>`;
+}

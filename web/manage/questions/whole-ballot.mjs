@@ -1,0 +1,38 @@
+// The whole ballot as voters will see it, to be read once more before the opening.
+
+import { attachmentList } from "../../ui/attachments.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { prose } from "../../ui/text.mjs";
+import { namedNotice } from "../../vote/marking.mjs";
+import { NEW } from "../route.mjs";
+import { Example } from "./example.mjs";
+
+export class WholeBallot {
+  /** @type {Example[]} */
+  #examples = [];
+
+  constructor(desk) {
+    this.desk = desk;
+  }
+
+  /** @param {string} [label] */
+  view(label = t("whole.mark")) {
+    const { title, description, questions, one_office: oneOffice } = this.desk.draft;
+    const { id, questions: saved } = this.desk.election;
+    if (id !== NEW && !saved.length) return nothing;
+    const shown = (question, at) => {
+      this.#examples[at] ??= new Example(this.desk.page);
+      return this.#examples[at].view(question, at);
+    };
+    return html`
+      <section class="trial" aria-label=${label}>
+        <p class="trial-mark">${label}</p> ${namedNotice(this.desk.draft)}
+        ${title === questions[0].text.trim() ? nothing : html`<h2><bdi>${title}</bdi></h2>`}
+        ${description ? html`<div class="intro">${prose(description)}</div>` : nothing}
+        ${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing}
+        ${attachmentList(this.desk.page, this.desk.election.id, this.desk.election.attachments)} ${questions.map(shown)}
+      </section>
+    `;
+  }
+}

@@ -1,0 +1,112 @@
+// @ts-check
+// Proxy holders who are no members of a meeting: they are on its list, and have no vote.
+
+import { called } from "../../lists/naming.mjs";
+import { api } from "../../ui/api.mjs";
+import { asWritten, button, field } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { lacksNames } from "../codes/names.mjs";
+import { Stopped } from "../codes/prompt.mjs";
+import { nameIn } from "./proxy-list.mjs";
+import { wholeRoll } from "./roll-pages.mjs";
+
+/**
+ * @typedef {import("../desk.mjs").Desk} Desk
+ * @typedef {import("#api").Schemas["VoterView"]} Person
+ */
+
+/** Those on the list with this number, name, address or id. @param {Desk} desk @param {string} typed @returns {Promise<Person[]>} */
+async function peopleNamed(desk, typed) {
+  if (lacksNames(desk) && !desk.meeting?.code_file_lost_at) await desk.codes.need();
+  const roll = await wholeRoll(desk);
+  const byId = roll.filter((/** @type {Person} */ { id }) => id === typed.trim());
+  return byId.length || !typed.trim() ? byId : called(roll, typed);
+}
+
+/** The one who is meant. Throws Stopped, at the field. @param {Desk} desk @param {string} typed @param {string} fieldName */
+export async function personNamed(desk, typed, fieldName) {
+  const found = await peopleNamed(desk, typed);
+  if (found.length === 1) return found[0];
+  throw new Stopped(t(found.length ? "proxies.refused.AmbiguousMember" : "proxies.refused.UnknownVoter"), fieldName);
+}
+
+export class Guests {
+  /** @type {Person[]} */
+  #guests = [];
+  #typed = { name: "", email: "" };
+
+  /** @param {Desk} desk */
+  constructor(desk) {
+    this.desk = desk;
+  }
+
+  async load() {
+    const { desk } = this;
+    const hasGuests = desk.meeting && desk.meeting.presence.members !== desk.election.roll_size;
+    this.#guests = hasGuests ? (await wholeRoll(desk)).filter((/** @type {Person} */ { guest }) => guest) : [];
+  }
+
+  /** @param {boolean} mayChange */
+  view(mayChange) {
+    const { desk } = this;
+    if (!desk.meeting) return nothing;
+    const line = (/** @type {Person} */ guest) => {
+      const undo = () => this.#change(() => api.delete(`${desk.meetingPath}/guests/${guest.id}`));
+      return html`<li><div>${asWritten(nameIn(desk.codes.file, guest))}</div><span class="tag">${t("agenda.guest")}</span>
+        ${mayChange ? html`<span class="tools">${button(t("agenda.guest.undo"), { kind: "quiet", onClick: undo })}</span>` : nothing}</li>`;
+    };
+    return html`${mayChange ? this.#form() : nothing}
+      ${this.#guests.length ? html`<ul class="people guests">${this.#guests.map(line)}</ul>` : nothing}`;
+  }
+
+  /** Whoever needs a voting code gets it with the list, and is only marked here. */
+  #form() {
+    const { desk } = this;
+    const mayAdd = desk.election.way === "mail";
+    /** @param {"name" | "email"} name @param {object} more */
+    const input = (name, more) =>
+      field({
+        ...{ name: `guest-${name}`, label: t(`agenda.guest.${name}`), value: this.#typed[name], ...more },
+        ...{ error: desk.errorAt(`guest-${name}`), onInput: (value) => (this.#typed[name] = value) },
+      });
+    const save = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      return this.#change(() => this.#add());
+    };
+    return html`<details class="rare" id="guests"><summary>${t("agenda.guest.add")}</summary>
+      <form novalidate @submit=${save}>
+        <p>${t("agenda.guest.text")} ${mayAdd ? "" : t("agenda.guest.codes")}</p>
+        ${input("name", {})} ${mayAdd ? input("email", { type: "email", hint: t("agenda.guest.email.hint") }) : nothing}
+        <p>${button(t("agenda.guest.save"), { type: "submit", busy: desk.busy })}</p>
+      </form>
+    </details>`;
+  }
+
+  async #add() {
+    const { desk } = this;
+    const [name, email] = [this.#typed.name.trim(), this.#typed.email.trim()];
+    if (!name) throw new Stopped(t("agenda.guest.name.missing"), "guest-name");
+    const both = `${name} ${email}`.trim();
+    if (email && !(await peopleNamed(desk, both)).length) {
+      // A guest gets no vote, and so may share a name or an address with a member who has voted.
+      await api.post(`${desk.path}/roll/changes`, { add: [{ name, email, distinct: true }] }).catch((error) => {
+        throw error.refusal ? new Stopped(desk.explain(error).text, "guest-email") : error;
+      });
+    }
+    const { id } = await personNamed(desk, both, "guest-name");
+    await api.put(`${desk.meetingPath}/guests/${id}`, {}).catch((error) => {
+      throw error.refusal === "ProxyGiven" ? new Stopped(t("agenda.guest.gave"), "guest-name") : error;
+    });
+    this.#typed = { name: "", email: "" };
+  }
+
+  /** @param {() => Promise<unknown>} work */
+  #change(work) {
+    return this.desk.try(async () => {
+      await work();
+      await this.desk.reload();
+      await this.load();
+    });
+  }
+}

@@ -1,0 +1,81 @@
+// How a list of voters was read, before it is sent: who is in it, what was added up, and which lines are refused.
+
+import { labelOf } from "../../lists/members.mjs";
+import { sumOf } from "../../lists/weights.mjs";
+import { table } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+
+const SHOWN = 5;
+const MOST_REFUSED = 200;
+
+/** @param {import("../../lists/reading.mjs").Reading} reading @param {boolean} [isFolded] Then the caller shows the count and the refused lines. */
+export function preview({ members, refused, columns, roles, postal, unclear }, isFolded = false) {
+  if (unclear) return nothing;
+  const ignored = columns.filter((one) => ![...Object.values(roles), ...postal].includes(one));
+  const named = (key, some) =>
+    some.length ? html`<p class="soft">${t(key, { names: some.map(nameOf).join(", ") })}</p>` : nothing;
+  const line = (member) =>
+    html`<li><bdi translate="no">${[labelOf({ ...member, email: member.written }), member.group].filter(Boolean).join(", ")}</bdi>${
+      roles.weight ? ` (${t("roll.votes", { count: member.weight })})` : nothing
+    }</li>`;
+  const rest = members.length - SHOWN;
+  return html`
+    ${isFolded ? nothing : html`<h2>${t("voters.found", { count: members.length })}</h2>`}
+    ${members.length && columns.length > 1 ? html`<p>${[votes(members), ...mailboxes(members)].join(" ")}</p>` : nothing}
+    ${named("voters.postal", postal)} ${named(
+      "voters.ignored",
+      ignored.filter(({ hidden }) => !hidden),
+    )}
+    ${named(
+      "voters.hidden",
+      ignored.filter(({ hidden }) => hidden),
+    )}
+    <ul class="first">${members.slice(0, SHOWN).map(line)}${rest > 0 ? html`<li class="soft">${t("voters.rest", { count: rest })}</li>` : nothing}</ul>
+    ${addedUp(members.filter(({ also }) => also.length))} ${refused.length && !isFolded ? refusals(refused) : nothing}
+  `;
+}
+
+function votes(members) {
+  const weights = members.map(({ weight }) => weight).sort((one, other) => one - other);
+  if (weights[0] === 1 && weights.at(-1) === 1) return t("voters.weights.one");
+  return t("voters.weights", { least: weights[0], most: weights.at(-1), sum: sumOf(weights) });
+}
+
+/** How many share an address, and how many have none. */
+function mailboxes(members) {
+  const behind = new Map();
+  for (const { email } of members) behind.set(email, (behind.get(email) ?? 0) + 1);
+  const counts = {
+    sharing: members.filter(({ email }) => email && behind.get(email) > 1).length,
+    without: behind.get(""),
+  };
+  return Object.entries(counts).flatMap(([what, count]) => (count ? t(`voters.${what}`, { count }) : []));
+}
+
+function addedUp(members) {
+  if (!members.length) return nothing;
+  const rows = members
+    .slice(0, MOST_REFUSED)
+    .map((member) => [
+      [member.line, ...member.also].join(", "),
+      html`<bdi translate="no">${labelOf(member)}</bdi> (${t("roll.votes", { count: member.weight })})`,
+    ]);
+  const columns = [{ label: t("voters.line") }, { label: t("voters.member") }];
+  return html`<div class="refusals">${table({ caption: t("voters.summed", { count: members.length }), columns, rows })}</div>`;
+}
+
+export const nameOf = ({ number, heading, example }) => heading || t("voters.column", { number, example });
+
+/** @param {import("../../lists/reading.mjs").Refused[]} refused */
+export function refusals(refused) {
+  const rows = refused.slice(0, MOST_REFUSED).map(({ line, value, cause, of, detail }) => {
+    const isMisplaced = cause === "missing" && value.includes("@");
+    const reason = t(`voters.refused.${detail ?? (isMisplaced ? "misplaced" : cause)}`, { line: String(of) });
+    return [String(line), html`<strong>${reason}</strong><br /><bdi>${value}</bdi>`];
+  });
+  const columns = [{ label: t("voters.line") }, { label: t("voters.reason") }];
+  const rest = refused.length - rows.length;
+  return html`<div class="refusals">${table({ caption: t("voters.refused", { count: refused.length }), columns, rows })}
+    ${rest ? html`<p>${t("voters.rest", { count: rest })}</p>` : nothing}</div>`;
+}

@@ -1,0 +1,14 @@
+// Proxies by name, for the console's screens.
+
+import { labelOf } from "../../lists/members.mjs";
+import { api } from "../../ui/api.mjs";
+import { membersOf } from "../codes/names.mjs";
+
+/** A member as the API names one. With the way "code" only the code file knows more than the id. */
+export function nameIn(file, member) {
+  const { number, name, email } = (file && membersOf(file).get(member.id)) || member;
+  return labelOf({ number, name, email: name ? "" : email }) || member.id;
+}
+
+/** What GET …/proxies answers; null where none are allowed. @param {import("../desk.mjs").Desk} desk */
+export const readProxies = async (desk) => (desk.election.proxies ? api.get(`${desk.path}/proxies`) : null);

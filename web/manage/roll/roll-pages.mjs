@@ -1,0 +1,31 @@
+// The roll as the nodes give it: page by page, and only those who are wanted.
+
+import { api } from "../../ui/api.mjs";
+import { named } from "../codes/names.mjs";
+
+const MOST = 1000;
+const ORDER = new Intl.Collator(undefined, { numeric: true });
+
+/** By number, with 9 before 10, and then by name. Never by the time at which somebody took part. */
+export const inOrder = (one, other) =>
+  ["number", "name", "email"].reduce((found, field) => found || ORDER.compare(one[field] ?? "", other[field] ?? ""), 0);
+
+/** `wanted`: the parameters of GET /roll. Throws Refused, NoAnswer. @param {import("../desk.mjs").Desk} desk */
+export async function rollPage(desk, wanted, cursor = null, limit = MOST) {
+  // With the way "code" no node has a name, and none must learn one from a search.
+  const isNameless = desk.election.way === "code";
+  const { find, ...others } = wanted;
+  const asked = isNameless ? { limit: find ? MOST : limit, ...others } : { limit, ...wanted };
+  const page = await api.get(`${desk.path}/roll?${new URLSearchParams({ ...asked, ...(cursor && { cursor }) })}`);
+  if (isNameless) desk.codes.compare(page.voters);
+  if (isNameless) page.voters = named(page.voters, desk.codes.file, find);
+  page.voters.sort(inOrder);
+  return page;
+}
+
+/** Throws Refused, NoAnswer. @returns {Promise<import("#api").Schemas["VoterView"][]>} */
+export async function wholeRoll(desk, wanted = {}) {
+  const pages = [await rollPage(desk, wanted)];
+  while (pages.at(-1).next) pages.push(await rollPage(desk, wanted, pages.at(-1).next));
+  return pages.flatMap(({ voters }) => voters).sort(inOrder);
+}

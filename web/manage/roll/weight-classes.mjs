@@ -1,0 +1,63 @@
+// What the weights and groups of a roll mean before the opening: the keys, secrecy, and who is asked nothing.
+
+import { api } from "../../ui/api.mjs";
+import { notice, progress } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { namingSuggestion } from "../questions/naming.mjs";
+import { secrecyNotice } from "../secrecy.mjs";
+
+/** The opening itself waits for so few keys. */
+const FEW_KEYS = 5;
+
+export class WeightClasses {
+  #shown = { keys_wanted: 0, keys_ready: 0, classes: 0, exposed: 0, warnings: [], groups: [], unknown_groups: [] };
+
+  constructor(desk) {
+    this.desk = desk;
+  }
+
+  /** @param {{id: string}} [vote] A meeting's next vote, which may exclude members or go by heads. */
+  async load(vote = this.desk.election) {
+    this.#shown = await api.get(`/api/elections/${vote.id}/registrars`);
+  }
+
+  get isWaiting() {
+    return this.#shown.keys_wanted - this.#shown.keys_ready > FEW_KEYS;
+  }
+
+  /** What keeps the election from being opened. @returns {import("../next.mjs").Step[]} */
+  get faults() {
+    const { unknown_groups: unknown } = this.#shown;
+    return unknown.length
+      ? [{ screen: "questions", key: "groups.unknown", values: { names: unknown.join(", ") } }]
+      : [];
+  }
+
+  /** `present`: a running meeting counts only those who could vote now, in the next `vote`. */
+  secrecy({ present = false, vote = this.desk.election } = {}) {
+    if (vote.named) return nothing;
+    const title = t(present ? "secrecy.title.present" : "secrecy.title");
+    const warning = secrecyNotice(this.#shown.warnings, { title, isOpened: false });
+    return html`${warning}${this.#exposesMost(present) ? namingSuggestion(this.desk, vote) : nothing}`;
+  }
+
+  /** Whether weights or groups give most votes away. */
+  #exposesMost(present) {
+    const { exposed, groups, classes } = this.#shown;
+    const voters = present ? this.desk.meeting.presence.present : groups.reduce((sum, { voters }) => sum + voters, 0);
+    return classes > 1 && 2 * exposed > voters;
+  }
+
+  warnings() {
+    const unasked = ({ name, voters: count }) =>
+      notice({ kind: "warn", text: name ? t("groups.unasked", { name, count }) : t("groups.unasked.none", { count }) });
+    return html`${this.secrecy()} ${this.#shown.groups.filter(({ questions }) => !questions).map(unasked)}`;
+  }
+
+  progress() {
+    const { keys_ready: ready, keys_wanted: wanted } = this.#shown;
+    return html`${progress({ label: t("keys.making", { ready, wanted }), value: ready / wanted })}
+      <p class="soft">${t("keys.making.text")}</p>`;
+  }
+}
