@@ -274,7 +274,7 @@ class Organiser:
         """{definition, digests} of an opening that is to be signed. `CodeKeeper.prepare_opening` checks them.
         `merge`: weights and groups that no question tells apart become one.
         """
-        return await self._ask("POST", election, "/opening?merge=1" if merge else "/opening", {}, long_s=OPENING_S)
+        return await self._ask_to_open(election, "/opening", {}, merge=merge)
 
     async def open(self, election: bytes, eid: bytes = b"", *, version: int | None = None) -> dict[str, Any]:
         """Freezes the roll and the questions, and starts the voting. Returns the election.
@@ -285,7 +285,16 @@ class Organiser:
         if eid:
             return await self._order(election, orders.opening(eid), "/open", {"eid": b64(eid)}, long_s=OPENING_S)
         body = {} if version is None else {"version": version}
-        return await self._ask("POST", election, "/open?merge=1", body, long_s=OPENING_S)
+        return await self._ask_to_open(election, "/open", body, merge=True)
+
+    async def _ask_to_open(self, election: bytes, path: str, body: dict[str, Any], *, merge: bool) -> dict[str, Any]:
+        """A server of 0.3.0 refuses `merge`, and opens without it."""
+        try:
+            return await self._ask("POST", election, f"{path}?merge=1" if merge else path, body, long_s=OPENING_S)
+        except Refused as refused:
+            if not merge or refused.refusal != "BadParameter":
+                raise
+        return await self._ask_to_open(election, path, body, merge=False)
 
     async def close(self, election: bytes) -> dict[str, Any]:
         """Ends the voting. Returns the election."""
