@@ -24,6 +24,15 @@ from .election import Note, Run
 from .stack import NODES, Stack, build, prepare
 
 
+class GatewayTown(Town):
+    async def opened(self, voters):
+        """Nobody can wait for single nodes behind the gateway, so each voter asks for a state that has the opening."""
+        election = await self.open_for([voter.account.email for voter in voters])
+        for voter in voters:
+            voter.account.api.index = self.organiser_account.api.index
+        return await voters[0].fetch_election(election)
+
+
 def check_silence(stack: Stack, bridge: str, note: Note) -> None:
     """No secret in what docker shows of the stack, and no client's address in any log."""
     shown = stack.specification()
@@ -47,7 +56,7 @@ def run(voters: int, note: Note) -> None:
         mail = Controller(Mailbox(folder / "mailbox"), hostname=bridge, port=free_port(), ready_timeout=10)
         mail.start()
         stack = Stack(folder, f"{bridge}:{mail.port}")
-        town = Town(stack, stack.tls)
+        town = GatewayTown(stack, stack.tls)
         try:
             say("deploying the stack")
             town.start()
