@@ -104,7 +104,8 @@ export class Screen extends Component {
       ...["represented", "used", "instructed"].filter((tag) => proxy[tag]),
     ];
     return html`<li>
-      <div><strong>${member}</strong><br /><span class="soft">${t("proxies.through")} ${holder}</span></div>
+      <div><strong>${member}</strong><br /><span class="soft">${t("proxies.through")} ${holder}</span>
+        ${desk.election.way === "code" && desk.codes.file ? html`<br /><span class="soft">${t("proxies.id", { id: proxy.member.id })}</span>` : nothing}</div>
       ${tags.map((tag) => html`<span class="tag">${t(`proxies.${tag}`)}</span>`)}
       ${isFixed ? nothing : html`<span class="tools">${button(t(proxy.by ? "proxies.remove" : "proxies.confirm"), { kind: "quiet", onClick })}</span>`}
     </li>`;
