@@ -55,7 +55,8 @@ def decision_lines(results: Results) -> Iterator[str]:
         unfinished = [words("decision.unfinished", count=accounting["silent"])] if could_change[number] else []
         sentences = [questions[number].text, *decision_sentences(words, questions[number], decision), *unfinished]
         rounds = msgspec.convert(results["rounds"][number] if results.get("rounds") else [], list[RoundSummary])
-        yield f"  {' '.join([*sentences, *round_sentences(words, rounds)])}"
+        sentences += round_sentences(words, rounds, results.get("in_meeting", False))
+        yield f"  {' '.join(sentences)}"
     yield from (f"  {seats.position}: {unopposed_sentence(words, seats)}" for seats in _unopposed(results))
     yield from (f"  {words('decision.notice', text=' '.join(it['text'].split()))}" for it in results.get("notices", ()))
     yield ""

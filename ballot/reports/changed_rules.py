@@ -37,33 +37,37 @@ MESSAGES = {
 }
 
 
-def rules_in_words(words: Catalogue, written: Sequence[str]) -> str:
+def rules_in_words(words: Catalogue, written: Sequence[str], in_meeting: bool) -> str:
     """A rule without a message stays as it is written.
 
     >>> from .catalogue import catalogue
-    >>> rules_in_words(catalogue("en"), ["quorum: 5", "quorum_by: weight"])
+    >>> rules_in_words(catalogue("en"), ["quorum: 5", "quorum_by: weight"], in_meeting=False)
     'Quorum: at least 5 of the votes must be cast'
     """
     pairs = (line.split(": ", 1) for line in written)
     rules = {rule: json.loads(value) if rule in STRUCTURED else value for rule, value in pairs}
     phrases = (
-        phrase.rstrip(".。") for rule in rules if rule not in QUALIFIERS for phrase in _phrases(words, rule, rules)
+        phrase.rstrip(".。")
+        for rule in rules
+        if rule not in QUALIFIERS
+        for phrase in _phrases(words, rule, rules, in_meeting)
     )
     return "; ".join(dict.fromkeys(phrases)) or words("rounds.rule.none")
 
 
-def _phrases(words: Catalogue, rule: str, rules: Mapping[str, Any]) -> Iterator[str]:
+def _phrases(words: Catalogue, rule: str, rules: Mapping[str, Any], in_meeting: bool) -> Iterator[str]:
     value = rules[rule]
     match rule:
         case "needs" | "of" | "conditions":
-            yield from _majority(words, rules)
+            yield from _majority(words, rules, in_meeting)
         case "quorum":
             key = "rule.quorum.members" if rules.get("quorum_of") == "members" else "motion.quorum"
             yield words(f"{key}.{rules.get('quorum_by', 'heads')}", needs=amount(words, value))
         case "abstention_ceiling":
-            of = rules.get("abstentions_of", "took_part")
-            base = {"yes_no": "counted", "members": "roll"}.get(of, of)
-            yield words(f"rule.abstentions.{base}", needs=amount(words, value))
+            if (of := rules.get("abstentions_of", "took_part")) in ("yes_no", "counted"):
+                yield words("rule.abstentions.counted", needs=amount(words, value))
+            else:
+                yield words("rule.abstentions", share=bar_phrase(words, value, of, in_meeting=in_meeting))
         case "ties":
             yield words({"open": "rule.ties", "decide": "rule.ties.decide"}.get(value, "rounds.rule.lot"))
         case "limits":
@@ -73,7 +77,7 @@ def _phrases(words: Catalogue, rule: str, rules: Mapping[str, Any]) -> Iterator[
                 )
         case "further_rounds":
             yield words("rounds.rule.further_rounds", number=len(value))
-            yield from (phrase for plan in value for phrase in _majority(words, plan))
+            yield from (phrase for plan in value for phrase in _majority(words, plan, in_meeting))
         case "ratios":
             yield from (words("rule.ratio", name=name, ratio=str(ratio)) for name, ratio in value.items())
         case _:
@@ -84,8 +88,8 @@ def _phrases(words: Catalogue, rule: str, rules: Mapping[str, Any]) -> Iterator[
             yield words(key, **values) if key in words else f"{rule}: {text}"
 
 
-def _majority(words: Catalogue, rules: Mapping[str, Any]) -> Iterator[str]:
+def _majority(words: Catalogue, rules: Mapping[str, Any], in_meeting: bool) -> Iterator[str]:
     for own in rules.get("conditions", [rules] if rules.keys() & {"needs", "of"} else []):
-        phrase = bar_phrase(words, own.get("needs", ">1/2"), own.get("of", "counted"))
+        phrase = bar_phrase(words, own.get("needs", ">1/2"), own.get("of", "counted"), in_meeting=in_meeting)
         scope = ", ".join(filter(None, [own.get("group"), own.get("by") and words(f"condition.by.{own['by']}")]))
         yield f"{phrase} ({scope})" if scope else phrase

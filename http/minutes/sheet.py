@@ -104,7 +104,7 @@ class MinutesSheet(VoteWriter):
         last = next((held for held in self.record.votes if rounds and held.id == rounds[-1].election), None)
         yield from self.warnings(last, rounds[-1].question) if last else self.warnings(vote, number)
         for ordinal, held in enumerate(rounds, 1):
-            yield from islice(change_sentences(self.words, ordinal, held.changes), 1)
+            yield from islice(change_sentences(self.words, ordinal, held.changes, bool(vote.election.meeting)), 1)
 
     def rulings_on_unopposed(self, vote: VoteRecord) -> Iterator[Block]:
         for number, seats in enumerate(vote.results.unopposed, len(vote.results.questions)):

@@ -192,7 +192,7 @@ class VoteWriter:
         ordinal = round_number(vote, decision)
         winners = [seat.name for seat in decision.seats if seat.round == ordinal and not seat.replaces]
         for held in results.rounds[number][ordinal - 1 : ordinal]:
-            yield from paragraph(*change_sentences(words, ordinal, held.changes))
+            yield from paragraph(*change_sentences(words, ordinal, held.changes, bool(vote.election.meeting)))
         if results.annulled or ordinal == len(decision.rounds):
             yield TextBlock(verdict[0], "decision")
             yield from paragraph(*verdict[1:])

@@ -131,7 +131,8 @@ def _round_lines(election: ElectionReport, question: int) -> Iterator[str]:
     words, corrected = catalogue("en"), election.corrected_decision
     for number, held in enumerate(election.rounds[question] if election.rounds else (), 1):
         yield f"    {turnout_sentence(words, number, held)}"
-        yield from (f"      CORRECTED: {change_sentence(words, change)}".replace("\n", " ") for change in held.changes)
+        for change in held.changes:
+            yield f"      CORRECTED: {change_sentence(words, change, bool(election.meeting))}".replace("\n", " ")
     if election.decision and corrected and corrected[question] != election.decision[question]:
         yield f"    NOTICE: {words('rounds.earlier_rules')} {verdict_sentence(words, None, corrected[question])}"
 

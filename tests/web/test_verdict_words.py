@@ -85,12 +85,40 @@ def test_pages_and_minutes_put_the_changed_rules_of_a_round_into_the_same_words(
     globalThis.fetch = async (url) => new Response(readFileSync(url));
     const {{ rulesInWords }} = await import("./web/ui/charts/rounds.mjs");
     await speak("en", ["charts", "election"]);
-    for (const rules of {json.dumps(cases)}) console.log(JSON.stringify(rulesInWords(rules)));
+    for (const rules of {json.dumps(cases)}) console.log(JSON.stringify(rulesInWords(rules, false)));
     """
-    worded = [rules_in_words(catalogue("en"), rules) for rules in cases]
+    worded = [rules_in_words(catalogue("en"), rules, in_meeting=False) for rules in cases]
     assert node.evaluate(script) == worded
     assert worded[0].startswith("at least 2/3 of all eligible votes; Each member has one vote")
     assert not set("_{[") & set("".join(worded))
+
+
+@pytest.mark.parametrize("in_meeting", [False, True])
+def test_every_rule_that_refers_to_the_roll_names_those_present_in_a_meeting_and_nowhere_else(in_meeting):
+    majority = {"needs": ">=2/3", "of": "roll"}
+    cases = [majority, {"conditions": [majority]}, {"conditions": [majority | {"by": "heads"}, {"needs": ">1/2"}]}]
+    cases += [{"abstention_ceiling": ">1/3", "abstentions_of": "roll"}, {"further_rounds": [majority]}]
+    questions = [{"method": method, "rules": rules} for rules in cases for method in ("motion", "plurality")]
+    written = [
+        [f"{rule}: {value if isinstance(value, str) else json.dumps(value)}" for rule, value in rules.items()]
+        for rules in cases
+    ]
+    script = f"""
+    import {{ readFileSync }} from "node:fs";
+    import {{ speak }} from "./web/ui/i18n.mjs";
+    globalThis.document = {{ getElementById: () => null, createTreeWalker: () => null, documentElement: {{}} }};
+    globalThis.fetch = async (url) => new Response(readFileSync(url));
+    const {{ rulesInWords }} = await import("./web/ui/charts/rounds.mjs");
+    const {{ conditions }} = await import("./web/ui/rules.mjs");
+    await speak("en", ["charts", "election"]);
+    const say = (sentence) => console.log(JSON.stringify(sentence));
+    for (const question of {json.dumps(questions)}) say(conditions(question, {json.dumps(in_meeting)}));
+    for (const rules of {json.dumps(written)}) say(rulesInWords(rules, {json.dumps(in_meeting)}));
+    """
+    sentences = node.evaluate(script) + [rules_in_words(catalogue("en"), rules, in_meeting) for rules in written]
+    assert len(sentences) == 4 * len(cases)
+    for sentence in sentences:
+        assert ("present" in sentence, "eligible" in sentence) == (in_meeting, not in_meeting), sentence
 
 
 def test_a_round_that_is_shown_by_itself_marks_nobody_who_won_a_later_one():

@@ -96,7 +96,7 @@ function running() {
 
 function outcome({ report, elections, meetings, hasSkipped, seconds, problem, detail, refusal }) {
   if (["NotAuthenticated", "InvalidToken", "MembersOnly"].includes(refusal)) {
-    const text = refusal === "MembersOnly" ? t("refused.MembersOnly") : t("signin.members");
+    const text = refusal === "MembersOnly" ? t("refused.MembersOnly") : t("check.members");
     return html`${notice({ text })}${signIn.view()}`;
   }
   if (!report) {

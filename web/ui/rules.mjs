@@ -63,7 +63,13 @@ export function conditions(question, inMeeting = false) {
   const least =
     quorum && t(isOfMembers ? `rule.quorum.members.${by}` : `motion.quorum.${by}`, { needs: amount(quorum) });
   const inTie = ties && ties !== "lot" && t(ties === "open" ? "rule.ties" : "rule.ties.decide");
-  const sentences = [...countingSentences(question), majority, countedBy(rules), least, ...thresholdSentences(rules)];
+  const sentences = [
+    ...countingSentences(question),
+    majority,
+    countedBy(rules),
+    least,
+    ...thresholdSentences(rules, inMeeting),
+  ];
   return [...sentences, inTie, ...seatSentences(question, inMeeting)].filter(Boolean).join(" ");
 }
 
@@ -84,14 +90,18 @@ function countingSentences({ method, options, rules = {}, max_choices: ranks, ma
   ];
 }
 
-/** @param {any} rules */
-function thresholdSentences({ min_yes: number, abstention_ceiling: ceiling, abstentions_of: of, quota_required }) {
-  const base = { yes_no: "counted", members: "roll" }[of] ?? of ?? "took_part";
+/** @param {any} rules @param {boolean} inMeeting */
+export function thresholdSentences(rules, inMeeting) {
+  const { min_yes: number, abstention_ceiling: needs, abstentions_of: of = "took_part" } = rules;
+  const ceiling = () =>
+    ["yes_no", "counted"].includes(of)
+      ? t("rule.abstentions.counted", { needs: amount(needs) })
+      : t("rule.abstentions", { share: conditionPhrases([{ needs, of, by: "weight", group: "" }], inMeeting)[0] });
   return [
     typeof number === "number" && t("rule.min_yes", { number }),
-    ceiling && t(`rule.abstentions.${base}`, { needs: amount(ceiling) }),
-    quota_required && t("rule.quota"),
-  ];
+    needs && ceiling(),
+    rules.quota_required && t("rule.quota"),
+  ].filter(Boolean);
 }
 
 const LEAST_REPETITIONS = 8;

@@ -110,7 +110,7 @@ export function resultCard(story, more = nothing) {
       ${story.notices?.map((text) => html`<p class="corrects lines">${text}</p>`)}
       <h2 class="winner">${headline(story)}</h2>
       ${warnings(story).map((text) => notice({ kind: "warn", text }))}
-      ${decisionRemarks(story).map(remark)} ${roundsView(story.allRounds)} ${decidingCounts(story).map(countView)}
+      ${decisionRemarks(story).map(remark)} ${roundsView(story)} ${decidingCounts(story).map(countView)}
       ${more}
     </section>
   `;
