@@ -216,3 +216,27 @@ async def test_a_meetings_agenda_shows_what_its_nominations_bring(club, console)
         await sue.show(f"{society.id}/room")
         await press(sue.page, "Begin the meeting")
         await says(sue.page, "No vote needed")
+
+
+async def test_whatever_the_form_for_a_correction_offers_counts_once_it_is_saved(club, console):
+    ada, bo, cy, _ = NAMES
+    society = await Society().begin(club.town, BOARD | {"details": [*BOARD["details"], {"label": "Town"}]})
+    details = {"Employer": "Acme", "Town": "Leeds"}
+    await society.enter(ada, details=details)
+    await society.nominate(bo, details=details)
+    await society.enter(cy, details=details)
+    await society.decide(cy, details={"Employer": "Acme, Inc."})
+    async with console.at(f"{society.id}/nominations") as sue:
+        for name in (ada, bo, cy):
+            await press(sue.page, name)
+            await press(sue.page, "Correct")
+            await expect(sue.page.locator("#statement")).to_be_visible()
+            offered = await sue.page.locator("#statement, [id^=detail-]:is(input)").all()
+            typed = {f"Corrected {at}" for at in range(len(offered))}
+            for field, text in zip(offered, typed, strict=True):
+                await field.fill(text)
+            await press(sue.page, "Save")
+            await says(sue.page, "Saved.")
+            entry = await society.entry(name)
+            counted = entry["details"] | (entry["confirmed_details"] or {})
+            assert len(typed) > 1 and typed <= {entry["statement"], *counted.values()}
