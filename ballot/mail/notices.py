@@ -130,7 +130,7 @@ class Occasion(NamedTuple):
         yield from (
             ruling_sentence(words, ruling, why) for ruling, why in self.tie_rulings if ruling.question == number
         )
-        yield from round_sentences(words, self.rounds[number] if self.rounds else (), bool(self.draft.meeting))
+        yield from round_sentences(words, self.rounds[number] if self.rounds else (), self.is_meeting)
         if (count_by := rule_of(question, "count_by")) != "weight":
             yield word(f"count_by_{count_by}", language)
         if self.at_opening and (other := self.at_opening[number]):

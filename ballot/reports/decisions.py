@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from decimal import Decimal
 
-from ..voting.counting.conditions import none_of
+from ..voting.counting.conditions import MOTION, none_of
 from ..voting.counting.decision import Decision
 from ..voting.counting.decision_types import DEPARTURES, FurtherCount, OpenTie, Ruling, Seat
 from ..voting.counting.finishing_order import VOID
@@ -191,8 +191,10 @@ def decision_by_count(question: Question, outcome: QuestionOutcome) -> Decision:
 
 
 def option_names(words: Catalogue, question: Question) -> list[str]:
-    """`question.candidates`, with the product's own two in the reader's language."""
+    """`question.candidates`, with the product's own words in the reader's language."""
     own = {none_of(question): none_label(words, question), question.other: words("charts.other")}
+    if question.method == MOTION and all(f"answer.{name}" in words for name in question.options):
+        own |= {option: words(f"answer.{name}") for option, name in enumerate(question.options)}
     return [own.get(option, name) for option, name in enumerate(question.candidates)]
 
 

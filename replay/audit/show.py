@@ -33,7 +33,7 @@ def show_report(report: Report, *, pinned: bool) -> None:
             numbers = ", ".join(str(meeting.votes.index(vote) + 1) for vote in meeting.unsigned) or "none"
             say(f"  NOTICE: the code file was declared lost. Votes that were opened or closed without it: {numbers}")
         for number, vote in enumerate(meeting.votes, 1):
-            title, *lines = election_lines(elections.pop(vote), counted=counted)
+            title, *lines = election_lines(elections.pop(vote), counted=counted, in_meeting=True)
             say("", f"  {number} of {len(meeting.votes)}: {title}", *(f"  {line}" for line in lines))
         say("")
     for election in elections.values():
@@ -82,7 +82,7 @@ def _ruling_line(ruling: RulingReport) -> str:
     return "  " + line.replace("\n", " ")
 
 
-def election_lines(election: ElectionReport, *, counted: bool = True) -> list[str]:
+def election_lines(election: ElectionReport, *, counted: bool = True, in_meeting: bool = False) -> list[str]:
     """Title, numbers and winners of one election. Not `counted`: nobody tried to count it."""
     numbers = asdict(election.accounting)
     lines = [f"{election.title or election.election} ({election.status}{', DISPUTED' if election.disputed else ''})"]
@@ -96,7 +96,7 @@ def election_lines(election: ElectionReport, *, counted: bool = True) -> list[st
         lines.append(f"  {outcome.text} {outcome.headline} ({count})")
         if election.decision and _says_more(decision := election.decision[number]):
             lines.append(f"    DECISION: {_worded(decision)}")
-        lines += _round_lines(election, number)
+        lines += _round_lines(election, number, in_meeting)
         if other := others.get(number):
             lines.append(f"    NOTICE: {other_verdict_words(other.verdict, other.of, other.voters)}")
     for seats in election.unopposed if election.status == "tallied" else ():
@@ -127,12 +127,12 @@ def election_lines(election: ElectionReport, *, counted: bool = True) -> list[st
     return lines
 
 
-def _round_lines(election: ElectionReport, question: int) -> Iterator[str]:
+def _round_lines(election: ElectionReport, question: int, in_meeting: bool) -> Iterator[str]:
     words, corrected = catalogue("en"), election.corrected_decision
     for number, held in enumerate(election.rounds[question] if election.rounds else (), 1):
         yield f"    {turnout_sentence(words, number, held)}"
         for change in held.changes:
-            yield f"      CORRECTED: {change_sentence(words, change, bool(election.meeting))}".replace("\n", " ")
+            yield f"      CORRECTED: {change_sentence(words, change, in_meeting)}".replace("\n", " ")
     if election.decision and corrected and corrected[question] != election.decision[question]:
         yield f"    NOTICE: {words('rounds.earlier_rules')} {verdict_sentence(words, None, corrected[question])}"
 

@@ -9,6 +9,7 @@ from ballot.reports.basis import Basis, DecidingCount, deciding_counts
 from ballot.reports.catalogue import catalogue
 from ballot.reports.changed_rules import rules_in_words
 from ballot.reports.count import CountReport
+from ballot.reports.decisions import option_names
 from ballot.voting.counting.decision_types import Decision, RoundLink, Seat
 from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.definitions.question import Question
@@ -119,6 +120,18 @@ def test_every_rule_that_refers_to_the_roll_names_those_present_in_a_meeting_and
     assert len(sentences) == 4 * len(cases)
     for sentence in sentences:
         assert ("present" in sentence, "eligible" in sentence) == (in_meeting, not in_meeting), sentence
+
+
+@pytest.mark.parametrize(
+    ("options", "shown"),
+    [(["Yes", "No", "Abstain"], ["Sí", "No", "Abstención"]), (["Yes", "Never"], ["Yes", "Never"])],
+)
+def test_only_the_usual_english_answers_of_a_motion_are_translated(options, shown):
+    question = Question("¿Subimos la cuota?", "motion", options, 1)
+    script = SCRIPT.replace("remarks(storyOf(...counted))", "worded(counted).options").replace('"en"', '"es"')
+    script = script.replace("await speak", 'const { worded } = await import("./web/ui/rules.mjs");\nawait speak')
+    assert node.evaluate(script.replace("COUNTED", json.dumps(msgspec.to_builtins([question])))) == [shown]
+    assert option_names(catalogue("es"), question) == shown
 
 
 def test_a_round_that_is_shown_by_itself_marks_nobody_who_won_a_later_one():

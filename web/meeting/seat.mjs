@@ -105,7 +105,8 @@ export class Seat extends Work {
   /** Who voted how. Its module is loaded only for a named vote. @param {Required<Vote>} vote */
   namesIn({ id, scheme, questions }) {
     if (!isNamed({ scheme })) return "";
-    this.#namedVotesLoading ??= import("../ui/named-votes.mjs").then(({ NamedVotes }) => {
+    this.#namedVotesLoading ??= import("../ui/named-votes.mjs").then(async ({ NamedVotes }) => {
+      await this.page.learn("election");
       this.#namedVotes = new NamedVotes(this.page, (error) => this.startOver(explain(error).text));
       this.page.update();
     }, recoverFrom);

@@ -1,7 +1,7 @@
 // The rules of a question as voters, minutes and the console say them.
 
 import { conditionsOf, listsConditions, RECOUNTED } from "../lib/counting/conditions.mjs";
-import { locale, t } from "./i18n.mjs";
+import { has, locale, t } from "./i18n.mjs";
 
 /** ">1/2", ">=2/3" or 7 as "more than half", "at least 2/3" or "at least 7". @param {string | number} rule */
 export function amount(rule) {
@@ -155,9 +155,11 @@ export function noneLabel({ options, rules }) {
   return label === USUAL_NONE ? t("rule.none") : label;
 }
 
-/** The question with "none of these" in the reader's language. */
+/** The question with "none of these", or a motion's usual English answers, in the reader's language. */
 export function worded(question) {
-  const none = question.rules?.none_of_these;
-  if (none === undefined) return question;
-  return { ...question, options: question.options.map((name, at) => (at === none ? noneLabel(question) : name)) };
+  const { method, options, rules } = question;
+  if (method === "motion" && options.every((name) => has(`answer.${name}`)))
+    return { ...question, options: options.map((name) => t(`answer.${name}`)) };
+  if (rules?.none_of_these === undefined) return question;
+  return { ...question, options: options.map((name, at) => (at === rules.none_of_these ? noneLabel(question) : name)) };
 }

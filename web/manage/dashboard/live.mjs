@@ -112,7 +112,7 @@ export class Screen extends Component {
       <h1>${t(`live.${election.status}`)}</h1>
       <p class="lead">${this.#until()}</p>
       ${lostKeys(election)} ${waitsForTrustees(election) ? this.#trustees() : nothing}
-      ${this.#ordered ? notice({ kind: "good", text: t(this.#ordered) }) : nothing} ${desk.problems()}
+      ${this.#ordered && isRunning(desk.election) ? notice({ kind: "good", text: t(this.#ordered) }) : nothing} ${desk.problems()}
       ${figures(desk, this.mail)}
       <div class="panels">
         <div>${this.#turnout()} ${lettersNote(desk)} ${report === nothing ? nothing : html`<section class="card">${report}</section>`}</div>

@@ -54,4 +54,4 @@ export function audienceField(form) {
 }
 
 /** @param {Form} form */
-export const languageField = (form) => textField(form, "language", { hint: "", options: Object.entries(LANGUAGES) });
+export const languageField = (form) => textField(form, "language", { options: Object.entries(LANGUAGES) });
