@@ -65,11 +65,29 @@ CORRECTIONS = [
     ),
     Correction(
         "0.4.0",
-        "The minutes called a ballot secret without saying that small batches of paper can give votes away.",
-        "^(proxies and paper|unused groups), counted.*/minutes",
+        "The minutes called a ballot secret although few voters or small batches of paper could give votes away.",
+        "counted.*/minutes",
         r"body\.body\.3\.facts\.3\.1",
     ),
-    Correction("0.4.0", "The minutes' annex is arranged anew.", "/elections/{}/minutes", r"body\.annexes\..*"),
+    Correction(
+        "0.4.0",
+        "The minutes state the number of ticks, and call first preferences by their name.",
+        "^(every method|nominations), counted.*/minutes",
+        r"body\.body\.(15\.text|\d+\.columns\.1\.label)",
+    ),
+    Correction(
+        "0.4.0",
+        "Where a member can have a ballot in several groups, the minutes count ballots.",
+        "^weights and groups, counted.*/minutes",
+        r"body\.body\.3\.facts\.2\.0",
+    ),
+    Correction(
+        "0.4.0",
+        "The minutes number an unopposed position like any other.",
+        "^nominations, counted.*/minutes",
+        r"body\.body\.1\.rows\.1\.0",
+    ),
+    Correction("0.4.0", "The minutes' annexes are rearranged.", "/elections/{}/minutes", r"body\.annexes.*"),
     Correction(
         "0.4.0",
         "The minutes word ties, limits and further rounds as the pages do.",
