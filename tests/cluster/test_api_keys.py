@@ -1,5 +1,6 @@
 """Scripts act with API keys: within their scope, until they end, and under their own name."""
 
+import asyncio
 import json
 from datetime import UTC, datetime, timedelta
 
@@ -140,6 +141,14 @@ async def test_a_key_ends_when_it_is_revoked_and_with_the_role_for_good(town):
     await admin.api.ask("DELETE", f"/api/users/{b64(owner.id)}/roles/organiser")
     await admin.api.ask("POST", f"/api/users/{b64(owner.id)}/roles", {"role": "organiser"})
     assert await refusal(Organiser(script(town, kept)).election(draft)) == "ApiKeyEnded"
+
+
+async def test_an_expired_key_reads_nothing(town):
+    owner, draft = await organiser(town)
+    created = await create(owner, "read", days=10 / 86_400)
+    reader = script(town, created)
+    await asyncio.sleep((datetime.fromisoformat(created["expires_at"]) - datetime.now(UTC)).total_seconds() + 0.1)
+    assert await refusal(reader.ask("GET", f"/api/elections/{b64(draft)}/roll")) == "ApiKeyEnded"
 
 
 async def test_a_nightly_job_runs_the_commands_with_a_key(town, tmp_path, monkeypatch):

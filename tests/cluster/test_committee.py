@@ -5,9 +5,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from ballot.client.account import Account
-from ballot.client.api import Api
+from ballot.client.api import Api, Refused
 from ballot.client.committee import Committee
 from ballot.client.organiser import Organiser
+from ballot.http.app import OPERATIONS
 from ballot.ledger.format.base64url import b64
 from tests.cluster.test_meetings import motion
 from tests.cluster.test_powers import organiser
@@ -62,6 +63,29 @@ async def test_an_observer_sees_roll_and_mail_and_every_change_is_refused(town: 
         observer.api.ask("POST", f"{path}/mail/test", {"kind": "invitation"}),
     ):
         assert await refusal(change) == "NotOrganiser"
+
+
+async def test_no_route_that_changes_an_election_admits_its_observer(town: Town) -> None:
+    owner, draft = await organiser(town)
+    observer = await seated(town, owner, draft, "observer")
+    routes = [it for it in OPERATIONS if it.who == "organiser" and it.method != "get" and "election" in it.takes]
+    refused_methods = set()
+    for route in routes:
+        path = "/".join(b64(draft) if part.startswith("{") else part for part in route.path.split("/"))
+        with pytest.raises(Refused, match=r"an observer changes nothing|missing required field") as refused:
+            await observer.api.ask(route.method.upper(), path, route.example)
+        if "observer" in str(refused.value):
+            refused_methods.add(route.method)
+    assert refused_methods == {"post", "put", "patch", "delete"}
+
+
+@pytest.mark.parametrize("seat", ["organiser", "observer"])
+async def test_the_token_of_a_committee_member_who_has_signed_out_opens_nothing(town: Town, seat: str) -> None:
+    owner, draft = await organiser(town)
+    member, path = await seated(town, owner, draft, seat), f"/api/elections/{b64(draft)}/roll"
+    assert (await town.ask("GET", path, member)).status == 200
+    await member.logout()
+    assert (await town.ask("GET", path, member)).status == 401
 
 
 async def test_a_seat_ends_at_once_and_is_of_one_election(town: Town) -> None:

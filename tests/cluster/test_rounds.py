@@ -218,3 +218,18 @@ async def test_paper_ballots_decide_a_round_and_count_in_its_turnout(town):
     results = await town.organiser.results(first)
     assert seated(results) == ["Bo"]
     assert [(own["voted"], own["changes"]) for own in results["rounds"][0]] == [(2, [])] * 2
+
+
+async def test_a_yes_or_no_vote_that_is_repeated_alone_keeps_its_own_nominee(town):
+    voters = [await town.voter() for _ in range(2)]
+    yes_no = {"method": "motion", "candidates": [{"name": "Yes"}, {"name": "No"}], "rules": {"further_rounds": [{}]}}
+    contests = [yes_no | {"text": f"Elect {name}?", "nominee": name} for name in ("Ada", "Bo")]
+    first = await town.draft(voters)
+    await town.organiser.amend(first, {"contests": contests, "scheme": "open"})
+    await town.organiser.open(first)
+    await town.caught_up()
+    for voter, answer in zip(voters, (0, 1), strict=True):
+        await vote_on_all(town, voter, first, [[0], [answer]])
+    await town.counted(first)
+    second = await town.organiser.second_round(first)
+    assert [(contest["text"], contest["nominee"]) for contest in second["contests"]] == [("Elect Bo?", "Bo")]

@@ -62,6 +62,7 @@ def test_the_second_organiser_corrects_a_typo_and_the_first_confirms_that(life):
     refused(ledger, life.confirm(typo, by="organiser"), "SecondOrganiserNeeded")
     refused(ledger, life.enter(right, by="deputy", version=version), "PaperChanged")
     accepted(ledger, life.enter(right, by="deputy"))
+    refused(ledger, life.confirm(right, by="deputy"), "SecondOrganiserNeeded")
     refused(ledger, life.confirm(typo, by="organiser"), "PaperChanged")
     assert awaits_paper(ledger, life)
     accepted(ledger, life.confirm(right, by="organiser"))

@@ -137,6 +137,14 @@ def test_a_withdrawal_from_a_runoff_holds_in_all_rounds(report, is_cancelled):
     assert log.seats(first) == [["Cy"]] and report(log, first)
 
 
+def test_a_withdrawal_from_a_cancelled_runoff_holds_for_the_question_that_it_continued(report):
+    log, questions = Rounds(), [office("Chair?", "Ada Bo"), office("Clerk?", "Ada Bo Cy", ties="open")]
+    first = log.hold(questions, {"Ada, Ada": 2, "Ada, Bo": 2, "Bo, Cy": 1})
+    log.withdraw(second := log.next_round(first), "Ada")
+    log.carry_out(c.CancelElection(second, ORGANISER))
+    assert log.seats(first) == [["Ada"], ["Bo"]] and report(log, first)
+
+
 def test_an_amended_motion_is_shown_as_it_was_carried_and_no_question_is_added(report):
     log, dues = Rounds(), replace(motion("Dues?", ties="decide"), full_text="They rise to 50.")
     first = log.hold([dues], ["Yes", "No"])
@@ -192,6 +200,15 @@ def test_a_swapped_voter_and_another_weight_show_on_a_roll_of_the_same_size(repo
     first = log.hold([CHAIR], NO_MAJORITY)
     log.count(log.next_round(first, voters=[Voter(0, 50), Voter(99), *log.rolls[first][2:]]), ["Bo"])
     assert changes(report(log, first)) == {"voters_added": 1, "voters_removed": 1, "voters_changed": 1}
+
+
+@pytest.mark.parametrize("groups", [("Clergy", "Staff"), ("Staff", "Clergy")])
+def test_a_voter_who_moves_into_or_out_of_a_group_with_its_own_majority_shows(report, groups):
+    log, majorities = Rounds(), [{"needs": ">1/2"}, {"needs": ">1/2", "group": "Clergy"}]
+    before, after = (members((1, "Clergy"), (1, "Staff"), (1, group)) for group in groups)
+    first = log.hold([office("Bishop?", "Ada Bo Cy", conditions=majorities)], ["Ada", "Bo", "Cy"], before)
+    log.count(log.next_round(first, voters=after), {"Ada": 3})
+    assert changes(report(log, first)) == {"voters_changed": 1}
 
 
 def test_new_nominees_for_a_reserved_seat_must_belong_to_its_list(report):

@@ -7,11 +7,14 @@ import psycopg
 import pytest
 from playwright.async_api import expect
 
+from ballot.client.account import Account
+from ballot.client.api import Api
 from ballot.client.chair import Chair
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.attachment import MAX_ATTACHMENT_BYTES, PART_BYTES
 from ballot.voting.definitions.definition import decode_definition
 from ballot.voting.definitions.question import About, Question
+from tests.cluster.test_committee import seated
 from tests.cluster.test_meetings import motion
 from tests.support.town import FRUIT, refusal
 from tests.web.polls import Polls
@@ -180,19 +183,22 @@ async def test_a_private_file_is_for_the_roll_and_the_committee_until_it_is_publ
     assert shown["private_attachments"] == [hashlib.sha256(AGENDA).hexdigest()], "sent again, it stays private"
     assert await refusal(api.ask("PATCH", path_of(chair.meeting, BUDGET) + "&private=0")) == "UnknownAttachment"
     await chair.begin()
+    observer = await seated(town, town.organiser_account, chair.meeting, "observer")
+    phone = Account(Api(town.line), observer.email, "", town.postbox.code)
+    await phone.sign_in(voting=True)
     async for member in town.organiser.voters(chair.meeting):
         await chair.mark(unb64(member["id"]), present=member["email"] != voter.account.email)
 
     async def statuses():
         await town.organiser.open(vote := await chair.add_vote(motion()))
-        readers = None, stranger, voter.account, town.organiser_account
+        readers = None, stranger, phone, observer, voter.account, town.organiser_account
         found = [(await town.ask("GET", path_of(vote, AGENDA), reader)).status for reader in readers]
         await town.organiser.cancel(vote)
         return found
 
-    assert await statuses() == [401, 403, 200, 200]
+    assert await statuses() == [401, 403, 403, 200, 200, 200]
     copy = await town.organiser.copy(chair.meeting)
     assert copy["private_attachments"] == shown["private_attachments"]
     await api.ask("PATCH", path_of(chair.meeting, AGENDA) + "&private=0")
-    assert await statuses() == [200, 200, 200, 200]
+    assert await statuses() == [200] * 6
     await chair.end()

@@ -11,6 +11,7 @@ import pytest
 from msgspec import to_builtins
 from playwright.async_api import expect
 
+from ballot.client.proxies import Proxies
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.people.earlier_minutes import meeting_minutes
@@ -277,3 +278,46 @@ async def test_paper_slips_are_a_secret_ballot_and_the_tellers_are_named(town):
     offline = re.findall(r"(?:On paper slips|By hand): \d", meeting_minutes(facts))
     assert offline == ["On paper slips: 7", "On paper slips: 5", "By hand: 2", "On paper slips: 1", "By hand: 6"]
     await in_other_languages(town, chair.meeting, {"de": ["Davon 7 mit Stimmzettel."], "fr": ["Scrutateurs"]})
+
+
+async def test_they_follow_proxies_blanks_an_annulled_amendment_and_a_runoff_without_a_quorum(town):
+    organiser, members = town.organiser, {name: await town.voter() for name in ("Ada", "Bo", "Cy", "Di")}
+    chair = await organiser.call_meeting("Assembly", scheme="open", proxies=2)
+    await organiser.upload_roll(chair.meeting, [RollMember(name=n, email=v.account.email) for n, v in members.items()])
+    question = Question("Chair?", "plurality", SEVEN[:2], 1, {"ties": "open"})
+    fees, office = await chair.add_vote(motion("Fees?")), await chair.add_vote({"questions": [to_builtins(question)]})
+    await chair.set_quorum(4)
+    await chair.begin()
+    by_address, proxies = await roll_of(town, chair.meeting), Proxies(town.organiser_account.api, chair.meeting)
+    ids = {name: by_address[member.account.email] for name, member in members.items()}
+    for name in ("Ada", "Bo", "Cy"):
+        await chair.mark(unb64(ids[name]), present=True)
+    await chair.mark(unb64(ids["Cy"]), present=False)
+    for name in ("Cy", "Di"):
+        await proxies.record(ids[name], ids["Ada"])
+
+    async def hold(held, **answers):
+        await chair.put_first([held])
+        await organiser.open(held)
+        await town.caught_up()
+        for name, answer in answers.items():
+            await vote(town, members[name], held, [answer])
+        await organiser.close(held)
+        await town.attested(held)
+        return held
+
+    amendment = await hold(await chair.add_vote(motion("Half as much?") | {"amends": b64(fees)}), Bo=[0])
+    await chair.annul(amendment, "Out of order.")
+    await hold(fees, Ada=[0], Bo=[])
+    await hold(office, Ada=[0], Bo=[1])
+    await chair.mark(unb64(ids["Ada"]), present=False)
+    await hold(unb64((await organiser.second_round(office))["id"]), Bo=[1])
+    await chair.end()
+    in_order(
+        await minutes_text(organiser, chair.meeting),
+        """
+        Decisions | Fees? Carried. | Ben Okafor is elected. | The meeting did not have its quorum.
+        Members who attended: 3 | Others represented by proxy: 1 | Vote on item 1 | 2 in person and 2 represented.
+        Carried. | Ada Yes | Bo Abstain
+        """,
+    )
