@@ -93,8 +93,14 @@ def tell(text: str) -> None:
 
 def confirm(yes: bool, question: str) -> None:
     """Asks, and ends the command unless the answer is yes."""
-    if not yes:
+    if yes:
+        return
+    try:
         click.confirm(question, abort=True, err=True)
+    except click.Abort:
+        if not sys.stdin.isatty():
+            click.echo("\nA script confirms this with --yes.", err=True)
+        raise
 
 
 async def ask_code(email: str) -> str:

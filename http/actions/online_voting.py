@@ -60,7 +60,7 @@ async def voting(
     """Checks the login, and holds the voter's lock while the caller records the scheme's command. Raises Refused."""
     by_code, signed = req.context.bearer.by_code, bytes(body.signature or b"")
     if not by_code and not await _is_login(services, req.context.bearer, election, body.refresh_token):
-        raise Refused("InvalidToken", "this is not your login's refresh token, or it is too old: log in again")
+        raise Refused("InvalidToken", "refresh_token is missing, not your login's, or too old: log in again")
     with services.gate:
         opened = await services.opened.by_id(election)
         meeting = opened.definition.meeting

@@ -1,12 +1,20 @@
-"""Examples in docstrings that need a cluster. `tests/test_docs.py` runs the others."""
+"""Examples in docstrings and the manual that need a cluster. `tests/test_docs.py` runs the others."""
 
 import ast
+import asyncio
+import os
+import re
+import subprocess
+import sys
 import textwrap
+from pathlib import Path
 from types import FunctionType
 
 import pytest
 
 from ballot.client.voter import Voter
+from tests.cluster.test_api_keys import create
+from tests.cluster.test_powers import organiser
 from tests.support.town import Town
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -19,3 +27,13 @@ async def test_the_example_of_a_voter_casts_a_ballot(town: Town) -> None:
     code = compile(example, "Voter", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT)
     await FunctionType(code, {"voter": voter, "election_id": election})()
     assert await town.cast_count(election) == 1
+
+
+async def test_the_manuals_organiser_holds_an_election(town: Town) -> None:
+    owner, _ = await organiser(town)
+    [example] = re.findall(r"```python\n(.*?)```", (Path(__file__).parents[2] / "docs/api.md").read_text(), re.DOTALL)
+    settings = {"SERVER_URL": town.cluster.nodes[0].url, "BALLOT_API_KEY": (await create(owner, "limited"))["key"]}
+    printed = await asyncio.to_thread(
+        subprocess.check_output, [sys.executable, "-c", example], env=os.environ | settings, text=True
+    )
+    assert "'verdict'" in printed
