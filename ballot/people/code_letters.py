@@ -24,6 +24,7 @@ from ..voting.definitions.question import Question
 from ..voting.election.branding import Branding
 from ..voting.harmless import csv_file
 from ..voting.notice import item_wording
+from ..voting.scheme import is_named_vote
 
 WEB = Path(__file__).parents[1] / "web"
 PRINTED = "title", "organised_by", "contact", "language", "status", "opens_at", "closes_at", "time_zone", "way"
@@ -75,7 +76,8 @@ class LetterBatch(NamedTuple):
 def letters_page(batch: LetterBatch, paper: str, window: str) -> bytes:
     """One HTML file, which loads nothing and talks to nobody."""
     data = {
-        "election": {name: batch.election[name] for name in PRINTED} | {"meeting": batch.election.get("meeting")},
+        "election": {name: batch.election[name] for name in PRINTED}
+        | {name: batch.election.get(name) for name in ("meeting", "scheme")},
         "fingerprint": batch.fingerprint.hex(),
         "branding": batch.branding,
         "notice": batch.notice._asdict(),
@@ -111,6 +113,7 @@ def as_mail(batch: LetterBatch, letter: CodeLetter) -> Letter:
     words, is_meeting = _words(language), bool(election.get("meeting"))
     if is_meeting:
         words = words | {key.removeprefix("meeting."): text for key, text in words.items() if "meeting." in key}
+    is_named = is_named_vote(election.get("scheme", "")) and not is_meeting
     opens = "" if election["status"] == "open" else _moment(election, "opens_at")
     closes = _moment(election, "closes_at") or words["by_hand"].template
     values = letter._asdict() | {
@@ -129,7 +132,7 @@ def as_mail(batch: LetterBatch, letter: CodeLetter) -> Letter:
         *(_notice(batch.notice, words) if is_meeting else ()),
         Paragraph([] if is_meeting else [words["closes"]], {"time": closes}),
         Paragraph([words["both"]] * (election["way"] == "both"), values),
-        Paragraph([words["secret"]], values),
+        Paragraph([words["secret"], *[words["named"]] * is_named], values),
         Paragraph([Template("$organisation")] * bool(organisation) + [words["contact"]] * bool(contact), values),
         Paragraph([words["fingerprint"], Template("$groups")], values),
     ]

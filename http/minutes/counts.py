@@ -62,7 +62,8 @@ def _history(words: Catalogue, vote: VoteRecord, number: int, decision: Decision
             yield from _count(count_report(words, vote, number, replace(decision, recounts=[recount])), seated)
     if not (earlier and holders and departed(decision)):
         return
-    if earlier.recounts != decision.recounts or not set(earlier.passed_over) <= set(decision.passed_over):
+    is_explained = earlier.recounts == decision.recounts and set(earlier.passed_over) <= set(decision.passed_over)
+    if len(departed(decision)) > 1 or not is_explained:
         held = words("minutes.before", name=departed(decision)[0], names=words.join(holders))
         yield from paragraph(held, *explanations(words, None, replace(earlier, rounds=[], recounts=[])))
 

@@ -70,7 +70,9 @@ async def test_each_letter_is_one_sheet_whose_qr_code_reads_back(tmp_path):
             assert re.search(rf"Pages: +3\n.*\({size}\)", poppler("pdfinfo", pdf), re.S)
             assert scanned(pdf) == [one.link for one in letters]
         for language in LANGUAGES:
-            await shown(page, tmp_path, batch(*letters, language=language, time_zone="-03:30", **LONGEST), "Letter")
+            longest = batch(*letters, language=language, time_zone="-03:30", scheme="open", **LONGEST)
+            await shown(page, tmp_path, longest, "Letter")
+            assert language != "en" or "This is a named vote" in await page.locator("article").first.inner_text()
             assert re.search(r"2027.*19:00.*UTC-03:30", await page.locator("article").first.inner_text())
     first, second, third = (" ".join(text.split()) for text in poppler("pdftotext", pdf, "-").split("\f")[:3])
     said = "Hello Zoë Berg,", ELECTION["title"], letters[0].code, "vote.example.org/vote ", "sue@example.org"
@@ -108,6 +110,11 @@ def test_a_mail_says_what_the_letter_says(language):
     assert [words for words in said if words not in mail.text] == []
     assert "<i>" not in mail.html and f'href="{one.link}"' in mail.html
     assert mail.subject.startswith(ELECTION["organised_by"]) and mail.reply_to == ELECTION["contact"]
+
+
+@pytest.mark.parametrize("scheme", ["open", "blind"])
+def test_a_mail_says_whether_the_vote_is_named(scheme):
+    assert ("This is a named vote" in as_mail(batch(one := letter(), scheme=scheme), one).text) == (scheme == "open")
 
 
 def test_a_meetings_letters_speak_of_the_meeting():

@@ -1,5 +1,6 @@
 """What happens in a meeting is recorded at the desk, and its minutes say that and nothing else."""
 
+import re
 from urllib.parse import urljoin
 
 import pytest
@@ -135,17 +136,27 @@ async def test_amendments_repeats_and_substitutes_stand_where_the_chair_recorded
     assert "Voters added" not in minutes and "Voters taken off" not in minutes
 
 
-async def test_the_public_page_counts_a_meetings_majority_among_those_present(club, console):
+async def test_every_page_counts_a_meetings_majority_among_those_present(club, console):
     hall = Hall(club.town)
     chair = await hall.call()
     vote = await chair.add_vote(motion("Change the articles?"))
     await hall.amend(vote, rules={"needs": ">=2/3", "of": "roll"})
-    await hall.begin()
-    await hall.hold(vote, 4, 2)
-    async with console.at(f"{b64(hall.id)}/room") as ute:
+    async with console.at(f"{b64(hall.id)}/agenda") as ute:
+
+        async def check(page):
+            await expect(page.locator("main")).to_contain_text(re.compile("(of the|the 6) votes present"))
+            await expect(page.locator("main")).not_to_contain_text("eligible votes")
+
+        await check(ute.page)
+        await ute.page.locator(".agenda .tools button").first.click()
+        await expect(ute.page.locator(".example")).to_be_visible()
+        await check(ute.page)
+        await hall.begin()
+        await hall.hold(vote, 4, 2)
         page = await ute.page.context.new_page()
-        await page.goto(urljoin(ute.page.url, f"/e/#{b64(vote)}"))
-        await expect(page.locator("main")).to_contain_text("Passes if at least 2/3 of the votes present are Yes.")
+        for path in (f"/e/#{b64(vote)}", f"/manage/#{b64(vote)}/results", f"/manage/#{b64(hall.id)}/minutes"):
+            await page.goto(urljoin(ute.page.url, path))
+            await check(page)
         await page.close()
 
 

@@ -2,6 +2,7 @@
 // `ballot organiser codes letters` both draw them here.
 
 import { turns } from "../lib/client/turns.mjs";
+import { isNamed } from "../lib/scheme/name.mjs";
 import { askWords } from "../ui/i18n.mjs";
 import { qrCode } from "../ui/qr.mjs";
 import { html, nothing, render } from "../ui/vendor/lit-html.js";
@@ -82,7 +83,9 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
   const logo = branding?.logo ? html`<img src=${branding.logo} alt="" />` : nothing;
   const opens = opensAt && election.status !== "open" ? moment(opensAt, election) : "";
   const closes = closesAt ? strong(moment(closesAt, election)) : words["letter.by_hand"];
-  const isLong = `${title}${organisation}${contact}${notice?.place ?? ""}${notice?.chair ?? ""}`.length > 240;
+  const isNamedVote = isNamed(election) && !election.meeting;
+  const isLong =
+    isNamedVote || `${title}${organisation}${contact}${notice?.place ?? ""}${notice?.chair ?? ""}`.length > 240;
   const today = new Date().toLocaleDateString(LOCALES[election.language] ?? election.language, {
     dateStyle: "long",
     numberingSystem: "latn",
@@ -108,7 +111,7 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
       </div>
       <p>${opens ? html`${say("opens", { time: opens })}<br />` : nothing}${election.meeting ? details : say("closes", { time: closes })}</p>
       ${election.way === "both" ? html`<p>${say("both")}</p>` : nothing}
-      <p>${say("secret")}</p>
+      <p>${say("secret")}${isNamedVote ? html` ${say("named")}` : nothing}</p>
       ${contact ? html`<p>${say("contact", { contact })}</p>` : nothing}
       <p class="fingerprint">${say("fingerprint")}<br /><bdi dir="ltr">${groups}</bdi></p>
     </div>

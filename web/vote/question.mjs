@@ -18,7 +18,7 @@ import { orderOf } from "./order.mjs";
  * @property {string} [whose] Whose ballot it is, for the order of the options.
  * @property {string[]} [withdrawn] The names of candidates who are no longer offered.
  * @property {Record<number, string>} [statements] Those that were added after the opening, by option.
- * @property {boolean} [inMeeting]
+ * @property {boolean} inMeeting
  * @property {number[]} [shown] The options in that order.
  * @property {(marks: answers.Marks) => void} onChange
  * @property {(name: string) => boolean} onWrite Takes a name written in; false where it cannot.

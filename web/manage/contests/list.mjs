@@ -34,7 +34,7 @@ export class Screen extends Component {
   #roll = NO_ROLL;
   /** @type {import("#api").Schemas["CallView"] | null} */
   #call = null;
-  example = new Example(this.desk.page);
+  example = new Example(this.desk);
 
   async load() {
     const { election, path, meeting } = this.desk;

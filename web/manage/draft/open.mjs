@@ -170,7 +170,7 @@ export class Screen extends Component {
 
   /** @param {import("../next.mjs").Step} first */
   #notYet(first) {
-    return html`${notice({ kind: "warn", text: t("open.missing") })}
+    return html`${notice({ kind: "warn", text: t(first.screen === "nominations" ? first.key : "open.missing") })}
       <div class="actions"><a class="button main" href=${address(this.desk.election.id, first.screen)}>${t(first.key === "own.missing" ? "own.make" : `open.to.${first.screen}`)}</a></div>`;
   }
 

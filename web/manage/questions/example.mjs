@@ -11,8 +11,9 @@ export class Example {
   /** Of what the marks were made for: they fit no other question. */
   #shape = "";
 
-  constructor(page) {
-    this.page = page;
+  /** @param {import("../desk.mjs").Desk} desk */
+  constructor(desk) {
+    this.desk = desk;
   }
 
   get isAnswered() {
@@ -26,14 +27,15 @@ export class Example {
     if (shape !== this.#shape) [this.#shape, this.#marks] = [shape, unmarked()];
     const onChange = (marks) => {
       this.#marks = marks;
-      this.page.update();
+      this.desk.page.update();
     };
     const onWrite = (name) => {
       const marks = written(question, this.#marks, name, normalForm);
       if (marks) onChange(marks);
       return Boolean(marks);
     };
-    return html`${onlyFor(question)}${questionView({ question, number, marks: this.#marks, error, onChange, onWrite })}`;
+    const inMeeting = Boolean(this.desk.meeting || this.desk.election.meeting);
+    return html`${onlyFor(question)}${questionView({ question, number, marks: this.#marks, error, inMeeting, onChange, onWrite })}`;
   }
 }
 

@@ -25,7 +25,7 @@ export class WholeBallot extends Component {
     const questions = id === NEW ? contests.map(questionOf) : saved;
     if (!questions.length) return nothing;
     const shown = (question, at) => {
-      this.#examples[at] ??= new Example(this.desk.page);
+      this.#examples[at] ??= new Example(this.desk);
       return this.#examples[at].view(question, at, this.#examples[at].isAnswered ? "" : unanswered);
     };
     return html`
