@@ -174,6 +174,7 @@ async def with_result_notes(connection: Connection, row: ElectionRow, occasion: 
     return occasion._replace(
         decisions=decisions,
         rounds=[standing.rounds for standing in standings],
+        in_meeting=bool(row.meeting),
         tie_rulings=await _tie_rulings(connection, decisions),
         other_offices=await _other_offices(connection, family, row.election),
         unopposed=await unopposed_of(connection, row),

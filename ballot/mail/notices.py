@@ -84,6 +84,7 @@ class Occasion(NamedTuple):
     positions: Sequence[str] = ()  # For which members may nominate.
     unopposed: Sequence[UnopposedResult] = ()  # After the rulings. Without them, the draft's are told.
     other_offices: Sequence[tuple[Question, Decision]] = ()  # That a further round settled too.
+    in_meeting: bool = False  # It is one of a meeting's votes.
     page: str = ""  # Where the link leads, if not to the usual page for the kind of letter.
 
     def values(self, kind: Kind, language: Language) -> dict[str, str]:
@@ -130,7 +131,7 @@ class Occasion(NamedTuple):
         yield from (
             ruling_sentence(words, ruling, why) for ruling, why in self.tie_rulings if ruling.question == number
         )
-        yield from round_sentences(words, self.rounds[number] if self.rounds else (), self.is_meeting)
+        yield from round_sentences(words, self.rounds[number] if self.rounds else (), self.in_meeting)
         if (count_by := rule_of(question, "count_by")) != "weight":
             yield word(f"count_by_{count_by}", language)
         if self.at_opening and (other := self.at_opening[number]):

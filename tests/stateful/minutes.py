@@ -1,5 +1,6 @@
 """The minutes say what the club did: items, numbers, wordings, attendance, proxies, actors, figures and verdicts."""
 
+import re
 from collections import Counter
 from dataclasses import dataclass
 from itertools import takewhile
@@ -128,7 +129,9 @@ def compare_attendance(vote: Held, printed: Printed):
     assert (f"{len(entitled - away)} in person and {len(away)} represented" in printed.text) == bool(away)
     if vote.opened.attendance == vote.last.attendance and away & voted:
         count = len(away & voted)
-        assert f"{count} {'ballot was' if count == 1 else 'ballots were'} cast by proxy" in printed.text
+        assert f"{count} {'member' if count == 1 else 'members'} voted by proxy" in printed.text
+    if vote.hands and not vote.notes.answers and "paper slip" not in printed.text:
+        assert not re.search(r"ballots? (was|were) cast", printed.text), "a show of hands has no ballots"
 
 
 def compare_wording(vote: Held, printed: Printed):

@@ -128,7 +128,7 @@ async def test_amendments_repeats_and_substitutes_stand_where_the_chair_recorded
         2 Buy a van? This item was taken off the agenda. The meeting
         1. Raise the fee? | An earlier vote on this was cancelled | 1.1 Make it £99 This is an amendment to item 1.
         Vote on item 1 The original wording: | £10. The wording that was put to the vote: | £99.
-        6 of 6 members. Of these, 5 in person and 1 represented. | needed for a quorum: 4. | 1 ballot was cast by proxy.
+        6 of 6 members. Of these, 5 in person and 1 represented. | needed for a quorum: 4. | 1 member voted by proxy.
         2. Buy a van? | taken off the agenda | Replaced by | Eva Gita | Annex: votes that were repeated | was cancelled
         Annex: proxies | Finn Ann Used
         """,
@@ -136,11 +136,11 @@ async def test_amendments_repeats_and_substitutes_stand_where_the_chair_recorded
     assert "Voters added" not in minutes and "Voters taken off" not in minutes
 
 
-async def test_every_page_counts_a_meetings_majority_among_those_present(club, console):
+async def test_every_page_and_mail_counts_a_meetings_majority_among_those_present(club, console):
     hall = Hall(club.town)
     chair = await hall.call()
     vote = await chair.add_vote(motion("Change the articles?"))
-    await hall.amend(vote, rules={"needs": ">=2/3", "of": "roll"})
+    await hall.amend(vote, rules={"needs": ">=2/3", "of": "roll", "further_rounds": [{}]})
     async with console.at(f"{b64(hall.id)}/agenda") as ute:
 
         async def check(page):
@@ -152,12 +152,18 @@ async def test_every_page_counts_a_meetings_majority_among_those_present(club, c
         await expect(ute.page.locator(".example")).to_be_visible()
         await check(ute.page)
         await hall.begin()
-        await hall.hold(vote, 4, 2)
+        await hall.hold(vote, 3, 3)
         page = await ute.page.context.new_page()
         for path in (f"/e/#{b64(vote)}", f"/manage/#{b64(vote)}/results", f"/manage/#{b64(hall.id)}/minutes"):
             await page.goto(urljoin(ute.page.url, path))
             await check(page)
         await page.close()
+    second = unb64((await hall.organiser.second_round(vote))["id"])
+    await hall.amend(second, rules={})
+    await hall.hold(second, 4, 2)
+    mail = (await hall.api.ask("GET", f"/api/elections/{b64(second)}/mail/preview?kind=result")).json()["text"]
+    for text in (mail, await minutes_text(hall.organiser, hall.id)):
+        assert "2/3 of the votes present" in " ".join(text.split()) and "eligible" not in text
 
 
 async def test_the_minutes_name_tellers_floor_candidates_and_the_votes_that_each_caveat_concerns(town):
