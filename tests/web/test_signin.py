@@ -85,6 +85,16 @@ async def test_the_page_says_that_mail_is_delayed_while_the_provider_takes_none(
         await expect(page.get_by_text("Email is delayed")).to_be_visible()
 
 
+async def test_somebody_who_is_no_admin_is_told_so_and_another_can_sign_in(pages: Pages) -> None:
+    town = pages.town
+    member, admin = await town.account(), await town.admin()
+    async with pages.at("/ops/", "phone", **SMALL) as page:
+        await sign_in(page, town, member.email)
+        await expect(page.get_by_text("This is for admins.")).to_be_visible()
+        await sign_in(page, town, admin.email)
+        await expect(page.get_by_role("row", name=admin.email)).to_contain_text("You")
+
+
 async def test_an_admin_gives_a_role_by_address_and_takes_it_away(pages: Pages) -> None:
     town = pages.town
     admin, secretary = await town.admin(), f"secretary{next(town.numbers)}@example.org"

@@ -23,7 +23,7 @@ const state = { nodes: null, asksWho: !api.user, problem: "", at: new Date() };
 
 /** What is shown at once needs the page before it is there. */
 const shell = { update: () => page.update(), turn: () => page.turn() };
-const signIn = new SignIn(shell, begin, "");
+let signIn = new SignIn(shell, begin, "");
 const drills = new Drills(shell);
 const roles = new Roles(shell);
 const successors = new Successors(shell);
@@ -31,6 +31,7 @@ const host = new Host();
 
 async function begin() {
   await look();
+  if (state.asksWho && state.problem) signIn = new SignIn(shell, begin, ""); // The code was right, but is no admin's.
   if (!state.asksWho) await Promise.all([drills.load(), roles.load()]);
 }
 
