@@ -125,7 +125,7 @@ def compare_attendance(vote: Held, printed: Printed):
     entitled = {row["id"] for row in vote.opened.entitled}
     away = entitled - {row["id"] for row in vote.opened.attendance["attendance"] if row["present"]}
     voted = {*vote.notes.answers, *vote.hands}
-    assert f"Present and entitled: {len(entitled)} of" in printed.text and f"Took part: {len(voted)} of" in printed.text
+    assert f"Present: {len(entitled)}." in printed.text and f"Took part: {len(voted)} of" in printed.text
     assert (f"{len(entitled - away)} in person and {len(away)} represented" in printed.text) == bool(away)
     if vote.opened.attendance == vote.last.attendance and away & voted:
         count = len(away & voted)

@@ -155,7 +155,7 @@ class Cooperative:
         minutes = " ".join(await console.printed(desk, "Print the minutes", self.stage.folder / "minutes.pdf"))
         await golden.compare_page("cooperative", desk)
         assert f"Minutes: {TITLE}" in minutes and f"Members who attended {HALL:,} of" in minutes
-        head, *parts = minutes.split(f"Present and entitled: {PRESENT} members.")
+        head, *parts = minutes.split(f"this vote: {len(MEMBERS):,}. Present: {HALL + PROXIES:,}.")
         told = zip(MOTIONS, self.decided, [head, *parts[:-1]], parts, strict=True)
         for number, (moved, figures, above, below) in enumerate(told, 1):
             assert f"{number}. {moved.text}" in above and moved.verdict in below and figures in below

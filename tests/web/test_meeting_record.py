@@ -128,7 +128,8 @@ async def test_amendments_repeats_and_substitutes_stand_where_the_chair_recorded
         2 Buy a van? This item was taken off the agenda. The meeting
         1. Raise the fee? | An earlier vote on this was cancelled | 1.1 Make it £99 This is an amendment to item 1.
         Vote on item 1 The original wording: | £10. The wording that was put to the vote: | £99.
-        6 of 6 members. Of these, 5 in person and 1 represented. | needed for a quorum: 4. | 1 member voted by proxy.
+        this vote: 6. Present: 6. Of these, 5 in person and 1 represented. | needed for a quorum: 4.
+        1 member voted by proxy.
         2. Buy a van? | taken off the agenda | Replaced by | Eva Gita | Annex: votes that were repeated | was cancelled
         Annex: proxies | Finn Ann Used
         """,

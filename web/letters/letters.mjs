@@ -83,6 +83,7 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
   const logo = branding?.logo ? html`<img src=${branding.logo} alt="" />` : nothing;
   const opens = opensAt && election.status !== "open" ? moment(opensAt, election) : "";
   const closes = closesAt ? strong(moment(closesAt, election)) : words["letter.by_hand"];
+  const isUndated = closesAt && Date.parse(closesAt) <= Date.parse(nominateUntil); // That deadline must still move.
   const isNamedVote = isNamed(election) && !election.meeting;
   const isLong =
     isNamedVote || `${title}${organisation}${contact}${notice?.place ?? ""}${notice?.chair ?? ""}`.length > 240;
@@ -109,7 +110,7 @@ function writer(words, { election, branding, fingerprint, notice, nominateUntil,
           ${number ? html`<p>${say("number", { number })}</p>` : nothing}
         </div>
       </div>
-      <p>${opens ? html`${say("opens", { time: opens })}<br />` : nothing}${election.meeting ? details : say("closes", { time: closes })}</p>
+      <p>${opens ? html`${say("opens", { time: opens })}<br />` : nothing}${election.meeting ? details : isUndated ? nothing : say("closes", { time: closes })}</p>
       ${election.way === "both" ? html`<p>${say("both")}</p>` : nothing}
       <p>${say("secret")}${isNamedVote ? html` ${say("named")}` : nothing}</p>
       ${contact ? html`<p>${say("contact", { contact })}</p>` : nothing}

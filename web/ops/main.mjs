@@ -32,7 +32,7 @@ const host = new Host();
 async function begin() {
   await look();
   if (state.asksWho && state.problem) signIn = new SignIn(shell, begin, ""); // The code was right, but is no admin's.
-  if (!state.asksWho) await Promise.all([drills.load(), roles.load()]);
+  if (!state.asksWho) await drills.load();
 }
 
 async function look() {
@@ -40,7 +40,8 @@ async function look() {
     const { nodes } = await api.get("/api/nodes");
     const cluster = await api.get("/api/_diag/cluster"); // Whoever may not see this hears so once, not from every node.
     const looking = nodes.length ? Promise.all(nodes.map(lookAt)) : lookThroughGateway(cluster);
-    const [seen] = await Promise.all([looking, host.look()]);
+    const listing = roles.load().catch(() => {}); // The alarms matter more, and the last list stays.
+    const [seen] = await Promise.all([looking, host.look(), listing]);
     Object.assign(state, { nodes: seen, asksWho: false, problem: "", at: new Date() });
   } catch (error) {
     state.asksWho = isSignedOut(error) || error.refusal === "RoleMissing";

@@ -15,8 +15,8 @@ export class Roles extends Work {
   #role = OFFERED[0];
   #said = "";
 
-  load() {
-    return this.#change(async () => "");
+  async load() {
+    this.#users = (await api.get("/api/roles")).users;
   }
 
   /** `work` gives the words for what it did. */
@@ -24,7 +24,7 @@ export class Roles extends Work {
     this.#said = "";
     return this.try(async () => {
       this.#said = await work();
-      this.#users = (await api.get("/api/roles")).users;
+      await this.load();
     });
   }
 
