@@ -67,7 +67,7 @@ async def test_the_chair_enters_two_hands_and_then_takes_a_whole_vote_by_show_of
         await page.click(".now button.main")
         await expect(page.locator(".winner")).to_contain_text("Carried")
         assert not await page.evaluate("window.sawTheForm")
-        await says(page, "Of these, on paper or by hand: 2.")
+        await says(page, "On paper or by hand: 2.")
         await expect(page.locator(".result")).not_to_contain_text("could have changed")
 
         await page.click("text=Open the vote for 3 member")

@@ -174,10 +174,10 @@ function trustees({ trustees: holders, keys_needed: needed }) {
 }
 
 /** Where every vote went, with what must be said beside it. */
-function accounting({ roll, issued, cast, published, valid, invalid, unused, silent }, bases = []) {
+function accounting({ roll, issued, cast, published, valid, invalid, unused, silent, on_paper }, bases = []) {
   const unfinished = issued === cast ? {} : { unused, silent };
   const figures = { roll, issued: issued === cast ? null : issued, cast, published, valid, invalid, ...unfinished };
-  const rows = Object.entries(figures)
+  const rows = Object.entries({ ...figures, on_paper: on_paper || null })
     .filter(([, count]) => count !== null)
     .map(([name, count]) => [t(`e.count.${name}`), count.toLocaleString(locale())]);
   const columns = [{ label: t("e.count.what") }, { label: t("e.count.many"), number: true }];
