@@ -169,7 +169,8 @@ def rebuild_command(
     else:
         click.echo(f"{digest}  public state at entry {index}")
         for node in compared:
-            say(f"{node.digest}  {node.node} at entry {node.index}: {node.verdict}")
+            ahead = f", which is {node.index - index} past the export" if node.index > index else ""
+            say(f"{node.digest}  {node.node} at entry {node.index}{ahead}: {node.verdict}")
     raise SystemExit(0 if all(node.verdict == SAME for node in compared) else 1)
 
 

@@ -36,7 +36,9 @@ def result_text(results: Results) -> str:
     if results["disputed"] or not results["final"]:
         lines.append("DISPUTED: a server found another result." if results["disputed"] else "NOT FINAL yet.")
     for number, (question, _, outcome) in enumerate(counted_questions(results)):
-        lines += ["", f"{question.text} {_count_headline(question, outcome, _other_decision(results, number))}"]
+        other = _other_decision(results, number)
+        lines += ["", f"{question.text} {_count_headline(question, outcome, other)}"]
+        lines += _recount_lines(results, number) if other else []
         said = (*at_opening(results, number), *standing(question, outcome), *remarks(question, outcome))
         lines += [f"  {line}" for line in said]
     return "\n".join(lines)
@@ -72,6 +74,16 @@ def _other_decision(results: Results, number: int) -> Decision | None:
         return None
     decision = msgspec.convert(results["decision"][number], Decision)
     return decision if decision.differs else None
+
+
+def _recount_lines(results: Results, number: int) -> Iterator[str]:
+    """The recounts that decided, and then the heading of the count from which the decision differs."""
+    basis = msgspec.convert(results["basis"][number], Basis) if results.get("basis") else Basis()
+    for count in basis.counts:
+        if count.is_recount:
+            yield "  The recount that decided:"
+            yield from (f"  {line}" for line in standing(count.question, count.outcome))
+    yield "  The figures before rules, rulings and further rounds:"
 
 
 def _count_headline(question: Question, outcome: QuestionOutcome, other: Decision | None) -> str:

@@ -1,5 +1,7 @@
 """Further rounds and rulings as the leader decides them. Both audits must then derive the same."""
 
+from itertools import permutations
+
 import msgspec
 import pytest
 from msgspec.structs import replace
@@ -143,6 +145,19 @@ def test_a_withdrawal_from_a_cancelled_runoff_holds_for_the_question_that_it_con
     log.withdraw(second := log.next_round(first), "Ada")
     log.carry_out(c.CancelElection(second, ORGANISER))
     assert log.seats(first) == [["Ada"], ["Bo"]] and report(log, first)
+
+
+@pytest.mark.parametrize("order", list(permutations(["Ada", "Bo", "Cy"], 2)))
+@pytest.mark.parametrize("taken_back", [(), (1,), (2,)])
+def test_the_result_before_any_departure_is_that_of_the_count_whatever_is_taken_back(order, taken_back):
+    log = Rounds()
+    first = log.hold([office("Chair?", "Ada Bo Cy")], {"Ada": 3, "Bo": 2, "Cy": 1})
+    counted = log.decisions(first)
+    for name in order:
+        log.rule(first, "declined", name)
+    for number in taken_back:
+        log.take_back(first, number)
+    assert [chain.before_departures(0) for chain in log._chains()] == counted
 
 
 def test_an_amended_motion_is_shown_as_it_was_carried_and_no_question_is_added(report):

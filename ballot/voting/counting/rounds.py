@@ -137,11 +137,20 @@ class Chain:
         return [replace(decision, rounds=links) for decision, links in zip(decisions, self.links, strict=False)]
 
     def before_departures(self, place: int) -> Decision | None:
-        """A contest's decision before anybody declined, resigned or was found ineligible. None if nobody did."""
-        for since, until, step in sorted(self._steps, key=lambda logged: logged.since):
-            if isinstance(step, Ruling) and step.kind in DEPARTURES and (step.question, until) == (place, END_OF_LOG):
-                return self.decide(since)[place]
-        return None
+        """A contest's decision before anybody declined, resigned or was found ineligible. None if nobody did.
+
+        A departure that was taken back has no part in it.
+        """
+
+        def is_departure(step: Step) -> bool:
+            return isinstance(step, Ruling) and step.kind in DEPARTURES and step.question == place
+
+        standing = [since for since, until, step in self._steps if until == END_OF_LOG and is_departure(step)]
+        if not standing:
+            return None
+        steps = [step for step in self.steps(min(standing)) if not is_departure(step)]
+        decision = decide_election(self.contests, steps, self.one_office, edition=self.edition)[place]
+        return replace(decision, rounds=self.links[place])
 
     def counts(self, place: int, before: int = END_OF_LOG) -> list[Contest]:
         """The rounds of one contest that were counted before this entry."""

@@ -3,9 +3,12 @@
 import csv
 
 import msgspec
+import pytest
 
 from ballot.people.results import result_sheet, result_text
-from ballot.voting.counting.decision import decide_election
+from ballot.reports.basis import Basis, DecidingCount, deciding_counts
+from ballot.voting.counting.decision import Ruling, decide_election
+from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.counting.unopposed import decide_unopposed
 from ballot.voting.definitions.question import Question
 from ballot.voting.definitions.unopposed import Unopposed
@@ -81,3 +84,15 @@ def test_text_and_table_name_those_who_hold_the_seats_and_not_those_whom_the_cou
     for text in (table[-2]["note"], result_text(shown)):
         assert "count alone" not in text and " wins" not in text
     assert "  Auditor: Elected unopposed, without a vote: Jo." in result_text(shown).splitlines()
+
+
+@pytest.mark.parametrize("method", ["plurality", "irv", "stv", "schulze"])
+def test_figures_that_favour_somebody_without_a_seat_are_labelled(method):
+    counted = lettered(method, "ABC", "4 A 2 B 1 C" if method == "plurality" else "4 AB 2 B 1 C")
+    [decision] = decide_election([counted], [Ruling(0, "declined", ["A"])])
+    signed = DecidingCount(1, counted.question, counted.result, outcome_of(counted.question, counted.result))
+    more = {"decision": [decision], "basis": [Basis(deciding_counts(decision, {1: signed}, 1))]}
+    text = result_text(results(counted.question, counted.ballots.items(), **msgspec.to_builtins(more)))
+    decided, first_count = text.split("The figures before rules, rulings and further rounds:")
+    assert "A: " in first_count and "A: " not in decided and "B is elected." in decided
+    assert ("The recount that decided:" in decided) == bool(decision.recounts)
