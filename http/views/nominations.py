@@ -220,7 +220,7 @@ async def committee_list(services: Services, election: bytes) -> NominationList:
         shown = replace(
             _view(call, row, texts, is_insider=True),
             name=texts.get(row.profile_at or row.proposal_at, Profile).name,
-            member=nominee if nominee.name or nominee.number or nominee.email else None,
+            member=nominee if on_roll.get(row.nominee) or nominee.name or nominee.number or nominee.email else None,
             supporters=[members[member] for member in supporters],
             left_roll=on_roll.get(row.nominee) is False,
             supporters_left=[members[member].id for member in supporters if not on_roll.get(member)],

@@ -48,6 +48,10 @@ async def test_a_letter_leads_to_the_nominations_and_a_late_entry_keeps_its_text
         await close_at(in_days(1))
         await press(page, "Agree and send")
         await says(page, "Waiting for the committee", "• Lower fees")
+        [entry] = (await town.organiser_account.api.ask("GET", f"/api/nominations/{b64(coded.id)}")).json()[
+            "nominations"
+        ]
+        assert entry["member"]["id"] == b64(coded.voters[0])
         assert "for hours" not in await page.evaluate("JSON.stringify(sessionStorage)")
         await press(page, "Withdraw")
         await page.get_by_role("dialog").get_by_role("button", name="Withdraw").click()

@@ -28,7 +28,7 @@ QUESTIONS = [
     Question("Sell the boathouse?", "motion", ["Yes", "No"], 1, {"quorum": "1/2", "quorum_by": "weight"}),
     Question("Who shall sit on the board?", "stv", ["Ada", "Bo", "Cy"], 3, {"seats": 2}),
 ]
-OTHERWISE = "as it was at the opening (entitled: 10), the result would read: “Not decided: too few took part.”"
+OTHERWISE = "as it was at the opening (entitled: 10), the result would read: “Not decided: there was no quorum.”"
 CORRECTED = ["Voters taken off the list: 6.", "Voters replaced on the list", "Voting was closed early."]
 
 

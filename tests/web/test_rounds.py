@@ -59,6 +59,16 @@ async def test_a_ruling_gives_the_last_place_in_the_runoff_and_then_waits_for_it
         await expect(sue.page.locator("main")).to_contain_text("A further round is under way.")
 
 
+@pytest.mark.parametrize("base", ["counted", "took_part", "roll"])
+async def test_a_majority_that_is_chosen_for_a_further_round_is_of_the_same_votes_as_before(town, console, base):
+    first, _ = await counted(town, [office("Chair?", "Ada Bo", needs=">=2/3", of=base)], [(3, [[0]]), (2, [[1]])])
+    async with console.at(f"{b64(first)}/results") as sue:
+        await sue.page.click("#round summary")
+        await sue.page.get_by_label("How many votes does a winner need?").select_option(">1/2")
+        [asked] = (await prepare_round(town, sue.page, first))["questions"]
+    assert asked["rules"] == {"needs": ">1/2", "of": base}
+
+
 async def test_a_vacancy_skips_an_officer_and_a_new_candidate_joins_the_reserved_list(town, console):
     students = {"name": "Students", "candidates": ["Lea", "Max"], "at_least": 1}
     questions = [

@@ -106,7 +106,7 @@ export class Seat extends Work {
   namesIn({ id, scheme, questions }) {
     if (!isNamed({ scheme })) return "";
     this.#namedVotesLoading ??= import("../ui/named-votes.mjs").then(async ({ NamedVotes }) => {
-      await this.page.learn("election");
+      await /** @type {any} */ (this.page).learn("election");
       this.#namedVotes = new NamedVotes(this.page, (error) => this.startOver(explain(error).text));
       this.page.update();
     }, recoverFrom);

@@ -12,7 +12,7 @@ import { Example } from "../questions/example.mjs";
 import { outvotedWarning } from "../questions/groups.mjs";
 import { Quorums } from "../roll/quorum.mjs";
 import { faultsOf } from "./checks.mjs";
-import { emptyLines, isBegun, kindOf, MOST_CONTESTS, newElection, newId, seatsOf } from "./contest.mjs";
+import { emptyLines, isBegun, kindOf, MOST_CONTESTS, newElection, newId, seatsOf, standing } from "./contest.mjs";
 import { ContestForm, NO_ROLL, numbers } from "./form.mjs";
 import { oneOfficeFields } from "./one-office.mjs";
 import { candidateFields, commonParts, questionFields } from "./parts.mjs";
@@ -151,6 +151,7 @@ export class Screen extends Component {
     };
     const hasExample =
       !contest.unopposed &&
+      !(contest.nominations && standing(contest).length > 0 && standing(contest).length <= seatsOf(contest)) &&
       name !== NEW_RULE &&
       !faultsOf(contest, number).some((own) => own.part === name && part?.remove);
     const example = html`<aside class="example" aria-label=${t("questions.example")}>

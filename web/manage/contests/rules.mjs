@@ -106,6 +106,7 @@ const RULES = {
       const { contest, roll } = form;
       const hints = [
         contest.method === "irv" && t("majority.irv"),
+        contest.method !== "motion" && contest.rules.needs && !contest.rules.further_rounds && t("majority.runoff"),
         seatsOf(contest) === 1 && !takesConditions(contest) && t("majority.ranked"),
         takesConditions(contest) && !roll.voters && t("majority.no_roll"),
       ];
@@ -172,7 +173,7 @@ const RULES = {
           }),
         ),
     summary: (form) =>
-      `${t("part.none.summary", { name: noneLabel(questionOf(form.contest)) })} ${sentences(form, ["none_of_these", "none_of_these_eliminated"], form.contest.method.replace("borda", ""))}`,
+      `${t("part.none.summary", { name: noneLabel(questionOf(form.contest)) })} ${sentences(form, ["none_of_these", "none_of_these_eliminated"], form.contest.method.replace("borda", ""))} ${form.contest.nominations ? t("part.none.unopposed") : ""}`,
     remove: ({ contest }) =>
       (contest.candidates = contest.candidates.filter(({ id }) => id !== contest.rules.none_of_these)),
   },

@@ -182,7 +182,7 @@ export class Voting {
     const doubts = html`
       ${this.#round?.id === vote.id ? roundChangeNotices(this.#round) : nothing}
       ${present ? nothing : notice({ text: t("chair.nobody") })}
-      ${present && hasQuorum === false ? notice({ kind: "warn", text: t("chair.inquorate") }) : nothing}
+      ${present && hasQuorum === false ? notice({ kind: "warn", text: t(desk.election.needs_quorum ? "chair.inquorate.binding" : "chair.inquorate") }) : nothing}
       ${keyless.length ? notice({ kind: "warn", title: t("chair.keys.make", { names: names(keyless) }), text: t("chair.keys.make.text") }) : nothing}
       ${desk.trusteeKeys.waiting(vote)} ${desk.isObserver || desk.trusteeKeys.isCompared(vote) ? nothing : desk.trusteeKeys.comparison(vote)}
     `;

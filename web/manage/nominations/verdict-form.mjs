@@ -6,6 +6,7 @@ import { api } from "../../ui/api.mjs";
 import { asWritten, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { lacksNames, openFirst } from "../codes/names.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { Form } from "../form.mjs";
 import { nameIn } from "../roll/proxy-list.mjs";
@@ -23,6 +24,7 @@ function card(desk, list, nomination) {
   const left = names(supporters.filter(({ id }) => gone.includes(id)));
   const facts = html`<p class="hint">${hasLeft ? "" : roll} ${nomination.on_paper ? t("nominations.on_paper") : ""}</p>
     ${needed || names() ? html`<p><strong>${count}</strong> <span class="soft">${asWritten(names())}</span></p>` : nothing}
+    ${lacksNames(desk) ? openFirst(desk, async () => {}) : nothing}
     ${hasLeft ? notice({ kind: "warn", text: t("nominations.left") }) : nothing}
     ${left ? notice({ kind: "warn", text: t("nominations.supporters.left", { names: left }) }) : nothing}`;
   return html`<h2>${asWritten(list.call.positions[nomination.position].title || "…")}</h2>

@@ -11,14 +11,14 @@ import { Form } from "../form.mjs";
 /**
  * @typedef {import("#api").Schemas["ResultsView"]} Results
  * @typedef {import("#api").Schemas["Decision"]} Decision
- * @typedef {{field: string, needs: string, names: Record<number, string>, limits: Record<string, string[]>}} Plan
+ * @typedef {{field: string, needs: string, of: string, names: Record<number, string>, limits: Record<string, string[]>}} Plan
  */
 
 const NEEDS = [">1/2", ">=3/5", ">=2/3", ">=3/4"];
 const REPEATED = ["no_quorum", "undecided"];
 const HELD_AGAIN = ["no_majority", "tied", "new_vote", ...REPEATED];
 /** @type {Plan} */
-const BLANK = { field: "", needs: "", names: {}, limits: {} };
+const BLANK = { field: "", needs: "", of: "", names: {}, limits: {} };
 
 /** What was chosen, by the id of the election on whose result it was. @type {Map<string, Form<Plan>>} */
 const plans = new Map();
@@ -72,7 +72,9 @@ export function roundFields(desk, id, results) {
   const { questions, decision } = results;
   const open = undecidedQuestions(results).filter((number) => questions[number].method !== "motion");
   const [subject, earlier] = [`${id}:${open.length && nextRoundNumber(results)}`, plans.get(id)];
-  const form = earlier?.subject === subject ? earlier : new Form(desk, "round-", subject, BLANK);
+  const [base = "", ...others] = new Set(open.map((number) => String(questions[number].rules?.of ?? "")));
+  const blank = { ...BLANK, of: others.length ? "" : base }; // A majority is of the same votes as in the round before.
+  const form = earlier?.subject === subject ? earlier : new Form(desk, "round-", subject, blank);
   plans.set(id, form);
   if (!open.length) return nothing;
   const lacksCandidates = open.some((number) => decision && needsNominations(decision[number]));
@@ -121,9 +123,13 @@ export function roundFields(desk, id, results) {
 
 /** The fields of POST …/second-round. @param {string} id */
 export function roundBody(id) {
-  const { field: standing, needs, names, limits } = plans.get(id)?.values ?? BLANK;
+  const { field: standing, needs, of, names, limits } = plans.get(id)?.values ?? BLANK;
   const nominated = Object.entries(names).flatMap(([question, typed]) =>
     namesIn(typed).map((name) => ({ question: Number(question), name, limits: limits[`${question} ${name}`] ?? [] })),
   );
-  return { ...(standing && { field: standing }), ...(needs && { needs }), ...(nominated.length > 0 && { nominated }) };
+  return {
+    ...(standing && { field: standing }),
+    ...(needs && { needs, of }),
+    ...(nominated.length > 0 && { nominated }),
+  };
 }

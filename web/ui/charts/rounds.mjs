@@ -34,7 +34,7 @@ function rulePhrases(rule, rules, inMeeting) {
   if (rule === "further_rounds")
     return [
       t("rounds.rule.further_rounds", { number: value.length }),
-      ...value.flatMap((plan) => majorityPhrases(plan, inMeeting)),
+      ...value.flatMap((/** @type {object} */ plan) => majorityPhrases(plan, inMeeting)),
     ];
   if (rule === "ratios") return Object.entries(value).map(([name, ratio]) => t("rule.ratio", { name, ratio }));
   if (rule === "limits") return seatSentences({ rules: { limits: value } });
