@@ -28,10 +28,17 @@ T = TypeVar("T")
 
 
 class CountPool:
-    """The processes start when they are needed, and all elections share them. `count_part` makes a part's count."""
+    """The processes start when they are needed, and all elections share them. `count_part` makes a part's count.
+
+    They end `idle_s` after their last work, because each takes about 30 MB.
+    """
+
+    idle_s = 15.0
 
     def __init__(self) -> None:
         self._pool: ProcessPoolExecutor | None = None
+        self._users = 0
+        self._ending: asyncio.TimerHandle | None = None
 
     async def added(self, counts: Sequence[bytes], part: bytes) -> list[bytes]:
         """The counts with that of one more part. Many are merged into one, to save memory. Raises BrokenExecutor."""
@@ -60,6 +67,7 @@ class CountPool:
     async def each(self, work: Callable[..., T], parts: AsyncIterator[tuple[object, ...]]) -> AsyncGenerator[T, None]:
         """The results in the order of the parts. The next parts are worked on meanwhile."""
         loop, pool, waiting = asyncio.get_running_loop(), self._started(), deque[asyncio.Future[T]]()
+        self._users += 1
         try:
             async for part in parts:
                 waiting.append(loop.run_in_executor(pool, work, *part))
@@ -73,14 +81,23 @@ class CountPool:
         finally:
             for future in waiting:
                 future.cancel()
+            self._users -= 1
+            if not self._users:
+                self._ending = loop.call_later(self.idle_s, self.close)
+
+    def _stay(self) -> None:
+        if self._ending:
+            self._ending.cancel()
 
     def _started(self) -> ProcessPoolExecutor:
+        self._stay()
         if self._pool is None:
             self._pool = ProcessPoolExecutor(CORES, mp_context=get_context("spawn"), initializer=_start)
         return self._pool
 
     def warm_up(self, scheme: SchemeName) -> None:
         """Starts the processes and loads the scheme's code before they are needed. That takes most of a second."""
+        self._stay()
         if self._pool is None:
             for _ in range(CORES):
                 self._started().submit(_load_scheme, scheme)

@@ -29,7 +29,7 @@ from ballot.schemes.blind.voting.opener import seeds_of
 from ballot.voting import commands as c
 from ballot.voting.life_cycle import PUBLISHED, TALLIED
 from ballot.voting.tally import count_document
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import PATIENCE_S, until
 from tests.world.election import ElectionLog, election_log, open_board
 from tests.world.keys import key
 
@@ -76,6 +76,16 @@ def counter() -> Iterator[BoardCounter]:
     counter = BoardCounter()
     yield counter
     counter.close()
+
+
+async def test_the_processes_end_once_they_are_idle_unless_a_count_is_expected(counter: BoardCounter) -> None:
+    counter.idle_s = 0
+    first = await counter.run(os.getpid)
+    await until(lambda: not Path(f"/proc/{first}").exists())
+    second = await counter.run(os.getpid)
+    counter.warm_up("blind")
+    await asyncio.to_thread(os.getpid)  # A turn of the loop, in which the timer would fire.
+    assert counter._pool is not None and second != first
 
 
 async def test_a_board_is_opened_with_the_keys_and_counted_with_the_seeds(

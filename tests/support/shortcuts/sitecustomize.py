@@ -1,7 +1,8 @@
 """Spares the servers of a test the computations that are slow on purpose: primes, bcrypt, and Brotli's best packing.
 
 Python runs this file at its start if its folder is in PYTHONPATH: see `shortcuts()`. The product
-has no setting for them. Keys keep their size, and no key is handed out twice.
+has no setting for them. Keys keep their size, and no key is handed out twice. The processes that count also stay
+between tests, instead of starting again for each.
 """
 
 import os
@@ -44,7 +45,16 @@ def use_quick_packing(brotli):
     brotli.compress = lambda data, **options: compress(data, **options | {"quality": 1})
 
 
-PATCHES = {"ballot.ledger.format.rsa": use_prepared_primes, "bcrypt": use_few_rounds, "brotli": use_quick_packing}
+def keep_counting_processes(counting):
+    counting.CountPool.idle_s = 600.0
+
+
+PATCHES = {
+    "ballot.ledger.format.rsa": use_prepared_primes,
+    "ballot.projections.jobs.counting": keep_counting_processes,
+    "bcrypt": use_few_rounds,
+    "brotli": use_quick_packing,
+}
 
 
 class PatchOnImport:

@@ -24,6 +24,8 @@ _ATTESTED = "select fault from mix_attestations where election = %b and step = %
 class StepChecker(CountPool):
     """`steps` are always all complete steps of the election, in the order of the log."""
 
+    idle_s = 600.0  # The next trustee's step may take minutes.
+
     def __init__(self, dsn: str, node: int) -> None:
         super().__init__()
         self._dsn, self._node = dsn, node
