@@ -15,10 +15,17 @@ def is_a_meeting(election: Fields) -> bool:
     return bool(election["meeting"] == election["id"])
 
 
+def status_of(vote: Fields) -> str:
+    """A vote that was never opened is `unopposed` if there was nothing to ask, and otherwise perhaps `dropped`."""
+    if not vote["eid"] and not vote["questions"] and (vote.get("unopposed") or vote.get("vacancies")):
+        return "unopposed"
+    return "dropped" if vote["status"] == "cancelled" and not vote["eid"] else str(vote["status"])
+
+
 def meeting_text(meeting: Fields) -> str:
     lines = [f"{meeting['title']} ({meeting['state']})", presence_text(meeting["presence"])]
     for number, vote in enumerate(meeting["votes"], 1):
-        status = "dropped" if vote["status"] == "cancelled" and not vote["eid"] else vote["status"]
+        status = status_of(vote)
         waiting = [one["name"] for one in vote["trustees"] if one["status"] == "invited" and status == "draft"]
         note = f" ({vote['cast']} of {vote['roll_size']} voted)" if vote["eid"] else ""
         note += f" (no key yet from {', '.join(waiting)})" if waiting else ""

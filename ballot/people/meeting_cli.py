@@ -17,7 +17,7 @@ from ..voting.definitions.calling import VoteBody
 from ..voting.definitions.question import Question
 from ..voting.harmless import plain
 from ..voting.life_cycle import FINISHED
-from .agenda import attendance_text, meeting_text, member_named, names_text, presence_text, vote_named
+from .agenda import attendance_text, meeting_text, member_named, names_text, presence_text, status_of, vote_named
 from .code_keeping import Keeping, keeping, signing, signing_options
 from .code_opening import open_signed
 from .key_comparison import require_same_key, show_fingerprints
@@ -281,7 +281,7 @@ def end(meeting: bytes, yes: bool, **options: Any) -> None:
     """End MEETING for good. What is left on the agenda is dropped."""
 
     async def work(chair: Chair) -> Fields:
-        left = sum(vote["status"] == "draft" for vote in (await chair.show())["votes"])
+        left = sum(status_of(vote) == "draft" for vote in (await chair.show())["votes"])
         confirm(yes, f"End the meeting? Votes left on the agenda: {left}")
         return await chair.end()
 
@@ -306,7 +306,7 @@ def minutes(meeting: bytes, **options: Any) -> None:
 
 
 def _first(shown: Fields, *statuses: str) -> Fields | None:
-    return next((vote for vote in shown["votes"] if vote["status"] in statuses), None)
+    return next((vote for vote in shown["votes"] if status_of(vote) in statuses), None)
 
 
 async def _in_file(held: Keeping, meeting: bytes) -> Mapping[str, CodeHolder]:

@@ -24,6 +24,8 @@ from .prompts import tell
 
 MAX_COMPARED_UNASKED = 10_000
 """A larger roll is not read only because somebody adds to it."""
+FAULTS = ("address", "several", "weight", "long", "cells", "formula")
+"""The causes for which a line is refused although it means a member."""
 
 
 class RollReplacement:
@@ -95,10 +97,15 @@ class RollReplacement:
             raise NotReady(
                 f"{len(accepted.gone)} voters would be removed, more than {max_removals}. Nothing was changed"
             )
+        faulty = [str(line.line) for line in upload.refused if line.cause in FAULTS]
+        if max_removals is not None and accepted.gone and faulty:
+            reason = f"voters would be removed who may stand on these refused lines: {', '.join(faulty)}"
+            raise NotReady(f"{reason}. Nothing was changed")
         adds = self._keeper is None and len(accepted.new) <= ROLL_PIECE
         size = await self._apply(accepted, adds=adds)
         done = {"accepted": len(accepted.new) if adds else 0, "changed": len(accepted.changed)}
         done |= {"removed": len(accepted.gone), "refused": len(left_out), "roll": size}
+        done |= {"outdated": len(found.outdated)} if found.outdated else {}
         return done, [] if adds else accepted.new
 
     def _accepted(self, found: Comparison, *, yes: bool) -> Comparison:

@@ -62,7 +62,7 @@ class Trustees(Routes):
         """The trustees and their addresses."""
         return await trustees.list_trustees(self._services, user, election)
 
-    @route(f"GET {ELECTION}/key-need", "user", "NotOrganiser", by_trustee_link=True)
+    @route(f"GET {ELECTION}/key-need", "user", "NotOrganiser", by_trustee_link=True, by_api_key=True)
     async def key_need(self, user: bytes, election: bytes) -> KeyNeedView:
         """Whether the trustees' keys and the code file are still needed.
 

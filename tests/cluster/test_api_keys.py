@@ -125,6 +125,7 @@ async def test_a_key_that_reads_changes_nothing_and_a_wrong_one_reads_nothing(to
     created = await create(owner, "read")
     reader = Organiser(script(town, created))
     assert (await reader.election(draft))["status"] == "draft"
+    assert (await script(town, created).ask("GET", f"/api/elections/{b64(draft)}/key-need")).status == 200
     assert await refusal(reader.upload_roll(draft, ["ada@example.org"])) == "OutOfScope"
     for wrong in (created["key"][:-4] + "AAAA", created["key"][:-1], "ballot_" + "A" * 64):
         assert await refusal(Organiser(script(town, {"key": wrong})).election(draft)) == "InvalidToken"
@@ -174,6 +175,9 @@ async def test_a_nightly_job_runs_the_commands_with_a_key(town, tmp_path, monkey
     _, complaint = await job.run("roll", election, str(members), "--replace", "--yes", "--max-removals", "3", status=1)
     assert "4 voters" in complaint and "Nothing was changed" in complaint
     assert (await job.json("roll", election, str(members), "--replace", "--yes", "--max-removals", "4"))["roll"] == 2
+    members.write_text(members.read_text().replace(".org", "", 1))
+    _, complaint = await job.run("roll", election, str(members), "--replace", "--yes", "--max-removals", "4", status=1)
+    assert "refused lines" in complaint and (await Organiser(owner.api).election(unb64(election)))["roll_size"] == 2
 
     await job.run("open", election, "--yes", "--no-mail")
     assert "--timeout needs --wait" in (await job.run("results", election, "--timeout", "9", status=2))[1]

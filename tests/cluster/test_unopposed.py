@@ -3,8 +3,11 @@
 import pytest
 
 from ballot.ledger.format.base64url import unb64
+from ballot.people.agenda import status_of
+from ballot.people.meeting_cli import _first
 from ballot.voting.counting.decision import Ruling
 from tests.cluster.test_contests import is_stored
+from tests.cluster.test_meetings import motion
 from tests.support.nominating import NAMES, Society
 from tests.support.town import refusal
 from tests.support.waiting import until
@@ -104,3 +107,14 @@ async def test_nominations_show_who_declined_and_leave_no_edit_when_erased_after
     assert is_stored(society, "Bob Muller")
     await society.nominations("DELETE", f"/entries/{(await society.entry(BO))['id']}")
     await until(lambda: not any(is_stored(society, text) for text in ("Bob Muller", "So can I.", "I can add.")))
+
+
+async def test_the_chairs_commands_pass_over_a_position_that_needs_no_vote(town):
+    society = await Society().begin(town, TREASURER, meeting=True)
+    await society.nominate(ADA)
+    await society.confirm()
+    chair = town.organiser.chair(unb64(society.id))
+    accounts = await chair.add_vote(motion("Accept the accounts?"))
+    shown = await chair.begin()
+    assert unb64(_first(shown, "draft")["id"]) == accounts
+    assert [status_of(vote) for vote in (await chair.end())["votes"]] == ["unopposed", "dropped"]
