@@ -24,7 +24,7 @@ from ..voting.counting.at_opening import OtherVerdict
 from ..voting.counting.conditions import blank_means_abstain, rule_of
 from ..voting.counting.decision import Decision
 from ..voting.counting.decision_types import Ruling
-from ..voting.counting.outcome import QuestionOutcome, outcomes_of
+from ..voting.counting.outcome import QuestionOutcome, left_blank, outcomes_of
 from ..voting.counting.seat_rules import RECOUNTED
 from ..voting.counting.standing import RoundSummary
 from ..voting.counting.unopposed import UnopposedResult, decide_unopposed
@@ -107,7 +107,7 @@ class Occasion(NamedTuple):
             "place": self.agenda.place,
             "chair": self.agenda.chair,
             "agenda": "\n".join([word("agenda", language), *numbered]) if numbered else "",
-            "proxies": word("proxies", language) if draft.proxies else "",
+            "proxies": word("proxies" if kind == "meeting" else "proxies_again", language) if draft.proxies else "",
             "notice": "\n\n".join(self._notices(language)),
             "reason": self.reason,
             "why": self.why,
@@ -233,12 +233,12 @@ def _figures(
 
 def _uncounted(words: Catalogue, question: Question, outcome: QuestionOutcome) -> Iterator[str]:
     """The count has spoilt papers among the blank votes, and knows their number but not their weight."""
-    paper = outcome.paper
+    paper, blank = outcome.paper, left_blank(question, outcome)
     spoilt = paper.spoilt if paper else 0
     if paper and spoilt and paper.votes != paper.ballots:
-        yield from (words("charts.blank", count=outcome.blank), words("charts.paper.spoilt", count=spoilt))
+        yield from (words("charts.blank", count=blank), words("charts.paper.spoilt", count=spoilt))
         return
-    if votes := outcome.blank - spoilt:
+    if votes := blank - spoilt:
         yield words("charts.abstained" if blank_means_abstain(question) else "charts.blank", votes=votes, count=votes)
     if spoilt:
         yield words("charts.spoilt", count=spoilt)

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from ..voting.counting.conditions import MOTION, blank_means_abstain, conditions_of, main_scope, none_of, rule_of
 from ..voting.counting.method import seats_of
-from ..voting.counting.outcome import QuestionOutcome, Tie
+from ..voting.counting.outcome import KEEP_LOST_VOTES, QuestionOutcome, Tie
 from ..voting.counting.result_types import Figure, Result
 from ..voting.counting.seat_rules import limits_of
 from ..voting.definitions.question import Question
@@ -20,8 +20,6 @@ from .document import Cell, TableBlock, TableColumn
 
 ONE_MARK = (MOTION, "plurality")
 TRANSFERS = ("irv", "stv", "meek")
-KEEP_LOST_VOTES = (*ONE_MARK, "approval", "irv")
-"""All other methods count a ballot as blank if it marks only candidates who are not in the count."""
 COLUMNS_PER_TABLE = 5
 """A wider table is split, so that it fits on the page."""
 

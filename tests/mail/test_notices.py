@@ -55,6 +55,13 @@ def test_every_language_has_day_year_and_time(language) -> None:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("kind", ["corrected", "vote_again"])
+def test_the_invitation_to_a_corrected_vote_says_that_proxies_have_ended(language, kind) -> None:
+    sentence = word("proxies_again", language)
+    assert sentence in text(drafted(proxies=1), kind, language) and sentence not in text(drafted(), kind, language)
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
 def test_a_meetings_invitation_explains_proxies_only_if_they_are_allowed(language) -> None:
     explanation = word("proxies", language)
     assert explanation in text(drafted(proxies=1), "meeting", language)

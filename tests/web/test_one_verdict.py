@@ -141,7 +141,7 @@ async def test_after_a_resignation_the_minutes_keep_the_count_that_seated_the_ot
         await minutes_text(town.organiser, election),
         """
         1. Council | Finn and Ines are elected. | Dan resigned. The ballots were counted again without Dan. Those who
-        already held a seat kept it. Finn takes the place of Dan. | filled only what had fallen vacant.
+        already held a seat stay in office. Finn takes the place of Dan. | filled only what had fallen vacant.
         Annex: earlier counts | This was the first count. | counted again without Finn and Hugo.
         Elected without reaching the quota, because no rival was left: Ines. | left out of this count 5 Total 9
         Before the ruling on Dan, the seats had gone to Dan and Ines. Finn was passed over

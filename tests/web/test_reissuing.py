@@ -12,6 +12,7 @@ from tests.support.coded import in_days
 from tests.support.mail import text_of
 from tests.support.waiting import until
 from tests.web.test_console import club as club
+from tests.web.test_signin import sign_in
 from tests.web.test_simple_vote import FORM
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -105,3 +106,17 @@ async def test_invitations_from_the_dashboard_order_the_result_mail_unless_she_c
             await sue.page.click("dialog[open]:has(.letter) button.main")
             await sue.page.locator(".notice.good").wait_for()
             await expect(sue.page.get_by_label("Email the result to the voters")).to_be_checked(checked=not choices)
+
+
+async def test_a_ballot_that_is_cast_after_the_correction_leads_to_the_corrected_vote(pages):
+    town, voter = pages.town, await pages.town.account()
+    election = await town.open_for([voter.email, *(f"{number}@stale.example" for number in range(5))])
+    async with pages.at(f"/vote/#{b64(election)}", "phone") as page:
+        await sign_in(page, town, voter.email)
+        await page.tap("#question-0 >> text=Apple")
+        await page.route("**/status", lambda to: to.abort())  # Otherwise the page may notice it by itself.
+        await press(page, "Review")
+        await town.organiser_account.api.ask("POST", f"/api/elections/{b64(election)}/reissue", {"reason": "A typo."})
+        await page.unroute("**/status")
+        await press(page, "Cast my vote")
+        await expect(page.get_by_role("button", name="Go to the corrected vote")).to_be_visible()

@@ -1,6 +1,8 @@
 """Pages and minutes give a motion's verdict in per cent, and no rounding makes it look false."""
 
 import json
+import random
+import re
 
 import msgspec
 import pytest
@@ -10,11 +12,13 @@ from ballot.reports.catalogue import catalogue
 from ballot.reports.changed_rules import rules_in_words
 from ballot.reports.count import CountReport
 from ballot.reports.decisions import option_names
+from ballot.voting.counting import METHODS
 from ballot.voting.counting.decision_types import Decision, RoundLink, Seat
-from ballot.voting.counting.outcome import outcome_of
+from ballot.voting.counting.outcome import left_blank, outcome_of
 from ballot.voting.definitions.question import Question
 from tests.support import node
 from tests.support.counts import tallied
+from tests.support.decisions import contest, random_contest
 
 CASES = [
     ({}, (483, 517, 0), "48.3% voted Yes. More than half was needed."),
@@ -132,6 +136,23 @@ def test_only_the_usual_english_answers_of_a_motion_are_translated(options, show
     script = script.replace("await speak", 'const { worded } = await import("./web/ui/rules.mjs");\nawait speak')
     assert node.evaluate(script.replace("COUNTED", json.dumps(msgspec.to_builtins([question])))) == [shown]
     assert option_names(catalogue("es"), question) == shown
+
+
+def test_whoever_withdraws_no_vote_becomes_blank():
+    rng, methods = random.Random(1), [method for method in METHODS if method != "motion"]
+    asked = [random_contest(rng, method, has_seat_rules=False) for method in methods * 10]
+    before = [contest(own.question, own.ballots.items()) for own in asked]
+    after = [contest(own.question, own.ballots.items(), withdrawn=[0]) for own in asked]
+    outcomes = [[outcome_of(own.question, own.result) for own in counts] for counts in (before, after)]
+    assert sum(bool(outcome.withdrawn.votes) for outcome in outcomes[1]) > 10
+    blank = [outcome.blank for outcome in outcomes[0]]
+    assert [left_blank(own.question, outcome) for own, outcome in zip(after, outcomes[1], strict=True)] == blank
+    stories = [{"question": own.question, "outcome": it} for own, it in zip(after, outcomes[1], strict=True)]
+    script = SCRIPT.replace("{ remarks }", "{ countedSentence }").replace(
+        "remarks(storyOf(...counted))", "countedSentence(counted)"
+    )
+    sentences = node.evaluate(script.replace("COUNTED", json.dumps(msgspec.to_builtins(stories))))
+    assert [sum(map(int, re.findall(r"(\d+) votes? (?:was|were) blank", said))) for said in sentences] == blank
 
 
 def test_a_round_that_is_shown_by_itself_marks_nobody_who_won_a_later_one():

@@ -10,6 +10,7 @@ import {
   countedSentence,
   figure,
   headline,
+  isolated,
   paperSentence,
   perCent,
   roundSentences,
@@ -186,4 +187,17 @@ function writtenNames({ listed, more }) {
   const rows = listed.map(({ name, votes }) => [asWritten(tamed(name)), show(votes)]);
   const rest = more ? [[t("charts.other"), show(more)]] : [];
   return table({ caption: t("charts.written"), columns: columns([t("charts.votes")]), rows: [...rows, ...rest] });
+}
+
+/**
+ * Says what the current seating rules would have made of an earlier election, where that differs.
+ * @param {Pick<import("#api").Schemas["ResultsView"], "questions" | "decision" | "corrected_decision">} results
+ */
+export function earlierRulesNotice({ questions, decision, corrected_decision: corrected }) {
+  if (!corrected) return nothing;
+  const others = corrected.flatMap((other, at) => {
+    if (JSON.stringify(other) === JSON.stringify(decision?.[at])) return [];
+    return `${isolated(questions[at].text)} → ${decidedSentence(questions[at], /** @type {Required<typeof other>} */ (other))}`;
+  });
+  return notice({ kind: "warn", text: [t("rounds.earlier_rules"), ...others].join(" ") });
 }

@@ -451,7 +451,20 @@ export class Booth extends Paper {
   }
 
   /** A sealed ballot outlasts a login, and is sent after the next sign-in. */
+  try(work) {
+    const stopIfCancelled = (error) =>
+      error.refusal === "ElectionCancelled" ? this.stop(error) : Promise.reject(error);
+    return super.try(() => Promise.resolve().then(work).catch(stopIfCancelled));
+  }
+
   stop(error) {
+    if (error.refusal === "ElectionCancelled") {
+      const showCancelled = (fresh) => {
+        [this.shown, this.problem] = [{ ...this.shown, ...fresh }, ""]; // It may name the vote that replaces this one.
+        this.show("stopped");
+      };
+      this.#status().then(showCancelled, () => {});
+    }
     if (!isSignedOut(error)) return super.stop(error);
     this.problem = explain(error).text;
     this.startOver();

@@ -35,6 +35,9 @@ from .verdict import favoured
 Counted = Mapping[str, Any]
 """Any part of a count document. `.result_types` has the exact types."""
 Unit = Literal["votes", "points", "options_beaten"]
+KEEP_LOST_VOTES = (MOTION, "plurality", "approval", "irv")
+"""All other methods count a ballot as blank if it marks only candidates who are not in the count."""
+
 Votes = int | float
 Part = TypeVar("Part", bound=msgspec.Struct)
 Fate = Literal["elected", "out", ""]
@@ -378,3 +381,11 @@ def _passed_over(question: Question, result: Result) -> list[WrittenName]:
         if one["votes"] >= enough and together >= enough:
             found.append(WrittenName(one["name"], one["votes"], is_first and least > most))
     return found
+
+
+def left_blank(question: Question, outcome: QuestionOutcome) -> Votes:
+    """The blank votes, without those that name only candidates who have withdrawn or are left out of a recount."""
+    if question.method in KEEP_LOST_VOTES or not outcome.withdrawn:
+        return outcome.blank
+    blank = Decimal(str(outcome.blank)) - Decimal(str(outcome.withdrawn.votes))
+    return int(blank) if blank == int(blank) else float(blank)

@@ -9,7 +9,7 @@ from .borda import points_of
 from .conditions import MOTION, conditions_of, lists_conditions, read_share, rule_of
 from .heads import is_by_both, is_by_heads
 from .motion import NO, YES
-from .outcome import OptionLine, QuestionOutcome, Tie, WrittenName
+from .outcome import OptionLine, QuestionOutcome, Tie, WrittenName, left_blank
 from .seat_rules import limits_of, read_rule, terms_of
 
 BROKEN_BY = {
@@ -53,7 +53,7 @@ def headline(question: Question, outcome: QuestionOutcome) -> str:
 
 def remarks(question: Question, outcome: QuestionOutcome) -> list[str]:
     """Majority and quorum, every tie, and the votes that were counted."""
-    counted = f"{amount(outcome.counted, 'votes')} counted, {amount(outcome.blank, 'votes')} blank."
+    counted = f"{amount(outcome.counted, 'votes')} counted, {amount(left_blank(question, outcome), 'votes')} blank."
     return [
         *_withdrawals(question, outcome),
         *_rules(question, outcome),

@@ -2,8 +2,7 @@
 
 import { api } from "../../ui/api.mjs";
 import { BallotFiles } from "../../ui/ballot-files.mjs";
-import { earlierRulesNotice } from "../../ui/charts/rounds.mjs";
-import { resultView } from "../../ui/charts.mjs";
+import { earlierRulesNotice, resultView } from "../../ui/charts.mjs";
 import { button, notice, progress } from "../../ui/components.mjs";
 import { annulment, correctionList } from "../../ui/corrections.mjs";
 import { saveFile } from "../../ui/files.mjs";

@@ -5,7 +5,6 @@ import { notice } from "../components.mjs";
 import { has, t } from "../i18n.mjs";
 import { amount, conditionPhrases, seatSentences, thresholdSentences } from "../rules.mjs";
 import { html, nothing } from "../vendor/lit-html.js";
-import { decidedSentence } from "./decision.mjs";
 import { isolated } from "./words.mjs";
 
 /** @import { Schemas } from "#api" */
@@ -100,16 +99,3 @@ export const roundsView = ({ allRounds = [], inMeeting = false }) =>
     return html`<p class="remark">${t("rounds.turnout", { number: at + 1, voted, voters })}</p>
       ${changes.length ? notice({ kind: "warn", title: t("rounds.changed", { number: at + 1 }), text }) : nothing}`;
   });
-
-/**
- * Says what the current seating rules would have made of an earlier election, where that differs.
- * @param {Pick<Schemas["ResultsView"], "questions" | "decision" | "corrected_decision">} results
- */
-export function earlierRulesNotice({ questions, decision, corrected_decision: corrected }) {
-  if (!corrected) return nothing;
-  const others = corrected.flatMap((other, at) => {
-    if (JSON.stringify(other) === JSON.stringify(decision?.[at])) return [];
-    return `${isolated(questions[at].text)} → ${decidedSentence(questions[at], /** @type {Required<typeof other>} */ (other))}`;
-  });
-  return notice({ kind: "warn", text: [t("rounds.earlier_rules"), ...others].join(" ") });
-}

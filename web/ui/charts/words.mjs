@@ -187,7 +187,9 @@ const writtenSentence = ({ name, votes: count, most }) =>
   t(most ? "charts.written.most" : "charts.written.many", { name: isolated(tamed(name)), count });
 
 /** How many votes were counted, blank or spoilt. The count has spoilt papers among the blank, and not their weight. */
-export function countedSentence({ question, outcome: { counted, blank, paper = null } }) {
+export function countedSentence({ question, outcome: { counted, blank: all, withdrawn, paper = null } }) {
+  const keepsLost = ["plurality", "approval", "irv"].includes(question.method); // Others count those votes as blank.
+  const blank = all - (keepsLost ? 0 : (withdrawn?.votes ?? 0));
   const spoilt = paper?.spoilt ?? 0;
   const isSeparable = !spoilt || paper.votes === paper.ballots;
   const votes = isSeparable ? blank - spoilt : blank;
