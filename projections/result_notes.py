@@ -128,7 +128,8 @@ async def bases_of(connection: Connection, row: ElectionRow, decisions: Sequence
     if not decisions:
         return []
     others = set() if row.meeting else {unb64(link.election) for decision in decisions for link in decision.rounds}
-    if not (len(others) > 1 or row.voted_offline or silent_voters(row) or any(it.recounts for it in decisions)):
+    has_other_counts = any(len(decision.rounds) > 1 or decision.recounts for decision in decisions)
+    if not (has_other_counts or row.voted_offline or silent_voters(row)):
         return [Basis()] * len(decisions)
     key = row.eid, row.tally_digest, silent_voters(row), msgspec.json.encode(decisions)
     if (bases := _kept.get(key)) is None:

@@ -233,3 +233,17 @@ async def test_a_yes_or_no_vote_that_is_repeated_alone_keeps_its_own_nominee(tow
     await town.counted(first)
     second = await town.organiser.second_round(first)
     assert [(contest["text"], contest["nominee"]) for contest in second["contests"]] == [("Elect Bo?", "Bo")]
+
+
+async def test_the_first_round_of_a_meetings_vote_is_labelled_once_another_has_decided(town):
+    organiser, voters = town.organiser, [await town.voter() for _ in range(2)]
+    chair = await organiser.call_meeting("Assembly", scheme="open")
+    await organiser.upload_roll(chair.meeting, [voter.account.email for voter in voters])
+    first = await chair.add_vote({"questions": [msgspec.to_builtins(TIE)]})
+    await chair.begin()
+    async for member in organiser.voters(chair.meeting):
+        await chair.mark(unb64(member["id"]), present=True)
+    await hold(town, first, voters, ([0], [1]))
+    await hold(town, unb64((await organiser.second_round(first))["id"]), voters, ([0], [0]))
+    assert [count["round"] for count in (await organiser.results(first))["basis"][0]["counts"]] == [1]
+    await chair.end()

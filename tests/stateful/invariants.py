@@ -171,6 +171,13 @@ async def whoever_has_withdrawn_is_not_elected(club: Club, view: View):
             assert outcome["withdrawn"]["options"] == withdrawn and set(withdrawn).isdisjoint(outcome["winners"])
 
 
+async def a_count_that_a_later_round_followed_is_labelled(club: Club, view: View):
+    if view.vote["status"] == "tallied" and view.vote["first_round"]:
+        results = (await club.office.clerk.api.ask("GET", f"/api/elections/{view.vote['first_round']}/results")).json()
+        for decision, basis in zip(results["decision"] or (), results["basis"], strict=False):
+            assert basis["counts"] or decision["rounds"][-1]["election"] == view.vote["first_round"]
+
+
 async def a_member_is_nominated_once_and_supports_once(club: Club, view: View):
     def members(people):
         return Counter(key for person in people if person for key, it in club.members.items() if it.is_in(person))
@@ -218,6 +225,7 @@ async def no_answer_gave_anything_away(club: Club, view: View):
 INVARIANTS = (
     a_count_that_waits_stays_sealed,
     whoever_has_withdrawn_is_not_elected,
+    a_count_that_a_later_round_followed_is_labelled,
     a_named_vote_shows_every_answer_after_the_count_and_none_before,
     personal_links_keep_their_promises,
     no_member_has_two_votes,

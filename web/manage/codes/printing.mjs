@@ -17,6 +17,7 @@ const printed = Object.assign(document.createElement("div"), { id: "printed" });
 
 /** @param {import("../desk.mjs").Desk} desk @param {Holder[]} holders */
 async function batchOf(desk, holders) {
+  await desk.reload(); // Paper cannot be corrected, and somebody may have changed the agenda or a date meanwhile.
   const { election, meeting, isObserver } = desk;
   const { madeBy, linkFor } = await linkMaker(desk);
   const letter = ({ member, code = "" }) => ({ ...member, code, link: linkFor(code) });
