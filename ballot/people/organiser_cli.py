@@ -318,7 +318,7 @@ def close(election: bytes, yes: bool, **options: Any) -> None:
 
     async def work(at: Organiser) -> dict[str, Any]:
         fields = await at.election(election)
-        tell(f"{fields['title']}: {fields['cast']} of {fields['roll_size']} have voted")
+        tell(f"{fields['title']}: {fields['cast'] + fields.get('on_paper', 0)} of {fields['roll_size']} have voted")
         confirm(yes, "Close it?")
         return {"status": (await at.close(election))["status"]}
 

@@ -29,7 +29,7 @@ QUESTIONS = [
     Question("Who shall sit on the board?", "stv", ["Ada", "Bo", "Cy"], 3, {"seats": 2}),
 ]
 OTHERWISE = "as it was at the opening (entitled: 10), the result would read: “Not decided: there was no quorum.”"
-CORRECTED = ["Voters taken off the list: 6.", "Voters replaced on the list", "Voting was closed early."]
+CORRECTED = ["Voters taken off the list: 6.", "Entries on the list of voters that were", "Voting was closed early."]
 
 
 def missing(wanted, text):
