@@ -141,6 +141,7 @@ def _reserve_sentences(words: Catalogue, question: Question, decision: Decision)
     shared = {name: " = ".join(sorted(tie.candidates)) for tie in ties for name in tie.candidates}
     if reserves:
         yield words("decision.reserves", names=", ".join(dict.fromkeys(shared.get(name, name) for name in reserves)))
+        yield from [words("decision.reserves.limits")] if question.rules.get("limits") else []
     yield from (_tie_sentence(words, tie) for tie in ties)
 
 

@@ -9,6 +9,7 @@ import pytest
 from click.testing import CliRunner
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from msgspec.structs import replace
 
 from ballot.cli import main
 from ballot.reports.ballot_files import as_blt, as_csv, fits_blt
@@ -170,6 +171,8 @@ def test_every_open_seat_has_a_reason_of_its_own():
 def test_reserves_are_listed_only_on_request_and_those_who_are_tied_share_a_place():
     assert in_english(Question("Who?", "approval", NAMES, 3, {"terms": ["1 year"]}), TIED[-1]) == "Ada is elected."
     assert "Reserves, in order: Bo, Cy = Di. Cy and Di are tied" in in_english(BOARD, TIED[-1])
+    limited = replace(BOARD, rules=BOARD.rules | {"limits": [{"name": "Acme", "candidates": NAMES[:2], "at_most": 1}]})
+    assert "Cy = Di. A reserve moves up only if the limits allow it." in in_english(limited, TIED[-1])
 
 
 def test_what_preceded_a_resignation_is_not_told_as_its_consequence():

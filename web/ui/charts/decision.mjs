@@ -113,7 +113,8 @@ function reserveSentences({ rules = {} }, { reserves, open_seats: open, ties = [
   );
   const places = names.map((name) => level.find(({ candidates }) => candidates.includes(name))?.candidates ?? [name]);
   const order = new Set(places.map((place) => sorted(place).map(isolated).join(" = ")));
-  return [t("decision.reserves", { names: [...order].join(", ") }), ...level.map(tieSentence)];
+  const limits = rules.limits?.length ? [t("decision.reserves.limits")] : [];
+  return [t("decision.reserves", { names: [...order].join(", ") }), ...limits, ...level.map(tieSentence)];
 }
 
 /** The one that decided in each round that was counted again, by the round's number. @param {Decision} decision */
