@@ -25,6 +25,8 @@ export class Slip extends Paper {
   #noticeSeen = "";
   /** Whether a cast has begun, but can still be stopped by a correction. */
   #isUnsealed = false;
+  /** Whether "Cast" was just tapped. A ballot that is sealed already is then another tab's. */
+  #hasNewMarks = false;
 
   /** Among several `members` no receipt outlives the page: see `storeOf`. @param {import("./round.mjs").Round} round */
   constructor(round, { id, group }, members) {
@@ -64,6 +66,7 @@ export class Slip extends Paper {
     const isUntried = this.screen === "loading" || this.isMarking;
     this.isOnPaper = this.own.on_paper;
     if (kept?.body || kept?.isCast) this.forgetChoices();
+    if (kept?.recorded || kept?.isCast) this.wasSealed ||= this.isMarking;
     if (kept?.recorded || kept?.isCast) [this.screen, this.recorded] = ["recorded", kept.recorded ?? null];
     else if (this.isOnPaper) this.screen = "voted";
     else if (kept?.body && isUntried) this.send();
@@ -126,7 +129,9 @@ export class Slip extends Paper {
   }
 
   cast() {
-    if (this.screen === "review") this.send();
+    if (this.screen !== "review") return;
+    this.#hasNewMarks = true;
+    this.send();
   }
 
   send() {
@@ -137,7 +142,9 @@ export class Slip extends Paper {
   /** Reserving the vote is tried again and again too: nobody has to tap twice. */
   async deliver() {
     const kept = await this.store.load(this.id);
-    if (!kept?.body && !kept?.isCast) {
+    if (kept?.body || kept?.isCast) this.wasSealed ||= this.#hasNewMarks;
+    else {
+      this.#hasNewMarks = false;
       this.#isUnsealed = true;
       const election = await this.#readCorrections();
       this.#isUnsealed = false;
