@@ -113,7 +113,7 @@ function reserveSentences({ rules = {} }, { reserves, open_seats: open, ties = [
   );
   const places = names.map((name) => level.find(({ candidates }) => candidates.includes(name))?.candidates ?? [name]);
   const order = new Set(places.map((place) => sorted(place).map(isolated).join(" = ")));
-  const limits = rules.limits?.length ? [t("decision.reserves.limits")] : [];
+  const limits = Array.isArray(rules.limits) && rules.limits.length ? [t("decision.reserves.limits")] : [];
   return [t("decision.reserves", { names: [...order].join(", ") }), ...limits, ...level.map(tieSentence)];
 }
 
