@@ -221,7 +221,7 @@ class Association:
         changes = (de(f"corrected.voters_{kind}", count=1) for kind in ("added", "removed"))
         on_paper = de("minutes.on_paper", count=5), de("minutes.paper.matter"), "Ungültig 1"
         assert "Haushalt.pdf" in minutes
-        for words in (*changes, *on_paper, "Ersetzte Einträge", "Dirk", "bestätigt von", "Ort und Datum"):
+        for words in (*changes, *on_paper, "ersetzte Einträge", "Dirk", "bestätigt von", "Ort und Datum"):
             assert words in minutes
         await self.mail_to(self.secretary, de("decision.paper", votes=5))
 
