@@ -1,11 +1,14 @@
 """The real code of an earlier release, from the git history, and nodes that run it until they are upgraded."""
 
 import os
+import shutil
 import signal
 import subprocess
 import sys
 import tarfile
 from pathlib import Path
+
+import pytest
 
 from ballot.local.cluster import Cluster, ClusterNode
 from tests.support.shortcuts import FOLDER as SHORTCUTS
@@ -26,6 +29,8 @@ os.execv(command[0], command)
 
 def unpack(revision: str, folder: Path) -> dict[str, str]:
     """Returns the environment in which Python imports `ballot` and `tests` from there."""
+    if not (shutil.which("git") and (ROOT / ".git").exists()):
+        pytest.skip("this needs git, and a clone of the repository")
     archive = ["git", "-C", ROOT, "archive", revision, "--", ".", ":!docs"]
     with subprocess.Popen(archive, stdout=subprocess.PIPE) as git, tarfile.open(fileobj=git.stdout, mode="r|") as files:
         files.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12's Python has none.
