@@ -3,16 +3,19 @@
 python -m tests.support.decision_properties --elections 100000
 """
 
+import re
 from collections import Counter
 from dataclasses import replace
 from decimal import Decimal
 from functools import cache
-from itertools import permutations
+from itertools import permutations, product
 from tempfile import NamedTemporaryFile
 
 import click
 import msgspec
 
+from ballot.reports.catalogue import catalogue
+from ballot.reports.decisions import decision_sentences
 from ballot.voting.count_file import CountSource, encode_count_file, recount
 from ballot.voting.counting import METHODS, QuestionBallots
 from ballot.voting.counting.conditions import CountScope
@@ -197,6 +200,34 @@ def every_open_seat_has_its_true_reason(history):
             assert set(decision.eligible).isdisjoint(decision.reserves)
         for unfilled in decision.unfilled:
             assert bool(unfilled.detail) == (unfilled.reason in ("waiting", "reserved", "limit", "other_office"))
+
+
+def _first_reserves(question, decision):
+    """Who has or shares the first place, as the documents read if they list reserves. Nobody if there is a caveat."""
+    listing = msgspec.structs.replace(question, rules=question.rules | {"reserves": 2})
+    text = " ".join(decision_sentences(catalogue("en"), listing, decision))
+    found = re.search(r"Reserves, in order: ([^,.]+)", text)
+    return set(found[1].split(" = ")) if found and "A reserve moves up only if" not in text else set()
+
+
+@always
+@costly
+def the_first_reserve_succeeds_whoever_leaves_unless_there_is_a_caveat(history):
+    """Not where the ballots are counted again: that can seat somebody else, although the documents have no caveat."""
+    for number, decision in enumerate(history.states[-1]):
+        counts = history.counts(number)
+        first = _first_reserves(counts[0].question, decision)
+        if not first or history.edition != CURRENT or any(VotingRound(1, counted).recounts for counted in counts):
+            continue
+        for holder, kind in product(sorted(seated(decision)), ("declined", "ineligible", "resigned")):
+            steps = [*history.steps, Ruling(number, kind, [holder])]
+            after = decide_election(history.contests, steps, history.one_office)[number]
+            if {unfilled.reason for unfilled in after.unfilled} == {"waiting"}:  # They may yet win an earlier office.
+                assert seated(after) < seated(decision)
+            elif len(first) > 1:
+                assert [set(tie.candidates) for tie in after.ties if tie.about == "seats"] == [first]
+            else:
+                assert seated(after) - seated(decision) == first
 
 
 def _landslide(question, names, gone=()):
