@@ -10,7 +10,9 @@ from ballot.client.organiser import Organiser
 from ballot.demo.trustees import make_key
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.mixnet.client.trustee import MixTrustee
+from tests.cluster.test_commands import QuickShell
 from tests.stateful.club import CHAIR, MOTION
+from tests.support.nominating import NAMES, Society
 from tests.support.town import refusal
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
@@ -150,3 +152,62 @@ def test_whatever_stops_a_vote_from_opening_is_shown_before_the_meeting(town, tr
         town.run(hold(order[forgotten:], has_key))
 
     it_holds_when_steps_are_forgotten()
+
+
+POSITIONS = {"Unopposed": (1, 1), "Contested": (1, 2), "Vacant": (1, 0), "Half vacant": (2, 1)}
+"""The seats of each, and its nominees."""
+MOTIONS = ("Motion", "Dropped motion")
+
+
+def test_the_chairs_commands_open_exactly_the_items_that_need_a_vote(town, tmp_path):
+    chair = QuickShell(town, tmp_path, "agenda@order.example", "meeting", "--login", str(tmp_path / "login"))
+    account = town.run(town.account(chair.email))
+    town.run(town.cluster.grant(chair.email, "organiser"))
+    organiser = Organiser(account.api)
+
+    async def call(agenda, unopposed):
+        society = Society()
+        society.organiser = account
+        positions = [{"title": title, "seats": seats} for title, (seats, _) in POSITIONS.items()]
+        await society.begin(town, *positions, meeting=True, unopposed=unopposed)
+        for number, (_, nominees) in enumerate(POSITIONS.values()):
+            for name in NAMES[:nominees]:
+                await society.nominate(name, number)
+        await society.confirm()
+        meeting = organiser.chair(unb64(society.id))
+        for title in MOTIONS:
+            await meeting.add_vote({"title": title, "questions": [MOTION]})
+        votes = {vote["title"]: unb64(vote["id"]) for vote in (await meeting.begin())["votes"]}
+        await meeting.put_first([votes[title] for title in agenda])
+        await organiser.cancel(votes["Dropped motion"], mail=False)
+        async for member in organiser.voters(meeting.meeting):
+            await meeting.mark(unb64(member["id"]), present=True)
+        return society.id, votes
+
+    def needs_a_vote(title, unopposed):
+        if title in MOTIONS:
+            return title == "Motion"
+        seats, nominees = POSITIONS[title]
+        return nominees > (seats if unopposed == "elected" else 0)
+
+    async def hold(agenda, unopposed):
+        meeting, votes = await call(agenda, unopposed)
+        if not (tmp_path / "login").exists():
+            await chair.run("show", meeting, *chair.introduction, code=True)
+        for title in (title for title in agenda if needs_a_vote(title, unopposed)):
+            opened = await chair.json("open", meeting, "--yes")
+            assert (unb64(opened["vote"]), opened["status"]) == (votes[title], "open"), title
+            await chair.run("drop", meeting, opened["vote"], "--yes")
+        assert "nothing is left on the agenda" in (await chair.run("open", meeting, "--yes", status=1))[1]
+        listed, _ = await chair.run("end", meeting, "--yes")
+        statuses = {vote: status for _, vote, status, *_ in map(str.split, listed.splitlines()[2:])}
+        for title in (title for title in agenda if not needs_a_vote(title, unopposed)):
+            assert statuses[b64(votes[title])] == ("unopposed" if title in POSITIONS else "dropped")
+
+    @seed(SEED)
+    @SEARCH
+    @given(st.permutations([*POSITIONS, *MOTIONS]), st.sampled_from(["elected", "yes_no"]))
+    def it_holds_for_any_agenda(agenda, unopposed):
+        town.run(hold(agenda, unopposed))
+
+    it_holds_for_any_agenda()
