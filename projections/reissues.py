@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 
+from ..voting.definitions.draft import decode_draft
+from . import queries
 from .rows import Connection, column, select
 
 # With `offset 0` PostgreSQL looks up each voter by the key, even if it has no statistics of the election yet.
@@ -26,3 +28,9 @@ async def had_voted(connection: Connection, election: bytes, original: bytes, vo
     earlier = await same_members(connection, election, original, voters)
     voted = set(await column(connection, _VOTED, (original, list(earlier.values()))))
     return {voter for voter, before in earlier.items() if before in voted}
+
+
+async def allowed_proxies(connection: Connection, original: bytes | None) -> bool:
+    """Whether there is an `original`, in which members could give proxies. It was opened, so its draft is public."""
+    row = await queries.election(connection, original) if original else None
+    return bool(row and row.draft and decode_draft(row.draft).proxies)

@@ -86,6 +86,7 @@ class Occasion(NamedTuple):
     other_offices: Sequence[tuple[Question, Decision]] = ()  # That a further round settled too.
     in_meeting: bool = False  # It is one of a meeting's votes.
     page: str = ""  # Where the link leads, if not to the usual page for the kind of letter.
+    ends_proxies: bool = False  # It replaces an election that allowed them.
 
     def values(self, kind: Kind, language: Language) -> dict[str, str]:
         """What the election gives to a letter of this kind."""
@@ -107,7 +108,7 @@ class Occasion(NamedTuple):
             "place": self.agenda.place,
             "chair": self.agenda.chair,
             "agenda": "\n".join([word("agenda", language), *numbered]) if numbered else "",
-            "proxies": word("proxies" if kind == "meeting" else "proxies_again", language) if draft.proxies else "",
+            "proxies": self._proxies(kind, language),
             "notice": "\n\n".join(self._notices(language)),
             "reason": self.reason,
             "why": self.why,
@@ -148,6 +149,12 @@ class Occasion(NamedTuple):
             yield from _figures(words, count.question, count.outcome, warns=warns, is_recount=count.is_recount)
         if not basis.counts:
             yield from _figures(words, question, outcome, warns=basis.paper == "possible")
+
+    def _proxies(self, kind: Kind, language: Language) -> str:
+        if kind == "meeting":
+            return word("proxies", language) if self.draft.proxies else ""
+        keys = ["proxies_ended", "proxies_again"] if self.draft.proxies else ["proxies_ended"]
+        return "\n".join(word(key, language) for key in keys) if self.ends_proxies else ""
 
     def _count_wait(self, zone: tzinfo, language: Language) -> str:
         if not isinstance(counts_us := self.draft.counts_us, int):

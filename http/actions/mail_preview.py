@@ -24,6 +24,7 @@ from ...projections.contacts import current_contact
 from ...projections.correction_notes import with_corrections
 from ...projections.corrections import CorrectionRow
 from ...projections.mail_budget import expected_invitations
+from ...projections.reissues import allowed_proxies
 from ...projections.result_notes import with_result_notes
 from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.definitions.draft import DraftBody, DraftChange, ElectionDraft, Time, draft_of
@@ -157,6 +158,7 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
         at_opening = await history.other_verdicts(connection, row)
         branding = await current_branding(connection)
         corrected = (await corrections.of(connection, [election]))[election]
+        ends_proxies = await allowed_proxies(connection, election if body.reissue else row.replaces)
     if body.reissue:
         draft, corrected = await corrected_draft(services, row, body.reissue), []
         await encoded(draft, unfinished=True)
@@ -173,7 +175,7 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
     occasion = occasion_of(services.settings.site, b64(election), draft, status, row.tally, at_opening)
     occasion = await services.ask(with_result_notes, row, occasion)
     occasion = with_corrections(occasion, [*corrected, *_planned_corrections(election, draft, body)])
-    occasion = occasion._replace(why=tidy_text(body.reason, "the reason"))
+    occasion = occasion._replace(why=tidy_text(body.reason, "the reason"), ends_proxies=ends_proxies)
     if kind in CALL_KINDS:
         occasion = await services.ask(with_call, services.private, row, occasion)
     elif row.is_meeting:

@@ -29,7 +29,7 @@ from ..call_mail import CALL_KINDS, with_call
 from ..contacts import current_contact
 from ..correction_notes import with_corrections
 from ..private import ROLLS_AT_ONCE, PrivateReader, addresses_in
-from ..reissues import had_voted
+from ..reissues import allowed_proxies, had_voted
 from ..result_notes import with_result_notes
 from ..rows import Connection, column
 from ..trustee_links import trustee_links
@@ -133,6 +133,7 @@ class Writer:
             is_meeting=row.is_meeting and due.kind not in CALL_KINDS,
             branding=await current_branding(connection),
             why=await _own_words(connection, private, due) if has_reason else "",
+            ends_proxies=due.kind == INVITATION and await allowed_proxies(connection, row.replaces),
         )
 
     async def _members(

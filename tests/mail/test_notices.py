@@ -1,13 +1,14 @@
 """What an election puts into its letters: times in its own zone, and its outcome."""
 
 import json
+from itertools import product
 from typing import get_args
 
 import msgspec
 import pytest
 
 from ballot.mail.letter import LANGUAGES, word
-from ballot.mail.notices import occasion_of
+from ballot.mail.notices import Occasion, occasion_of
 from ballot.voting.counting import count_election
 from ballot.voting.counting.at_opening import OtherVerdict, Verdict
 from ballot.voting.definitions.draft import DraftBody, DraftChange, amended, decode_draft, draft_of, encode_draft
@@ -57,8 +58,11 @@ def test_every_language_has_day_year_and_time(language) -> None:
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("kind", ["corrected", "vote_again"])
 def test_the_invitation_to_a_corrected_vote_says_that_proxies_have_ended(language, kind) -> None:
-    sentence = word("proxies_again", language)
-    assert sentence in text(drafted(proxies=1), kind, language) and sentence not in text(drafted(), kind, language)
+    for before, now in product((False, True), repeat=2):
+        occasion = Occasion("https://vote.example", "ID", drafted(proxies=int(now)), ends_proxies=before)
+        said = occasion.letter(kind, language).text
+        assert (word("proxies_ended", language) in said) == before
+        assert (word("proxies_again", language) in said) == (before and now)
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
