@@ -102,6 +102,8 @@ def _ca(folder: Path, finish: bool) -> Sequence[str]:
         return [f"{ROLL}: certificates of the authority before are refused from then on"]
     if len(old) > 1:
         raise KeysError("the last replacement is not finished: run this with --finish first")
+    if not (folder / "authority").is_dir():
+        raise KeysError(f"{folder / 'authority'} is missing: put it back first, because the new key belongs there")
     fresh = make_authority(origin_of(folder))
     _replace(folder, path, b"".join(map(certificate_pem, (*old, fresh.certificate))))
     _replace(folder, folder / "authority" / "ca_key", pem(fresh.key))

@@ -112,6 +112,15 @@ def test_two_authorities_are_trusted_until_every_certificate_is_the_new_ones(fol
     assert certificates(bundle) == [new]
 
 
+@pytest.mark.parametrize(("kind", "node"), [("ca", 0), ("gateway", 0), ("tls", 2)])
+def test_nothing_changes_while_the_authority_is_kept_offline(folder: Path, kind: str, node: int) -> None:
+    shutil.rmtree(folder / "authority")
+    before = contents(folder)
+    with pytest.raises(KeysError, match="authority"):
+        rotate(folder, kind, node)
+    assert contents(folder) == before
+
+
 def test_a_new_gateway_certificate_is_good_for_the_same_names(folder: Path) -> None:
     [before] = certificates(folder / "gateway" / "certificate")
     rotate(folder, "ca")
