@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from ..ledger.format.base64url import b64, unb64
 from ..mail.notices import Occasion
 from ..reports.basis import Basis, DecidingCount, deciding_counts
-from ..reports.influence import Influence, across_offices, paper_influence, unfinished_influence
+from ..reports.influence import Doubt, Influence, across_offices, paper_influence, unfinished_influence
 from ..voting.counting import count_question
 from ..voting.counting.decision import Decision
 from ..voting.counting.decision_types import RoundLink, Ruling
@@ -77,7 +77,7 @@ def _signed_counts(row: ElectionRow) -> list[DecidingCount]:
 
 def _of_unfinished(
     row: ElectionRow, definition: Definition, issued: Counter[Franchise], decisions: Sequence[Decision]
-) -> list[Influence]:
+) -> list[tuple[Influence, Doubt]]:
     """`issued`: the credentials of each franchise."""
     tally: CountDocument = msgspec.json.decode(row.tally or b"")
     unheard, found = issued - Counter(valid_ballots(definition, tally)), []
@@ -85,24 +85,25 @@ def _of_unfinished(
         asked = {franchise: voters for franchise, voters in unheard.items() if question.is_for(franchise.group)}
         ballots = min(silent_voters(row), sum(asked.values()))
         votes = in_units(Decimal(str(most_votes(ballots, asked))), definition.decimals or 0)
-        found.append(unfinished_influence(question, result, decision, votes, ballots))
+        influence = unfinished_influence(question, result, decision, votes, ballots)
+        found.append((influence, Doubt.of(question, result, decision, votes)))
     return found
 
 
 def _of_paper(
     row: ElectionRow, definition: Definition, entered: EnteredPaper | None, decisions: Sequence[Decision]
-) -> list[Influence]:
-    found, answers = list[Influence](), Count(definition, row.eid or b"").answers(entered)
+) -> list[tuple[Influence, Doubt]]:
+    found, answers = list[tuple[Influence, Doubt]](), Count(definition, row.eid or b"").answers(entered)
     for count, given, decision in zip(_signed_counts(row), answers, decisions, strict=True):
         question, share, withdrawn = count.question, count.outcome.paper, count.outcome.withdrawn
         if not share:
-            found.append("none")
+            found.append(("none", Doubt.of(question, count.result, decision, 0)))
             continue
         lot = tuple(range(len(question.candidates)))
         papers = count_question(question, given.items(), lot, set(withdrawn.options if withdrawn else ()))
-        found.append(
-            paper_influence(question, count.result, decision, papers, share.ballots, is_stable=not share.could_change)
-        )
+        is_stable = not share.could_change
+        influence = paper_influence(question, count.result, decision, papers, share.ballots, is_stable=is_stable)
+        found.append((influence, Doubt.of(question, count.result, decision, papers["ballots"], papers)))
     return found
 
 
@@ -111,9 +112,8 @@ def _bases(
 ) -> list[Basis]:
     """For the first of these rounds."""
     row, definition = rows[0], decode_definition(rows[0].definition or b"")
-    influences = [_of_paper(row, definition, entered, decisions), _of_unfinished(row, definition, issued, decisions)]
-    if definition.one_office:
-        influences = [across_offices(definition.questions, found) for found in influences]
+    doubts = _of_paper(row, definition, entered, decisions), _of_unfinished(row, definition, issued, decisions)
+    influences = [across_offices(definition.one_office or False, found) for found in doubts]
     counts, bases = {b64(counted.election): _signed_counts(counted) for counted in rows}, []
     for decision, of_paper, of_unfinished in zip(decisions, *influences, strict=True):
         links = {number: link for number, link in enumerate(decision.rounds, 1) if link.election in counts}

@@ -8,15 +8,24 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from itertools import permutations
-from typing import Literal
+from typing import Literal, Self
 
 from ..voting.counting.borda import points_of
-from ..voting.counting.conditions import MOTION, conditions_of
+from ..voting.counting.conditions import MOTION, conditions_of, none_of
 from ..voting.counting.decision import Decision
 from ..voting.counting.result_types import Result
 from ..voting.counting.score import max_score
-from ..voting.counting.seat_rules import RECOUNTED, SEAT_LABELS, candidates_of, is_about_things, limits_of, terms_of
+from ..voting.counting.seat_rules import (
+    RECOUNTED,
+    SEAT_LABELS,
+    TOTALLED,
+    candidates_of,
+    is_about_things,
+    limits_of,
+    terms_of,
+)
 from ..voting.counting.stability import could_change
+from ..voting.definitions.one_office import OneOffice, person_of
 from ..voting.definitions.question import Question
 from .decisions import listed_reserves, reserves_wanted
 
@@ -46,31 +55,20 @@ def unfinished_influence(question: Question, result: Result, decision: Decision,
     if question.method == "irv" and not decision.differs and len(last) == 2 and last[1] - last[0] <= votes:
         return "possible"
     is_stable = not could_change(question, result, result, votes, ballots)
-    return _Doubt(question, result, decision, _totals(result), votes).influence(is_stable=is_stable)
+    return Doubt.of(question, result, decision, votes).influence(is_stable=is_stable)
 
 
 def paper_influence(
     question: Question, result: Result, decision: Decision, papers: Result, ballots: int, *, is_stable: bool
 ) -> Influence:
     """`papers` is the count of these `ballots` alone. `is_stable`: they cannot have changed the count's winners."""
-    votes, on_paper, quorum = papers["ballots"], _totals(papers), result.get("quorum")
+    votes, quorum = papers["ballots"], result.get("quorum")
     if not ballots or result.get("verdict") == "no_quorum":
         return "none"
     if quorum and quorum["reached"] - (ballots if quorum["by"] == "heads" else votes) < quorum["needed"]:
         return "possible"
-    online = {option: total - on_paper.get(option, 0) for option, total in _totals(result).items()}
-    found = _Doubt(question, result, decision, online, votes).influence(is_stable=is_stable)
+    found = Doubt.of(question, result, decision, votes, papers).influence(is_stable=is_stable)
     return "possible" if found == "unknown" and 2 * votes > result["ballots"] else found
-
-
-def across_offices(questions: Sequence[Question], influences: Sequence[Influence]) -> list[Influence]:
-    """With one office each, another winner of an earlier office can change every later one."""
-    found, is_in_doubt = list[Influence](), False
-    for question, influence in zip(questions, influences, strict=True):
-        is_office = question.method != MOTION and not is_about_things(question)
-        found.append("unknown" if is_office and is_in_doubt and influence == "none" else influence)
-        is_in_doubt |= is_office and influence != "none"
-    return found
 
 
 def _totals(result: Result, stage: int = 0) -> dict[int, Decimal]:
@@ -78,7 +76,7 @@ def _totals(result: Result, stage: int = 0) -> dict[int, Decimal]:
 
 
 @dataclass(frozen=True)
-class _Doubt:
+class Doubt:
     """Each option has these `certain` totals or first preferences, and `extra` votes are in doubt."""
 
     question: Question
@@ -86,6 +84,40 @@ class _Doubt:
     decision: Decision
     certain: Mapping[int, Decimal]
     extra: int
+
+    @classmethod
+    def of(
+        cls, question: Question, result: Result, decision: Decision, votes: int, papers: Result | None = None
+    ) -> Self:
+        """The `votes` are those of the `papers`, which are part of the result, or else further ones."""
+        on_paper = _totals(papers) if papers else {}
+        certain = {option: total - on_paper.get(option, 0) for option, total in _totals(result).items()}
+        return cls(question, result, decision, certain, votes)
+
+    def contested(self) -> set[str]:
+        """Those who are proven to be able to gain or lose the seat."""
+        holders = {seat.name for seat in self.decision.seats}
+        rivals = {name for name, at in self._rivals().items() if name not in holders and self._can_win(at)}
+        return holders | rivals if rivals else set()
+
+    def waiting_for_other_offices(self) -> set[str]:
+        """The holders, and those who could win the seat if they did not hold another office."""
+        numbers = {name: at for at, name in candidates_of(self.question).items()}
+        officers = (passed.name for passed in self.decision.passed_over if passed.reason == "other_office")
+        could_win = {name for name in officers if numbers.get(name) in self.certain and self._can_win(numbers[name])}
+        return could_win | {seat.name for seat in self.decision.seats}
+
+    def _can_win(self, option: int) -> bool:
+        """Only a single seat that simply goes to the highest total allows this proof."""
+        question, decision = self.question, self.decision
+        has_rules = not question.rules.keys().isdisjoint(("needs", "conditions", "limits", "abstention_ceiling"))
+        is_single = question.seats == len(decision.seats) == 1 and len(decision.rounds) < 2
+        if has_rules or not is_single or decision.by_ruling or question.method not in TOTALLED:
+            return False
+        most, none = self.certain[option] + self._most_gain(), none_of(question)
+        return most > 0 and all(
+            most >= self.certain[at] + (at == none) for at in self._rivals().values() if at != option
+        )
 
     def influence(self, *, is_stable: bool) -> Influence:
         question, decision = self.question, self.decision
@@ -102,6 +134,13 @@ class _Doubt:
         if question.method not in SUMS:
             was_tied = decision.by_lot and len(decision.rounds) < 2
             return "possible" if was_tied or self._can_reach_quota() else "unknown"
+        if (
+            len(decision.rounds) < 2
+            and decision.open_seats
+            and not decision.ties
+            and (none := none_of(question)) is not None
+        ):
+            return self._against_none_of_these(none)
         if len(decision.rounds) > 1 or decision.open_seats:
             return "possible" if self._can_change_winners() and not uses_order else "unknown"
         changes = set(self._changes_of_order())
@@ -111,6 +150,23 @@ class _Doubt:
             question.method == "borda" and decision.recounts
         )
         return "unknown" if changes or has_thresholds else "none"
+
+    def _against_none_of_these(self, none: int) -> Influence:
+        """It has kept a seat open. A candidate needs more votes than it has."""
+        question, decision, bar, gain = self.question, self.decision, self.certain[none], self._most_gain()
+        is_recounted = question.method == "borda" and decision.recounts
+        if (
+            decision.by_ruling
+            or is_recounted
+            or not question.rules.keys().isdisjoint(("needs", "limits", *SEAT_LABELS))
+        ):
+            return "unknown"
+        holders = {seat.name for seat in decision.seats}
+        can_cross = (
+            bar + gain >= self.certain[at] if name in holders else self.certain[at] + gain > bar
+            for name, at in self._standing().items()
+        )
+        return "possible" if any(can_cross) else "none"
 
     def _can_change_winners(self) -> bool:
         """For totals, the test of the count is exact."""
@@ -127,6 +183,17 @@ class _Doubt:
         out = {passed.name for passed in self.decision.passed_over if passed.reason not in ("limit", "reserved")}
         return {name: at for at, name in candidates_of(self.question).items() if at in self.certain and name not in out}
 
+    def _rivals(self) -> dict[str, int]:
+        """Those who are standing, and "none of these"."""
+        none = none_of(self.question)
+        return self._standing() | ({} if none is None else {self.question.options[none]: none})
+
+    def _most_gain(self) -> int:
+        """What the extra votes can add to one total."""
+        if self.question.method == "borda":
+            return self.extra * points_of(self.question)[0]
+        return self.extra * (max_score(self.question) if self.question.method == "score" else 1)
+
     def _can_reach_quota(self) -> bool:
         """Whether somebody without a seat could have a quota in first preferences."""
         if self.question.method not in RECOUNTED or {"limits", *_THRESHOLDS} & self.question.rules.keys():
@@ -140,13 +207,6 @@ class _Doubt:
     def _changes_of_order(self) -> Iterator[Influence]:
         """For each candidate who could catch up with one who has something better."""
         question, decision, standing, final = self.question, self.decision, self._standing(), _totals(self.result)
-        worth = (
-            points_of(question)[0]
-            if question.method == "borda"
-            else max_score(question)
-            if question.method == "score"
-            else 1
-        )
         terms = {seat.name: seat.term or "" for seat in decision.seats}
         places: dict[str, object] = {name: at for at, name in enumerate(listed_reserves(question, decision))}
         places.update(terms)
@@ -155,9 +215,9 @@ class _Doubt:
         has_room = len(places) < question.seats + reserves_wanted(question)
         if is_inherited or any(not self.certain[at] for name, at in standing.items() if has_room or name in places):
             yield "unknown"
-        for (ahead, first), (behind, second) in permutations(standing.items(), 2):
+        for (ahead, first), (behind, second) in permutations(self._rivals().items(), 2):
             can_catch_up = (
-                final[first] >= final[second] and self.certain[second] + self.extra * worth >= self.certain[first]
+                final[first] >= final[second] and self.certain[second] + self._most_gain() >= self.certain[first]
             )
             if not can_catch_up or ahead not in places or (places[ahead] == places.get(behind) and not decision.tie):
                 continue
@@ -172,3 +232,19 @@ class _Doubt:
             (limit.at_least or 0) <= seats and not (isinstance(limit.at_most, int) and seats > limit.at_most)
             for limit, seats in held
         )
+
+
+def across_offices(one_office: OneOffice, found: Sequence[tuple[Influence, Doubt]]) -> list[Influence]:
+    """With one office each, another winner of an earlier office can change every later one."""
+    influences, contested, is_in_doubt = list[Influence](), set[str | None](), False
+    for own, doubt in found:
+        if not one_office or doubt.question.method == MOTION or is_about_things(doubt.question):
+            influences.append(own)
+            continue
+        affected = contested.intersection(person_of(one_office, name) for name in doubt.waiting_for_other_offices())
+        influences.append("possible" if affected - {None} else "unknown" if is_in_doubt and own == "none" else own)
+        contested -= affected  # Whoever could end up with this office is not proven to reach a later one.
+        if own == "possible":
+            contested.update(person_of(one_office, name) for name in doubt.contested())
+        is_in_doubt |= own != "none"
+    return influences

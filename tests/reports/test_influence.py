@@ -2,10 +2,10 @@
 
 import random
 from collections import Counter
-from itertools import combinations_with_replacement
+from itertools import combinations_with_replacement, product
 
 from ballot.reports.decisions import listed_reserves
-from ballot.reports.influence import paper_influence, unfinished_influence
+from ballot.reports.influence import Doubt, across_offices, paper_influence, unfinished_influence
 from ballot.voting.counting import count_election
 from ballot.voting.counting.contest import Contest
 from ballot.voting.counting.decision import Ruling, decide_election
@@ -14,12 +14,16 @@ from ballot.voting.definitions.question import Question
 
 NAMES = ["Ada", "Bo", "Cy", "Di"]
 TERMS = {"seats": 2, "terms": ["2 years", "1 year"]}
+NONE_OF_THESE = {"none_of_these": 3}
 RULES = [
     {},
     {"seats": 2},
     TERMS,
     {"replacement": "next"},
     {"needs": ">1/2"},
+    NONE_OF_THESE,
+    NONE_OF_THESE | {"seats": 2},
+    NONE_OF_THESE | {"replacement": "next"},
     {"seats": 2, "limits": [{"name": "Acme", "candidates": NAMES[:2], "at_most": 1}]},
     {"seats": 2, "limits": [{"name": "Youth", "candidates": NAMES[2:], "at_least": 1}]},
 ]
@@ -71,7 +75,13 @@ def test_both_claims_agree_with_trying_every_way_to_mark_the_ballots():
     dice, claims = random.Random(1), Counter()
     for _ in range(400):
         method, rules = dice.choice(["plurality", "plurality", "stv"]), dice.choice(RULES)
-        question = Question("Who?", "plurality" if "needs" in rules else method, NAMES, 1, rules | {"ties": "decide"})
+        question = Question(
+            "Who?",
+            "plurality" if {"needs", *NONE_OF_THESE} & rules.keys() else method,
+            NAMES,
+            1,
+            rules | {"ties": "decide"},
+        )
         online, rulings = marks(*(dice.randrange(12) for _ in NAMES)), dice.choice([[], DECLINED])
         ways = [list(way) for way in combinations_with_replacement([(), *marks(1, 1, 1, 1)], dice.randint(1, 2))]
         papers, without = dice.choice(ways), stated(question, online, rulings)
@@ -90,3 +100,36 @@ def test_a_ranked_seat_that_was_given_by_lot_could_have_changed():
     question, ballots = Question("Who?", "stv", NAMES, 4, {"seats": 2}), marks(7, 1, 1)
     result, decision = counted(question, ballots), decided(question, ballots, ())
     assert decision.by_lot and unfinished_influence(question, result, decision, 1, 1) == "possible"
+
+
+def offices(questions, ballots):
+    contests = [
+        Contest(one, counted(one, own), (0, 1, 2, 3), Counter(own)) for one, own in zip(questions, ballots, strict=True)
+    ]
+    return decide_election(contests, one_office=True)
+
+
+def holders(questions, ballots):
+    return [(decision.verdict, [seat.name for seat in decision.seats]) for decision in offices(questions, ballots)]
+
+
+def test_with_one_office_each_every_seat_that_one_more_ballot_could_change_is_flagged():
+    dice, claims, ways = random.Random(1), Counter(), [(), *marks(1, 1, 1, 1)]
+    for _ in range(250):
+        rules = dice.choice([{}, NONE_OF_THESE]) | {"ties": "decide"}
+        questions = [Question(office, "plurality", NAMES, 1, rules) for office in ("Chair", "Secretary")]
+        ballots = [marks(*(dice.randrange(1, 7) for _ in NAMES)) for _ in questions]
+        decisions, without = offices(questions, ballots), holders(questions, ballots)
+        counts = [(one, counted(one, own), it) for one, own, it in zip(questions, ballots, decisions, strict=True)]
+        found = across_offices(True, [(unfinished_influence(*count, 1, 1), Doubt.of(*count, 1)) for count in counts])
+        others = [
+            holders(questions, [[*own, mark] for own, mark in zip(ballots, ballot, strict=True)])
+            for ballot in product(ways, ways)
+        ]
+        for number, claim in enumerate(found):
+            can_change = any(other[number] != without[number] for other in others)
+            assert claim != ("none" if can_change else "possible"), (rules, list(map(Counter, ballots)), number)
+            if can_change and all(decision.seats for decision in decisions):
+                assert claim == "possible", (rules, list(map(Counter, ballots)), number)
+            claims[number, claim] += 1
+    assert min(claims[1, "none"], claims[1, "possible"]) > 10
