@@ -13,6 +13,7 @@ from ..voting.counting.decision import Decision
 from ..voting.counting.decision_types import DEPARTURES, FurtherCount, OpenTie, Ruling, Seat
 from ..voting.counting.finishing_order import VOID
 from ..voting.counting.outcome import QuestionOutcome
+from ..voting.counting.seat_rules import is_recounted
 from ..voting.counting.unopposed import UnopposedResult
 from ..voting.definitions.question import Question
 from .catalogue import Catalogue
@@ -142,6 +143,7 @@ def _reserve_sentences(words: Catalogue, question: Question, decision: Decision)
     if reserves:
         yield words("decision.reserves", names=", ".join(dict.fromkeys(shared.get(name, name) for name in reserves)))
         yield from [words("decision.reserves.limits")] if question.rules.get("limits") else []
+        yield from [words("decision.reserves.recount")] if is_recounted(question) else []
     yield from (_tie_sentence(words, tie) for tie in ties)
 
 

@@ -207,17 +207,20 @@ def _first_reserves(question, decision):
     listing = msgspec.structs.replace(question, rules=question.rules | {"reserves": 2})
     text = " ".join(decision_sentences(catalogue("en"), listing, decision))
     found = re.search(r"Reserves, in order: ([^,.]+)", text)
-    return set(found[1].split(" = ")) if found and "A reserve moves up only if" not in text else set()
+    return (
+        set(found[1].split(" = "))
+        if found and not re.search("moves up only if|counting the ballots again, so", text)
+        else set()
+    )
 
 
 @always
 @costly
 def the_first_reserve_succeeds_whoever_leaves_unless_there_is_a_caveat(history):
-    """Not where the ballots are counted again: that can seat somebody else, although the documents have no caveat."""
     for number, decision in enumerate(history.states[-1]):
         counts = history.counts(number)
         first = _first_reserves(counts[0].question, decision)
-        if not first or history.edition != CURRENT or any(VotingRound(1, counted).recounts for counted in counts):
+        if not first or history.edition != CURRENT:
             continue
         for holder, kind in product(sorted(seated(decision)), ("declined", "ineligible", "resigned")):
             steps = [*history.steps, Ruling(number, kind, [holder])]

@@ -2,6 +2,7 @@
 // A decision in sentences: who holds the office, who was passed over and why, or whether the motion stands.
 // `reports/decisions.py` has the wording for everything else, and this is its port.
 
+import { isRecounted } from "../../lib/counting/conditions.mjs";
 import { has, t } from "../i18n.mjs";
 import { noneLabel } from "../rules.mjs";
 import { figure, forSubject, isolated, listed } from "./words.mjs";
@@ -105,7 +106,7 @@ const tieSentence = ({ about = "seats", candidates }) =>
   t(about === "seats" ? "decision.tied" : `decision.tied.${about}`, { names: listed(sorted(candidates)) });
 
 /** Only if the organiser asked for reserves. Those who are tied share a place. @param {Question} question @param {Decision} decision */
-function reserveSentences({ rules = {} }, { reserves, open_seats: open, ties = [] }) {
+function reserveSentences({ method, rules = {} }, { reserves, open_seats: open, ties = [] }) {
   const names = reserves.slice(0, Number(rules.reserves ?? (rules.replacement === "next" ? MOST_RESERVES : 0)));
   if (open || !names.length) return [];
   const level = ties.filter(
@@ -114,7 +115,8 @@ function reserveSentences({ rules = {} }, { reserves, open_seats: open, ties = [
   const places = names.map((name) => level.find(({ candidates }) => candidates.includes(name))?.candidates ?? [name]);
   const order = new Set(places.map((place) => sorted(place).map(isolated).join(" = ")));
   const limits = Array.isArray(rules.limits) && rules.limits.length ? [t("decision.reserves.limits")] : [];
-  return [t("decision.reserves", { names: [...order].join(", ") }), ...limits, ...level.map(tieSentence)];
+  const recount = isRecounted({ method, rules }) ? [t("decision.reserves.recount")] : [];
+  return [t("decision.reserves", { names: [...order].join(", ") }), ...limits, ...recount, ...level.map(tieSentence)];
 }
 
 /** The one that decided in each round that was counted again, by the round's number. @param {Decision} decision */
