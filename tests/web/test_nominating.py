@@ -1,6 +1,8 @@
 """Nominations in the browser: the members' page, and the committee's screen."""
 
 from datetime import UTC, datetime
+from types import SimpleNamespace
+from typing import get_args
 
 import pytest
 from playwright.async_api import expect
@@ -8,13 +10,15 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import b64
 from ballot.voting import codes
 from ballot.voting.definitions.question import Question
+from ballot.voting.definitions.way import Way
 from tests.stories.console import retype
 from tests.stories.effort import measure
 from tests.stories.people import look, press, says
-from tests.support.coded import Coded, in_days
+from tests.support.coded import Coded, in_days, signed_in
 from tests.support.mail import text_of
 from tests.support.nominating import BOARD, NAMES, Society
 from tests.support.waiting import until
+from tests.web.console import signed_in as login_script
 from tests.web.shots import profile
 from tests.web.test_console import club as club
 
@@ -57,6 +61,28 @@ async def test_a_letter_leads_to_the_nominations_and_a_late_entry_keeps_its_text
         await page.get_by_role("dialog").get_by_role("button", name="Withdraw").click()
         await press(page, "Erase my statement and photo")
         await expect(page.locator("main")).not_to_contain_text("for hours")
+
+
+@pytest.mark.parametrize("way", get_args(Way))
+async def test_members_are_offered_a_proposal_exactly_if_it_reaches_the_nominee(pages, way):
+    town, emails = pages.town, tuple(f"member{next(pages.town.numbers)}@example.org" for _ in range(2))
+    coded = await Coded.drafted(town, way, () if way == "code" else emails)
+    path, committee = f"/api/nominations/{b64(coded.id)}", town.organiser_account.api
+    call = {"positions": [{"title": "Chair"}], "unopposed": "yes_no", "closes_at": in_days(1).isoformat()}
+    await committee.ask("PUT", path, call)
+    by_code = await signed_in(town, coded.voter_key(coded.voters[0]), coded.id)
+    proposer = (await town.account(emails[0])).api if way == "both" else by_code
+    await proposer.ask("POST", f"{path}/proposals", {"nominee": emails[1]})
+    committee.index = max(committee.index, proposer.index)
+    [proposal] = (await committee.ask("GET", path)).json()["nominations"]
+    is_reached = (proposal["member"] or {}).get("id") == b64(coded.voters[1])
+    async with profile(pages.chromium, "phone") as context:
+        page, login = await context.new_page(), SimpleNamespace(id=coded.voters[0], email="", api=proposer)
+        await page.add_init_script(login_script(login, "voter"))
+        await page.goto(f"{town.cluster.nodes[0].url}/nominate/#{b64(coded.id)}")
+        await says(page, "Stand as a candidate")
+        await expect(page.get_by_role("button", name="Propose another member")).to_have_count(int(is_reached))
+        await look(page, f"nominate-{way}")
 
 
 async def test_the_call_asks_for_a_sender_shows_its_mail_and_offers_to_tell_a_new_deadline(club, console):

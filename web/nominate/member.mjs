@@ -105,7 +105,11 @@ export class Member extends Work {
       kind: isUrged ? "plain" : "main",
       onClick: () => this.#open("stand", number),
     });
-    const propose = button(t("nominate.propose"), { onClick: () => this.#open("propose", number) });
+    // With codes alone the servers know no names, so a proposal could neither reach its nominee nor count as support.
+    const propose =
+      list.call.way === "code"
+        ? nothing
+        : button(t("nominate.propose"), { onClick: () => this.#open("propose", number) });
     const asked = others.filter(({ id }) => id === this.shared);
     const cards = (/** @type {Nomination[]} */ some) => some.map((nomination) => this.#other(list, nomination));
     return html`<section class="position">
