@@ -137,7 +137,7 @@ async def _candidacies(connection: Connection, row: ElectionRow, draft: Election
 
 
 async def _earlier(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> EarlierVote | None:
-    """Outside a meeting, a second round has new ids, so the log does not show who took part in both."""
+    """Only a meeting's votes are compared."""
     if row.meeting is None or row.is_meeting:
         return None
     votes = {vote.election: vote for vote in await queries.votes_of(connection, row.meeting)}
