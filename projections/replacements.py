@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Set
 
-from ..voting.election.replacements import Replaced
+from ..ledger.format.entry import decode_map
+from ..voting.election.replacements import Replaced, is_from_list
 from .rows import Connection, select
 
 _LINKS = """
@@ -15,12 +16,22 @@ with recursive linked (voter) as (
 select link.* from linked cross join lateral (
     select voter, successor from replacements where election = %(election)b and voter = linked.voter
     offset 0) as link"""
+_ENTRIES = """
+select link.* from unnest(%(voters)b::bytea[]) as named (voter) cross join lateral (
+    select voter, successor, public from replacements join ledger_entry on index = at
+    where election = %(election)b and voter = named.voter offset 0) as link"""
 
 
 async def links(connection: Connection, election: bytes, voters: Iterable[bytes]) -> list[Replaced]:
     """Every correction of the members who have one of these ids, or had it."""
     rows = await select(connection, _LINKS, {"election": election, "voters": list(voters)})
     return [Replaced(*row) for row in rows]
+
+
+async def made_by_lists(connection: Connection, election: bytes, voters: Iterable[bytes]) -> set[Replaced]:
+    """Those corrections of these ids that came from a list."""
+    rows = await select(connection, _ENTRIES, {"election": election, "voters": list(voters)})
+    return {Replaced(old, new) for old, new, public in rows if is_from_list(decode_map(public)["command"])}
 
 
 async def newest_ids(connection: Connection, election: bytes) -> dict[bytes, bytes]:

@@ -5,6 +5,7 @@ Numbers, names and addresses are stored only encrypted. So a search has no index
 
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
+from typing import NamedTuple
 
 from ..lists.members import searchable
 from ..voting.election.addresses import ListedAddress
@@ -105,18 +106,29 @@ async def line(connection: Connection, election: bytes, voter: bytes) -> RollRow
     return (await lines(connection, election, [voter])).get(voter)
 
 
+class Former(NamedTuple):
+    """What a row said earlier. `corrected_to` has the ids that replaced it by hand, and not through a list."""
+
+    details: ListedAddress
+    corrected_to: list[bytes]
+
+
 async def former(
     connection: Connection, private: PrivateReader, election: bytes, voters: Sequence[bytes]
-) -> dict[bytes, list[ListedAddress]]:
+) -> dict[bytes, list[Former]]:
     """What the rows of these voters said before they were corrected, the oldest first."""
-    links = replacements.Links(await replacements.links(connection, election, voters))
+    links = replacements.Links(replaced := await replacements.links(connection, election, voters))
     if not links.voters:
         return {}
     gone = [one for one in await rolls.known(connection, election, [], links.voters) if not one.is_on_roll]
     hidden = await private.members(connection, {(one.address_at, one.voter) for one in gone})
+    earlier = {voter: Former(details, []) for voter, details in hidden.items()}
+    for old, new in set(replaced) - await replacements.made_by_lists(connection, election, earlier):
+        if old in earlier:
+            earlier[old].corrected_to.append(new)
     added_at = {one.voter: one.added_at for one in gone}
     return {
-        voter: [hidden[other] for other in sorted(links.others(voter) & hidden.keys(), key=added_at.__getitem__)]
+        voter: [earlier[other] for other in sorted(links.others(voter) & earlier.keys(), key=added_at.__getitem__)]
         for voter in voters
     }
 

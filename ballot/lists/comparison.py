@@ -13,6 +13,7 @@ import msgspec
 
 from ..voting.identity import Identity, IdentityIndex, are_different, folded
 from ..voting.weight import Weight
+from .faulty_lines import FaultyLines
 from .likeness import Lookalikes, first_name, name_key, unpadded
 from .members import Named, RollMember, identity_of
 
@@ -20,7 +21,10 @@ DETAILS = ("number", "name", "email")
 
 
 class RollEntry(msgspec.Struct, kw_only=True, eq=False):
-    """A voter on the roll. `former`: the details before corrections. `began`: the voter has begun to vote."""
+    """A voter on the roll. `former`: the details before any changes. `began`: the voter has begun to vote.
+
+    `corrected`: the values, by detail, that somebody has replaced by hand. If that is not known, all former ones count.
+    """
 
     id: str = ""
     number: str = ""
@@ -30,6 +34,7 @@ class RollEntry(msgspec.Struct, kw_only=True, eq=False):
     group: str = ""
     former: tuple[Identity, ...] = ()
     began: bool = False
+    corrected: Set[tuple[str, str]] | None = None
 
     def __str__(self) -> str:
         return " ".join(filter(None, (self.number, self.name, self.email))) or self.id
@@ -47,7 +52,8 @@ class ChangedMember:
 
 @dataclass
 class Comparison:
-    """`outdated`: the lines that have what was corrected on the roll. The correction stays.
+    """`outdated`: the lines that have what was corrected by hand. The correction stays. `unread`: those who are not
+    `gone`, because they may be on a line that could not be read.
 
     `doubts`: those of the `new` who share a number, an address or a name with somebody who is gone or has voted, or who
     resemble somebody who stays. Each is given as the change that it would be if the two were one person.
@@ -59,6 +65,7 @@ class Comparison:
     outdated: list[tuple[RollEntry, RollMember]] = field(default_factory=list)
     unchanged: int = 0
     doubts: list[ChangedMember] = field(default_factory=list)
+    unread: list[RollEntry] = field(default_factory=list)
 
 
 Likeness = Callable[[Named], Hashable]
@@ -149,9 +156,11 @@ class _Pairing:
                 self._pair(only, place)
 
 
-def compare(roll: Sequence[RollEntry], members: Sequence[RollMember], *, has_weights: bool = False) -> Comparison:
+def compare(
+    roll: Sequence[RollEntry], members: Sequence[RollMember], *, has_weights: bool = False, faulty: Sequence[str] = ()
+) -> Comparison:
     """What the list does not have stays as it is: a member's number or name, and addresses, groups or weights if no
-    line has any. `has_weights`: it has a column of weights, even if all are 1.
+    line has any. `has_weights`: it has a column of weights, even if all are 1. `faulty`: its unreadable lines.
     """
     pairing, found = _Pairing(roll, members), Comparison()
     columns = {name for name in ("email", "group") if any(getattr(member, name) for member in members)}
@@ -173,7 +182,10 @@ def compare(roll: Sequence[RollEntry], members: Sequence[RollMember], *, has_wei
             found.changed.append(ChangedMember(entry, member, fields, line in pairing.guessed))
         elif not corrected:
             found.unchanged += 1
-    found.gone = [entry for place, entry in enumerate(roll) if place not in pairing.taken]
+    unread = FaultyLines(faulty)
+    for place, entry in enumerate(roll):
+        if place not in pairing.taken:
+            (found.unread if unread.may_name(entry) else found.gone).append(entry)
     for member, entry in _doubts(roll, found) if found.new else ():
         found.doubts.append(ChangedMember(entry, member, _differing(entry, member, columns), is_guess=True))
     return found
@@ -205,4 +217,6 @@ def _doubts(roll: Sequence[RollEntry], found: Comparison) -> Iterator[tuple[Roll
 
 
 def _was(entry: RollEntry, name: str, value: str) -> bool:
-    return any(getattr(earlier, name) == folded(value) for earlier in entry.former)
+    if entry.corrected is None:
+        return any(getattr(earlier, name) == folded(value) for earlier in entry.former)
+    return (name, folded(value)) in entry.corrected

@@ -23,6 +23,9 @@ MOST_WEIGHTS = MAX_WEIGHT_CLASSES
 MAX_LINES = 1_100_000
 """Of one file: as many as a roll has voters, and some that name nobody."""
 OLD_ENCODING = "windows-1252"
+_INTENDED = ("ineligible", "hidden", "title", "twice")
+"""The causes for which a line is left out although nothing is wrong with it."""
+_NAMING = ("email", "number", "name", "first_name", "infix", "other_name")
 _NOTHING_CHOSEN = Chosen()
 
 
@@ -81,4 +84,18 @@ def _read(found: Worksheet, chosen: Chosen) -> Upload:
         if row.is_hidden:
             upload.refuse(row.line, row.text, "the sheet hides this row: show it there to have it read", "hidden")
     upload.refused.sort(key=lambda one: one.line)
+    upload.faulty = _faulty_texts(upload, rows)
     return upload
+
+
+def _faulty_texts(upload: Upload, rows: list[Row]) -> list[str]:
+    """What each row with a fault says about a person. That is all of it if its cells may be out of place."""
+    causes = {refused.line: refused.cause for refused in upload.refused if refused.cause not in _INTENDED}
+    naming = {column.number for column in upload.columns if column.role in _NAMING}
+
+    def text_of(row: Row) -> str:
+        if causes[row.line] == "cells" or not naming:
+            return row.text
+        return " ".join(cell for number, cell in enumerate(row.cells, 1) if number in naming or "@" in cell)
+
+    return [text_of(row) for row in rows if row.line in causes]

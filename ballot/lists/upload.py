@@ -67,6 +67,7 @@ class Upload:
     def __init__(self) -> None:
         self.members: list[RollMember] = []
         self.refused: list[RefusedLine] = []
+        self.faulty: list[str] = []  # What each line with a fault says about a person.
         self.columns: list[Column] = []
         self.assumed = ""
         self._register = Register[RollMember]()

@@ -18,7 +18,7 @@ from ..lists.likeness import are_alike, unpadded
 from ..lists.members import RollMember
 from ..lists.upload import Upload
 from ..replay.terminal import say
-from ..voting.identity import Identity
+from ..voting.identity import Identity, folded
 from ..voting.weight import Weight, as_number, normal_weight
 from .prompts import tell
 
@@ -42,13 +42,15 @@ class RollReplacement:
         self._holders: Mapping[str, CodeHolder] = {}
         self._with_code: set[str] = set()
 
-    async def _compare(self, members: Sequence[RollMember], *, has_weights: bool = False) -> Comparison:
+    async def _compare(
+        self, members: Sequence[RollMember], *, has_weights: bool = False, faulty: Sequence[str] = ()
+    ) -> Comparison:
         self._version = await self._at.roll_version(self._election)
         voters = [voter async for voter in self._at.voters(self._election)]
         if self._keeper and self._shown["organiser_key"]:
             self._holders = (await self._keeper.compare(self._election)).followed.members
         self._with_code = {voter["id"] for voter in voters if voter["key"]}
-        return compare([self._entry(voter) for voter in voters], members, has_weights=has_weights)
+        return compare([self._entry(voter) for voter in voters], members, has_weights=has_weights, faulty=faulty)
 
     def _entry(self, voter: Mapping[str, Any]) -> RollEntry:
         holder = self._holders.get(voter["id"]) if self._is_nameless else None
@@ -62,6 +64,11 @@ class RollReplacement:
             group=voter["group"],
             former=tuple(Identity.of(*(earlier[one] or "" for one in DETAILS)) for earlier in voter["former"]),
             began=voter["status"] == "began",
+            corrected={  # An earlier server does not say which.
+                (name, folded(earlier[name] or ""))
+                for earlier in voter["former"]
+                for name in earlier.get("corrected", DETAILS)
+            },
         )
 
     async def without_lookalikes(self, members: list[RollMember], *, yes: bool) -> list[RollMember]:
@@ -87,9 +94,7 @@ class RollReplacement:
     ) -> tuple[dict[str, int], list[RollMember]]:
         """Returns what was done, and the new members who are left to add: those who need codes, or a long list."""
         has_weights = any(column.role == "weight" for column in upload.columns)
-        if upload.refused:
-            tell("warning: whoever stands on a refused line counts as gone")
-        found = await self._compare(upload.members, has_weights=has_weights)
+        found = await self._compare(upload.members, has_weights=has_weights, faulty=upload.faulty)
         left_out = _settle_doubts(found, yes=yes)
         self._unanswered.extend([] if _can_ask(yes) else left_out)
         accepted = self._accepted(found, yes=yes)
@@ -105,7 +110,7 @@ class RollReplacement:
         size = await self._apply(accepted, adds=adds)
         done = {"accepted": len(accepted.new) if adds else 0, "changed": len(accepted.changed)}
         done |= {"removed": len(accepted.gone), "refused": len(left_out), "roll": size}
-        done |= {"outdated": len(found.outdated)} if found.outdated else {}
+        done |= {name: len(kept) for name, kept in (("outdated", found.outdated), ("unread", found.unread)) if kept}
         return done, [] if adds else accepted.new
 
     def _accepted(self, found: Comparison, *, yes: bool) -> Comparison:
@@ -113,6 +118,7 @@ class RollReplacement:
         say(*_outdated(found), err=True)
         changed = list(filter(None, map(self._possible, found.changed)))
         say(*(f"stays, having begun to vote: {entry}" for entry in found.gone if entry.began), err=True)
+        say(*(f"stays, because a refused line may name them: {entry}" for entry in found.unread), err=True)
         gone = [entry for entry in found.gone if not entry.began]
         say(*(f"new: {member}" for member in found.new), *(f"changed: {_described(one)}" for one in changed), err=True)
         say(*(f"gone: {entry}" for entry in gone), err=True)

@@ -13,6 +13,7 @@ from ...projections.copying import START, erased_since, voters_after
 from ...voting import commands as c
 from ...voting.definitions.question import Question
 from ...voting.definitions.way import Way
+from ...voting.election.replacements import from_list
 from ..services import Services
 from .roll_parsing import PART_LINES, SALT_BYTES
 
@@ -68,13 +69,16 @@ async def _copy_corrections(
     services: Services, source: bytes, target: bytes, organiser: bytes, copied: Mapping[bytes, bytes]
 ) -> None:
     """`copied` has the new id for each id in the source."""
-    former = {}
+    by_hand, by_list = dict[bytes, tuple[c.NewVoter, bytes]](), dict[bytes, tuple[c.NewVoter, bytes]]()
     for voter, earlier in (await services.ask(roll_views.former, services.private, source, list(copied))).items():
-        for old in earlier:
+        for old, corrected_to in earlier:
             name, salt = services.deps.vault.copied_id(target, old.voter), secrets.token_bytes(SALT_BYTES)
             details = c.NewVoter(name, old.tag, old.address, salt, 1, old.number, old.name)
+            former = by_hand if corrected_to else by_list
             former[name] = replace(details, mailbox=old.mailbox, number_tag=old.number_tag), copied[voter]
-    pairs = list(former.values())
-    for part in (pairs[at : at + PART_LINES] for at in range(0, len(pairs), PART_LINES)):
-        command = sha256(target + b"".join(old.voter for old, _ in part)).digest()[:16]
-        await services.record(c.CopyCorrections(command, target, organiser, part))
+    for pairs, is_list in (list(by_hand.values()), False), (list(by_list.values()), True):
+        for part in (pairs[at : at + PART_LINES] for at in range(0, len(pairs), PART_LINES)):
+            command = sha256(target + b"".join(old.voter for old, _ in part)).digest()[:16]
+            await services.record(
+                c.CopyCorrections(from_list(command) if is_list else command, target, organiser, part)
+            )

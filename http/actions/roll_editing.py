@@ -20,6 +20,7 @@ from ...projections.roll_views import RollRow
 from ...voting import commands as c
 from ...voting.election.addresses import NOBODY, ListedAddress, Tags
 from ...voting.election.mail import INVITATION
+from ...voting.election.replacements import from_list
 from ...voting.election.roll_edits import MAX_EDITS
 from ...voting.franchise import Franchise
 from ...voting.life_cycle import RUNNING
@@ -85,6 +86,8 @@ class RollEditor:
         additions: Sequence[RollMember] = (),
         version: int | None = None,
         order: bytes | None = None,
+        *,
+        is_list: bool = False,
     ) -> int:
         """Returns the roll's version afterwards. Raises Refused, Unavailable.
 
@@ -102,7 +105,9 @@ class RollEditor:
         for start in range(0, len(plan.edits) or 1, MAX_EDITS):
             edits = await self._with_earlier_ids(plan.edits[start : start + MAX_EDITS])
             name, expected = self._derive_id(f"edit {start}"), None if version is None else newest
-            command = c.EditRoll(name, self._election, self._user, edits, eid, expected, order)
+            command = c.EditRoll(
+                from_list(name) if is_list else name, self._election, self._user, edits, eid, expected, order
+            )
             answer = await record_voters(self._services, self._row, command)
             newest = min(answer.index, await self._services.ask(rolls.version, self._election))
             await self._invite([edit.new.voter for edit in edits if edit.new and edit.new.tag in plan.new_addresses])

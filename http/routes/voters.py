@@ -174,7 +174,7 @@ class Voters(Routes):
 
         Up to 100 changes are made all or not at all. More are made 100 at a time, removals first, until one is refused.
         New addresses get the invitation if the others have theirs. Somebody who may be on the roll already is added
-        only as `distinct`.
+        only as `distinct`. These changes count as a list's, so unlike a single correction, a later list may undo them.
         """
         if any(len(voter) != VOTER_BYTES for voter in (*body.remove, *(one.id for one in body.change))):
             raise Refused("MalformedBody", f"a voter's id has {VOTER_BYTES} bytes")
@@ -182,7 +182,7 @@ class Voters(Routes):
         changes = [RowChange(bytes(voter), None) for voter in body.remove]
         changes += [one.of(bytes(one.id)) for one in body.change]
         editor = await roll_editor(self._services, req, user, election, has_names=has_names)
-        version = await editor.apply(changes, await in_turns(_addition, body.add), body.version)
+        version = await editor.apply(changes, await in_turns(_addition, body.add), body.version, is_list=True)
         size = (await self._ask(own_election, election, user)).roll_size
         return ChangesAnswer(len(body.remove), len(body.change), len(body.add), size, version)
 

@@ -1,14 +1,14 @@
 """How the API shows the voters on a roll."""
 
-from collections.abc import Sequence
-from typing import Literal, cast
+from collections.abc import Iterator, Sequence
+from typing import Literal, cast, get_args
 
 import msgspec
 
 from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.frame import read_u64, u64
 from ...projections import franchises, roll_views, rolls
-from ...projections.roll_views import START, RollRow, Wanted
+from ...projections.roll_views import START, Former, RollRow, Wanted
 from ...voting.election.addresses import NOBODY, ListedAddress
 from ...voting.weight import as_number, joined
 from ..plumbing.parse import B64
@@ -16,12 +16,16 @@ from ..services import Services
 from ..signin.permissions import own_election
 
 Status = Literal["added", "invited", "unreachable", "began"]
+Detail = Literal["number", "name", "email"]
 
 
 class FormerDetails(msgspec.Struct, frozen=True):
+    """`corrected` names the details that were replaced by hand. A list does not restore those."""
+
     number: str | None
     name: str | None
     email: str | None
+    corrected: list[Detail]
 
 
 class VoterView(msgspec.Struct, frozen=True):
@@ -59,9 +63,18 @@ def _details(hidden: ListedAddress) -> tuple[str | None, str | None, str | None]
     return hidden.number or None, hidden.name or None, hidden.address or None
 
 
-def _view(line: RollRow, hidden: ListedAddress, former: Sequence[ListedAddress]) -> VoterView:
+def _former_details(current: ListedAddress, former: Sequence[Former]) -> Iterator[FormerDetails]:
+    known = {old.voter: _details(old) for old, _ in former}
+    for old, corrected_to in former:
+        later = [known.get(voter, _details(current)) for voter in corrected_to]
+        before = enumerate(zip(get_args(Detail), _details(old), strict=True))
+        corrected = [name for at, (name, value) in before if any(after[at] != value for after in later)]
+        yield FormerDetails(*_details(old), corrected)
+
+
+def _view(line: RollRow, hidden: ListedAddress, former: Sequence[Former]) -> VoterView:
     weight, key = as_number(joined(line.weight or 0, line.decimals)), B64(line.key) if line.key else None
-    status, earlier = cast(Status, line.status), [FormerDetails(*_details(one)) for one in former]
+    status, earlier = cast(Status, line.status), list(_former_details(hidden, former))
     number, name, email = _details(hidden)
     listed = weight, line.group, key, status, line.version, earlier, line.guest, line.on_paper
     return VoterView(B64(line.voter), number, name, email, *listed)

@@ -175,7 +175,10 @@ async def test_a_nightly_job_runs_the_commands_with_a_key(town, tmp_path, monkey
     _, complaint = await job.run("roll", election, str(members), "--replace", "--yes", "--max-removals", "3", status=1)
     assert "4 voters" in complaint and "Nothing was changed" in complaint
     assert (await job.json("roll", election, str(members), "--replace", "--yes", "--max-removals", "4"))["roll"] == 2
-    members.write_text(members.read_text().replace(".org", "", 1))
+    members.write_text("member0@example\nnew@example.org\n")
+    done = await job.json("roll", election, str(members), "--replace", "--yes")
+    assert (done["unread"], done["removed"]) == (1, 0)
+    members.write_text("memb@example\nnew@example.org\n")
     _, complaint = await job.run("roll", election, str(members), "--replace", "--yes", "--max-removals", "4", status=1)
     assert "refused lines" in complaint and (await Organiser(owner.api).election(unb64(election)))["roll_size"] == 2
 

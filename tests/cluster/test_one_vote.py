@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import random
 import secrets
 from pathlib import Path
 from typing import Any
@@ -14,8 +15,10 @@ from ballot.client.voter import Voter
 from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
+from ballot.lists.roll import read_roll
 from ballot.mail.bounce import read_bounce
 from ballot.node.operator import record_bounce
+from ballot.people.roll_replacing import RollReplacement
 from tests.cluster.test_commands import QuickShell
 from tests.cluster.test_mail import returned, settled
 from tests.support.town import FRUIT, Town, refusal
@@ -160,6 +163,28 @@ async def test_a_list_replaces_the_roll_by_command(town: Town, tmp_path: Path) -
     await town.caught_up()
     emails = {one["email"] async for one in organiser.voters(election)}
     assert emails == {"a@old.example", "b@new.example", "d@new.example"}
+
+
+@pytest.mark.parametrize("seed", range(3))
+async def test_the_roll_follows_each_list_except_where_that_would_undo_a_correction_by_hand(town: Town, seed) -> None:
+    dice, roll = random.Random(seed), await Roll.of(town, ANN)
+    choices = {"name": ["Ann Lee", "Ann Holm", "Anna Berg"], "email": [ANN.email, "ann@new.example", "a@x.example"]}
+    expected, corrected = {"name": ANN.name, "email": ANN.email}, set()
+    for _ in range(12):
+        typed = {field: dice.choice(values) for field, values in choices.items()}
+        if not corrected and dice.random() < 0.25:
+            roll = Roll(town, unb64((await town.organiser.copy(roll.election))["id"]))
+        elif dice.random() < 0.2:
+            field, [row] = dice.choice(list(choices)), await roll.rows()
+            await roll.change(row, **{field: typed[field]})
+            corrected |= {expected[field]} - {typed[field]}
+            expected[field] = typed[field]
+        else:
+            upload = read_roll(f"Member no;Name;Email\n1042;{typed['name']};{typed['email']}".encode())
+            replacement = RollReplacement(town.organiser, None, await town.organiser.election(roll.election), [])
+            await replacement.replace(upload, yes=True)
+            expected |= {field: value for field, value in typed.items() if value not in corrected}
+        assert [{field: row[field] for field in choices} for row in await roll.rows()] == [expected]
 
 
 async def test_a_group_keeps_the_spelling_that_the_roll_has(town: Town) -> None:

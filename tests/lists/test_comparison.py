@@ -2,13 +2,15 @@
 
 import itertools
 import json
+import random
 from typing import Any
 
 import pytest
 
-from ballot.lists.comparison import RollEntry, compare
+from ballot.lists.comparison import DETAILS, RollEntry, compare
 from ballot.lists.likeness import Lookalikes, name_key, shorter_keys, stored_keys, wanted_keys
 from ballot.lists.members import RollMember
+from ballot.lists.roll import read_roll
 from ballot.voting.identity import Identity, IdentityIndex, is_same
 from tests.support import node
 
@@ -179,6 +181,40 @@ def test_the_command_finds_what_a_list_changes(case: str) -> None:
 def test_the_page_finds_the_same() -> None:
     given = [[list(map(entry, roll)), list(map(person, members))] for roll, members, _ in CASES.values()]
     assert node.evaluate(SCRIPT.replace("CASES", json.dumps(given))) == [expected for *_, expected in CASES.values()]
+
+
+PEOPLE = [
+    ("1", "Ada Berg", "ada@x.example"),
+    ("2", "Joon Berg", "j.berg@x.example"),
+    ("3", "Łucja Żak", "lz@x.example"),
+]
+TYPOS = [("x.example", "x"), ("@", "@@"), ("@x", "@ x"), (".example", ".example, other@x.example")]
+FAULTY_SCRIPT = """
+import { compare } from "./web/lists/comparison.mjs";
+import { readRoll } from "./web/lists/roll.mjs";
+for (const [roll, text] of CASES) {
+  const { members, faulty } = readRoll(text);
+  console.log(JSON.stringify(compare(roll, members, false, faulty).gone.map(({ id }) => id)));
+}"""
+
+
+def test_exactly_those_are_gone_who_are_on_no_line_whatever_faults_the_lines_have() -> None:
+    dice, cases, expected = random.Random(1), [], []
+    for _ in range(200):
+        columns = dice.choice([(0, 1, 2), (1, 2), (0, 2), (2,)])
+        known = dice.choice([columns, (0, 1, 2)])
+        roll = [{"id": who[0]} | {name: who[at] * (at in known) for at, name in enumerate(DETAILS)} for who in PEOPLE]
+        listed, lines = dice.sample(PEOPLE, dice.randint(1, 3)), []
+        for who in (("Member no", "Name", "Email"), ("9", "Nils Ek", "nils@x.example"), *listed):
+            line, fault = ";".join(who[at] for at in columns), dice.choice(["", "address", "weight"]) * (who in listed)
+            line = line.replace(*dice.choice(TYPOS)) if fault == "address" else line
+            lines.append(f"{line};{'many' if fault == 'weight' else dice.choice('123') if lines else 'Votes'}")
+        upload = read_roll("\n".join(lines).encode())
+        found = compare([RollEntry(**voter) for voter in roll], upload.members, faulty=upload.faulty)
+        expected.append([who[0] for who in PEOPLE if who not in listed])
+        assert [voter.id for voter in found.gone] == expected[-1], (roll, lines)
+        cases.append([[voter | {"former": [], "group": ""} for voter in roll], "\n".join(lines)])
+    assert node.evaluate(FAULTY_SCRIPT.replace("CASES", json.dumps(cases))) == expected
 
 
 def test_the_index_and_the_page_find_exactly_who_is_the_same() -> None:

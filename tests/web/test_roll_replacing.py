@@ -5,7 +5,7 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import unb64
 from ballot.lists.members import RollMember
-from tests.stories.people import press
+from tests.stories.people import look, press
 from tests.web.shots import flaws
 from tests.web.test_console import Club
 from tests.web.test_console_codes import choose_way, drafted, make_file
@@ -28,14 +28,15 @@ async def test_this_years_list_replaces_last_years_and_a_spouse_is_added(club, c
     name, organiser = await club.draft(), club.town.organiser
     await organiser.upload_roll(unb64(name), [RollMember(name=one, email=address(one)) for one in LAST_YEAR])
     await club.town.caught_up()
-    lines = [f"{one};{address(one)}" for one in (*LAST_YEAR[1:5], "Ida Berg", "Jo Sand")]
+    lines = [f"{one};{address(one)}" for one in (*LAST_YEAR[1:4], "Ida Berg", "Jo Sand")] + ["Eva Holm;eva@club"]
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await press(page, "Add a list, or replace the roll")
         await sue.write("#roll", "\n".join(["Name;E-mail", "Ada Berg;ada@new.example", *lines]))
         await expect(page.locator(".comparison summary")).to_have_text(["New: 2", "Changed: 1", "Not in your list: 3"])
+        await expect(page.locator(".comparison .notice", has_text="could not be read")).to_contain_text("Eva Holm")
         await page.get_by_label("Hal Ny").first.uncheck()
-        assert await flaws(page) == []
+        await look(page, "roll-comparison")
         await organiser.upload_roll(unb64(name), ["meanwhile@club.example"])
         for outcome in ("Somebody changed the roll meanwhile", "Added: 2. Corrected: 1. Taken off: 3."):
             await page.click(".card > .actions button.main")

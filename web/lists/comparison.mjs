@@ -2,6 +2,7 @@
 // Compares a list with the roll that it is to replace: who is new, who has changed, and who is gone.
 // `lists/comparison.py` does the same for the command.
 
+import { FaultyLines } from "./faulty-lines.mjs";
 import { firstName, Lookalikes, nameKey, unpadded } from "./likeness.mjs";
 import { folded, Register } from "./members.mjs";
 
@@ -9,13 +10,13 @@ import { folded, Register } from "./members.mjs";
  * @typedef {import("./members.mjs").Member} Member
  * @typedef {import("./members.mjs").Named} Named
  * @typedef {{number: string | null, name: string | null, email: string | null}} Details
- * @typedef {Details & {id: string, weight: number, group: string, former: Details[], status: string, key: string | null}} Entry
+ * @typedef {Details & {id: string, weight: number, group: string, former: (Details & {corrected?: string[]})[], status: string, key: string | null}} Entry
  *   A voter as the roll lists one.
  * @typedef {{entry: Entry, member: Member, fields: Record<string, string | number>, isGuess: boolean}} ChangedMember
  *   `fields` have their values from the list. `isGuess`: only a likeness says that the two are one person.
  * @typedef {{new: Member[], changed: ChangedMember[], gone: Entry[], outdated: {entry: Entry, member: Member}[], unchanged: number,
- *   doubts: ChangedMember[]}} Comparison
- *   `outdated`: the lines that have what was corrected on the roll. The correction stays. `doubts`: those of the `new` who
+ *   doubts: ChangedMember[], unread: Entry[]}} Comparison `unread`: those who are not `gone`, because a faulty line may name them.
+ *   `outdated`: the lines that have what was corrected by hand. The correction stays. `doubts`: those of the `new` who
  *   share a number, an address or a name with somebody who is gone or has voted, or who resemble somebody who stays. Each
  *   is given as the change that it would be if the two were one person.
  */
@@ -151,9 +152,10 @@ function unique(places, keyOf) {
  * @param {Entry[]} roll
  * @param {Member[]} members
  * @param {boolean} [hasWeights] It has a column of weights, even if all are 1.
+ * @param {string[]} [faulty] Its unreadable lines.
  * @returns {Comparison}
  */
-export function compare(roll, members, hasWeights = false) {
+export function compare(roll, members, hasWeights = false, faulty = []) {
   const pairing = new Pairing(roll, members);
   const columns = {
     email: members.some(({ email }) => email),
@@ -161,7 +163,7 @@ export function compare(roll, members, hasWeights = false) {
     weight: hasWeights || members.some(({ weight }) => weight !== 1),
   };
   /** @type {Comparison} */
-  const found = { new: [], changed: [], gone: [], outdated: [], unchanged: 0, doubts: [] };
+  const found = { new: [], changed: [], gone: [], outdated: [], unchanged: 0, doubts: [], unread: [] };
   for (const [line, member] of members.entries()) {
     const place = pairing.pairs.get(line);
     if (place === undefined) {
@@ -172,18 +174,24 @@ export function compare(roll, members, hasWeights = false) {
     }
     const entry = roll[place];
     const fields = differing(entry, member, columns);
-    const corrected = DETAILS.filter(
-      (name) => name in fields && entry.former.some((earlier) => identityOf(earlier)[name] === folded(member[name])),
-    );
+    const corrected = DETAILS.filter((name) => name in fields && wasCorrected(entry, name, member[name]));
     if (corrected.length) found.outdated.push({ entry, member });
     for (const name of corrected) delete fields[name];
     if (Object.keys(fields).length) found.changed.push({ entry, member, fields, isGuess: !pairing.certain.has(line) });
     else if (!corrected.length) found.unchanged += 1;
   }
+  const unread = new FaultyLines(faulty);
+  const kept = pairing.entries.filter((who) => !pairing.taken.has(who.place) && unread.mayName(who));
+  for (const { place } of kept) pairing.taken.add(place);
+  found.unread = kept.map(({ place }) => roll[place]);
   found.gone = roll.filter((_, place) => !pairing.taken.has(place));
   if (found.new.length) found.doubts = doubtsAbout(found.new, roll, pairing, columns);
   return found;
 }
+
+/** @param {Entry} entry @param {keyof Details} name @param {string} value */
+const wasCorrected = ({ former }, name, value) =>
+  former.some((earlier) => (earlier.corrected?.includes(name) ?? true) && identityOf(earlier)[name] === folded(value));
 
 /**
  * Somebody who has voted comes first, because then the answer decides about a second vote.

@@ -26,6 +26,8 @@ export class Reading {
   members = [];
   /** @type {Refused[]} */
   refused = [];
+  /** What each line with a fault says about a person. @type {string[]} */
+  faulty = [];
   /** @type {Column[]} */
   columns = [];
   /** The columns that are read. @type {import("./roles.mjs").Roles} */

@@ -21,6 +21,9 @@ import { TableReader } from "./table.mjs";
 /** Each weight in each group has its own key, and so a ballot shows both. */
 export const MOST_WEIGHTS = 1000;
 export const OLD_ENCODING = "windows-1252";
+/** The causes for which a line is left out although nothing is wrong with it. */
+const INTENDED = ["ineligible", "hidden", "title", "twice"];
+const NAMING = /** @type {const} */ (["email", "number", "name", "first_name", "infix", "other_name"]);
 
 /** What `readRoll` takes, from the bytes of a file. Throws Unclear. @returns {Promise<Source>} */
 export const sourceOf = async (bytes) => (isWorkbook(bytes) ? worksheets(bytes) : bytes);
@@ -35,7 +38,7 @@ export function readRoll(source, chosen = {}) {
     if (reading.assumed && !written.every(isAscii)) throw new Unclear("encoding");
   } catch (error) {
     if (!(error instanceof Unclear)) throw error;
-    Object.assign(reading, { members: [], refused: [], unclear: error });
+    Object.assign(reading, { members: [], refused: [], faulty: [], unclear: error });
   }
   return reading;
 }
@@ -103,4 +106,23 @@ function readSheet(reading, sheet, chosen) {
   }
   for (const row of sheet.rows) if (row.isHidden) reading.refuse(row, "hidden");
   reading.refused.sort((one, other) => one.line - other.line);
+  reading.faulty = faultyTexts(reading, rows);
+}
+
+/**
+ * What each row with a fault says about a person. That is all of it if its cells may be out of place.
+ * @param {Reading} reading @param {import("./sheet.mjs").Row[]} rows
+ */
+function faultyTexts({ refused, roles }, rows) {
+  const causes = new Map(
+    refused.filter(({ cause }) => !INTENDED.includes(cause)).map(({ line, cause }) => [line, cause]),
+  );
+  const naming = NAMING.flatMap((role) => roles[role]?.number ?? []);
+  return rows
+    .filter(({ line }) => causes.has(line))
+    .map(({ line, text, cells }) =>
+      causes.get(line) === "cells" || !naming.length
+        ? text
+        : cells.filter((cell, at) => naming.includes(at + 1) || cell.includes("@")).join(" "),
+    );
 }

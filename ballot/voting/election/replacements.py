@@ -16,6 +16,7 @@ from .messages import Command, Event, Id
 from .roll import AddVoters, NewVoter, VoterChanged, add_voters, weight_of
 
 _MARK = b"correction"
+_FROM_LIST = b"list"
 _KEY_BYTES = len(_MARK) + 3 * 16 + 1
 
 
@@ -27,6 +28,16 @@ class Replaced(NamedTuple):
         """The natural keys of the removal and of the addition."""
         both = _MARK + self.old + self.new + command
         return both + b"\0", both + b"\1"
+
+
+def from_list(command: bytes) -> bytes:
+    """Marks a command's id: its changes come from a list, so a later list may take them back."""
+    return command[: -len(_FROM_LIST)] + _FROM_LIST
+
+
+def is_from_list(key: bytes) -> bool:
+    """`key` is one of the natural keys of a correction."""
+    return key[:-1].endswith(_FROM_LIST)
 
 
 def replacement_in(event: Event) -> Replaced | None:

@@ -70,7 +70,8 @@ export class RollComparison {
   get #found() {
     const { voters: members, reading } = this.list;
     if (!this.#roll) return null;
-    const found = this.#compared.get(members) ?? compare(this.#roll.voters, members, Boolean(reading.roles.weight));
+    const found =
+      this.#compared.get(members) ?? compare(this.#roll.voters, members, Boolean(reading.roles.weight), reading.faulty);
     this.#compared.set(members, found);
     const apart = found.changed.filter((change) => change.isGuess && this.#isAnother(change));
     const others = [...found.doubts.filter(this.#isAnother), ...apart].map(({ member }) => ({
@@ -140,15 +141,15 @@ export class RollComparison {
     const { desk, isReplacement } = this;
     const found = this.#found;
     if (!found) return desk.election.roll_size ? this.#reading() : nothing;
-    const outdated = {
-      title: t("compare.outdated", { count: found.outdated.length }),
-      text: asWritten(someOf(found.outdated.map(({ entry }) => entry))),
-    };
+    /** @param {string} key @param {Entry[]} voters */
+    const kept = (key, voters) =>
+      voters.length ? notice({ title: t(key, { count: voters.length }), text: asWritten(someOf(voters)) }) : nothing;
+    const outdated = found.outdated.map(({ entry }) => entry);
     return html`
       <section class="comparison" aria-labelledby="comparison-title">
         <h2 id="comparison-title">${t("compare.title")}</h2>
         ${found.unchanged ? html`<p>${t("compare.unchanged", { count: found.unchanged })}</p>` : nothing}
-        ${found.outdated.length ? notice(outdated) : nothing}
+        ${kept("compare.outdated", outdated)} ${kept("compare.unread", found.unread)}
         ${this.#part("doubts", found.doubts, true, (doubt) => this.#question(doubt))}
         ${found.open.length > FEW_QUESTIONS ? html`<p>${button(t("compare.doubts.all"), { onClick: () => this.#answer(found.open, true) })}</p>` : nothing}
         ${this.#part("new", found.new, isReplacement, (member) => this.#tick(labelOf(member), member))}
