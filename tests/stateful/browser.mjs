@@ -56,6 +56,20 @@ function indexedDatabase(records) {
   return { open: () => later({ transaction, close() {} }) };
 }
 
+/** As much of the Web Locks API as `store.mjs` uses. */
+function webLocks() {
+  /** @type {Map<string, Promise<unknown>>} */
+  const last = new Map();
+  return {
+    /** @param {string} name @param {() => Promise<unknown>} work */
+    request(name, work) {
+      const done = Promise.resolve(last.get(name)).then(work, work);
+      last.set(name, done);
+      return done;
+    },
+  };
+}
+
 /** Takes any call and any property, as an element that nobody looks at. */
 const element = () =>
   new Proxy(() => {}, { get: (_, name) => (name === "then" ? undefined : element()), apply: () => undefined });
@@ -70,9 +84,10 @@ class Tab {
   template = "";
 
   /** `disk` outlives the tab. One that `onlyLooks` never casts, and so needs no ballot key of its own. */
-  constructor(address, disk, { onlyLooks = false, state = null } = {}) {
+  constructor(address, disk, { onlyLooks = false, state = null, locks = webLocks() } = {}) {
     this.location = new URL(address);
     this.disk = disk;
+    this.locks = locks;
     this.connection = new Connection(this.location.origin);
     const change = (newState, _title, url) => {
       this.history.state = newState;
@@ -90,7 +105,7 @@ class Tab {
       location: this.location,
       history: this.history,
       document: this.#document(),
-      navigator: { languages: ["en-GB"], language: "en-GB" },
+      navigator: { languages: ["en-GB"], language: "en-GB", locks },
       crypto: { subtle, randomUUID: () => crypto.randomUUID(), getRandomValues: (to) => crypto.getRandomValues(to) },
       indexedDB: indexedDatabase(disk.records),
       fetch: (url, options) => this.connection.fetch(url, options),
@@ -107,14 +122,14 @@ class Tab {
   }
 
   #document() {
-    const isConsole = this.location.pathname === "/manage/";
+    const needsRole = readFileSync(new URL(`.${this.location.pathname}index.html`, WEB), "utf8").includes('"signin"');
     return {
       baseURI: this.location.href,
       body: element(),
       documentElement: { style: element(), classList: element() },
       createElement: element,
       getElementById: (id) => (id === "messages" ? null : element()),
-      querySelector: (selector) => (isConsole && selector.includes("signin") ? {} : null),
+      querySelector: (selector) => (needsRole && selector.includes("signin") ? {} : null),
       addEventListener: this.#events.addEventListener.bind(this.#events),
       removeEventListener: this.#events.removeEventListener.bind(this.#events),
     };
@@ -185,6 +200,11 @@ const COMMANDS = {
     const session = login ? { login: JSON.stringify(login) } : {};
     return load(name, new Tab(address, { session, local, records }));
   },
+  /** A second tab on the device of the tab `first`, at its address. @param {string} name @param {string} first @param {object} login */
+  openBeside(name, first, login) {
+    const { location, disk, locks } = tabs.get(first);
+    return load(name, new Tab(location.href, { ...disk, session: { login: JSON.stringify(login) } }, { locks }));
+  },
   /** What a reload of the tab `original` would show. That tab is left as it is. */
   reload(name, original) {
     const { location, disk, history } = tabs.get(original);
@@ -198,18 +218,30 @@ const COMMANDS = {
     tabs.get(name).connection.change(quality);
     if (quality === "good") tabs.get(name).tell("online");
   },
+  /** @param {string} name */
+  failures: (name) => tabs.get(name).connection.failures,
   /** Its owner looks at it again. */
   wake: (name) => tabs.get(name).tell("visibilitychange"),
   read(name) {
     const { template, connection } = tabs.get(name);
-    return { lines: readScreen(template).lines, isQuiet: connection.isQuiet };
+    const { lines, alerts } = readScreen(template);
+    return { lines, alerts, isQuiet: connection.isQuiet };
   },
-  /** Taps each of these that the screen has, with nothing in between. Returns those, and the screen before the first. */
+  /** Types into a field, and waits for what sending its form does. @param {string} name @param {string} id @param {string} value */
+  async enter(name, id, value) {
+    const { onInput, onSubmit } = readScreen(tabs.get(name).template).fields[id];
+    onInput({ target: { value } });
+    await onSubmit({ preventDefault() {} });
+  },
+  /**
+   * Taps each of these that the screen has, with nothing in between: the start of a label, or "#" and an id. Returns
+   * those, and the screen before the first.
+   */
   tap(name, labels) {
     const screen = () => readScreen(tabs.get(name).template);
     const { lines } = screen();
     const tapped = labels.filter((label) => {
-      const control = screen().controls.find(({ text }) => text.startsWith(label));
+      const control = screen().controls.find(({ id, text }) => text.startsWith(label) || label === `#${id}`);
       control?.handler({ target: { checked: true }, preventDefault() {} });
       return control;
     });

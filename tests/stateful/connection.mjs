@@ -14,6 +14,8 @@ export class Connection {
   #streams = new Set();
   #pending = 0;
   #opening = 0;
+  /** How many requests have failed, apart from those for a stream. */
+  failures = 0;
 
   constructor(origin) {
     this.origin = origin;
@@ -45,6 +47,14 @@ export class Connection {
   async fetch(address, options = {}) {
     const url = new URL(address, this.origin);
     if (url.protocol === "file:") return new Response(readFileSync(url));
+    return this.#request(url, options).catch((error) => {
+      if (!url.pathname.endsWith("/events")) this.failures++;
+      throw error;
+    });
+  }
+
+  /** @param {URL} url @param {RequestInit} options */
+  async #request(url, options) {
     if (["broken", "closed"].includes(this.#quality)) await this.#passage();
     this.#pending++;
     try {

@@ -60,6 +60,12 @@ def lasting(lines):
     return [line for line in lines if line]
 
 
+def login_of(account, roles=()) -> dict:
+    """As a tab keeps it, but without the refresh token, which the tab could use up."""
+    user = {"id": b64(account.id), "email": account.email, "roles": list(roles)}
+    return {"access": account.api.bearer, "refresh": "", "user": user, "until": 2**52}
+
+
 class OpenPage:
     """`address` is where it was opened, and "" before that."""
 
@@ -70,6 +76,13 @@ class OpenPage:
         await self.browser.ask("open", self.name, address, login)
         self.address = address
         await self.settled()
+
+    async def open_beside(self, name: str, login: dict) -> "OpenPage":
+        """A second tab on the same device. It needs a login of its own, because these tabs cannot share a renewal."""
+        second = OpenPage(self.browser, name)
+        await self.browser.ask("openBeside", name, self.name, login)
+        second.address = self.address
+        return second
 
     async def close(self):
         await self.browser.ask("close", self.name)
@@ -87,6 +100,30 @@ class OpenPage:
 
     async def lines(self) -> list[str]:
         return (await self.browser.ask("read", self.name))["lines"]
+
+    async def failures(self) -> int:
+        """How many of its requests its connection has lost."""
+        return await self.browser.ask("failures", self.name)
+
+    async def alerts(self) -> list[str]:
+        return (await self.browser.ask("read", self.name))["alerts"]
+
+    async def enter(self, field: str, value: str):
+        """Types into the field with this id, and sends its form."""
+        await self.browser.ask("enter", self.name, field, value)
+
+    async def showing(self, *texts: str) -> list[str]:
+        """Its lines, once one of them has any of these texts."""
+        lines = []
+
+        async def is_shown():
+            lines[:] = await self.lines()
+            return any(text in line for text in texts for line in lines)
+
+        with suppress(TimeoutError):
+            await until(is_shown)
+            return lines
+        raise AssertionError(f"{self.name} shows none of {texts}, but {lines}")
 
     async def settled(self) -> list[str]:
         """What it shows once it waits for nothing."""
@@ -134,9 +171,7 @@ class Pages:
         self.link = link
 
     async def open_desk(self, site: str, meeting: bytes, account) -> None:
-        user = {"id": b64(account.id), "email": account.email, "roles": []}
-        login = {"access": account.api.bearer, "refresh": "", "user": user, "until": 2**52}
-        await self.desk.open(f"{site}/manage/#{b64(meeting)}/room", login)
+        await self.desk.open(f"{site}/manage/#{b64(meeting)}/room", login_of(account))
 
     async def close(self) -> None:
         await self.phone.close()
