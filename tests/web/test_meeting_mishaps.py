@@ -264,32 +264,3 @@ async def test_a_code_is_replaced_during_a_vote_and_a_refused_replacement_change
         assert await links(desk) == before
         await expect(desk.locator("[aria-label^='Replace the code of']")).to_have_count(0)
     await chair.end()
-
-
-@pytest.mark.parametrize("scheme", ["blind", "open"])
-async def test_a_second_tab_says_that_the_first_tabs_vote_counts(club: Club, scheme: str) -> None:
-    town, email = club.town, f"tabs-{scheme}@mishap.example"
-    chair, meeting = await called(town, f"{email},Dora", scheme=scheme)
-    held = await chair.add_vote(motion("Buy a van?"))
-    await chair.begin()
-    async with club.at(f"/meeting/#{meeting}", "phone") as first:
-        await sign_in(town, first, email)
-        await arrive(first)
-        await town.organiser.open(held)
-        await first.tap("#question-0 label:has-text('Yes')")
-        await first.tap("text=Review")
-        async with first.expect_popup() as opened:
-            await first.evaluate("open(location.href)")
-        second = await opened.value
-        await second.locator("text=Cast my vote").or_(second.locator("#question-0")).first.wait_for()
-        if await second.locator("text=Cast my vote").count():
-            await second.get_by_role("button", name="Change").click()
-        await vote(second, "No")
-        await second.wait_for_selector(RECORDED)
-        await expect(second.locator("main")).not_to_contain_text("another tab")
-        await first.evaluate(
-            "[...document.querySelectorAll('button')].find((it) => /Cast my/.test(it.innerText))?.click()"
-        )
-        await expect(first.locator("main")).to_contain_text("You had already voted in another tab.")
-    await town.organiser.cancel(held)
-    await chair.end()

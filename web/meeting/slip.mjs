@@ -25,7 +25,7 @@ export class Slip extends Paper {
   #noticeSeen = "";
   /** Whether a cast has begun, but can still be stopped by a correction. */
   #isUnsealed = false;
-  /** Whether "Cast" was just tapped. A ballot that is sealed already is then another tab's. */
+  /** Whether it has unsealed marks. A ballot that is sealed already is then another tab's. */
   #hasNewMarks = false;
 
   /** Among several `members` no receipt outlives the page: see `storeOf`. @param {import("./round.mjs").Round} round */
@@ -129,12 +129,11 @@ export class Slip extends Paper {
   }
 
   cast() {
-    if (this.screen !== "review") return;
-    this.#hasNewMarks = true;
-    this.send();
+    if (this.screen === "review") this.send();
   }
 
   send() {
+    this.#hasNewMarks ||= this.isMarking;
     this.#noticeSeen = this.notice;
     return super.send();
   }
@@ -144,7 +143,6 @@ export class Slip extends Paper {
     const kept = await this.store.load(this.id);
     if (kept?.body || kept?.isCast) this.wasSealed ||= this.#hasNewMarks;
     else {
-      this.#hasNewMarks = false;
       this.#isUnsealed = true;
       const election = await this.#readCorrections();
       this.#isUnsealed = false;
@@ -153,6 +151,7 @@ export class Slip extends Paper {
       if (this.screen !== "sending" || this.stopsForNotice(this.#noticeSeen)) return;
       if (this.canHandOver) await this.#voter.keep(this.id, { wasRequested: true });
       if (!(await this.seal(this.#voter, election))) return this.show("elsewhere");
+      this.#hasNewMarks = false;
     }
     await super.deliver();
     this.round.slip?.prepare();
