@@ -12,12 +12,22 @@ import { Example } from "../questions/example.mjs";
 import { outvotedWarning } from "../questions/groups.mjs";
 import { Quorums } from "../roll/quorum.mjs";
 import { faultsOf } from "./checks.mjs";
-import { emptyLines, isBegun, kindOf, MOST_CONTESTS, newElection, newId, seatsOf, standing } from "./contest.mjs";
+import {
+  emptyLines,
+  isBegun,
+  kindOf,
+  MOST_CONTESTS,
+  newElection,
+  newId,
+  seatsOf,
+  standing,
+  typedContest,
+} from "./contest.mjs";
 import { ContestForm, NO_ROLL, numbers } from "./form.mjs";
 import { oneOfficeFields } from "./one-office.mjs";
 import { candidateFields, commonParts, questionFields } from "./parts.mjs";
 import { ruleParts, rulesToAdd, withNone } from "./rules.mjs";
-import { questionOf } from "./tidy.mjs";
+import { questionOf, tidyContest } from "./tidy.mjs";
 
 /**
  * @import { Contest } from "./contest.mjs"
@@ -34,7 +44,8 @@ export class Screen extends Component {
   #roll = NO_ROLL;
   /** @type {import("#api").Schemas["CallView"] | null} */
   #call = null;
-  example = new Example(this.desk);
+  /** @type {Example[]} */
+  #examples = [];
 
   async load() {
     const { election, path, meeting } = this.desk;
@@ -149,13 +160,13 @@ export class Screen extends Component {
       part?.remove?.();
       this.#close();
     };
-    const hasExample =
-      !contest.unopposed &&
-      !(contest.nominations && standing(contest).length > 0 && standing(contest).length <= seatsOf(contest)) &&
-      name !== NEW_RULE &&
-      !faultsOf(contest, number).some((own) => own.part === name && part?.remove);
+    const hasExample = name !== NEW_RULE && !faultsOf(contest, number).some((own) => own.part === name && part?.remove);
+    const examples = (hasExample ? this.#questionsOf(contest) : []).map((question, at) => {
+      this.#examples[at] ??= new Example(this.desk);
+      return this.#examples[at].view(question, number + at);
+    });
     const example = html`<aside class="example" aria-label=${t("questions.example")}>
-      <p class="example-title">${t("questions.example")}</p>${hasExample ? this.example.view(questionOf(contest), number) : nothing}</aside>`;
+      <p class="example-title">${t("questions.example")}</p>${examples}</aside>`;
     const title = isQuestion
       ? t("questions.number", { number: number + 1 })
       : html`${t(`part.${part?.kind ?? "add"}`)}: ${asWritten(contest.text)}`;
@@ -168,6 +179,20 @@ export class Screen extends Component {
           ${name === "voters" ? this.#repeating(form) : nothing} ${isQuestion ? this.#removing(contest) : nothing}
         </div>
       </form>${name === NEW_RULE || contest.unopposed ? nothing : example}</div>`;
+  }
+
+  /**
+   * What voters are asked about it. If there are seats for all nominees, only a node can tell, once it is saved.
+   * @param {Contest} contest
+   */
+  #questionsOf(contest) {
+    const count = standing(contest).length;
+    const isSample = !count && this.#call?.period !== "closed";
+    if (!contest.nominations || isSample || count > seatsOf(contest)) return [questionOf(contest)];
+    const { contests, questions, question_ids: ids } = this.election;
+    const saved = contests?.find(({ id }) => id === contest.id);
+    const isSaved = saved && JSON.stringify(tidyContest(typedContest(saved))) === JSON.stringify(tidyContest(contest));
+    return isSaved ? questions.filter((_, at) => ids?.[at].contest === contest.id) : [];
   }
 
   /** @param {ContestForm} form */
