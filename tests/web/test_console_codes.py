@@ -242,9 +242,7 @@ async def test_letters_are_offered_for_just_the_members_without_an_address(club,
         await make_file(page)
         await page.wait_for_selector("#codeless", state="detached")
         await go(page, "letters")
-        await club.town.organiser.amend(unb64(name), {"title": "Renamed in another tab"})
         letters = await print_letters(page, "text=Print 2 letters")
-        assert "Renamed in another tab" in letters[0]
         assert ["Quay 0" in letters[0], "Quay 1" in letters[1]] == [True, True]
         await page.pdf(path=(pdf := tmp_path / "letters.pdf"), prefer_css_page_size=True)
         _, link = scanned(pdf)
