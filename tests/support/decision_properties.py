@@ -18,7 +18,7 @@ from ballot.reports.catalogue import catalogue
 from ballot.reports.decisions import decision_sentences
 from ballot.voting.count_file import CountSource, encode_count_file, recount
 from ballot.voting.counting import METHODS, QuestionBallots
-from ballot.voting.counting.conditions import CountScope
+from ballot.voting.counting.conditions import CountScope, none_of
 from ballot.voting.counting.contest import Contest
 from ballot.voting.counting.courses import VotingRound
 from ballot.voting.counting.decision import Proceedings, decide_election
@@ -28,7 +28,7 @@ from ballot.voting.counting.finishing_order import IN_ROUNDS
 from ballot.voting.counting.look_ahead import SeatLimits
 from ballot.voting.counting.method import Form
 from ballot.voting.counting.next_round import all_limits
-from ballot.voting.counting.seat_rules import limits_of, terms_of
+from ballot.voting.counting.seat_rules import TOTALLED, limits_of, terms_of
 from ballot.voting.counting.second_round import next_question
 from ballot.voting.counting.ties import TieRuling
 from ballot.voting.counting.workable import check_limits
@@ -200,6 +200,20 @@ def every_open_seat_has_its_true_reason(history):
             assert set(decision.eligible).isdisjoint(decision.reserves)
         for unfilled in decision.unfilled:
             assert bool(unfilled.detail) == (unfilled.reason in ("waiting", "reserved", "limit", "other_office"))
+
+
+@always
+def none_of_these_is_said_to_win_only_if_it_did(history):
+    """It also keeps a seat open if a candidate merely draws level with it."""
+    for counts, decision in history.offices():
+        question, result = counts[0].question, counts[0].result
+        if len(counts) > 1 or question.method not in TOTALLED or (none := none_of(question)) is None:
+            continue
+        text, votes = " ".join(decision_sentences(catalogue("en"), question, decision)), result["rounds"][0]["votes"]
+        if "none_of_these" in {unfilled.reason for unfilled in decision.unfilled} and not decision.by_ruling:
+            rivals = [votes.get(str(question.options.index(name)), 0) for name in decision.eligible]
+            lead = votes[str(none)] - max(rivals, default=-1)
+            assert lead > 0 or (lead == 0 and "No eligible candidate did better" in text)
 
 
 def _first_reserves(question, decision):

@@ -184,9 +184,13 @@ async def test_a_late_statement_and_an_own_label_reach_the_ballot_and_the_result
         await says(phone, "Added later: I kept the <b>books</b>.")
         await look(phone, "late-public")
     await town.organiser.close(election)
-    await until(lambda: any(f"The voters chose “{label}”" in text_of(mail) for mail in town.letters(to=email)))
+    await until(
+        lambda: any(
+            f"No eligible candidate did better than “{label}”" in text_of(mail) for mail in town.letters(to=email)
+        )
+    )
     async with console.at(f"{b64(election)}/results") as sue:
-        await says(sue.page, f"The voters chose “{label}”")
+        await says(sue.page, f"No eligible candidate did better than “{label}”")
         await expect(sue.page.locator("main")).not_to_contain_text("None of these")
 
 
