@@ -109,10 +109,14 @@ def _roll_changes(rows: Sequence[t.History]) -> list[Correction]:
     return found
 
 
+def _is_replacement(first: t.History, second: t.History) -> bool:
+    """A return to earlier details puts that id back on the roll, with the very next entry."""
+    is_return = (second.kind, second.voters, second.made_at) == ("voters_added", 1, first.made_at + 1)
+    return first.kind == "corrected_from" and (second.kind == "corrected_to" or is_return)
+
+
 def _one_by_one(rows: Sequence[t.History]) -> Iterator[Correction]:
-    pairs = {
-        first.made_at: second.made_at for first, second in pairwise(rows) if [first.kind, second.kind] == [*_HALVES]
-    }
+    pairs = {first.made_at: second.made_at for first, second in pairwise(rows) if _is_replacement(first, second)}
     second_halves = set(pairs.values())
     for row in rows:
         if row.kind == "codes_given":

@@ -4,6 +4,7 @@ import asyncio
 import json
 import random
 import secrets
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 
@@ -165,14 +166,17 @@ async def test_a_list_replaces_the_roll_by_command(town: Town, tmp_path: Path) -
     assert emails == {"a@old.example", "b@new.example", "d@new.example"}
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", range(4))
 async def test_the_roll_follows_each_list_except_where_that_would_undo_a_correction_by_hand(town: Town, seed) -> None:
     dice, roll = random.Random(seed), await Roll.of(town, ANN)
     choices = {"name": ["Ann Lee", "Ann Holm", "Anna Berg"], "email": [ANN.email, "ann@new.example", "a@x.example"]}
     expected, corrected = {"name": ANN.name, "email": ANN.email}, set()
+    if is_open := seed % 2:
+        await town.organiser.open(roll.election)
+    states = [dict(expected)]
     for _ in range(12):
         typed = {field: dice.choice(values) for field, values in choices.items()}
-        if not corrected and dice.random() < 0.25:
+        if not (corrected or is_open) and dice.random() < 0.25:
             roll = Roll(town, unb64((await town.organiser.copy(roll.election))["id"]))
         elif dice.random() < 0.2:
             field, [row] = dice.choice(list(choices)), await roll.rows()
@@ -185,6 +189,9 @@ async def test_the_roll_follows_each_list_except_where_that_would_undo_a_correct
             await replacement.replace(upload, yes=True)
             expected |= {field: value for field, value in typed.items() if value not in corrected}
         assert [{field: row[field] for field in choices} for row in await roll.rows()] == [expected]
+        states.append(dict(expected))
+    told = {entry["kind"]: entry["count"] for entry in (await town.organiser.election(roll.election))["corrections"]}
+    assert told == ({"voters_replaced": len(list(groupby(states))) - 1} if is_open else {})
 
 
 async def test_a_group_keeps_the_spelling_that_the_roll_has(town: Town) -> None:

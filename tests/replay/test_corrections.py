@@ -62,6 +62,8 @@ def test_codes_and_voters_who_are_put_back_are_counted():
 
 def test_a_corrected_address_is_told_from_a_removal_and_an_addition():
     assert told(only(audited(acts.honest()["a corrected address"]))) == [("voters_replaced", 1)]
+    restored = acts.honest()["an address that was corrected and restored"]
+    assert told(only(audited(restored))) == [("voters_replaced", 2)]
     back = acts.honest()["a removed voter who comes back with another address"]
     for records in (seal_drafts([*voting(), REMOVED, ADDED]), back):
         assert told(only(audited(records))) == [("voters_removed", 1), ("voters_added", 1)]

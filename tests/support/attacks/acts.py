@@ -42,6 +42,8 @@ REMOVED = Draft("VoterChanged", {"election": ELECTION, "voter": TEN[9].id, "weig
 ADDED = Draft("VotersAdded", {"election": ELECTION, "voters": [[b"n" * 16, 1]]})
 FROM_KEY, TO_KEY = Replaced(TEN[9].id, b"n" * 16).keys(bytes(16))
 CORRECTED_FROM, CORRECTED_TO = REMOVED.but(command=FROM_KEY), ADDED.but(command=TO_KEY)
+AWAY_KEY, BACK_KEY = Replaced(b"n" * 16, TEN[9].id).keys(bytes(16))
+RESTORED = REMOVED.but(voter=b"n" * 16, command=AWAY_KEY), REMOVED.but(weight=1, step=1, command=BACK_KEY)
 QUORUM = Draft("MeetingCalled", {"election": MEETING, "quorum": "1", "quorum_by": "heads"})
 
 
@@ -91,6 +93,7 @@ def honest():
         "a meeting whose list changed": changed_list_log().records(),
         "a code that an earlier version replaced in a meeting": seal_drafts(unsigned_code()),
         "a corrected address": seal_drafts([*voting(), CORRECTED_FROM, CORRECTED_TO]),
+        "an address that was corrected and restored": seal_drafts([*voting(), CORRECTED_FROM, CORRECTED_TO, *RESTORED]),
         "a removed voter who comes back with another address": seal_drafts(
             [*voting(), REMOVED, CORRECTED_FROM.but(step=0), CORRECTED_TO]
         ),

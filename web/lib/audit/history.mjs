@@ -70,8 +70,12 @@ function oneByOne(row, at, rows) {
   return Object.entries(counts).flatMap(([name, count]) => (count ? [correction(row, name, count)] : []));
 }
 
-/** @param {Act} [first] @param {Act} [second] */
-const isReplacement = (first, second) => first?.kind === "corrected_from" && second?.kind === "corrected_to";
+/** A return to earlier details puts that id back on the roll, with the very next entry. @param {Act} [first] @param {Act} [second] */
+function isReplacement(first, second) {
+  if (first?.kind !== "corrected_from" || !second) return false;
+  const isReturn = second.kind === "voters_added" && second.voters === 1 && second.index === first.index + 1;
+  return second.kind === "corrected_to" || isReturn;
+}
 
 /** @param {Election} election @param {Act[]} rows */
 const endings = ({ closesUs, meeting, definition }, rows) =>
