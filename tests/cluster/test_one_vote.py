@@ -190,8 +190,8 @@ async def test_the_roll_follows_each_list_except_where_that_would_undo_a_correct
             expected |= {field: value for field, value in typed.items() if value not in corrected}
         assert [{field: row[field] for field in choices} for row in await roll.rows()] == [expected]
         states.append(dict(expected))
-    told = {entry["kind"]: entry["count"] for entry in (await town.organiser.election(roll.election))["corrections"]}
-    assert told == ({"voters_replaced": len(list(groupby(states))) - 1} if is_open else {})
+    counts = {entry["kind"]: entry["count"] for entry in (await town.organiser.election(roll.election))["corrections"]}
+    assert counts == ({"voters_replaced": len(list(groupby(states))) - 1} if is_open else {})
 
 
 async def test_a_group_keeps_the_spelling_that_the_roll_has(town: Town) -> None:

@@ -60,9 +60,9 @@ def test_every_language_has_day_year_and_time(language) -> None:
 def test_the_invitation_to_a_corrected_vote_says_that_proxies_have_ended(language, kind) -> None:
     for before, now in product((False, True), repeat=2):
         occasion = Occasion("https://vote.example", "ID", drafted(proxies=int(now)), ends_proxies=before)
-        said = occasion.letter(kind, language).text
-        assert (word("proxies_ended", language) in said) == before
-        assert (word("proxies_again", language) in said) == (before and now)
+        body = occasion.letter(kind, language).text
+        assert (word("proxies_ended", language) in body) == before
+        assert (word("proxies_again", language) in body) == (before and now)
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

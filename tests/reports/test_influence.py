@@ -104,7 +104,8 @@ def test_a_ranked_seat_that_was_given_by_lot_could_have_changed():
 
 def offices(questions, ballots):
     contests = [
-        Contest(one, counted(one, own), (0, 1, 2, 3), Counter(own)) for one, own in zip(questions, ballots, strict=True)
+        Contest(office, counted(office, cast), (0, 1, 2, 3), Counter(cast))
+        for office, cast in zip(questions, ballots, strict=True)
     ]
     return decide_election(contests, one_office=True)
 
@@ -120,10 +121,13 @@ def test_with_one_office_each_every_seat_that_one_more_ballot_could_change_is_fl
         questions = [Question(office, "plurality", NAMES, 1, rules) for office in ("Chair", "Secretary")]
         ballots = [marks(*(dice.randrange(1, 7) for _ in NAMES)) for _ in questions]
         decisions, without = offices(questions, ballots), holders(questions, ballots)
-        counts = [(one, counted(one, own), it) for one, own, it in zip(questions, ballots, decisions, strict=True)]
+        counts = [
+            (office, counted(office, cast), decision)
+            for office, cast, decision in zip(questions, ballots, decisions, strict=True)
+        ]
         found = across_offices(True, [(unfinished_influence(*count, 1, 1), Doubt.of(*count, 1)) for count in counts])
         others = [
-            holders(questions, [[*own, mark] for own, mark in zip(ballots, ballot, strict=True)])
+            holders(questions, [[*cast, mark] for cast, mark in zip(ballots, ballot, strict=True)])
             for ballot in product(ways, ways)
         ]
         for number, claim in enumerate(found):

@@ -28,7 +28,7 @@ async def test_this_years_list_replaces_last_years_and_a_spouse_is_added(club, c
     name, organiser = await club.draft(), club.town.organiser
     await organiser.upload_roll(unb64(name), [RollMember(name=one, email=address(one)) for one in LAST_YEAR])
     await club.town.caught_up()
-    lines = [f"{one};{address(one)}" for one in (*LAST_YEAR[1:4], "Ida Berg", "Jo Sand")] + ["Eva Holm;eva@club"]
+    lines = [f"{who};{address(who)}" for who in (*LAST_YEAR[1:4], "Ida Berg", "Jo Sand")] + ["Eva Holm;eva@club"]
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await press(page, "Add a list, or replace the roll")
