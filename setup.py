@@ -16,7 +16,7 @@ COMPILED = {
     "ledger/format": "base64url frame merkle proof unpack",
     "ledger/raft": "core log progress quorum replication",
     "ledger/store": "lane vault watermark",
-    "projections": "projector",
+    "projections/engine": "projector",
     "replay/audit": "chain logtree scratch",
     "voting/cryptography": "keycheck",
 }

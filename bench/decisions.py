@@ -20,14 +20,14 @@ from msgspec.structs import replace
 
 from ballot.replay.count.ballot_file import read_ballot_file
 from ballot.voting.counting import NO_SEED, Tally, count_question, lot
-from ballot.voting.counting.contest import Contest
-from ballot.voting.counting.decision import Decision, Ruling, decide_election
-from ballot.voting.counting.look_ahead import SeatLimits
 from ballot.voting.counting.method import Answer, Form
 from ballot.voting.counting.seat_rules import limits_of
-from ballot.voting.counting.workable import MAX_SEARCH, check_workable
 from ballot.voting.definitions.definition import MAX_OPTIONS
 from ballot.voting.definitions.question import Question
+from ballot.voting.seating.contest import Contest
+from ballot.voting.seating.decision import Decision, Ruling, decide_election
+from ballot.voting.seating.look_ahead import SeatLimits
+from ballot.voting.seating.workable import MAX_SEARCH, check_workable
 from bench.report import Row, show
 
 BALLOTS = Path(__file__).parents[1] / "tests/data/minneapolis-2017-mayor.csv"

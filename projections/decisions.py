@@ -13,19 +13,19 @@ from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.frame import frame_hash, u64
 from ..voting import tables as t
 from ..voting.counting.conditions import MOTION
-from ..voting.counting.contest import BallotsNeeded
-from ..voting.counting.decision import Decision, Ruling
-from ..voting.counting.round_changes import ComparedRoll, RoundChange
-from ..voting.counting.rounds import END_OF_LOG, Chain, CountedRound, chained, decide_rounds
-from ..voting.counting.standing import ContestStanding, changes_before_count, standings
-from ..voting.counting.unopposed import UnopposedResult, decide_unopposed
 from ..voting.definitions.definition import decode_definition
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.unopposed import vacancies_in
+from ..voting.further_rounds.round_changes import ComparedRoll, RoundChange
+from ..voting.further_rounds.rounds import END_OF_LOG, Chain, CountedRound, chained, decide_rounds
+from ..voting.further_rounds.standing import ContestStanding, changes_before_count, standings
 from ..voting.leading_rounds import DraftLinks, Family
 from ..voting.presence import lacks_quorum
 from ..voting.rounds import OpenedRound
 from ..voting.rulings import in_force
+from ..voting.seating.contest import BallotsNeeded
+from ..voting.seating.decision import Decision, Ruling
+from ..voting.seating.unopposed import UnopposedResult, decide_unopposed
 from . import meetings, queries
 from .derived import Derived
 from .lease import in_thread

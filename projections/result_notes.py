@@ -14,8 +14,6 @@ from ..mail.notices import Occasion
 from ..reports.basis import Basis, DecidingCount, deciding_counts
 from ..reports.influence import Doubt, Influence, across_offices, paper_influence, unfinished_influence
 from ..voting.counting import count_question
-from ..voting.counting.decision import Decision
-from ..voting.counting.decision_types import RoundLink, Ruling
 from ..voting.counting.outcome import outcomes_of
 from ..voting.counting.result_types import CountDocument
 from ..voting.definitions.definition import Definition, decode_definition
@@ -24,6 +22,8 @@ from ..voting.franchise import Franchise
 from ..voting.leading_rounds import Family
 from ..voting.paper import EnteredPaper
 from ..voting.rulings import ruling_of
+from ..voting.seating.decision import Decision
+from ..voting.seating.decision_types import RoundLink, Ruling
 from ..voting.tally import Count, valid_ballots
 from ..voting.weight import Weight, as_number, in_units
 from . import corrections, franchises, paper, queries

@@ -9,8 +9,8 @@ from typing import NamedTuple, cast
 
 from ..ledger.format.frame import frame_hash, u64
 from ..voting import tables as t
-from ..voting.counting.round_changes import ComparedRoll, RollLine
 from ..voting.franchise import Franchise
+from ..voting.further_rounds.round_changes import ComparedRoll, RollLine
 from ..voting.life_cycle import CANCELLED
 from ..voting.rounds import OpenedRound
 from ..voting.weight import joined

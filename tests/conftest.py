@@ -202,7 +202,7 @@ def dsn(postgres: EmbeddedPostgres, superuser: str) -> Iterator[str]:
 def signatures_are_made_up(monkeypatch: pytest.MonkeyPatch) -> None:
     """Those of a `Life`, and its tags of addresses, which the nodes of a test are to take for good."""
     monkeypatch.setattr("ballot.schemes.blind.voting.casting.refuse_unsigned", lambda view, command: None)
-    monkeypatch.setattr("ballot.projections.applied_view.without_others", lambda view, entry, *told: entry)
+    monkeypatch.setattr("ballot.projections.engine.applied_view.without_others", lambda view, entry, *told: entry)
 
 
 @pytest.fixture(scope="session")

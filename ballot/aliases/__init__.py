@@ -17,7 +17,7 @@ MODULES = {
     "ballot.mail.roll": "ballot.lists.roll",
     "ballot.voting.sheet": "ballot.lists.sheet",
     "ballot.voting.command": "ballot.voting.commands",
-    "ballot.voting.counting.seating": "ballot.voting.counting.first_edition.seating",
+    "ballot.voting.counting.seating": "ballot.voting.seating.first_edition.seating",
     "ballot.voting.event": "ballot.voting.events",
     "ballot.voting.blind": "ballot.schemes.blind.voting.signatures",
     "ballot.voting.envelope": "ballot.schemes.blind.voting.envelope",
@@ -65,6 +65,14 @@ MODULES = {
     "ballot.replay.report": "ballot.replay.audit.report",
     "ballot.voting.counting.approval": "ballot.voting.counting.marks",
     "ballot.voting.counting.plurality": "ballot.voting.counting.marks",
+    "ballot.voting.counting.contest": "ballot.voting.seating.contest",
+    "ballot.voting.counting.decision": "ballot.voting.seating.decision",
+    "ballot.voting.counting.decision_types": "ballot.voting.seating.decision_types",
+    "ballot.voting.counting.editions": "ballot.voting.seating.editions",
+    "ballot.voting.counting.finishing_order": "ballot.voting.seating.finishing_order",
+    "ballot.voting.counting.unopposed": "ballot.voting.seating.unopposed",
+    "ballot.voting.counting.rounds": "ballot.voting.further_rounds.rounds",
+    "ballot.voting.counting.second_round": "ballot.voting.further_rounds.second_round",
 }
 """Earlier name: today's module."""
 

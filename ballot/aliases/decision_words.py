@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ..reports.catalogue import catalogue
 from ..reports.decisions import explanations, verdict_sentence
-from ..voting.counting.decision import Decision
+from ..voting.seating.decision import Decision
 
 PASSED_OVER = {
     "limit": "the limit for {} is reached",

@@ -1,9 +1,9 @@
 """Version 0.4's test of unfinished votes. `reports/influence.py` has today's."""
 
 from ..reports.influence import unfinished_influence
-from ..voting.counting.decision import Decision
 from ..voting.counting.result_types import Result
 from ..voting.definitions.question import Question
+from ..voting.seating.decision import Decision
 
 
 def unfinished_could_change(question: Question, result: Result, decision: Decision, votes: int, ballots: int) -> bool:

@@ -14,7 +14,6 @@ from msgspec.structs import replace
 from ..ledger.format.base64url import b64, unb64
 from ..lists.members import RollMember
 from ..voting import orders
-from ..voting.counting.decision import Ruling
 from ..voting.cryptography.ed25519 import SigningKey
 from ..voting.definitions.definition import Definition, decode_definition
 from ..voting.definitions.moment import from_time
@@ -24,6 +23,7 @@ from ..voting.franchise import Franchise
 from ..voting.merging import class_for
 from ..voting.orders import MOST_ORDERED, tidy_words
 from ..voting.paper import PaperBatch, encode_paper, paper_digest
+from ..voting.seating.decision import Ruling
 from ..voting.weight import Weight, as_number
 from .api import Api, Refused
 from .chair import Chair

@@ -22,16 +22,16 @@ from ..reports.rounds import round_sentences
 from ..voting.agenda import NO_AGENDA, Agenda
 from ..voting.counting.at_opening import OtherVerdict
 from ..voting.counting.conditions import blank_means_abstain, rule_of
-from ..voting.counting.decision import Decision
-from ..voting.counting.decision_types import Ruling
 from ..voting.counting.outcome import QuestionOutcome, left_blank, outcomes_of
 from ..voting.counting.seat_rules import RECOUNTED
-from ..voting.counting.standing import RoundSummary
-from ..voting.counting.unopposed import UnopposedResult, decide_unopposed
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.moment import to_time, zone_of
 from ..voting.definitions.question import Question
 from ..voting.election.branding import NO_BRANDING, Branding
+from ..voting.further_rounds.standing import RoundSummary
+from ..voting.seating.decision import Decision
+from ..voting.seating.decision_types import Ruling
+from ..voting.seating.unopposed import UnopposedResult, decide_unopposed
 from .letter import ANYBODY, Addressee, Kind, Language, Letter, Letterhead, letter, placeholders, word
 
 PAGES = {

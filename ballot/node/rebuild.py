@@ -14,7 +14,7 @@ from ..ledger.errors import Unavailable
 from ..ledger.format.entry import EntryError
 from ..ledger.store.migrate import require_migrated
 from ..ledger.store.vault import VaultError
-from ..projections.rebuild import Progress, Rebuild, RebuildError, finish_by_restart, require_room
+from ..projections.engine.rebuild import Progress, Rebuild, RebuildError, finish_by_restart, require_room
 from .config import Settings
 from .run import prepare_database
 

@@ -20,6 +20,8 @@ from ..ledger.store.purge import Purger
 from ..ledger.store.table import install_genesis
 from ..loop_watch import LoopWatch
 from ..mail.saved_usage import SavedUsage
+from ..projections.engine.machine import ElectionMachine
+from ..projections.engine.upkeep import TableWatch, prepare_tables
 from ..projections.jobs.abandoning import Abandoning
 from ..projections.jobs.confirming import Confirming
 from ..projections.jobs.duties import Schedule
@@ -27,9 +29,7 @@ from ..projections.jobs.mailing import Mailing
 from ..projections.jobs.notifying import Notifying
 from ..projections.jobs.reminding import Reminding
 from ..projections.jobs.waiting_erasures import WaitingErasures
-from ..projections.machine import ElectionMachine
 from ..projections.scheme import node_schemes
-from ..projections.upkeep import TableWatch, prepare_tables
 from ..voting.state import Scope
 from ..voting.tables import TABLES
 from .collector import collect_often, relax_collector

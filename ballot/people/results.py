@@ -10,13 +10,13 @@ from ..reports.basis import Basis, judged
 from ..reports.catalogue import catalogue
 from ..reports.decisions import decision_sentences, unopposed_sentence, verdict_sentence
 from ..reports.rounds import round_sentences
-from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import Counted, QuestionOutcome, outcomes_of, percent, with_point
-from ..voting.counting.standing import RoundSummary
-from ..voting.counting.unopposed import UnopposedResult
 from ..voting.counting.words import amount, headline, remarks
 from ..voting.definitions.question import Question
+from ..voting.further_rounds.standing import RoundSummary
 from ..voting.harmless import csv_file
+from ..voting.seating.decision import Decision
+from ..voting.seating.unopposed import UnopposedResult
 
 Results = Mapping[str, Any]
 """What GET /api/elections/ID/results answers, once there is a tally."""

@@ -6,10 +6,10 @@ import msgspec
 from msgspec.structs import replace
 
 from ..voting.counting.conditions import MOTION
-from ..voting.counting.decision import Decision
 from ..voting.counting.outcome import QuestionOutcome, outcome_of
 from ..voting.counting.result_types import Result
 from ..voting.definitions.question import Question
+from ..voting.seating.decision import Decision
 from .decisions import last_recounts
 from .influence import Influence
 

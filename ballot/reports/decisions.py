@@ -9,13 +9,13 @@ from collections.abc import Iterable, Iterator
 from decimal import Decimal
 
 from ..voting.counting.conditions import MOTION, none_of
-from ..voting.counting.decision import Decision
-from ..voting.counting.decision_types import DEPARTURES, FurtherCount, OpenTie, Ruling, Seat
-from ..voting.counting.finishing_order import VOID
 from ..voting.counting.outcome import QuestionOutcome
 from ..voting.counting.seat_rules import is_recounted
-from ..voting.counting.unopposed import UnopposedResult
 from ..voting.definitions.question import Question
+from ..voting.seating.decision import Decision
+from ..voting.seating.decision_types import DEPARTURES, FurtherCount, OpenTie, Ruling, Seat
+from ..voting.seating.finishing_order import VOID
+from ..voting.seating.unopposed import UnopposedResult
 from .catalogue import Catalogue
 
 MOST_RESERVES = 10

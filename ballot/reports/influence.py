@@ -12,7 +12,6 @@ from typing import Literal, Self
 
 from ..voting.counting.borda import points_of
 from ..voting.counting.conditions import MOTION, conditions_of, none_of
-from ..voting.counting.decision import Decision
 from ..voting.counting.result_types import Result
 from ..voting.counting.score import max_score
 from ..voting.counting.seat_rules import (
@@ -27,6 +26,7 @@ from ..voting.counting.seat_rules import (
 from ..voting.counting.stability import could_change
 from ..voting.definitions.one_office import OneOffice, person_of
 from ..voting.definitions.question import Question
+from ..voting.seating.decision import Decision
 from .decisions import listed_reserves, reserves_wanted
 
 Influence = Literal["none", "possible", "unknown"]

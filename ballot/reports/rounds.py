@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from ..voting.counting.round_changes import RoundChange
-from ..voting.counting.standing import RoundSummary
+from ..voting.further_rounds.round_changes import RoundChange
+from ..voting.further_rounds.standing import RoundSummary
 from .catalogue import Catalogue
 from .changed_rules import rules_in_words
 

@@ -12,14 +12,14 @@ from msgspec.structs import replace
 
 from .counting import METHODS, QuestionBallots, judge_question, scopes_of
 from .counting.conditions import CountScope, Electorate, main_scope, needs_roll
-from .counting.contest import Contest
-from .counting.decision_types import LaterRound, NewContest, Ruling, Step, Withdrawal
-from .counting.editions import CURRENT, Edition
 from .counting.withdrawal import can_withdraw
 from .definitions.definition import check_questions
 from .definitions.document import MAX_INTEGER
 from .definitions.one_office import OneOffice
 from .definitions.question import DefinitionError, InvalidChoice, Question
+from .seating.contest import Contest
+from .seating.decision_types import LaterRound, NewContest, Ruling, Step, Withdrawal
+from .seating.editions import CURRENT, Edition
 from .weight import MOST_DECIMALS
 from .write_in import Marks, resolve
 

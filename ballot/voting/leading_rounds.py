@@ -1,6 +1,6 @@
 """What the leader decides from all rounds of an election: rulings, the opening of a round, and their one committee.
 
-No rule can do this, because it takes the derived decision. `projections/leader_rounds.py` loads it.
+No rule can do this, because it takes the derived decision. `projections/engine/leader_rounds.py` loads it.
 """
 
 from collections.abc import Mapping, Sequence
@@ -16,10 +16,6 @@ from ..ledger.format.base64url import b64
 from ..ledger.format.frame import frame_hash
 from . import tables as t
 from .commands import Command
-from .counting.decision_types import Decision, RoundLink, Ruling
-from .counting.editions import editions_can_differ
-from .counting.rounds import FixedRules, matched_by_text
-from .counting.standing import ContestStanding
 from .decide import decide, reads
 from .definitions.definition import Definition
 from .definitions.one_office import nominee_stands_twice
@@ -29,8 +25,12 @@ from .election.drafts import ElectionDrafted
 from .election.opening import ElectionOpened, RollFrozen
 from .election.rounds import RulesFixed
 from .election.rulings import RulingMade, RulingTakenBack
+from .further_rounds.rounds import FixedRules, matched_by_text
+from .further_rounds.standing import ContestStanding
 from .rounds import OpenedRound, being_voted_on, require_due, require_electable
 from .rulings import fixed_rules_of, misfit
+from .seating.decision_types import Decision, RoundLink, Ruling
+from .seating.editions import editions_can_differ
 from .state import Place, View
 
 PENDING = "Unavailable"

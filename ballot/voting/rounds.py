@@ -6,15 +6,15 @@ from dataclasses import dataclass, replace
 import msgspec
 
 from . import tables as t
-from .counting.decision_types import RoundLink, Withdrawal
-from .counting.next_round import seats_at_stake
-from .counting.rounds import CountedRound, FixedRules
 from .counting.seat_rules import candidates_of, limits_of
-from .counting.standing import ContestStanding
 from .definitions.question import Question
 from .election.book import Denied, definition_of, election_of
+from .further_rounds.next_round import seats_at_stake
+from .further_rounds.rounds import CountedRound, FixedRules
+from .further_rounds.standing import ContestStanding
 from .life_cycle import CANCELLED, FINISHED
 from .rulings import fixed_rules_in, in_force, ruling_of, yes_no_nominees
+from .seating.decision_types import RoundLink, Withdrawal
 from .state import View
 
 Spelling = Callable[[bytes], str]

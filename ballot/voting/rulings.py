@@ -7,11 +7,11 @@ import msgspec
 
 from . import tables as t
 from .counting.conditions import MOTION
-from .counting.decision import Decision, Ruling
-from .counting.decision_types import DEPARTURES
-from .counting.rounds import FixedRules
 from .counting.seat_rules import candidates_of
 from .definitions.definition import Definition
+from .further_rounds.rounds import FixedRules
+from .seating.decision import Decision, Ruling
+from .seating.decision_types import DEPARTURES
 from .state import View
 
 

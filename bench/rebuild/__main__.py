@@ -12,7 +12,7 @@ import click
 import psycopg
 
 from ballot.ledger.store.vault import KEY_BYTES, Vault
-from ballot.projections.rebuild import rebuild
+from ballot.projections.engine.rebuild import rebuild
 from ballot.replay.export.source import open_source
 from ballot.replay.rebuild.memory import entries_of
 from bench import goals

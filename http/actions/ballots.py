@@ -10,9 +10,9 @@ from ...projections.decisions import decided
 from ...projections.rows import Connection
 from ...voting.contests.checks import require_confirmed, require_no_office_holder
 from ...voting.contests.sources import BallotSources
-from ...voting.counting.decision import Decision
 from ...voting.definitions.draft import ElectionDraft, decode_draft, encode_ballot, encode_draft
 from ...voting.life_cycle import DRAFT, TALLIED
+from ...voting.seating.decision import Decision
 from ..services import Services
 from .amending import as_the_leader_would
 

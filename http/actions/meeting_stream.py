@@ -27,12 +27,12 @@ from ...projections.result_notes import BallotNotice, bases_of, standing_notices
 from ...projections.rows import Connection
 from ...reports.basis import Basis, judged
 from ...voting.counting.at_opening import OtherVerdict
-from ...voting.counting.decision import Decision
 from ...voting.counting.outcome import QuestionOutcome, outcomes_of
-from ...voting.counting.standing import RoundSummary
 from ...voting.definitions.draft import Audience, ElectionDraft
 from ...voting.definitions.moment import to_time
+from ...voting.further_rounds.standing import RoundSummary
 from ...voting.presence import Presence, presence
+from ...voting.seating.decision import Decision
 from ..plumbing.parse import B64, encode
 from ..plumbing.position import FRESH_S
 from ..plumbing.problems import refusal_of

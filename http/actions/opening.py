@@ -19,7 +19,6 @@ from ...projections.private import PrivateReader
 from ...projections.rows import Connection
 from ...projections.trustees import of as trustees_of
 from ...voting import commands as c
-from ...voting.counting.workable import check_workable
 from ...voting.definitions.definition import Roll, check_questions, encode_definition
 from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.election.addresses import NOBODY
@@ -30,6 +29,7 @@ from ...voting.election.roll_call import drops_weights
 from ...voting.franchise import MAX_WEIGHT_CLASSES, Franchise, decimals_of, unweighted
 from ...voting.life_cycle import DRAFT
 from ...voting.scheme import DEFAULT_SCHEME, scheme_named
+from ...voting.seating.workable import check_workable
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election

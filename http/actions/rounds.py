@@ -12,12 +12,7 @@ from ...ledger.format.base64url import b64
 from ...projections import decisions, queries
 from ...projections.rounds import later_rounds
 from ...voting.counting.conditions import MOTION
-from ...voting.counting.editions import CURRENT
-from ...voting.counting.next_round import seats_at_stake
-from ...voting.counting.rounds import Chain
 from ...voting.counting.seat_rules import Field, FurtherRound
-from ...voting.counting.second_round import next_question, second_title, with_field
-from ...voting.counting.standing import ContestStanding
 from ...voting.definitions.definition import MAX_OPTIONS
 from ...voting.definitions.draft import (
     DraftChange,
@@ -31,8 +26,13 @@ from ...voting.definitions.draft import (
 from ...voting.definitions.entering import as_defined
 from ...voting.definitions.one_office import among
 from ...voting.definitions.question import About, Question
+from ...voting.further_rounds.next_round import seats_at_stake
+from ...voting.further_rounds.rounds import Chain
+from ...voting.further_rounds.second_round import next_question, second_title, with_field
+from ...voting.further_rounds.standing import ContestStanding
 from ...voting.life_cycle import DRAFT
 from ...voting.rounds import require_due, require_electable
+from ...voting.seating.editions import CURRENT
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import own_election

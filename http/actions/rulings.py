@@ -13,12 +13,12 @@ from ...projections.ballot_sources import read_sources
 from ...projections.rounds import family_of
 from ...projections.rows import Connection, column
 from ...voting import commands as c
-from ...voting.counting.decision import Decision, Ruling
 from ...voting.definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, decode_definition
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.rulings import MAX_RULINGS, DecisionVersion, Kind
 from ...voting.leading_rounds import Family, require_fitting, require_harmless
 from ...voting.rulings import nominees_of, yes_no_nominees
+from ...voting.seating.decision import Decision, Ruling
 from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id

@@ -7,8 +7,8 @@ from ...projections.queries import ElectionRow
 from ...voting import commands as c
 from ...voting.contests.checks import require_fitting_without_vote
 from ...voting.contests.sources import BallotSources
-from ...voting.counting.decision import Decision, Ruling
 from ...voting.definitions.draft import encode_ballot
+from ...voting.seating.decision import Decision, Ruling
 from ..services import Services
 from .amending import as_the_leader_would
 

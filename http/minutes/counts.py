@@ -9,8 +9,8 @@ from ...reports.catalogue import Catalogue
 from ...reports.count import CountReport
 from ...reports.decisions import departed, explanations, last_recounts
 from ...reports.document import Block, HeadingBlock, paragraph
-from ...voting.counting.decision import Decision
 from ...voting.counting.heads import is_by_heads
+from ...voting.seating.decision import Decision
 from .record import VoteRecord
 
 

@@ -13,11 +13,11 @@ from ...projections.replacements import newest_ids
 from ...reports.decisions import departed
 from ...reports.document import MemberCell
 from ...voting.agenda import NO_AGENDA, Agenda, AgendaItem
-from ...voting.counting.decision import Decision
 from ...voting.counting.heads import is_by_heads
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.presence import Presence
 from ...voting.remarks import NO_REMARKS, Remarks
+from ...voting.seating.decision import Decision
 from ...voting.weight import Weight
 from ..actions.proxies import committee_proxy_list
 from ..actions.scheme import PublicVote, actions_of

@@ -20,8 +20,8 @@ from ...reports.document import (
 )
 from ...reports.influence import Influence
 from ...reports.rounds import change_sentences
-from ...voting.counting.unopposed import UnopposedResult
 from ...voting.scheme import is_named_vote
+from ...voting.seating.unopposed import UnopposedResult
 from ..actions.scheme import actions_of
 from .counts import earlier_counts
 from .people import proxy_table

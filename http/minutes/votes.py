@@ -20,9 +20,9 @@ from ...reports.document import Block, TextBlock, paragraph
 from ...reports.rounds import change_sentences
 from ...voting.anonymity import Exposure
 from ...voting.counting.conditions import conditions_of
-from ...voting.counting.decision_types import Ruling
 from ...voting.definitions.moment import from_time, zone_of
 from ...voting.scheme import is_named_vote
+from ...voting.seating.decision_types import Ruling
 from ..views.corrections import CorrectionView
 from ..views.rulings import RulingView
 from .counts import count_report, round_number

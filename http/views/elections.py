@@ -28,7 +28,6 @@ from ...voting.anonymity import AnonymitySet
 from ...voting.codes import fingerprint_in
 from ...voting.contests.model import DraftContest, QuestionIds
 from ...voting.contests.sources import BallotSources
-from ...voting.counting.round_changes import RoundChange
 from ...voting.definitions.attachment import Attachment
 from ...voting.definitions.document import DocumentError
 from ...voting.definitions.draft import (
@@ -46,6 +45,7 @@ from ...voting.definitions.way import Way
 from ...voting.election.book import definition_of
 from ...voting.election.committee import Seat
 from ...voting.election.count_gate import WaitReason
+from ...voting.further_rounds.round_changes import RoundChange
 from ...voting.life_cycle import OPEN, UNCOUNTED, Status
 from ...voting.merging import LARGE_CLASS
 from ...voting.scheme import DEFAULT_SCHEME, SchemeName

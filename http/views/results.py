@@ -17,21 +17,21 @@ from ...reports.basis import Basis, judged
 from ...schemes.blind.projections import boards
 from ...voting.anonymity import exposed_in_batch, exposure
 from ...voting.counting.at_opening import OtherVerdict
-from ...voting.counting.decision import Decision
 from ...voting.counting.outcome import QuestionOutcome, outcomes_of
 from ...voting.counting.result_types import CountDocument
 from ...voting.counting.seat_rules import SeatLimit
-from ...voting.counting.standing import RoundSummary, corrected_decision
-from ...voting.counting.unopposed import UnopposedResult, decide_unopposed
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.question import Question
 from ...voting.franchise import Franchise
+from ...voting.further_rounds.standing import RoundSummary, corrected_decision
 from ...voting.leading_rounds import Family
 from ...voting.life_cycle import PUBLISHED, TALLIED
 from ...voting.paper import decode_paper
 from ...voting.rulings import in_force
 from ...voting.scheme import is_named_vote
+from ...voting.seating.decision import Decision
+from ...voting.seating.unopposed import UnopposedResult, decide_unopposed
 from ...voting.tally import valid_ballots
 from ...voting.weight import as_number, joined
 from ..plumbing.parse import doc

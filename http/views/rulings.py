@@ -8,10 +8,10 @@ from ...ledger.format.base64url import b64, unb64
 from ...projections import decisions, queries
 from ...projections.rows import Connection
 from ...voting import tables as t
-from ...voting.counting.decision import Decision, RoundLink
 from ...voting.definitions.moment import to_time
 from ...voting.election.rulings import Kind
 from ...voting.rulings import ruling_of
+from ...voting.seating.decision import Decision, RoundLink
 from ..plumbing.parse import B64
 
 

@@ -8,7 +8,6 @@ from dataclasses import replace
 from ...ledger.format.entry import Entry
 from ...voting import events as e
 from ...voting import tables as t
-from ...voting.counting.contest import Ballots
 from ...voting.counting.outcome import outcome_of
 from ...voting.counting.result_types import Result
 from ...voting.counting.withdrawal import Withdrawn
@@ -16,6 +15,7 @@ from ...voting.counting.words import headline
 from ...voting.definitions import document
 from ...voting.definitions.definition import Definition
 from ...voting.paper import EnteredPaper
+from ...voting.seating.contest import Ballots
 from ...voting.tally import Count, is_counted_with_roll
 from ...voting.weight import as_number, joined
 from .report import AccountingReport, Outcome, PaperReport

@@ -5,15 +5,15 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from ...voting import tables as t
-from ...voting.counting.round_changes import ComparedRoll, RollLine
-from ...voting.counting.rounds import Chain, CountedRound, chained
-from ...voting.counting.standing import ContestStanding, corrected_decision, standings
-from ...voting.counting.unopposed import UnopposedResult, decide_unopposed
 from ...voting.definitions.unopposed import vacancies_in
 from ...voting.election.roll import franchise_of
+from ...voting.further_rounds.round_changes import ComparedRoll, RollLine
+from ...voting.further_rounds.rounds import Chain, CountedRound, chained
+from ...voting.further_rounds.standing import ContestStanding, corrected_decision, standings
 from ...voting.presence import Headcount, lacks_quorum
 from ...voting.rounds import OpenedRound
 from ...voting.rulings import in_force, ruling_of
+from ...voting.seating.unopposed import UnopposedResult, decide_unopposed
 from .count import Recount
 from .report import ElectionReport, RulingReport
 from .rounds import check_chain

@@ -13,10 +13,10 @@ from msgspec import to_builtins
 
 from ...ledger.format.newer import NEWER
 from ...voting import events
-from ...voting.counting.decision import Decision
-from ...voting.counting.standing import RoundSummary
-from ...voting.counting.unopposed import UnopposedResult
 from ...voting.franchise import Franchise
+from ...voting.further_rounds.standing import RoundSummary
+from ...voting.seating.decision import Decision
+from ...voting.seating.unopposed import UnopposedResult
 
 # How many findings with the same name are kept. A log without its first entry would otherwise fill the memory.
 KEPT_OF_A_NAME = 20

@@ -5,14 +5,14 @@ What was running at an entry is noted while the log is read, and judged after th
 
 from ...ledger.format.entry import Entry
 from ...voting import tables as t
-from ...voting.counting.decision_types import RoundLink
-from ...voting.counting.next_round import can_continue
-from ...voting.counting.rounds import Chain
 from ...voting.election.book import definition_of
 from ...voting.election.opening import ElectionOpened
 from ...voting.election.rulings import AfterCount, RulingMade, RulingTakenBack
+from ...voting.further_rounds.next_round import can_continue
+from ...voting.further_rounds.rounds import Chain
 from ...voting.rounds import OpenedRound, being_voted_on
 from ...voting.rulings import fixed_rules_of, misfit
+from ...voting.seating.decision_types import RoundLink
 from .state import AuditState, NotedAct, checks
 
 

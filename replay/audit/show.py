@@ -8,8 +8,8 @@ from ...ledger.format.newer import NEWER
 from ...reports.catalogue import catalogue
 from ...reports.decisions import decision_sentences, verdict_sentence
 from ...reports.rounds import change_sentence, turnout_sentence
-from ...voting.counting.decision import Decision
 from ...voting.definitions.moment import to_time
+from ...voting.seating.decision import Decision
 from ..corrections import correction_words, other_verdict_words, period, written
 from ..terminal import say
 from .report import CAVEAT, LEVELS, CorrectionReport, ElectionReport, Level, Minting, RejectedStep, Report, RulingReport

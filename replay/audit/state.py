@@ -10,13 +10,13 @@ from ...ledger.format.members import Membership
 from ...ledger.format.proof import CompactRange
 from ...voting import tables as t
 from ...voting.counting.conditions import Electorates, electorates
-from ...voting.counting.decision_types import RoundLink
 from ...voting.definitions.definition import Definition
 from ...voting.election.book import definition_of, election_of, kinds_of
 from ...voting.election.roll import franchise_of
 from ...voting.events import Event
 from ...voting.franchise import Franchise
 from ...voting.known_keys import key_hash
+from ...voting.seating.decision_types import RoundLink
 from ...voting.state import Scope, TableRow, described
 from ...voting.tally import OpenedBallot
 from ..trail import BallotTrail

@@ -13,9 +13,6 @@ from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.count_file import CountFileError, recount
 from ...voting.counting import METHODS, NO_SEED, QuestionBallots, judge_question, lot, scopes_of
 from ...voting.counting.conditions import CONDITIONS, MOTION, Electorate, check_each_matters, check_quorum, needs_roll
-from ...voting.counting.contest import Contest
-from ...voting.counting.decision import Decision, Ruling, decide_election
-from ...voting.counting.editions import CURRENT
 from ...voting.counting.irv import OVERVOTED, SKIPPED
 from ...voting.counting.method import Form, Result
 from ...voting.counting.outcome import QuestionOutcome, outcome_of
@@ -26,6 +23,9 @@ from ...voting.definitions.entering import as_defined
 from ...voting.definitions.looks import check_looks, check_shown, look
 from ...voting.definitions.percentages import as_fraction
 from ...voting.definitions.question import OTHER, InvalidChoice, Rules
+from ...voting.seating.contest import Contest
+from ...voting.seating.decision import Decision, Ruling, decide_election
+from ...voting.seating.editions import CURRENT
 from ...voting.weight import in_units, joined
 from ...voting.write_in import Marks
 from ..terminal import literal_console, say

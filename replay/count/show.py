@@ -9,12 +9,12 @@ from rich.text import Text
 from ...reports.catalogue import catalogue
 from ...reports.decisions import explanations, verdict_sentence
 from ...voting.counting.conditions import MOTION
-from ...voting.counting.decision import Decision
 from ...voting.counting.outcome import OptionLine, QuestionOutcome, RoundOutcome, outcome_of, with_point
 from ...voting.counting.result_types import Result
 from ...voting.counting.words import headline, remarks
 from ...voting.definitions.question import Question
 from ...voting.harmless import plain
+from ...voting.seating.decision import Decision
 
 FATES = {"elected": (" ✓", "green"), "out": (" out", "dim"), "": ("", "")}
 

@@ -10,9 +10,9 @@ from psycopg import AsyncConnection
 from ...ledger.format.entry import Entry
 from ...ledger.store.lane import Lane
 from ...ledger.store.migrate import migrate
-from ...projections.applied_view import AppliedView
 from ...projections.digest import public_digest
-from ...projections.projector import statements
+from ...projections.engine.applied_view import AppliedView
+from ...projections.engine.projector import statements
 from ..export.records import Record
 from .memory import entries_of
 

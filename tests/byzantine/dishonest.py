@@ -25,7 +25,7 @@ from ballot.ledger.peers import codec, transport
 from ballot.ledger.raft.core import RaftCore
 from ballot.ledger.raft.messages import Append, Message
 from ballot.ledger.store.table import LogTable
-from ballot.projections.machine import ElectionMachine
+from ballot.projections.engine.machine import ElectionMachine
 from ballot.schemes.blind.projections import attesting, publishing
 from ballot.schemes.blind.voting import board
 from ballot.schemes.blind.voting.ballot import cast_frame, credential_message

@@ -15,8 +15,8 @@ import pytest
 from ballot.ledger.decision import NewEvent
 from ballot.ledger.format.entry import Entry, encode_map
 from ballot.ledger.store.applier import Applier
+from ballot.projections.engine.machine import ElectionMachine
 from ballot.projections.jobs.tallying import ToCount
-from ballot.projections.machine import ElectionMachine
 from ballot.projections.personal import erasure_of
 from ballot.projections.private import PrivateReader
 from ballot.projections.rows import column

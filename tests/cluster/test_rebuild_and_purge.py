@@ -11,7 +11,7 @@ from ballot.host.servers import node_settings
 from ballot.ledger.format.base64url import b64
 from ballot.mail.limits import MailLimits
 from ballot.mail.provider import Provider
-from ballot.projections.rebuild import FOLDED, SUMS
+from ballot.projections.engine.rebuild import FOLDED, SUMS
 from tests.cluster.test_erasure import mailed, private_parts
 from tests.cluster.test_nominations import Called
 from tests.support.club import sitting

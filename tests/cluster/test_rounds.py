@@ -12,7 +12,7 @@ from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes, orders
 from ballot.voting import commands as c
-from ballot.voting.counting.decision import Ruling
+from ballot.voting.seating.decision import Ruling
 from tests.cluster.test_rulings import seated, vote
 from tests.replay.test_second_verifier import both
 from tests.support.coded import Coded

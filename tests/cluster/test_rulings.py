@@ -8,8 +8,8 @@ import pytest
 from ballot.client.member import Attendee
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.people.minutes import election_minutes
-from ballot.voting.counting.decision import Ruling
 from ballot.voting.definitions.definition import Question, decode_definition
+from ballot.voting.seating.decision import Ruling
 from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.town import refusal
 from tests.web.test_record import vote as vote_on_all

@@ -11,9 +11,9 @@ from ballot.client.member import Attendee
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.replay.count.cli import count_command
-from ballot.voting.counting.decision import Ruling
 from ballot.voting.definitions.definition import Question
 from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
+from ballot.voting.seating.decision import Ruling
 from tests.cluster.test_rulings import seated, vote
 from tests.support import node
 from tests.support.auditing import audited

@@ -5,7 +5,7 @@ import pytest
 from ballot.ledger.format.base64url import unb64
 from ballot.people.agenda import status_of
 from ballot.people.meeting_cli import _first
-from ballot.voting.counting.decision import Ruling
+from ballot.voting.seating.decision import Ruling
 from tests.cluster.test_contests import is_stored
 from tests.cluster.test_meetings import motion
 from tests.support.nominating import NAMES, Society

@@ -5,7 +5,7 @@ from psycopg import AsyncConnection
 
 from ballot.http.actions.new_voters import new_voter
 from ballot.lists.members import RollMember
-from ballot.projections.machine import BY_KEY
+from ballot.projections.engine.machine import BY_KEY
 from ballot.projections.member_index import _NAMESAKES, MemberIndex
 from ballot.voting import commands as c
 from tests.byzantine.test_applying import apply

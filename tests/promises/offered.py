@@ -38,9 +38,10 @@ FOR_PROGRAMS = {
     "schemes/open/voting": "ballot definition",
     "voting": "attestation choice roll_leaf tally trustee write_in",
     "voting/counting": """
-        __init__ at_opening borda conditions contest decision decision_types editions finishing_order heads
-        irv lot majority marks meek method motion outcome result_types rounds schulze score
-        seat_rules second_round stability star stv unopposed verdict withdrawal words""",
+        __init__ at_opening borda conditions heads irv lot majority marks meek method motion outcome result_types
+        schulze score seat_rules stability star stv verdict withdrawal words""",
+    "voting/seating": "contest decision decision_types editions finishing_order unopposed",
+    "voting/further_rounds": "rounds second_round",
     "voting/cryptography": "__init__ ed25519 keycheck",
     "voting/definitions": """
         __init__ attachment calling decision_rules definition document draft drafting entering language looks

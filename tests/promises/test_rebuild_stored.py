@@ -7,9 +7,9 @@ from psycopg.conninfo import make_conninfo
 
 from ballot.ledger.store.migrate import migrate
 from ballot.ledger.store.vault import Vault
-from ballot.projections.machine import ElectionMachine
-from ballot.projections.rebuild import rebuild
-from ballot.projections.upkeep import prepare_tables
+from ballot.projections.engine.machine import ElectionMachine
+from ballot.projections.engine.rebuild import rebuild
+from ballot.projections.engine.upkeep import prepare_tables
 from ballot.voting.state import Scope
 from ballot.voting.tables import TABLES
 from tests.promises.test_stored import KEPT, format_of

@@ -10,9 +10,9 @@ from msgspec.structs import replace
 from ballot.reports.basis import moved_up
 from ballot.reports.catalogue import catalogue
 from ballot.reports.count import CountReport
-from ballot.voting.counting.decision_types import Decision, Seat
 from ballot.voting.counting.outcome import PaperShare, outcome_of, outcomes_of
 from ballot.voting.definitions.question import Question
+from ballot.voting.seating.decision_types import Decision, Seat
 from tests.support.counts import ELECTING, decided, elections, tallied
 
 ENGLISH = catalogue("en")

@@ -19,8 +19,10 @@ from ballot.reports.document import MemberCell, MinutesDocument, TableBlock, Tab
 from ballot.reports.numbering import number_items
 from ballot.reports.text import as_text
 from ballot.voting.counting import count_question
-from ballot.voting.counting.decision import Decision, RoundLink
-from ballot.voting.counting.decision_types import (
+from ballot.voting.definitions.question import Question
+from ballot.voting.events import CORRECTIONS
+from ballot.voting.seating.decision import Decision, RoundLink
+from ballot.voting.seating.decision_types import (
     FurtherCount,
     OpenReason,
     OpenTie,
@@ -29,8 +31,6 @@ from ballot.voting.counting.decision_types import (
     TieSubject,
     Unfilled,
 )
-from ballot.voting.definitions.question import Question
-from ballot.voting.events import CORRECTIONS
 from tests.support import node
 
 NAMES = ["Ada", "Bo", "Émile, the younger"]

@@ -7,10 +7,10 @@ from itertools import combinations_with_replacement, product
 from ballot.reports.decisions import listed_reserves
 from ballot.reports.influence import Doubt, across_offices, paper_influence, unfinished_influence
 from ballot.voting.counting import count_election
-from ballot.voting.counting.contest import Contest
-from ballot.voting.counting.decision import Ruling, decide_election
 from ballot.voting.counting.stability import could_change
 from ballot.voting.definitions.question import Question
+from ballot.voting.seating.contest import Contest
+from ballot.voting.seating.decision import Ruling, decide_election
 
 NAMES = ["Ada", "Bo", "Cy", "Di"]
 TERMS = {"seats": 2, "terms": ["2 years", "1 year"]}

@@ -7,7 +7,7 @@ which only a scenario builds.
 from collections.abc import Mapping
 
 from ballot.ledger.commands.queue import CommandQueue
-from ballot.projections.leader_view import LeaderView
+from ballot.projections.engine.leader_view import LeaderView
 from ballot.voting.rules import check
 from tests.ledger.test_scenarios import GUARDS
 from tests.support.guards import Guard, always, instead

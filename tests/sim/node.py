@@ -12,8 +12,8 @@ from ballot.ledger.raft.config import Config
 from ballot.ledger.raft.core import RaftCore
 from ballot.ledger.raft.messages import NotLeader, Record, Write
 from ballot.ledger.store.vault import Vault
-from ballot.projections.leader_view import LeaderView
-from ballot.projections.machine import ElectionMachine
+from ballot.projections.engine.leader_view import LeaderView
+from ballot.projections.engine.machine import ElectionMachine
 from ballot.voting import tables as t
 from ballot.voting.state import Place, Put, TableRow, merge
 from tests.sim.opening import ELECTION, Opening, Rows

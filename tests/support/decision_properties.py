@@ -19,21 +19,21 @@ from ballot.reports.decisions import decision_sentences
 from ballot.voting.count_file import CountSource, encode_count_file, recount
 from ballot.voting.counting import METHODS, QuestionBallots
 from ballot.voting.counting.conditions import CountScope, none_of
-from ballot.voting.counting.contest import Contest
-from ballot.voting.counting.courses import VotingRound
-from ballot.voting.counting.decision import Proceedings, decide_election
-from ballot.voting.counting.decision_types import LaterRound, NewContest, Ruling, Withdrawal
-from ballot.voting.counting.editions import CURRENT, questions_can_differ
-from ballot.voting.counting.finishing_order import IN_ROUNDS
-from ballot.voting.counting.look_ahead import SeatLimits
 from ballot.voting.counting.method import Form
-from ballot.voting.counting.next_round import all_limits
 from ballot.voting.counting.seat_rules import TOTALLED, limits_of, terms_of
-from ballot.voting.counting.second_round import next_question
-from ballot.voting.counting.ties import TieRuling
-from ballot.voting.counting.workable import check_limits
 from ballot.voting.definitions.question import DefinitionError
+from ballot.voting.further_rounds.next_round import all_limits
+from ballot.voting.further_rounds.second_round import next_question
 from ballot.voting.rulings import misfit
+from ballot.voting.seating.contest import Contest
+from ballot.voting.seating.courses import VotingRound
+from ballot.voting.seating.decision import Proceedings, decide_election
+from ballot.voting.seating.decision_types import LaterRound, NewContest, Ruling, Withdrawal
+from ballot.voting.seating.editions import CURRENT, questions_can_differ
+from ballot.voting.seating.finishing_order import IN_ROUNDS
+from ballot.voting.seating.look_ahead import SeatLimits
+from ballot.voting.seating.ties import TieRuling
+from ballot.voting.seating.workable import check_limits
 from tests.support import node, seating_reference
 from tests.support.decisions import ROLL, contest
 from tests.support.histories import nominees, random_history, withdrawn
@@ -432,9 +432,9 @@ def the_seats_are_those_of_the_slow_reference(history):
 
 BROWSER = """
 import { readFileSync } from "node:fs";
-import { Contest } from "./web/lib/counting/contest.mjs";
-import { decideElection } from "./web/lib/counting/decision.mjs";
-import { editionsCanDiffer } from "./web/lib/counting/editions.mjs";
+import { Contest } from "./web/lib/seating/contest.mjs";
+import { decideElection } from "./web/lib/seating/decision.mjs";
+import { editionsCanDiffer } from "./web/lib/seating/editions.mjs";
 import { countQuestion } from "./web/lib/counting/index.mjs";
 import { readQuestion } from "./web/lib/definitions/definition.mjs";
 function contest([fields, { withdrawn, decimals, quorum, conditions }, lot, ballots, lacksQuorum, nominee]) {

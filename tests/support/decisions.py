@@ -6,13 +6,13 @@ from contextlib import suppress
 
 from ballot.voting.counting import METHODS, NO_SEED, Tally, lot
 from ballot.voting.counting.conditions import WITH_MAJORITY, Electorate
-from ballot.voting.counting.contest import Contest
-from ballot.voting.counting.decision_types import Ruling
 from ballot.voting.counting.method import Form
 from ballot.voting.counting.seat_rules import RECOUNTED
 from ballot.voting.counting.withdrawal import can_withdraw
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.definitions.question import DefinitionError, Question
+from ballot.voting.seating.contest import Contest
+from ballot.voting.seating.decision_types import Ruling
 from tests.support.counts import GRADES, letters, papers, ranks
 
 ROLL = Electorate(100, 100)

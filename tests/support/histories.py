@@ -4,11 +4,11 @@ import random
 from dataclasses import dataclass, field, replace
 
 from ballot.voting.counting import METHODS
-from ballot.voting.counting.decision import Proceedings, decide_election
-from ballot.voting.counting.decision_types import LaterRound, NewContest, Ruling, Withdrawal
-from ballot.voting.counting.editions import CURRENT
 from ballot.voting.counting.seat_rules import candidates_of, limits_of
-from ballot.voting.counting.second_round import next_question
+from ballot.voting.further_rounds.second_round import next_question
+from ballot.voting.seating.decision import Proceedings, decide_election
+from ballot.voting.seating.decision_types import LaterRound, NewContest, Ruling, Withdrawal
+from ballot.voting.seating.editions import CURRENT
 from tests.support.decisions import random_contest, random_vote
 
 USUAL_METHODS = [*METHODS, "plurality", "plurality", "approval", "irv", "stv"]

@@ -17,7 +17,6 @@ from ballot.voting.contests.from_questions import contest_of
 from ballot.voting.contests.model import Detail, DraftCandidate, DraftContest, Nominations, NominationTerms, Nominee
 from ballot.voting.contests.sources import BallotSources, StoredDraft
 from ballot.voting.counting import METHODS
-from ballot.voting.counting.decision import decide_election
 from ballot.voting.definitions.draft import (
     DraftChange,
     ElectionDraft,
@@ -32,6 +31,7 @@ from ballot.voting.definitions.question import DefinitionError, Question
 from ballot.voting.definitions.unopposed import Unopposed, Vacancy
 from ballot.voting.election.book import Denied
 from ballot.voting.nominations import CallText, ContestLink, OpenPosition
+from ballot.voting.seating.decision import decide_election
 from tests.support import decisions
 from tests.support.guards import fails_without, never
 from tests.voting.test_nominations import ADA, Called

@@ -8,13 +8,13 @@ from msgspec.structs import replace
 
 from ballot.voting import commands as c
 from ballot.voting import leading_rounds
-from ballot.voting.counting import workable
-from ballot.voting.counting.rounds import CountedRound, chained, continues
 from ballot.voting.counting.seat_rules import FurtherRound
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import DefinitionError, check_questions
 from ballot.voting.definitions.draft import DraftChange, amended, encode_draft
 from ballot.voting.definitions.unopposed import Unopposed
+from ballot.voting.further_rounds.rounds import CountedRound, chained, continues
+from ballot.voting.seating import workable
 from tests.replay.test_second_verifier import told
 from tests.support import node
 from tests.support.auditing import audited

@@ -6,7 +6,7 @@ import msgspec
 import pytest
 
 from ballot.ledger.format.newer import VERSION
-from ballot.projections.machine import ElectionMachine
+from ballot.projections.engine.machine import ElectionMachine
 from ballot.voting import commands as c
 from ballot.voting import events as e
 from ballot.voting.election.book import happens

@@ -5,7 +5,7 @@ from playwright.async_api import expect
 
 from ballot.client.member import Attendee
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.voting.counting.decision import Ruling
+from ballot.voting.seating.decision import Ruling
 from tests.stories.console import changing, done, move, question
 from tests.stories.people import press
 from tests.support.nominating import NAMES, Society

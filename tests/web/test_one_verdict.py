@@ -6,8 +6,8 @@ import pytest
 from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.voting.counting.decision import Ruling
 from ballot.voting.definitions.question import Question
+from ballot.voting.seating.decision import Ruling
 from tests.cluster.test_meetings import motion
 from tests.stories.console import download, printed
 from tests.support.minutes import minutes_text

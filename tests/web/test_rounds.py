@@ -5,7 +5,7 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.replay.audit.show import show_report
-from ballot.voting.counting.decision import Ruling
+from ballot.voting.seating.decision import Ruling
 from tests.support.auditing import audited
 from tests.support.exporting import as_bytes
 from tests.web.test_chair import look

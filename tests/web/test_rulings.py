@@ -5,8 +5,8 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
 from ballot.people.results import result_text
-from ballot.voting.counting.decision import Ruling
 from ballot.voting.definitions.question import Question
+from ballot.voting.seating.decision import Ruling
 from tests.stories.console import add_rule, adding, changing
 from tests.stories.console import question as summary_of
 from tests.support.minutes import minutes_text

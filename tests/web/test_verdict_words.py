@@ -13,9 +13,9 @@ from ballot.reports.changed_rules import rules_in_words
 from ballot.reports.count import CountReport
 from ballot.reports.decisions import option_names
 from ballot.voting.counting import METHODS
-from ballot.voting.counting.decision_types import Decision, RoundLink, Seat
 from ballot.voting.counting.outcome import left_blank, outcome_of
 from ballot.voting.definitions.question import Question
+from ballot.voting.seating.decision_types import Decision, RoundLink, Seat
 from tests.support import node
 from tests.support.counts import tallied
 from tests.support.decisions import contest, random_contest

@@ -22,9 +22,6 @@ from ballot.schemes.open.voting.definition import with_classes
 from ballot.voting import commands as c
 from ballot.voting import tables as t
 from ballot.voting.counting.conditions import electorates
-from ballot.voting.counting.rounds import Chain, chained
-from ballot.voting.counting.second_round import next_question, with_field
-from ballot.voting.counting.standing import changes_before_count, standings
 from ballot.voting.decide import reads
 from ballot.voting.definitions.definition import Question, Roll, decode_definition, encode_definition
 from ballot.voting.definitions.draft import (
@@ -36,6 +33,9 @@ from ballot.voting.definitions.draft import (
     encode_draft,
 )
 from ballot.voting.franchise import Franchise
+from ballot.voting.further_rounds.rounds import Chain, chained
+from ballot.voting.further_rounds.second_round import next_question, with_field
+from ballot.voting.further_rounds.standing import changes_before_count, standings
 from ballot.voting.leading_rounds import Family, decide_in_family, family_rows
 from ballot.voting.rounds import OpenedRound
 from ballot.voting.tally import Count

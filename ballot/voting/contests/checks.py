@@ -9,7 +9,6 @@ from msgspec.structs import replace
 
 from .. import nomination_tables as n
 from .. import tables as t
-from ..counting.decision_types import Decision, Ruling
 from ..counting.seat_rules import limits_of
 from ..definitions.draft import BALLOT_FIELDS, ElectionDraft, decode_draft, encode_ballot, is_derived
 from ..definitions.question import DefinitionError
@@ -22,6 +21,7 @@ from ..election.vote_opening import OpenMeetingVote
 from ..life_cycle import CANCELLED
 from ..nominations import CallText
 from ..rulings import misfit
+from ..seating.decision_types import Decision, Ruling
 from ..state import Place, View
 from .ballot import check_people
 from .positions import announced

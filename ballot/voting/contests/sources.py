@@ -10,15 +10,15 @@ from msgspec.structs import replace
 
 from ...ledger.format.base64url import b64
 from .. import nomination_tables as n
-from ..counting.decision_types import Ruling
 from ..counting.seat_rules import candidates_of, is_about_things
-from ..counting.unopposed import UnopposedResult, decide_unopposed
 from ..definitions.draft import ElectionDraft, contests_of, with_contests, without_contests
 from ..definitions.language import Language
 from ..definitions.one_office import among
 from ..definitions.question import DefinitionError
 from ..life_cycle import CANCELLED, DRAFT, FROZEN, Status
 from ..nominations import CallText, ContestLink, OpenPosition
+from ..seating.decision_types import Ruling
+from ..seating.unopposed import UnopposedResult, decide_unopposed
 from .ballot import DerivedBallot, derive_ballot
 from .entering import stored_contests
 from .from_questions import Revision, with_one_office, with_unopposed

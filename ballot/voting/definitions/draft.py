@@ -13,9 +13,9 @@ from ..contests.entering import stored_contests
 from ..contests.from_questions import Revision, contest_of, unopposed_contests, with_one_office, with_unopposed
 from ..contests.model import NO_NOMINATIONS, Contests, DraftContest, Nominations, QuestionIds, as_question
 from ..counting.conditions import check_each_matters
-from ..counting.workable import check_effects, check_workable
 from ..proxy import MOST_PROXIES
 from ..scheme import DEFAULT_SCHEME, SchemeName, is_named_vote, named_scheme, scheme_named
+from ..seating.workable import check_effects, check_workable
 from ..trustee import MOST_TRUSTEES, threshold
 from . import document
 from .attachment import Attachment

@@ -9,16 +9,16 @@ from ...ledger.decision import Known
 from ...ledger.format.entry import SALT_BYTES, Entry, private_digest
 from .. import orders
 from .. import tables as t
-from ..counting.second_round import may_have_further_round
-from ..counting.workable import check_workable
 from ..definitions.definition import Definition, DefinitionError, election_id
 from ..definitions.draft import is_derived
 from ..definitions.drafting import differences
 from ..definitions.moment import to_time
+from ..further_rounds.second_round import may_have_further_round
 from ..life_cycle import DRAFT, FROZEN, OPEN, RUNNING, SCHEDULED, Status, When
 from ..nomination_tables import NominationCall
 from ..rulings import fixed_rules_of
 from ..scheme import DEFAULT_SCHEME, scheme_named
+from ..seating.workable import check_workable
 from ..state import Place, View, put
 from ..trustee import asked_threshold
 from . import earlier

@@ -12,8 +12,8 @@ from msgspec import Meta
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..counting.conditions import MOTION
-from ..counting.rounds import FixedRules, continues
 from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
+from ..further_rounds.rounds import FixedRules, continues
 from ..rulings import fixed_rules_of
 from ..state import Put, View, put
 from .book import Changes, Violation, change, definition_of, election_of, rule

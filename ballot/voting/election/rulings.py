@@ -17,7 +17,6 @@ from ...ledger.format.entry import Entry
 from .. import orders
 from .. import tables as t
 from ..counting.conditions import MOTION, rule_of
-from ..counting.finishing_order import IN_ROUNDS, finishing_order
 from ..counting.motion import NO
 from ..counting.result_types import Result
 from ..counting.seat_rules import candidates_of, is_recounted
@@ -25,6 +24,7 @@ from ..definitions.decision_rules import has_decision_rules, has_rules_of_versio
 from ..definitions.definition import MAX_OPTIONS
 from ..life_cycle import CANCELLED, DRAFT, TALLIED, When
 from ..rulings import fixed_rules_of, nominees_of, yes_no_nominees
+from ..seating.finishing_order import IN_ROUNDS, finishing_order
 from ..state import Place, View, put
 from ..versions import needs_version
 from .book import (

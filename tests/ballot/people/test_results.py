@@ -7,11 +7,11 @@ import pytest
 
 from ballot.people.results import result_sheet, result_text
 from ballot.reports.basis import Basis, DecidingCount, deciding_counts
-from ballot.voting.counting.decision import Ruling, decide_election
 from ballot.voting.counting.outcome import outcome_of
-from ballot.voting.counting.unopposed import decide_unopposed
 from ballot.voting.definitions.question import Question
 from ballot.voting.definitions.unopposed import Unopposed
+from ballot.voting.seating.decision import Ruling, decide_election
+from ballot.voting.seating.unopposed import decide_unopposed
 from tests.support.counts import letters, papers, question, ranks, tallied
 from tests.support.decisions import lettered, limit
 

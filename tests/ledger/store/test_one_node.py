@@ -26,7 +26,7 @@ from ballot.ledger.store.notes import Notes
 from ballot.ledger.store.statefile import Amnesia
 from ballot.ledger.store.table import LogTable, open_held
 from ballot.local.embedded import EmbeddedPostgres
-from ballot.projections.machine import ElectionMachine
+from ballot.projections.engine.machine import ElectionMachine
 from ballot.projections.rows import quoted
 from ballot.voting.tables import TABLES
 from tests.support.guards import fails_without, instead, never, without

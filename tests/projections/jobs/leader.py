@@ -13,7 +13,7 @@ from ballot.ledger.errors import Unavailable
 from ballot.ledger.format.entry import Entry
 from ballot.ledger.raft.core import LEADER
 from ballot.ledger.store.lane import Lane
-from ballot.projections.projector import statements
+from ballot.projections.engine.projector import statements
 from ballot.voting import commands as c
 from ballot.voting.fold import fold
 from tests.support.stores import VAULT

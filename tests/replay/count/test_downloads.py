@@ -14,12 +14,12 @@ from ballot.reports.ballot_files import as_blt, as_csv, fits_blt, lot_can_matter
 from ballot.voting.count_file import CountSource, encode_count_file
 from ballot.voting.counting import METHODS, Tally, lot
 from ballot.voting.counting.conditions import CONDITIONS, electorates
-from ballot.voting.counting.contest import Contest
-from ballot.voting.counting.decision import decide_election
 from ballot.voting.counting.method import Form
 from ballot.voting.counting.seat_rules import SEAT_RULES
 from ballot.voting.definitions.definition import Question, check_questions
 from ballot.voting.franchise import Franchise
+from ballot.voting.seating.contest import Contest
+from ballot.voting.seating.decision import decide_election
 
 NAMES = ["Zoe", "@ada", "Bo [Acme]", "Émile, the younger", "None of these"]
 SEED = bytes(range(32))

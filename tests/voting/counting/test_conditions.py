@@ -16,8 +16,6 @@ from ballot.reports.count import CountReport
 from ballot.voting.counting import NO_SEED, Tally, count_question
 from ballot.voting.counting.at_opening import verdicts_at_opening
 from ballot.voting.counting.conditions import can_pass_outvoted, check_each_matters, conditions_of, electorates
-from ballot.voting.counting.contest import Contest
-from ballot.voting.counting.decision import Ruling, decide_election
 from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.counting.stability import could_change
 from ballot.voting.counting.words import conditions
@@ -28,6 +26,8 @@ from ballot.voting.definitions.entering import as_defined
 from ballot.voting.election.preparing import check_voters
 from ballot.voting.franchise import Franchise
 from ballot.voting.merging import merges
+from ballot.voting.seating.contest import Contest
+from ballot.voting.seating.decision import Ruling, decide_election
 from tests.support import node
 
 YES, NO = [0], [1]

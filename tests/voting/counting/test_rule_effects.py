@@ -7,11 +7,11 @@ import pytest
 from msgspec.structs import replace
 
 from ballot.voting.counting import METHODS
-from ballot.voting.counting.decision import decide_election
-from ballot.voting.counting.decision_types import Ruling
 from ballot.voting.counting.seat_rules import is_recounted
-from ballot.voting.counting.workable import check_effects, check_limits
 from ballot.voting.definitions.question import DefinitionError
+from ballot.voting.seating.decision import decide_election
+from ballot.voting.seating.decision_types import Ruling
+from ballot.voting.seating.workable import check_effects, check_limits
 from tests.support.decisions import contest, random_contest
 
 SURVEYED, MOST_TRIED = 150, 5000

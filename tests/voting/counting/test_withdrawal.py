@@ -5,11 +5,11 @@ import pytest
 
 from ballot.voting.counting import METHODS, NO_SEED, Tally
 from ballot.voting.counting.outcome import outcome_of
-from ballot.voting.counting.second_round import second_round
 from ballot.voting.counting.withdrawal import still_standing
 from ballot.voting.counting.words import headline, remarks
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.definitions.question import About, Question
+from ballot.voting.further_rounds.second_round import second_round
 from tests.support.vectors.counts import counts
 
 NAMES = ["Ada", "Bo", "Cy", "Di"]

@@ -2,9 +2,9 @@
 // Derives every election's decision from the counts that the audit made, its rulings and its further rounds.
 
 import { readShare } from "../counting/conditions.mjs";
-import { Chain, chained, formerName } from "../counting/rounds.mjs";
-import { standings } from "../counting/standing.mjs";
 import { hex } from "../format/bytes.mjs";
+import { Chain, chained, formerName } from "../further-rounds/rounds.mjs";
+import { standings } from "../further-rounds/standing.mjs";
 import { isAnnulled } from "./election/motions.mjs";
 import { checkChain, isDropped } from "./election/rounds.mjs";
 import { withoutExcluded } from "./roll.mjs";

@@ -1,10 +1,10 @@
 // @ts-check
 // What an audit says in the end: of each election, of each meeting, and of the log as a whole.
 
-import { decideUnopposed } from "../counting/unopposed.mjs";
 import { hex, unhex } from "../format/bytes.mjs";
 import { fingerprint } from "../format/codes.mjs";
 import { NEWER } from "../format/newer.mjs";
+import { decideUnopposed } from "../seating/unopposed.mjs";
 import { isUnsigned } from "./election/lost-code-file.mjs";
 import { countProxies } from "./election/proxies.mjs";
 import { correctionsOf, countCodes, otherVerdicts } from "./history.mjs";
@@ -61,7 +61,7 @@ export async function reportOn(state, election, run, tell) {
       (definition.unopposed || election.vacancies.length > 0) && {
         unopposed: decideUnopposed(hex(election.id), definition, inForce, election.vacancies),
       }),
-    decision: /** @type {import("../counting/decision.mjs").Decision[] | null} */ (null),
+    decision: /** @type {import("../seating/decision.mjs").Decision[] | null} */ (null),
   };
 }
 

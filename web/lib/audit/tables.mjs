@@ -48,15 +48,15 @@ export class Election {
   withdrawals = [];
   /** @type {{at: number, question: number, option: number}[]} Each entry in which a candidate withdrew or returned. */
   candidacies = [];
-  /** @type {(import("../counting/decision.mjs").Ruling & {index: number, reason: string, taken_back: string})[]} */
+  /** @type {(import("../seating/decision.mjs").Ruling & {index: number, reason: string, taken_back: string})[]} */
   rulings = [];
   /** @type {Map<number, number>} For the entry of a ruling, the one that took it back. */
   takenBackAt = new Map();
-  /** @type {import("../counting/rounds.mjs").FixedRules | null} */
+  /** @type {import("../further-rounds/rounds.mjs").FixedRules | null} */
   fixed = null;
   /** The entry that opened it, or 0. */
   openedAt = 0;
-  /** @type {import("../counting/unopposed.mjs").Vacancy[]} */
+  /** @type {import("../seating/unopposed.mjs").Vacancy[]} */
   vacancies = [];
   /** For each question, on whom it is a Yes/No vote, or "". @type {string[]} */
   nominees = [];
@@ -261,6 +261,6 @@ export class Count {
   judges = [];
   /** @type {Map<number, {digest: Uint8Array, index: number}>} The count that each node found. */
   attestations = new Map();
-  /** @type {{tally: any, ballots: import("../counting/contest.mjs").Ballots[]} | null} As the audit has counted it. */
+  /** @type {{tally: any, ballots: import("../seating/contest.mjs").Ballots[]} | null} As the audit has counted it. */
   again = null;
 }

@@ -6,7 +6,7 @@ from typing import cast
 from psycopg import AsyncRawCursor
 from psycopg.rows import tuple_row
 
-from ....projections.row_cache import RowCache, query
+from ....projections.engine.row_cache import RowCache, query
 from ....projections.rows import Connection, quoted, select
 from ....voting import tables as t
 from ....voting.election.book import election_of

@@ -2,11 +2,11 @@
 // An election before its opening, and that the definition says what the draft said (section 7).
 
 import { DEFINITIONS } from "../../../schemes/definitions.mjs";
-import { vacanciesIn } from "../../counting/unopposed.mjs";
 import { DocumentError, decode, encode } from "../../definitions/document.mjs";
 import { equal, hex } from "../../format/bytes.mjs";
 import { frameHash } from "../../format/frame.mjs";
 import { schemeOf } from "../../scheme/name.mjs";
+import { vacanciesIn } from "../../seating/unopposed.mjs";
 import { ensure } from "../book.mjs";
 import { Election, NO_BYTES } from "../tables.mjs";
 import { definitionIn } from "./opening.mjs";

@@ -1,15 +1,15 @@
 // @ts-check
 // What an opening records of its seating rules and earlier rounds, and whether rounds and rulings were due (section 7).
 
-import { canContinue } from "../../counting/next-round.mjs";
-import { continues } from "../../counting/rounds.mjs";
+import { canContinue } from "../../further-rounds/next-round.mjs";
+import { continues } from "../../further-rounds/rounds.mjs";
 import { ensure } from "../book.mjs";
 import { definitionOf, table } from "../tables.mjs";
 import { isAnnulled } from "./motions.mjs";
 import { definitionIn } from "./opening.mjs";
 
 /**
- * @import { Chain, RoundLink } from "../../counting/rounds.mjs"
+ * @import { Chain, RoundLink } from "../../further-rounds/rounds.mjs"
  * @import { Step, Topic } from "../book.mjs"
  * @import { AuditState } from "../state.mjs"
  * @import { Election } from "../tables.mjs"

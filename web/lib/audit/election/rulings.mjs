@@ -2,9 +2,9 @@
 // Rulings after the count: a tie is decided, or a candidate accepts, declines, is ineligible or resigns (section 7).
 
 import { isRecounted, RECOUNTED } from "../../counting/conditions.mjs";
-import { finishingOrder } from "../../counting/finishing-order.mjs";
 import { candidatesOf } from "../../counting/seat-rules.mjs";
 import { fromUtf8 } from "../../format/bytes.mjs";
+import { finishingOrder } from "../../seating/finishing-order.mjs";
 import { ensure } from "../book.mjs";
 import { definitionOf } from "../tables.mjs";
 import { isAnnulled } from "./motions.mjs";

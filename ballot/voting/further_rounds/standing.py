@@ -1,0 +1,203 @@
+"""Where a counted election stands: its decision, the rounds that led to it, and what can follow.
+
+`web/lib/further-rounds/standing.mjs` is the port of what an audit reports.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
+from typing import cast
+
+import msgspec
+
+from ..counting import Tally
+from ..counting.conditions import Electorate
+from ..counting.result_types import CountDocument
+from ..counting.seat_rules import SeatLimit, limits_of
+from ..definitions.definition import Definition
+from ..definitions.one_office import person_of
+from ..seating.contest import Contest
+from ..seating.decision_types import Decision, RoundLink
+from ..seating.editions import CURRENT
+from ..seating.look_ahead import SeatLimits
+from ..seating.unopposed import decide_unopposed
+from ..seating.workable import MAX_SEARCH
+from .next_round import all_limits, announced_field, ballot_for, can_continue, standing_in
+from .round_changes import (
+    ComparedRoll,
+    RoundChange,
+    exclusion_changes,
+    field_changes,
+    rule_changes,
+    rules_of,
+    turnout,
+    voter_changes,
+    wording_changes,
+)
+from .rounds import END_OF_LOG, Chain, CountedRound, FixedRules, names_in
+
+
+class RoundSummary(msgspec.Struct, frozen=True, kw_only=True):
+    """One round of a contest, as it was put to these `voters`. `voted` is how many of them took part.
+
+    `changes`: how it differs from the round that the rules announced.
+    """
+
+    election: str
+    question: int
+    text: str
+    full_text: str
+    candidates: list[str]
+    voters: int
+    voted: int
+    changes: list[RoundChange]
+
+
+class ContestStanding(msgspec.Struct, frozen=True, kw_only=True):
+    """Of one question. `rounds` is empty if it had only one. `corrected` is its decision under the current rules.
+
+    Those `barred` could not win a further round. A ruling on it can affect the `related` questions.
+    With "one office each", `changed_since` has the further rounds that opened before it was decided as it is now.
+    """
+
+    decision: Decision
+    corrected: Decision | None
+    rounds: list[RoundSummary]
+    can_continue: bool
+    barred: list[str]
+    limits: list[SeatLimit]
+    related: list[RoundLink]
+    changed_since: list[str] = []
+
+
+def standings(chain: Chain, rolls: Mapping[str, ComparedRoll]) -> dict[str, list[ContestStanding]]:
+    """For each election of the chain. It needs the `rolls` of those that are one of several rounds.
+
+    Raises BallotsNeeded.
+    """
+    decide, related = cache(chain.decide), chain.related()
+    decisions = decide()
+    corrected = (
+        decisions
+        if chain.edition == CURRENT or any(map(_is_too_entangled, chain.contests))
+        else decide(edition=CURRENT)
+    )
+    officers = _officers(chain, decisions)
+
+    def summary(place: int, link: RoundLink) -> RoundSummary:
+        counted, roll = chain.rounds[link.election], rolls[link.election]
+        question, is_first = counted.definition.questions[link.question], link == chain.links[place][0]
+        voters, voted = turnout(question, roll)
+        return RoundSummary(
+            election=link.election,
+            question=link.question,
+            text=question.text,
+            full_text=question.full_text,
+            candidates=names_in([counted.contest(link.question)]),
+            voters=voters,
+            voted=voted,
+            changes=[] if is_first else list(_changes(chain, link, decide(counted.opened_at)[place], roll)),
+        )
+
+    def changed_since(place: int) -> Iterator[str]:
+        for counted in chain.rounds.values() if chain.one_office else ():
+            before = decide(counted.opened_at) if counted.follows else []
+            if place < len(before) and _holders(before[place]) != _holders(decisions[place]):
+                yield counted.election
+
+    def standing(place: int, decision: Decision) -> ContestStanding:
+        counts, able = chain.counts(place), {*decision.eligible, *decision.runoff}
+        known = dict.fromkeys([*standing_in(counts), *([] if chain.is_about_things(place) else officers)])
+        return ContestStanding(
+            decision=decision,
+            corrected=corrected[place] if _outcome(corrected[place]) != _outcome(decision) else None,
+            rounds=[summary(place, link) for link in decision.rounds] if counts[1:] else [],
+            can_continue=can_continue(counts, decision),
+            barred=[name for name in known if name not in able] if chain.edition == CURRENT else [],
+            limits=all_limits(counts),
+            related=related[place],
+            changed_since=list(changed_since(place)),
+        )
+
+    found = [standing(place, decision) for place, decision in enumerate(decisions)]
+    return {election: [found[place] for place in places] for election, places in chain.places.items()}
+
+
+def changes_before_count(
+    follows: str,
+    definition: Definition,
+    fixed: FixedRules | None,
+    opened_at: int,
+    roll: ComparedRoll,
+    earlier: Sequence[CountedRound],
+) -> list[list[RoundChange]]:
+    """For each question of a further round, or of its draft without `opened_at`. Raises BallotsNeeded.
+
+    The changes do not depend on the round's votes, so it joins the chain as if nobody had voted.
+    """
+    blank, seed, somebody = Tally(definition.questions), bytes(32), Electorate(1, 1)
+    held = CountedRound(
+        election="uncounted",
+        definition=definition,
+        tally=cast(CountDocument, {"lot": seed.hex(), "questions": blank.results(seed, somebody, somebody)}),
+        counted_at=END_OF_LOG - 1,
+        fixed=fixed,
+        follows=follows,
+        opened_at=opened_at or END_OF_LOG - 1,
+    )
+    chain = Chain([*earlier, held])
+    decisions = chain.decide(held.opened_at)
+    return [
+        list(_changes(chain, RoundLink(held.election, at), decisions[place], roll)) if chain.links[place][1:] else []
+        for at, place in enumerate(chain.places[held.election])
+    ]
+
+
+def corrected_decision(questions: Sequence[ContestStanding]) -> list[Decision] | None:
+    """What the current rules would make of an earlier election, if that differs."""
+    return [own.corrected or own.decision for own in questions] if any(own.corrected for own in questions) else None
+
+
+def _is_too_entangled(contest: Contest) -> bool:
+    """The first edition accepted limits for which the current one would search too long."""
+    return SeatLimits(limits_of(contest.question), contest.question.seats).search_size() > MAX_SEARCH
+
+
+def _officers(chain: Chain, decisions: Sequence[Decision]) -> list[str]:
+    """Those whom "one office each" keeps from a further round, the unopposed included."""
+    names = [seat.name for at, own in enumerate(decisions) if not chain.is_about_things(at) for seat in own.seats]
+    for counted in chain.rounds.values():
+        definition, rulings = counted.definition, [ruling for _, ruling in counted.rulings]
+        unopposed = decide_unopposed(counted.election, len(definition.questions), definition.unopposed or (), rulings)
+        names += [name for position in unopposed for name in position.names]
+    return [name for name in names if person_of(chain.one_office, name)]
+
+
+def _outcome(decision: Decision) -> tuple[bool, dict[str, str | None]]:
+    return decision.verdict == "carried", {seat.name: seat.term for seat in decision.seats}
+
+
+def _holders(decision: Decision) -> tuple[str, dict[str, str | None]]:
+    return decision.verdict, {seat.name: seat.term for seat in decision.seats}
+
+
+def _changes(chain: Chain, link: RoundLink, decision: Decision, roll: ComparedRoll) -> Iterator[RoundChange]:
+    """`decision` is the one at the round's opening."""
+    counted, place = chain.rounds[link.election], chain.places[link.election][link.question]
+    counts, held = chain.counts(place, counted.opened_at), chain.counts(place, counted.counted_at + 1)[-1]
+    names, earlier = standing_in([held]), chain.rounds[counted.follows].definition
+    announced = ballot_for(counts, decision, names)
+    yield from wording_changes(announced, held.question)
+    yield from (RoundChange("respelled", [old], [new]) for old, new in chain.respelled.get(link, {}).items())
+    if chain.edition == CURRENT:
+        yield from field_changes(announced_field(counts, decision), names)
+    else:  # Its decisions do not say who goes on.
+        yield from field_changes([name for name in standing_in(counts) if name in names], names)
+    yield from rule_changes(
+        rules_of(announced) | {"needs_quorum": earlier.needs_quorum},
+        rules_of(held.question) | {"needs_quorum": counted.definition.needs_quorum},
+    )
+    if earlier.meeting and counted.definition.meeting:
+        yield from exclusion_changes(earlier.meeting, counted.definition.meeting)
+    else:
+        asked = dict(zip(chain.places[counted.follows], earlier.questions, strict=True)).get(place, announced)
+        yield from voter_changes(asked, held.question, roll, has_same_ids=counted.fixed is not None)

@@ -1,0 +1,87 @@
+"""Loads the other rounds of an election for the leader's decisions: see `voting/leading_rounds.py`.
+
+Votes wait while a batch is prepared, so no decision is derived here. If one is missing, that begins in the background,
+and the command is refused until it is there.
+"""
+
+import asyncio
+import logging
+
+from psycopg import AsyncConnection
+
+from ...voting import commands as c
+from ...voting.election.book import Violation, definition_of
+from ...voting.leading_rounds import DraftLinks, Family
+from .. import queries
+from ..decisions import DERIVED, decided, fingerprint, unopposed_of
+from ..private import PrivateReader
+from ..rounds import bare_election, family_of, later_rounds
+from ..rows import Connection
+
+log = logging.getLogger("ballot.projections")
+
+AboutRounds = (
+    c.MakeRuling | c.TakeRulingBack | c.OpenElection | c.OpenMeetingVote | c.DraftElection | c.Appoint | c.HandOver
+)
+
+
+class LeaderRounds:
+    def __init__(self, dsn: str, private: PrivateReader) -> None:
+        self._dsn, self._private = dsn, private
+        self._deriving: dict[bytes, asyncio.Task[None]] = {}
+
+    async def close(self) -> None:
+        for task in self._deriving.values():
+            task.cancel()
+        await asyncio.gather(*self._deriving.values(), return_exceptions=True)
+
+    async def load(self, connection: Connection, command: AboutRounds) -> Family:
+        match command:
+            case c.MakeRuling() | c.TakeRulingBack():
+                return await self._with_decision(connection, command.election)
+            case c.OpenElection() | c.OpenMeetingVote():
+                named = _first_round(command.definition)
+                return await self._with_decision(connection, named) if named else Family()
+            case c.DraftElection():
+                named = bytes.fromhex(DraftLinks.of(command.draft).first_round)
+                return Family(await family_of(connection, named) if named else ())
+        return await self._with_drafts(connection, command.election)
+
+    async def _with_decision(self, connection: Connection, election: bytes) -> Family:
+        rounds = await family_of(connection, election)
+        if not any(own.row.election == election and own.row.tally_at for own in rounds):
+            return Family(rounds)
+        if (standings := await DERIVED.stored(connection, fingerprint(rounds))) is None:
+            if election not in self._deriving:
+                self._deriving[election] = asyncio.create_task(self._derive(election))
+            return Family(rounds, None)
+        row = await queries.election(connection, election)
+        return Family(rounds, standings, [own.decision for own in await unopposed_of(connection, row)] if row else ())
+
+    async def _derive(self, election: bytes) -> None:
+        try:
+            async with await AsyncConnection.connect(self._dsn, autocommit=True) as connection:
+                await decided(connection, election)
+        except Exception:
+            log.exception("a decision cannot be derived", extra={"election": election.hex()})
+        finally:
+            del self._deriving[election]
+
+    async def _with_drafts(self, connection: Connection, election: bytes) -> Family:
+        row = await bare_election(connection, election)
+        if row is None or row.meeting:
+            return Family()
+        if not row.eid:
+            entry = (await self._private.entries(connection, [row.draft_at])).get(row.draft_at)
+            election = bytes.fromhex(DraftLinks.of((entry and entry.private) or b"").first_round)
+        rounds = await family_of(connection, election) if election else []
+        later = [await later_rounds(connection, own.row.election) for own in rounds if own.row.tally_at]
+        drafts = [row.election for found in later for row in found.rounds if not row.eid]
+        return Family(rounds, drafts=drafts, free_ids=[found.next_id for found in later])
+
+
+def _first_round(definition: bytes) -> bytes:
+    try:
+        return bytes.fromhex(definition_of(definition).first_round or "")
+    except Violation:
+        return b""

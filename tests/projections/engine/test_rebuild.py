@@ -1,0 +1,226 @@
+"""A node finds that its tables contradict its log, and a rebuild gives back the tables that it had."""
+
+from functools import cache
+from types import SimpleNamespace
+
+import pytest
+
+from ballot.ledger.format.entry import EntryError
+from ballot.ledger.format.newer import VERSION
+from ballot.ledger.store.applier import Applier
+from ballot.projections.engine import rebuild as rebuilding
+from ballot.projections.engine.consistency import THOROUGH
+from ballot.projections.engine.machine import ElectionMachine
+from ballot.projections.engine.rebuild import FOLDED, SUMS, Rebuild, is_under_way, rebuild
+from ballot.projections.engine.upkeep import TableWatch, prepare_tables
+from ballot.projections.rows import column, select
+from ballot.voting import events as e
+from ballot.voting.election.book import happens
+from tests.support.stores import VAULT
+from tests.support.views import connect, store
+from tests.world.courses import everything
+from tests.world.life import Ledger, Life
+from tests.world.log import chain, notes
+
+pytestmark = [pytest.mark.cluster, pytest.mark.usefixtures("signatures_are_made_up")]
+
+NOT_FROM_THE_LOG = {"schema_migration", "registrar_keys", "derived"}
+
+
+@cache
+def every_kind():
+    return Ledger(*everything()).entries
+
+
+@cache
+def one_election():
+    return Life().until("tallied").entries
+
+
+async def run_node(dsn, entries):
+    """Starts as a node does, and applies those of the entries that are new."""
+    async with await connect(dsn) as connection:
+        [applied] = await column(connection, "select index from ledger_applied")
+        await store(connection, entries[applied:])
+    await prepare_tables(dsn, VAULT)
+
+    async def read(first, last):
+        return entries[first - 1 : last]
+
+    machine = ElectionMachine(dsn, VAULT)
+    applier = Applier(dsn, machine, read, lambda grown: None, lambda applied: None)
+    try:
+        await applier.open()
+        await machine.open()
+        await applier.catch_up(len(entries))
+    finally:
+        await machine.close()
+        await applier.close()
+
+
+async def tables(dsn):
+    async with await connect(dsn) as connection:
+        names = (*FOLDED, *SUMS, "ledger_private", "ledger_erased")
+        return {name: await column(connection, f"select row::text from {name} as row order by 1") for name in names}
+
+
+async def execute(dsn, statement):
+    async with await connect(dsn) as connection:
+        await connection.execute(statement, prepare=False)
+
+
+def watch(dsn):
+    return TableWatch(dsn, VAULT, ElectionMachine(dsn, VAULT))
+
+
+def quietly(applied, target):
+    pass
+
+
+async def test_every_table_is_either_rebuilt_or_known_to_stay(dsn):
+    async with await connect(dsn) as connection:
+        names = await column(connection, "select tablename::text from pg_tables where schemaname = 'public'")
+    assert {name for name in names if not name.startswith("ledger_")} - {*FOLDED, *SUMS} == NOT_FROM_THE_LOG
+
+
+async def test_a_log_with_every_kind_of_entry_gives_the_same_tables_again(dsn):
+    await run_node(dsn, every_kind())
+    assert await watch(dsn).damage(THOROUGH) == ""
+    before = await tables(dsn)
+    await execute(dsn, f"truncate {', '.join(set(FOLDED) - {'ledger_applied'})}")
+    assert "`ballot node rebuild`" in await watch(dsn).damage()
+    assert await rebuild(dsn, VAULT, quietly) == len(every_kind())
+    assert await tables(dsn) == before
+    assert await watch(dsn).damage(THOROUGH) == ""
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [
+        "truncate elections",
+        "truncate accounts",
+        "truncate credentials",
+        "update elections set at = at - 1",
+        "update roll set weight = weight + 1",
+    ],
+)
+async def test_damage_is_found_and_remembered(dsn, damage):
+    await run_node(dsn, one_election())
+    await execute(dsn, damage)
+    found = await watch(dsn).damage()
+    assert f"the table {damage.split()[1]} lacks" in found
+    await execute(dsn, "insert into skipped_entries select index, kind, 'Void' from ledger_entry")
+    assert await watch(dsn).damage() == found
+
+
+async def test_void_and_unknown_entries_are_no_damage_but_the_unknown_raise_an_alert(dsn):
+    void = happens(e.PagesPublished(digest=bytes(32), actor=bytes(16)))
+    await run_node(dsn, [*one_election(), *chain([*void, *notes(["from a later version"])], one_election()[-1])])
+    watching = watch(dsn)
+    assert await watching.damage(THOROUGH) == ""
+    assert "(1, such as 'Note'): upgrade it" in watching.skipped()
+
+
+@pytest.mark.parametrize(
+    "what_it_left",
+    [
+        "delete from ledger_projection",
+        "update ledger_projection set version = version - 1; insert into skipped_entries values (9, '', 'Void')",
+        "insert into skipped_entries values (9, 'PagesPublished', 'UnknownKind')",
+    ],
+)
+async def test_entries_that_an_earlier_version_skipped_are_applied_after_the_upgrade(dsn, what_it_left, caplog):
+    pages = happens(e.PagesPublished(digest=bytes(32)))
+    await run_node(dsn, [*one_election(), *chain(pages, one_election()[-1])])
+    complete = await tables(dsn)
+    await execute(dsn, f"delete from pages; {what_it_left}")
+    await prepare_tables(dsn, VAULT)
+    assert "an earlier version skipped entries" in caplog.text
+    assert await tables(dsn) == complete
+
+
+async def test_an_upgrade_without_skipped_entries_rebuilds_nothing(dsn, caplog):
+    await run_node(dsn, one_election())
+    await execute(dsn, "delete from ledger_projection")
+    await prepare_tables(dsn, VAULT)
+    assert not caplog.text
+    async with await connect(dsn) as connection:
+        taken_over = await select(connection, "select version, inherited from ledger_projection")
+    assert taken_over == [(VERSION, len(one_election()))]
+
+
+class Interrupted(Exception):
+    pass
+
+
+@pytest.mark.parametrize("by_the_node", [False, True])
+async def test_an_interrupted_rebuild_changes_nothing_and_continues(dsn, monkeypatch, by_the_node):
+    monkeypatch.setattr("ballot.ledger.store.applier.MAX_BATCH", 10)
+    await run_node(dsn, one_election())
+    sound, seen = await tables(dsn), []
+    await execute(dsn, "truncate roll")
+    damaged = await tables(dsn)
+
+    def interrupt(applied, target):
+        if applied > 10:
+            raise Interrupted
+
+    with pytest.raises(Interrupted):
+        await rebuild(dsn, VAULT, interrupt)
+    assert await tables(dsn) == damaged
+    if by_the_node:
+        await prepare_tables(dsn, VAULT)
+    else:
+        await rebuild(dsn, VAULT, lambda applied, target: seen.append(applied))
+        assert 10 < seen[0] < seen[-1] == len(one_election())
+    assert await tables(dsn) == sound
+    async with await connect(dsn) as connection:
+        assert not await is_under_way(connection)
+
+
+async def test_entries_that_the_node_applies_meanwhile_are_not_lost(dsn):
+    await run_node(dsn, one_election()[:20])
+    async with Rebuild.begin(dsn, VAULT) as begun:
+        assert await begun.replay(quietly) == 20
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(f"{__name__}.prepare_tables", lambda dsn, vault: execute(dsn, "select"))
+            await run_node(dsn, one_election())
+        live = await tables(dsn)
+        assert await begun.finish(quietly) == len(one_election())
+    assert await tables(dsn) == live
+
+
+async def test_a_damaged_log_leaves_the_tables_as_they_are(dsn, superuser):
+    await run_node(dsn, one_election())
+    before = await tables(dsn)
+    await execute(superuser, "set session_replication_role = replica; delete from ledger_entry where index = 12")
+    with pytest.raises(EntryError, match="entry 13"):
+        await rebuild(dsn, VAULT, quietly)
+    assert await tables(dsn) == before
+    await execute(dsn, f"drop schema {rebuilding.REBUILD_SCHEMA} cascade")
+
+
+async def test_a_rebuild_needs_room(dsn, tmp_path, monkeypatch):
+    await rebuilding.require_room(dsn, tmp_path)
+    monkeypatch.setattr("shutil.disk_usage", lambda _: SimpleNamespace(free=3_500_000))
+    with pytest.raises(rebuilding.RebuildError, match="of free disk space, and there are 3 MB"):
+        await rebuilding.require_room(dsn, tmp_path)
+
+
+async def test_a_rebuild_that_fills_the_disk_frees_it_and_is_not_reported_as_done(dsn):
+    await run_node(dsn, one_election())
+    before, schema = await tables(dsn), rebuilding.REBUILD_SCHEMA
+    async with Rebuild.begin(dsn, VAULT):
+        await execute(
+            dsn,
+            f"""create function {schema}.fail() returns trigger language plpgsql as 'begin raise disk_full; end';
+                create trigger failing before insert on {schema}.roll execute function {schema}.fail()""",
+        )
+
+    async def restart():
+        with pytest.raises(rebuilding.RebuildError, match="the disk filled up"):
+            await prepare_tables(dsn, VAULT)
+
+    with pytest.raises(rebuilding.RebuildError, match="gave the rebuild up"):
+        await rebuilding.finish_by_restart(dsn, restart)
+    assert await tables(dsn) == before
