@@ -1,4 +1,4 @@
-# One server, with all its data in one volume. docs/compose.md is the guide.
+# One server, with all its data in one volume. docs/run/compose.md is the guide.
 #
 #   docker compose up --detach --build
 #   docker compose exec server ballot host install

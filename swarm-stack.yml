@@ -1,4 +1,4 @@
-# Three nodes, each with its own PostgreSQL and volumes, one Redis, a gateway. See docs/operations.md.
+# Three nodes, each with its own PostgreSQL and volumes, one Redis, a gateway. See docs/run/operations.md.
 #
 #   ballot keys init keys --origin vote.example.org
 #   docker node update --label-add ballot=1 HOST        (2 and 3 on the others; ballot_gateway=1 where clients arrive)
@@ -35,7 +35,7 @@ x-settings: &settings
   BALLOT_WORKERS: ${BALLOT_WORKERS:-2}
   BALLOT_MEMBERS_ONLY: ${BALLOT_MEMBERS_ONLY:-0}
   BALLOT_SITE: ${BALLOT_SITE:-}
-  # The organisation's own sign-in: docs/sign-in.md.
+  # The organisation's own sign-in: docs/run/sign-in.md.
   BALLOT_OIDC_ISSUER: ${BALLOT_OIDC_ISSUER:-}
   BALLOT_OIDC_CLIENT: ${BALLOT_OIDC_CLIENT:-}
   BALLOT_OIDC_NAME: ${BALLOT_OIDC_NAME:-}

@@ -1,4 +1,4 @@
-"""How fast the system should be. docs/performance.md has what was measured.
+"""How fast the system should be. docs/reference/performance.md has what was measured.
 
 A goal is a time that people should wait at most: a figure that misses it is reported. A guard lies a little beyond
 what was measured, and shows that the code got slower: a figure that misses it fails `make bench`.

@@ -140,5 +140,6 @@ class Clock:
 
     @property
     def out_of_bound(self) -> bool:
-        """Whether this machine's clock is so wrong that the node should not lead (rule R8 in docs/architecture.md)."""
+        """Whether this machine's clock is so wrong that the node should not lead (rule R8 in
+        docs/develop/architecture.md)."""
         return self.synchronised and abs(self._correction_us) > self.bound_us

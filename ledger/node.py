@@ -298,7 +298,8 @@ class Node:
     # -- entries
 
     def _seal(self, last: Record, term: int, payload: object) -> Entry:
-        """Makes the next entry. Only the leader sets its time, which rises (rule R8 in docs/architecture.md)."""
+        """Makes the next entry. Only the leader sets its time, which rises (rule R8 in
+        docs/develop/architecture.md)."""
         before = cast(Entry, last)
         soonest = before.time_us + 1
         if payload is None:

@@ -1,5 +1,5 @@
-"""A leader hands over to another node when it should not lead any longer (rule R8 in docs/architecture.md). If it
-does not, the others can take the lead away from it.
+"""A leader hands over to another node when it should not lead any longer (rule R8 in docs/develop/architecture.md). If
+it does not, the others can take the lead away from it.
 """
 
 import logging

@@ -265,7 +265,7 @@ class _Proposed(NamedTuple):
 
 
 class LeaderIndex:
-    """What the tables have, plus the entries on their way there (rule R9 in docs/architecture.md)."""
+    """What the tables have, plus the entries on their way there (rule R9 in docs/develop/architecture.md)."""
 
     def __init__(self, vault: Vault) -> None:
         self._vault = vault

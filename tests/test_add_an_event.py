@@ -1,4 +1,5 @@
-"""The steps of docs/contributing.md lead to a signed correction that the leader, both audits and the pages know."""
+"""The steps of docs/develop/contributing.md lead to a signed correction that the leader, both audits and the pages
+know."""
 
 import re
 import shutil
@@ -8,7 +9,7 @@ import textwrap
 from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
-GUIDE = (ROOT / "docs" / "contributing.md").read_text().partition("## Add an event")[2].partition("\n## ")[0]
+GUIDE = (ROOT / "docs/develop/contributing.md").read_text().partition("## Add an event")[2].partition("\n## ")[0]
 
 TRIED = """
 from pathlib import Path

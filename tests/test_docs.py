@@ -14,7 +14,7 @@ from ballot.voting.definitions.draft import DraftBody, draft_of
 from tests.test_layout import module_name, product_code
 
 ROOT = Path(__file__).parents[1]
-PAGES = [page for folder in (".", "web", "docs", "tests") for page in sorted((ROOT / folder).glob("*.md"))]
+PAGES = [page for pattern in ("*.md", "web/*.md", "docs/**/*.md", "tests/*.md") for page in sorted(ROOT.glob(pattern))]
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 
 
@@ -41,7 +41,7 @@ def test_every_link_leads_to_a_page_and_a_heading_that_are_there(page: Path) -> 
 
 def test_the_map_has_every_folder_above_those_that_it_imports() -> None:
     drawn, path = [], []
-    for indent, name in re.findall(r"^( *)(\w+)/  ", (ROOT / "docs" / "architecture.md").read_text(), re.MULTILINE):
+    for indent, name in re.findall(r"^( *)(\w+)/  ", (ROOT / "docs/develop/architecture.md").read_text(), re.MULTILINE):
         path = [*path[: len(indent) // 2], name]
         drawn.append("/".join(path))
     folders = {tuple(module_name(path.with_name("__init__.py")).split(".")[1:]) for path in product_code()} - {()}
@@ -62,7 +62,7 @@ def test_the_examples_in_docstrings_are_right(module: str) -> None:
 
 
 def test_the_examples_of_election_files_are_valid() -> None:
-    section = (ROOT / "docs/commands.md").read_text().partition("## The election file")[2].partition("\n#")[0]
+    section = (ROOT / "docs/reference/commands.md").read_text().partition("## The election file")[2].partition("\n#")[0]
     files = [file for file in re.findall(r"```json\n(.*?)```", section, re.S) if '"trustees"' not in file]
     assert files
     for file in files:

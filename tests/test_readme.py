@@ -11,7 +11,7 @@ from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S
 
 ROOT = Path(__file__).parents[1]
-ON_ONE_MACHINE = (ROOT / "docs" / "operations.md").read_text().split("## A cluster on this machine")[1]
+ON_ONE_MACHINE = (ROOT / "docs/run/operations.md").read_text().split("## A cluster on this machine")[1]
 PAGES = (ROOT / "README.md").read_text() + ON_ONE_MACHINE.split("\n## ")[0]
 COMMANDS = [
     line.removeprefix("$ ")

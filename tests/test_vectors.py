@@ -1,4 +1,5 @@
-"""The test vectors of docs/protocol.md: made by this code to the byte, and agreed to by the second verifier."""
+"""The test vectors of docs/protocol/protocol.md: made by this code to the byte, and agreed to by the second
+verifier."""
 
 import json
 import re

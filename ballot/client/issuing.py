@@ -1,4 +1,5 @@
-"""The codes of a code file, for the roll of one election (docs/protocol.md, "The code file"). No input or output."""
+"""The codes of a code file, for the roll of one election (docs/protocol/protocol.md, "The code file"). No input or
+output."""
 
 from collections.abc import Iterator, Sequence
 from decimal import Decimal

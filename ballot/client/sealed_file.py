@@ -1,4 +1,5 @@
-"""JSON under a passphrase: the form of the code file and of a mix-net trustee's key file (docs/protocol.md)."""
+"""JSON under a passphrase: the form of the code file and of a mix-net trustee's key file
+(docs/protocol/protocol.md)."""
 
 import secrets
 import unicodedata

@@ -1,4 +1,5 @@
-"""Drills: break something on purpose in a running cluster, and see whether it does what it should (docs/operations.md).
+"""Drills: break something on purpose in a running cluster, and see whether it does what it should
+(docs/run/operations.md).
 
 In: the name of a drill and the nodes' addresses. Out: a report with each step, what was seen, and how long it took.
 """

@@ -35,7 +35,7 @@ def node(context: click.Context) -> None:
     """Run a node's ledger process, rebuild its tables, or change which nodes the cluster has.
 
     \b
-    Set these environment variables (docs/settings.md has all of them):
+    Set these environment variables (docs/reference/settings.md has all of them):
       BALLOT_NODE        this node's number
       BALLOT_DSN         its own PostgreSQL
       BALLOT_REDIS_URL   the cluster's Redis
@@ -174,8 +174,8 @@ def serve() -> None:
     """Run a whole node: the ledger process and the HTTP server.
 
     If one of them ends, the other is stopped too. Set the environment variables that `ballot node --help` lists, and
-    BALLOT_HTTP, where the HTTP server listens. docs/settings.md has all of them. To try a cluster on one machine, use
-    `ballot up`: it needs no settings.
+    BALLOT_HTTP, where the HTTP server listens. docs/reference/settings.md has all of them. To try a cluster on one
+    machine, use `ballot up`: it needs no settings.
     """
     from .serve import serve as run
 

@@ -39,7 +39,7 @@ class ConfigError(Exception):
 
 @dataclass(frozen=True)
 class Settings:
-    """One node's settings. Each is an environment variable `BALLOT_<NAME>`, described in docs/settings.md."""
+    """One node's settings. Each is an environment variable `BALLOT_<NAME>`, described in docs/reference/settings.md."""
 
     node: int
     dsn: str = field(repr=False)

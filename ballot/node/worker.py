@@ -1,4 +1,4 @@
-"""gunicorn's ASGI worker, with protection against slow and greedy clients (docs/design.md).
+"""gunicorn's ASGI worker, with protection against slow and greedy clients (docs/develop/design.md).
 
 gunicorn itself waits for ever for the first request, accepts any number of connections, and waits for clients that do
 not read their answer.

@@ -41,7 +41,7 @@ Fields = dict[str, Any]
 
 @click.group()
 def meeting() -> None:
-    """Chair a meeting: votes in the room, verdicts at once. docs/commands.md explains everything.
+    """Chair a meeting: votes in the room, verdicts at once. docs/reference/commands.md explains everything.
 
     \b
       ballot meeting call meeting.json --node URL --email YOU

@@ -70,7 +70,7 @@ once_option = click.option("--once", is_flag=True, help="Do what is due now, and
 
 @click.group(cls=GroupWithSchemes)
 def trustee() -> None:
-    """Hold one of the keys that open an election's ballots. docs/commands.md explains everything.
+    """Hold one of the keys that open an election's ballots. docs/reference/commands.md explains everything.
 
     \b
     With the mix-net, which the console chooses when it invites trustees:

@@ -1,4 +1,5 @@
-"""Paper ballots and raised hands, as the committee enters them after the close (docs/protocol.md, "Paper ballots").
+"""Paper ballots and raised hands, as the committee enters them after the close (docs/protocol/protocol.md, "Paper
+ballots").
 
 They come in batches. A batch names its voters, who all have the same weight and group, and says for each question how
 many of them gave each answer. It does not say who gave which, unless they all gave the same.

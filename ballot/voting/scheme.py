@@ -11,7 +11,7 @@ Each scheme is a folder in `schemes/`, and an election's definition names the on
   and every auditor must be able to derive the same `tally.OpenedBallot`s.
 
 Counting these, attesting the count, the result and its verdicts are the same for all schemes. The class below has the
-questions that the common topics ask of a scheme. See "Add a ballot scheme" in docs/contributing.md.
+questions that the common topics ask of a scheme. See "Add a ballot scheme" in docs/develop/contributing.md.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 # The image of compose.yaml: `ballot host`, with Debian's PostgreSQL, Redis, Caddy and rclone.
 #
 # The release of Debian decides the version of PostgreSQL, and a database opens only with the version that made it.
-# When it changes, the changelog must send operators to "A newer PostgreSQL" in docs/compose.md.
+# When it changes, the changelog must send operators to "A newer PostgreSQL" in docs/run/compose.md.
 FROM debian:13-slim AS system
 # The user comes first, so that the packages' users do not take its number. The server makes its own database.
 RUN groupadd --gid 10001 ballot \

@@ -1,4 +1,4 @@
-# What is worth being woken for. docs/operations.md says of each what it means and what to do.
+# What is worth being woken for. docs/run/operations.md says of each what it means and what to do.
 groups:
   - name: ballot
     rules:
@@ -8,158 +8,158 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          runbook: docs/operations.md#ballotnodedown
+          runbook: docs/run/operations.md#ballotnodedown
       - alert: BallotNoLeader
         expr: "max(ballot_ledger_is_leader) != 1 or absent(ballot_ledger_is_leader)"
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "no node leads: nothing is recorded"
-          runbook: docs/operations.md#ballotnoleader
+          runbook: docs/run/operations.md#ballotnoleader
       - alert: BallotLeaderUnrest
         expr: "max(increase(ballot_ledger_leader_changes_total[10m])) > 3"
         for: 0m
         labels: {severity: warning}
         annotations:
           summary: "more than three leaders in ten minutes"
-          runbook: docs/operations.md#ballotleaderunrest
+          runbook: docs/run/operations.md#ballotleaderunrest
       - alert: BallotFollowerBehind
         expr: "max by (peer) (ballot_ledger_follower_lag_entries) > 1000"
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "node {{ $labels.peer }} is more than 1,000 entries behind"
-          runbook: docs/operations.md#ballotfollowerbehind
+          runbook: docs/run/operations.md#ballotfollowerbehind
       - alert: BallotApplyBehind
         expr: "ballot_ledger_commit_index - ballot_ledger_applied_index > 1000"
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not keep up with applying"
-          runbook: docs/operations.md#ballotapplybehind
+          runbook: docs/run/operations.md#ballotapplybehind
       - alert: BallotCheckpointOld
         expr: "max(ballot_ledger_checkpoint_age_seconds * ballot_ledger_is_leader) > 15"
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "no majority signs: voters get no receipts"
-          runbook: docs/operations.md#ballotcheckpointold
+          runbook: docs/run/operations.md#ballotcheckpointold
       - alert: BallotSlowDisk
         expr: "histogram_quantile(0.99, sum by (instance, le) (rate(ballot_ledger_write_seconds_bucket[5m]))) > 0.2"
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "one write in a hundred takes over 0.2 s on {{ $labels.instance }}"
-          runbook: docs/operations.md#ballotslowdisk
+          runbook: docs/run/operations.md#ballotslowdisk
       - alert: BallotPeerRefused
         expr: "max by (peer) (increase(ballot_ledger_peer_refused_total[10m])) > 0"
         for: 0m
         labels: {severity: critical}
         annotations:
           summary: "node {{ $labels.peer }} says what cannot be: it is broken, or somebody else runs it"
-          runbook: docs/operations.md#ballotpeerrefused
+          runbook: docs/run/operations.md#ballotpeerrefused
       - alert: BallotDisputed
         expr: "sum by (instance) (increase(ballot_ledger_disputes_total[10m])) > 0"
         for: 0m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} recorded or counted otherwise, or an entry broke a rule: a node is dishonest or damaged"
-          runbook: docs/operations.md#ballotdisputed
+          runbook: docs/run/operations.md#ballotdisputed
       - alert: BallotClockOff
         expr: "ballot_ledger_clock_out_of_bound == 1 or max by (peer) (abs(ballot_ledger_clock_offset_seconds)) > 0.5"
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "a clock is more than half a second off"
-          runbook: docs/operations.md#ballotclockoff
+          runbook: docs/run/operations.md#ballotclockoff
       - alert: BallotPeerLost
         expr: "ballot_ledger_peer_connected == 0"
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot reach node {{ $labels.peer }}"
-          runbook: docs/operations.md#ballotpeerlost
+          runbook: docs/run/operations.md#ballotpeerlost
       - alert: BallotRedisDown
         expr: "max(ballot_redis_up) == 0"
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "Redis does not answer: nobody can log in, voting goes on"
-          runbook: docs/operations.md#ballotredisdown
+          runbook: docs/run/operations.md#ballotredisdown
       - alert: BallotRedisFull
         expr: "max(ballot_redis_used_bytes / (ballot_redis_most_bytes > 0)) > 0.8"
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "Redis is nearly full: the oldest logins and voting files will be dropped"
-          runbook: docs/operations.md#ballotredisfull
+          runbook: docs/run/operations.md#ballotredisfull
       - alert: BallotMailDown
         expr: "min(ballot_mail_up) == 0"
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "the mail provider takes no mail: nobody gets a code"
-          runbook: docs/operations.md#ballotmaildown
+          runbook: docs/run/operations.md#ballotmaildown
       - alert: BallotPostgresDown
         expr: "ballot_postgres_up == 0"
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "the PostgreSQL of {{ $labels.instance }} does not answer"
-          runbook: docs/operations.md#ballotpostgresdown
+          runbook: docs/run/operations.md#ballotpostgresdown
       - alert: BallotDiskFull
         expr: "ballot_ledger_disk_free_bytes / ballot_ledger_disk_size_bytes < 0.15"
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "less than 15 % of the disk of {{ $labels.instance }} is free"
-          runbook: docs/operations.md#ballotdiskfull
+          runbook: docs/run/operations.md#ballotdiskfull
       - alert: BallotServerErrors
         expr: 'sum(rate(ballot_http_request_seconds_count{status=~"5.."}[5m])) / sum(rate(ballot_http_request_seconds_count[5m])) > 0.05'
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "more than one answer in twenty is a 5xx"
-          runbook: docs/operations.md#ballotservererrors
+          runbook: docs/run/operations.md#ballotservererrors
       - alert: BallotCastsRefused
         expr: 'sum(rate(ballot_casts_total{outcome!~"recorded|again"}[5m])) > 1 and sum(rate(ballot_casts_total{outcome!~"recorded|again"}[5m])) > sum(rate(ballot_casts_total{outcome=~"recorded|again"}[5m]))'
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "more casts are refused than recorded"
-          runbook: docs/operations.md#ballotcastsrefused
+          runbook: docs/run/operations.md#ballotcastsrefused
       - alert: BallotCountDisputed
         expr: "max(ballot_elections_disputed) > 0"
         for: 0m
         labels: {severity: critical}
         annotations:
           summary: "a node's own count differs from the published one"
-          runbook: docs/operations.md#ballotcountdisputed
+          runbook: docs/run/operations.md#ballotcountdisputed
       - alert: BallotDutyFails
         expr: "sum by (duty) (increase(ballot_ledger_duty_failures_total[10m])) > 2"
         for: 0m
         labels: {severity: warning}
         annotations:
           summary: "a duty ({{ $labels.duty }}) fails for an election again and again"
-          runbook: docs/operations.md#ballotdutyfails
+          runbook: docs/run/operations.md#ballotdutyfails
       - alert: BallotTablesDamaged
         expr: 'ballot_ledger_alert{of="tables"} == 1'
         for: 0m
         labels: {severity: critical}
         annotations:
           summary: "the tables of {{ $labels.instance }} contradict its log, so it does not serve"
-          runbook: docs/operations.md#ballottablesdamaged
+          runbook: docs/run/operations.md#ballottablesdamaged
       - alert: BallotEntriesSkipped
         expr: 'ballot_ledger_alert{of="skipped"} == 1'
         for: 0m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} skipped entries that its version does not know"
-          runbook: docs/operations.md#ballotentriesskipped
+          runbook: docs/run/operations.md#ballotentriesskipped
       - alert: BallotPurgeOverdue
         expr: 'ballot_ledger_alert{of="purge"} == 1'
         for: 0m
         labels: {severity: warning}
         annotations:
           summary: "erased data has been on the disk of {{ $labels.instance }} for more than an hour"
-          runbook: docs/operations.md#ballotpurgeoverdue
+          runbook: docs/run/operations.md#ballotpurgeoverdue

@@ -63,14 +63,13 @@ class Operation:
 
     `current`: the answer is right only for now, so a removed node refuses the request. `appends`: accepts an
     Idempotency-Key. `limited`: there is a rate limit. `large`: only some large answers are sent at once. `etag`: the
-    answer has an ETag. `gzip`: the answer is the same for everybody and may be compressed (docs/design.md). `forever`:
-    the answer never changes. `links`: operations that can follow with the new election's id. `partly_open`: the
-    method itself decides what it shows to strangers when the log is kept for members.
-    `long_body`: the body may be as long as a roll. `by_code`: a login by a voting code or a personal link is
-    enough for a `user`. `by_trustee_link`: so is the link in a trustee's mail.
-    `by_api_key`: whether an API key may do this, if that differs from what `who` implies.
-    `by_limited_key`: so may a key with the scope `limited`, which otherwise only reads.
-    `by_teller`: a meeting's teller may do this, like an `organiser`.
+    answer has an ETag. `gzip`: the answer is the same for everybody and may be compressed (docs/develop/design.md).
+    `forever`: the answer never changes. `links`: operations that can follow with the new election's id. `partly_open`:
+    the method itself decides what it shows to strangers when the log is kept for members. `long_body`: the body may be
+    as long as a roll. `by_code`: a login by a voting code or a personal link is enough for a `user`. `by_trustee_link`:
+    so is the link in a trustee's mail. `by_api_key`: whether an API key may do this, if that differs from what `who`
+    implies. `by_limited_key`: so may a key with the scope `limited`, which otherwise only reads. `by_teller`: a
+    meeting's teller may do this, like an `organiser`.
     """
 
     id: str

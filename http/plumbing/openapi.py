@@ -42,7 +42,7 @@ _BEARER = {
 _SCHEMA = "#/components/schemas/{name}"
 ABOUT = (
     "An online voting backend on a replicated, append-only ledger. Binary values are base64url without padding, times "
-    "UTC in ISO 8601, errors RFC 9457 problem documents whose `refusal` is a fixed name. See docs/api.md.\n\n"
+    "UTC in ISO 8601, errors RFC 9457 problem documents whose `refusal` is a fixed name. See docs/reference/api.md.\n\n"
     "To begin, register and verify the mailed code. The page at `/api` then sends your token with each request. "
     "A cluster that `ballot up` started shows its mail at `/mail/`, and `ballot up --organiser ada@example.org` lets "
     "the account in the examples draft elections."

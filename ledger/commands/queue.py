@@ -36,7 +36,7 @@ FULL_BYTES = 8 << 10
 
 class Verdict(msgspec.Struct, frozen=True):
     """The leader's answer to one command. It is true if and only if the entry that is applied at `index` has the term
-    `term` (rule R5 in docs/architecture.md).
+    `term` (rule R5 in docs/develop/architecture.md).
 
     `refusal` is empty if the command was accepted, or was known before. For a refusal, `index` is the newest entry that
     the leader knew.

@@ -1,7 +1,7 @@
 """Raft as pure code: no input or output, no clock, no threads.
 
 In: messages, ticks and proposals. Out: `Ready`, a list of what to do now. `ledger/node.py` does it and reports back.
-Comments cite the rules of docs/architecture.md and the traps of tests/ledger/test_traps.py.
+Comments cite the rules of docs/develop/architecture.md and the traps of tests/ledger/test_traps.py.
 One node alone elects itself and records a vote:
 
 >>> import random

@@ -1,5 +1,5 @@
 """Compares this node's tree with everything that was signed, by itself or by a majority (rule R6 in
-docs/architecture.md).
+docs/develop/architecture.md).
 """
 
 from collections.abc import Awaitable, Callable, Sequence

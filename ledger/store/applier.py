@@ -2,7 +2,7 @@
 
 An entry goes into the tree first: a receipt needs no more. The tables follow at once if somebody waits for that on this
 node. Otherwise the entries of a moment share one transaction. The tree does not grow during a transaction, so the
-stored tree, the tables and the position always change together (rule R4 in docs/architecture.md).
+stored tree, the tables and the position always change together (rule R4 in docs/develop/architecture.md).
 """
 
 import asyncio

@@ -1,5 +1,5 @@
 """A small file outside the database's folder. It shows whether the database was wiped or restored (rule R7 in
-docs/architecture.md).
+docs/develop/architecture.md).
 
 It has the node's id, how often it has started, its term and vote, and the index and hash of the last entry on the disk.
 It may be behind the database, but never ahead. So if the database is behind the file, it has lost something, and the

@@ -1,5 +1,5 @@
 """The log in PostgreSQL. There is one writer, and each write is one transaction (rules R1, R3 and R7 in
-docs/architecture.md).
+docs/develop/architecture.md).
 """
 
 import asyncio
@@ -123,7 +123,7 @@ class LogTable:
         return [(entry.index, entry.conf) for entry in entries if entry.conf is not None]
 
     async def write(self, write: Write) -> None:
-        """Carries out one Write. After any exception the process must end (rule R3 in docs/architecture.md)."""
+        """Carries out one Write. After any exception the process must end (rule R3 in docs/develop/architecture.md)."""
         assert self._writer is not None
         await self._writer.run([self._statement(write)])
 

@@ -1,5 +1,5 @@
 """Only one process writes: a new process ends the old one's database session, and does not wait for it (rule R1 in
-docs/architecture.md).
+docs/develop/architecture.md).
 """
 
 import asyncio

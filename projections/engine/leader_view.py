@@ -1,5 +1,5 @@
 """The rows for the leader's decisions: everything that is applied, plus everything on its way (rule R9 in
-docs/architecture.md).
+docs/develop/architecture.md).
 
 Rows are loaded from this node's tables, with one query for a whole batch, and stay in memory. Every applied entry
 changes them too, so they are never old. Each row knows the newest entry in it, so applying one twice does no harm.

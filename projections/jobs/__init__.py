@@ -2,5 +2,5 @@
 
 In: the tables. Out: commands to the leader, as if somebody had asked. `duties` opens, closes, publishes and erases;
 `attesting` compares published ballots; `trustee_keys` offers and releases the nodes' keys; `tallying` counts;
-`mailing` sends mail. docs/architecture.md has the order.
+`mailing` sends mail. docs/develop/architecture.md has the order.
 """

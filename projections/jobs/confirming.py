@@ -1,7 +1,7 @@
 """A node confirms that the opening of an election counts.
 
 A checkpoint proves only that an entry is in the log, and a dishonest leader can put a void one there. So voters and
-trustees also ask for this word of a majority (docs/design.md).
+trustees also ask for this word of a majority (docs/develop/design.md).
 """
 
 import asyncio

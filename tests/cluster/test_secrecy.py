@@ -1,4 +1,5 @@
-"""What docs/security.md promises of secrecy, roles, kept records and erasure, in the cases that are easily missed."""
+"""What docs/reference/security.md promises of secrecy, roles, kept records and erasure, in the cases that are easily
+missed."""
 
 import secrets
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,4 @@
-"""The tour in docs/api.md runs as it is written, and prints what its comments say."""
+"""The tour in docs/reference/api.md runs as it is written, and prints what its comments say."""
 
 import os
 import re
@@ -16,7 +16,7 @@ pytestmark = [
     pytest.mark.skipif(not (shutil.which("curl") and shutil.which("jq")), reason="the tour needs curl and jq"),
 ]
 
-TOUR = (ROOT / "docs" / "api.md").read_text().partition("## A tour\n")[2].partition("\n## ")[0]
+TOUR = (ROOT / "docs/reference/api.md").read_text().partition("## A tour\n")[2].partition("\n## ")[0]
 SCRIPT = "".join(re.findall(r"```sh\n(.*?)```", TOUR, re.DOTALL))
 
 

@@ -1,4 +1,4 @@
-"""`make compose-test`: compose.yaml, in a Docker daemon of its own, with the commands of docs/compose.md.
+"""`make compose-test`: compose.yaml, in a Docker daemon of its own, with the commands of docs/run/compose.md.
 
 An election goes on through a killed container, an update of the image and the move behind a proxy. Then the volume is
 lost, and a backup is restored.

@@ -94,7 +94,7 @@ def _fields(document, schema, prefix="", seen=()):
 
 def settings():
     """Another test holds this page against the settings that a node reads."""
-    page = (PACKAGE.parent / "docs" / "settings.md").read_text()
+    page = (PACKAGE.parent / "docs/reference/settings.md").read_text()
     return {f"setting {name}" for name in re.findall(r"BALLOT_[A-Z_]*[A-Z]\b", page)}
 
 

@@ -1,7 +1,7 @@
 """`python -m tests.support.golden NAME SOURCE`: keeps an export (file or node) for good, with what it led to then.
 
 A golden export is never made again: what it led to is what every later version has to find in it. (If somebody removes
-that file, the same NAME writes it anew from the export that is there: see docs/contributing.md.)
+that file, the same NAME writes it anew from the export that is there: see docs/develop/contributing.md.)
 """
 
 import gzip

@@ -1,4 +1,5 @@
-"""A slow reference for seating, written from "Seating" in docs/protocol.md and sharing no code with the product.
+"""A slow reference for seating, written from "Seating" in docs/protocol/protocol.md and sharing no code with the
+product.
 
 It tries every board and every order of every tier, so it suits only small contests. It leaves out the bounds, the
 first edition, motions, reserves, and which tie is open.

@@ -59,8 +59,9 @@ async def test_a_page_of_twenty_lines_casts_a_verified_ballot_and_says_nothing_o
 
 @asynccontextmanager
 async def manuals_page(pages: Pages, email: str):
-    """The page in docs/api.md, for the address that `ballot up` prints. Its user types every code that is mailed."""
-    manual = (Path(__file__).parents[2] / "docs" / "api.md").read_text()
+    """The page in docs/reference/api.md, for the address that `ballot up` prints. Its user types every code that is
+    mailed."""
+    manual = (Path(__file__).parents[2] / "docs/reference/api.md").read_text()
     html = manual.partition("```html\n")[2].partition("```")[0].replace("https://vote.example.org", pages.url)
 
     async def answer(request):

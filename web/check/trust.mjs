@@ -1,4 +1,4 @@
-// Whom the checked elections had to trust: their columns of the table with which docs/security.md begins.
+// Whom the checked elections had to trust: their columns of the table with which docs/reference/security.md begins.
 
 import { trustSentence } from "../e/trust.mjs";
 import { traitsOf } from "../schemes/index.mjs";

@@ -1,4 +1,5 @@
-"""Ed25519 for the keys from a code file: the organiser's, and those of voters (docs/protocol.md, section 6)."""
+"""Ed25519 for the keys from a code file: the organiser's, and those of voters (docs/protocol/protocol.md, section
+6)."""
 
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey

@@ -1,7 +1,7 @@
 """The definition of an election: the questions, the voters and the keys. It never changes after the opening.
 
-The SHA-256 of its document is the election's id `eid` (docs/protocol.md, section 7), and everything that follows names
-it.
+The SHA-256 of its document is the election's id `eid` (docs/protocol/protocol.md, section 7), and everything that
+follows names it.
 """
 
 import re

@@ -1,4 +1,5 @@
-"""What docs/protocol.md says about entries and findings, and the catalogue of attacks in this folder's README.md.
+"""What docs/protocol/protocol.md says about entries and findings, and the catalogue of attacks in this folder's
+README.md.
 
 `python -m tests.support.attacks.page` prints the catalogue's tables.
 """
@@ -12,7 +13,7 @@ from ballot.replay.audit.report import FINDINGS
 from ballot.voting.events import KINDS
 from tests.support.attacks import FILE, INSIDER, OUTSIDE, Attack
 
-PAGE = Path(__file__).parents[3] / "docs" / "protocol.md"
+PAGE = Path(__file__).parents[3] / "docs/protocol/protocol.md"
 CATALOGUE = Path(__file__).with_name("README.md")
 
 

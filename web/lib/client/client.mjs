@@ -1,5 +1,5 @@
 // @ts-check
-// The client for a frontend of your own: sign in, cast a ballot, and know that it is recorded. See docs/api.md.
+// The client for a frontend of your own: sign in, cast a ballot, and know that it is recorded. See docs/reference/api.md.
 //
 // Every method throws Refused (decide by its `refusal`), NoAnswer (nothing was settled, so call it again), or Untrusted
 // (the nodes contradict themselves, so tell the voter).
@@ -21,7 +21,7 @@ export { NoAnswer, Refused, Untrusted };
 /**
  * @typedef {() => Promise<string>} AskCode Gives the code that was mailed just now.
  * @typedef {{id: string, email: string, roles: string[]}} User
- * @typedef {(number | string)[][]} Answers One list for each question: see docs/counting.md.
+ * @typedef {(number | string)[][]} Answers One list for each question: see docs/guide/counting.md.
  * @typedef {import("#api").Schemas["ElectionView"]} Election
  * @typedef {import("#api").Schemas["ElectionList"]["elections"][number]} ListedElection
  * @typedef {import("#api").Schemas["ElectorView"]} Voter

@@ -1,4 +1,4 @@
-// What a page says to the nodes, and how it hears them (docs/api.md).
+// What a page says to the nodes, and how it hears them (docs/reference/api.md).
 
 /** A node's final word. Decide by `refusal`, a fixed name; the message is for people. */
 export class Refused extends Error {

@@ -1,5 +1,5 @@
 // @ts-check
-// From the count to the decision: who holds each office, and which motions stand (docs/protocol.md, "Seating").
+// From the count to the decision: who holds each office, and which motions stand (docs/protocol/protocol.md, "Seating").
 
 import { CURRENT } from "./editions.mjs";
 import { decideElection as byFirstEdition } from "./first-edition/decision.mjs";

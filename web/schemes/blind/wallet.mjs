@@ -1,4 +1,4 @@
-// What a voter saves as a file: the wallet record of `ballot voter`, which takes these files as its own (docs/voters.md).
+// What a voter saves as a file: the wallet record of `ballot voter`, which takes these files as its own (docs/guide/voters.md).
 
 import { keyOf } from "../../lib/cryptography/keys.mjs";
 import { base64, equal, fromUtf8, unbase64, utf8 } from "../../lib/format/bytes.mjs";

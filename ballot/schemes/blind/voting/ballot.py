@@ -1,4 +1,5 @@
-"""The bytes of a ballot: what a voter signs, the ledger records, and the board shows (docs/protocol.md, section 8).
+"""The bytes of a ballot: what a voter signs, the ledger records, and the board shows (docs/protocol/protocol.md,
+section 8).
 
 cast = F(cast, eid, bpk, prefix, credential, env)
 body = F(ballot, cast, PSS(ballot key, cast))
