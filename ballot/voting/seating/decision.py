@@ -6,7 +6,7 @@ A decision is derived, and is no part of the signed count. It names candidates b
 them differently. docs/protocol/protocol.md specifies it under "Seating", and `web/lib/seating/decision.mjs` is the
 port.
 
->>> from . import Question, count_election
+>>> from ..counting import Question, count_election
 >>> limit = {"name": "Acme", "candidates": ["Ada", "Bo"], "at_most": 1}
 >>> question = Question("Who?", "approval", ["Ada", "Bo", "Cy"], 3, {"seats": 2, "limits": [limit]})
 >>> [result] = count_election([question], [[[0, 1, 2]], [[0, 1]], [[0]]])
