@@ -225,7 +225,7 @@ bench: $(STAMP) ## measure the ledger beside etcd, casts over HTTP, audit, tally
 	$(BIN)/python -m bench.console --check
 
 bench-loops: $(STAMP) $(NODE_STAMP) ## run the cluster tests on a quiet machine, and fail if a function blocks an event loop
-	$(TEST_FILES) -m '($(SERVERS)) and not long' -W 'error:something held an event loop'
+	WATCH_LOOPS=1 $(TEST_FILES) -m '($(SERVERS)) and not long' -W 'error:something held an event loop'
 
 city: $(STAMP) ## hold the election of a whole city again, with 105,928 voters (BALLOTS=1000)
 	$(BIN)/python -m bench.city $(if $(BALLOTS),--ballots $(BALLOTS))

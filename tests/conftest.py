@@ -21,9 +21,11 @@ from redis.asyncio import Redis
 from ballot.http.deps import make_redis
 from ballot.ledger.format import rsa
 from ballot.loading import collector_paused
+from ballot.local.cluster import Cluster
 from ballot.local.embedded import EmbeddedPostgres, EmbeddedRedis
 from ballot.local.ports import free_port
 from tests.support.guards import run_without_guards
+from tests.support.in_process import InProcessCluster
 from tests.support.postgres import empty, running_postgres
 from tests.support.town import Town, running_town
 from tests.support.waiting import PATIENCE_S
@@ -116,21 +118,29 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     )
 
 
+SHARED_TOWNS = {"three_nodes": (Cluster, 3), "one_node": (Cluster, 1), "in_process": (InProcessCluster, 1)}
+"""The kinds of the shared town, in the order in which their tests run. A file chooses one of the last two by a mark."""
+
+
+def _town_kind(test: pytest.Item) -> str:
+    return next((kind for kind in SHARED_TOWNS if test.get_closest_marker(kind)), "three_nodes")
+
+
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    if "town_size" in metafunc.fixturenames and metafunc.definition.get_closest_marker("one_node"):
-        metafunc.parametrize("town_size", [1], indirect=True, ids=[pytest.HIDDEN_PARAM])
+    if "town_kind" in metafunc.fixturenames and (kind := _town_kind(metafunc.definition)) != "three_nodes":
+        metafunc.parametrize("town_kind", [kind], indirect=True, ids=[pytest.HIDDEN_PARAM])
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Files without a shared town come first, then those with three nodes, then those with one.
+    """Files without a shared town come first, then those of each kind of town.
 
     So a worker starts each town once, and none stands idle: three idle nodes use a fifth of a core.
     """
     groups = dict.fromkeys((item.path for item in items), 0)
     for item in items:
-        if "town_size" in getattr(item, "fixturenames", ()):
-            groups[item.path] = 2 if item.get_closest_marker("one_node") else 1
+        if "town_kind" in getattr(item, "fixturenames", ()):
+            groups[item.path] = 1 + list(SHARED_TOWNS).index(_town_kind(item))
 
     def place(item: pytest.Item) -> tuple[int, bool, Path]:
         return groups[item.path], not item.nodeid.removeprefix("tests/").startswith(LONGEST), item.path
@@ -206,13 +216,12 @@ def signatures_are_made_up(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(scope="session")
-def town_size(request: pytest.FixtureRequest) -> int:
-    """Three nodes, or one in a file that is marked `one_node`."""
-    return int(getattr(request, "param", 3))
+def town_kind(request: pytest.FixtureRequest) -> str:
+    return getattr(request, "param", "three_nodes")
 
 
 @pytest.fixture(scope="session")
-def town(town_size: int, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Town]:
+def town(town_kind: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Town]:
     """Nodes with a PostgreSQL each, and one Redis. Tests that kill a node start it again before they end.
 
     At the end, all that the tests have written into its log must pass the audit.
@@ -221,7 +230,7 @@ def town(town_size: int, tmp_path_factory: pytest.TempPathFactory) -> Iterator[T
     # As `ballot up` starts it: with a page for everybody's mail, and a link for the first organiser.
     settings["BALLOT_LOCAL"] = str(tmp_path_factory.mktemp("local"))
     # The more is logged, the more could be told: `tests/cluster/test_secrets.py` looks for secrets in it.
-    with contextmanager(running_town)(nodes=town_size, **settings, BALLOT_LOG_LEVEL="debug") as shared:
+    with contextmanager(running_town)(*SHARED_TOWNS[town_kind], **settings, BALLOT_LOG_LEVEL="debug") as shared:
         yield shared
         shared.run(shared.all_applied())
         report = shared.run(shared.audit())

@@ -17,8 +17,8 @@ from ballot.lists.members import RollMember
 from ballot.local.cluster import read_environment
 from ballot.node.config import read_settings
 from ballot.node.operator import change_role
+from ballot.voting.counting.decision import Ruling
 from ballot.voting.definitions.definition import Question
-from ballot.voting.seating.decision import Ruling
 from tests.promises.stored import MOTION, hold_meeting, vote_for_all
 from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.town import FRUIT, Town

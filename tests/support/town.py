@@ -4,6 +4,7 @@ import asyncio
 import io
 import itertools
 import json
+import os
 import ssl
 import warnings
 from collections.abc import Awaitable, Coroutine, Iterator, Mapping, Sequence
@@ -47,7 +48,9 @@ T = TypeVar("T")
 
 RENEWED_S = 300
 """So often the organiser logs in anew: all tests together may take longer than a login lasts."""
-CROWDED = {"BALLOT_HELD_MS": str(FAILS_MS), "BALLOT_ELECTION_MS": "900", "BALLOT_PURGE_S": "3000"}
+HELD_MS = FAILS_MS if os.environ.get("WATCH_LOOPS") else 0
+"""Only `make bench-loops` watches the event loops, because that doubles what an idle node costs."""
+CROWDED = {"BALLOT_HELD_MS": str(HELD_MS), "BALLOT_ELECTION_MS": "900", "BALLOT_PURGE_S": "3000"}
 """Several towns share the processors: their leaders may pause for longer, and spend less on saying that they live.
 No purge replaces tables at a moment that no test has chosen.
 """
