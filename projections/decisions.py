@@ -13,6 +13,7 @@ from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.frame import frame_hash, u64
 from ..voting import tables as t
 from ..voting.counting.conditions import MOTION
+from ..voting.counting.traits import traits_of
 from ..voting.definitions.definition import decode_definition
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.unopposed import vacancies_in
@@ -190,7 +191,9 @@ async def _computed(
     connection: Connection, rounds: Sequence[CountedRound], work: Callable[[Sequence[CountedRound]], T]
 ) -> T:
     """Most decisions follow from the counts alone, so the ballots are read only if `work` asks for them."""
-    has_star = any(question.method == "star" for counted in rounds for question in counted.definition.questions)
+    has_star = any(
+        traits_of(question.method).has_finalists for counted in rounds for question in counted.definition.questions
+    )
     if not has_star or sum(counted.tally["ballots"]["published"] for counted in rounds) > MOST_STAR_BALLOTS:
         try:
             return await in_thread(connection, work, rounds)

@@ -12,13 +12,13 @@ from ballot.voting.election.messages import OrderedEvent
 from ballot.voting.election.topic import Topic
 from ballot.voting.events import CORRECTIONS, FINDINGS, KINDS, Cause, Event
 from ballot.voting.life_cycle import IN_DRAFT
-from scripts import declarations
+from scripts import declarations, method_traits
 
 ROOT = declarations.ROOT
 
 
 def test_the_generated_files_are_current():
-    for path, text in declarations.files().items():
+    for path, text in (declarations.files() | {method_traits.SCRIPT: method_traits.script()}).items():
         assert path.read_text() == text, "run `make generate`"
 
 

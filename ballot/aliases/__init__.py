@@ -83,6 +83,10 @@ def _moved(home: str, names: str) -> dict[str, str]:
 
 
 NAMES = {
+    "ballot.voting.counting.conditions": _moved("ballot.aliases.methods", "WITH_MAJORITY"),
+    "ballot.voting.counting.outcome": _moved("ballot.aliases.methods", "KEEP_LOST_VOTES"),
+    "ballot.voting.counting.seat_rules": _moved("ballot.aliases.methods", "RECOUNTED TOTALLED"),
+    "ballot.voting.seating.finishing_order": _moved("ballot.aliases.methods", "IN_ROUNDS"),
     "ballot.schemes.blind.voting.ballot": _moved("ballot.voting.roll_leaf", "roll_leaf voter_in"),
     "ballot.client.api": {
         "Line": "ballot.client.api:Connections",

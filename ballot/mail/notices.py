@@ -23,7 +23,7 @@ from ..voting.agenda import NO_AGENDA, Agenda
 from ..voting.counting.at_opening import OtherVerdict
 from ..voting.counting.conditions import blank_means_abstain, rule_of
 from ..voting.counting.outcome import QuestionOutcome, left_blank, outcomes_of
-from ..voting.counting.seat_rules import RECOUNTED
+from ..voting.counting.traits import traits_of
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.moment import to_time, zone_of
 from ..voting.definitions.question import Question
@@ -221,7 +221,7 @@ def _figures(
 ) -> Iterator[str]:
     """The votes, points or first preferences. Transfers, grades and comparisons take a table, which the page has."""
     yield from condition_sentences(words, question, outcome)
-    has_transfers = question.method in RECOUNTED
+    has_transfers = traits_of(question.method).transfers
     names, deciding = option_names(words, question), outcome.rounds[0] if has_transfers else outcome.deciding
     if deciding.unit != "options_beaten" and not question.grades:
         has_moved = has_transfers and is_recount  # Those who are left out have passed their votes on.

@@ -20,6 +20,7 @@ from ..voting.anonymity import exposed_in_batch
 from ..voting.counting import METHODS
 from ..voting.counting.irv import OVERVOTED
 from ..voting.counting.method import NO_NUMBER, Form
+from ..voting.counting.traits import traits_of
 from ..voting.definitions.question import Question
 from ..voting.franchise import Franchise
 from ..voting.merging import class_for
@@ -278,7 +279,7 @@ def _in_words(question: Question, answer: Answer) -> list[str]:
     names: dict[int | str, str] = {NO_NUMBER: "(skipped)", OVERVOTED: "(overvote)"}
     names.update(enumerate(question.options))
     marks = [names.get(mark, str(mark)) for mark in answer]
-    return marks if question.method == "approval" else [" > ".join(marks)]
+    return marks if traits_of(question.method).marking == "some" else [" > ".join(marks)]
 
 
 def _described(

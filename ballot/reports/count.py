@@ -8,9 +8,10 @@ from functools import cached_property
 
 from ..voting.counting.conditions import MOTION, blank_means_abstain, conditions_of, main_scope, none_of, rule_of
 from ..voting.counting.method import seats_of
-from ..voting.counting.outcome import KEEP_LOST_VOTES, QuestionOutcome, Tie
+from ..voting.counting.outcome import QuestionOutcome, Tie
 from ..voting.counting.result_types import Figure, Result
 from ..voting.counting.seat_rules import limits_of
+from ..voting.counting.traits import traits_of
 from ..voting.definitions.question import Question
 from ..voting.harmless import plain
 from .catalogue import Catalogue, fraction
@@ -240,7 +241,7 @@ class CountReport:
     def _uncounted(self, columns: int) -> list[Row]:
         """The count has spoilt papers among the blank votes, and knows their number but not their weight."""
         blank, spoilt = self._votes(self.result["blank"]), self.outcome.paper.spoilt if self.outcome.paper else 0
-        lost = [] if self.question.method in KEEP_LOST_VOTES else self._for_nobody_standing(columns)
+        lost = [] if traits_of(self.question.method).keeps_lost_votes else self._for_nobody_standing(columns)
         blank -= sum(filter(None, (votes[0] for _, votes in lost)))
         label = "charts.abstain" if blank_means_abstain(self.question) else "minutes.blank"
         if self.is_weighted:

@@ -15,15 +15,14 @@ from ..voting.counting.conditions import MOTION, conditions_of, none_of
 from ..voting.counting.result_types import Result
 from ..voting.counting.score import max_score
 from ..voting.counting.seat_rules import (
-    RECOUNTED,
     SEAT_LABELS,
-    TOTALLED,
     candidates_of,
     is_about_things,
     limits_of,
     terms_of,
 )
 from ..voting.counting.stability import could_change
+from ..voting.counting.traits import traits_of
 from ..voting.definitions.one_office import OneOffice, person_of
 from ..voting.definitions.question import Question
 from ..voting.seating.decision import Decision
@@ -112,7 +111,7 @@ class Doubt:
         question, decision = self.question, self.decision
         has_rules = not question.rules.keys().isdisjoint(("needs", "conditions", "limits", "abstention_ceiling"))
         is_single = question.seats == len(decision.seats) == 1 and len(decision.rounds) < 2
-        if has_rules or not is_single or decision.by_ruling or question.method not in TOTALLED:
+        if has_rules or not is_single or decision.by_ruling or not traits_of(question.method).independent_totals:
             return False
         most, none = self.certain[option] + self._most_gain(), none_of(question)
         return most > 0 and all(
@@ -196,7 +195,7 @@ class Doubt:
 
     def _can_reach_quota(self) -> bool:
         """Whether somebody without a seat could have a quota in first preferences."""
-        if self.question.method not in RECOUNTED or {"limits", *_THRESHOLDS} & self.question.rules.keys():
+        if not traits_of(self.question.method).transfers or {"limits", *_THRESHOLDS} & self.question.rules.keys():
             return False
         quota = (sum(self.certain.values()) + self.extra) // (self.question.seats + 1) + 1
         seated = {seat.name for seat in self.decision.seats}

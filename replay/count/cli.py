@@ -16,7 +16,8 @@ from ...voting.counting.conditions import CONDITIONS, MOTION, Electorate, check_
 from ...voting.counting.irv import OVERVOTED, SKIPPED
 from ...voting.counting.method import Form, Result
 from ...voting.counting.outcome import QuestionOutcome, outcome_of
-from ...voting.counting.seat_rules import RECOUNTED, SEAT_RULES
+from ...voting.counting.seat_rules import SEAT_RULES
+from ...voting.counting.traits import traits_of
 from ...voting.counting.withdrawal import can_withdraw
 from ...voting.definitions.definition import MAX_QUESTIONS, DefinitionError, Question, check_questions
 from ...voting.definitions.entering import as_defined
@@ -33,7 +34,7 @@ from .ballot_file import BallotFile, BallotFileError, read_ballot_file
 from .rules_file import read_rules
 from .table import Hints
 
-PLURALITY, APPROVAL, DROP = "plurality", "approval", "drop_in_round_1"
+DROP = "drop_in_round_1"
 NO_OPINION_IS_LAST = (
     '"No opinion" was read as ranked last. To leave it out of the comparisons, add --rule unranked=no_opinion.'
 )
@@ -115,7 +116,7 @@ def count_command(
     if method is None:
         raise click.UsageError(f"Missing option '--method'. Choose from: {', '.join(METHODS)}")
     options = options or (ANSWERS if method == MOTION else ())
-    is_ranked = method not in (PLURALITY, APPROVAL, MOTION)
+    is_ranked = not traits_of(method).ticks
     hints = Hints(columns, options, sheet, is_ranked, highest_is_best, bool(rules or rules_file or seed))
     try:
         contest = read_ballot_file(file, METHODS[method].form, grades, encoding, hints)
@@ -132,7 +133,9 @@ def count_command(
     except (BallotFileError, DefinitionError, UnknownCandidate, OSError) as error:
         raise click.ClickException(str(error)) from error
     if contest.has_no_opinion and question.rules.get("unranked") != "no_opinion":
-        contest.notes.append(NO_OPINION_IS_LAST if method == "schulze" else '"No opinion" was read as not ranked.')
+        contest.notes.append(
+            NO_OPINION_IS_LAST if traits_of(method).family == "pairs" else '"No opinion" was read as not ranked.'
+        )
     _report([counted], decide_election([counted], rulings)[0], contest.notes, as_json=as_json)
 
 
@@ -140,7 +143,7 @@ def _count_download(path: Path, encoding: str, declining: Sequence[str], *, as_j
     try:
         file, contests, steps, rounds = recount(decode(path.read_bytes(), encoding))
         names = list(dict.fromkeys(name for counted in rounds for name in counted.question.candidates))
-        everybody = Question("?", PLURALITY, names, 1)
+        everybody = Question("?", "plurality", names, 1)
         steps += [Ruling(file.contest, "declined", [find_candidate([everybody], name).name]) for name in declining]
     except (CountFileError, SheetError, UnknownCandidate, OSError) as error:
         raise click.ClickException(str(error)) from error
@@ -191,7 +194,9 @@ def _check_declared(found: list[str], options: tuple[str, ...]) -> None:
 
 def _with_write_ins(question: Question) -> Question:
     """A download's last option may be all other written names together, which nobody can elect."""
-    if question.options[1:][-1:] != [OTHER] or question.method not in (PLURALITY, APPROVAL, *RECOUNTED):
+    traits = traits_of(question.method)
+    takes_write_ins = (traits.ticks and traits.sums) or traits.transfers
+    if question.options[1:][-1:] != [OTHER] or not takes_write_ins:
         return question
     return msgspec.structs.replace(question, options=question.options[:-1], write_ins=1)
 
@@ -232,7 +237,7 @@ def _question(
 ) -> Question:
     elected = seats or contest.seats or 1
     # For plurality, the first preference of a ranked ballot counts.
-    most = 1 if method in (PLURALITY, MOTION) else max((len(answer) for answer, _, _ in contest.given), default=1)
+    most = 1 if traits_of(method).marking == "one" else max((len(answer) for answer, _, _ in contest.given), default=1)
     question = Question(
         text=contest.title or "?",
         method=method,
@@ -295,9 +300,14 @@ def _ballots(contest: BallotFile, question: Question) -> Counter[Marks]:
         if answer not in taken:
             taken[answer] = _taken(question, answer, line, contest.withdrawn, is_ordered=contest.is_ordered)
         ballots[taken[answer]] += count
-    if question.method == PLURALITY and any(len(answer) > 1 for answer in taken):
+    if _counts_first_preference(question) and any(len(answer) > 1 for answer in taken):
         click.echo("Only the first preference of each ballot counts by plurality.", err=True)
     return +ballots  # Without those that nobody cast.
+
+
+def _counts_first_preference(question: Question) -> bool:
+    traits = traits_of(question.method)
+    return traits.marking == "one" and not traits.is_motion
 
 
 def _taken(
@@ -313,7 +323,7 @@ def _taken(
     else:
         return answer
     marked = tuple(mark for mark in answer if mark != SKIPPED and mark not in withdrawn)[
-        : 1 if question.method == PLURALITY else None
+        : 1 if _counts_first_preference(question) else None
     ]
     if OVERVOTED in marked:
         raise BallotFileError(line, f"several options share a place, and {question.method} takes one for each")

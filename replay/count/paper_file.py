@@ -16,6 +16,7 @@ from ...lists.weights import MARKS, WeightColumn, is_doubtful, mark_of
 from ...voting.counting import METHODS
 from ...voting.counting.irv import SKIPPED
 from ...voting.counting.method import NO_NUMBER, Form
+from ...voting.counting.traits import traits_of
 from ...voting.definitions.looks import look
 from ...voting.definitions.question import InvalidChoice, Question
 from ...voting.paper import AnswerCount, QuestionCount, check_answer
@@ -56,7 +57,7 @@ def read_paper_file(
     """
     names = [*question.options, *question.declared, *(written if question.write_ins else ())]
     words = [word for word in (BLANK, SPOILT) if look(word) not in map(look, [*names, *question.grades])]
-    is_ranked = question.method not in ("plurality", "approval", "motion")
+    is_ranked = not traits_of(question.method).ticks
     hints, form = Hints((), [*names, *words], is_ranked=is_ranked), METHODS[question.method].form
     try:
         if table := _table(path, charset, names):
@@ -191,7 +192,7 @@ def _answer(
     if form is not Form.LIST:
         answer = tuple(numbers.get(look(option), NO_NUMBER) for option in question.options)
         return _checked(question, answer if numbers else (), line)
-    kept = (mark for mark in given if mark != SKIPPED or question.method == "irv")
+    kept = (mark for mark in given if mark != SKIPPED or traits_of(question.method).keeps_spoilt_ranks)
     return _checked(question, tuple(mark if mark < 0 else marks[names[mark]] for mark in kept), line)
 
 

@@ -20,7 +20,8 @@ from ballot.voting.count_file import CountSource, encode_count_file, recount
 from ballot.voting.counting import METHODS, QuestionBallots
 from ballot.voting.counting.conditions import CountScope, none_of
 from ballot.voting.counting.method import Form
-from ballot.voting.counting.seat_rules import TOTALLED, limits_of, terms_of
+from ballot.voting.counting.seat_rules import limits_of, terms_of
+from ballot.voting.counting.traits import traits_of
 from ballot.voting.definitions.question import DefinitionError
 from ballot.voting.further_rounds.next_round import all_limits
 from ballot.voting.further_rounds.second_round import next_question
@@ -30,7 +31,6 @@ from ballot.voting.seating.courses import VotingRound
 from ballot.voting.seating.decision import Proceedings, decide_election
 from ballot.voting.seating.decision_types import LaterRound, NewContest, Ruling, Withdrawal
 from ballot.voting.seating.editions import CURRENT, questions_can_differ
-from ballot.voting.seating.finishing_order import IN_ROUNDS
 from ballot.voting.seating.look_ahead import SeatLimits
 from ballot.voting.seating.ties import TieRuling
 from ballot.voting.seating.workable import check_limits
@@ -170,14 +170,14 @@ def whoever_wins_under_every_lot_is_seated_and_nobody_else(history):
     question, voting = counted.question, VotingRound(1, counted)
     if question.method == "motion" or voting.ties == "lot" or voting.is_void or len(question.options) > 4:
         return
-    if "limits" in question.rules and (voting.recounts or question.method in IN_ROUNDS):
+    if "limits" in question.rules and (voting.recounts or traits_of(question.method).in_rounds):
         return  # Ties in different counts fall independently, which one lot cannot do.
     drawn = msgspec.structs.replace(
         question, rules={rule: value for rule, value in question.rules.items() if rule != "ties"}
     )
     ways = []
     for lot in permutations(counted.lot):
-        result = counted.count_by_lot(frozenset(), lot)[0] if question.method in IN_ROUNDS else counted.result
+        result = counted.count_by_lot(frozenset(), lot)[0] if traits_of(question.method).in_rounds else counted.result
         [other] = decide_election([Contest(drawn, result, lot, counted.ballots)], edition=history.edition)
         ways.append({seat.name: seat.term for seat in other.seats})
     assert seated(decision) == set.intersection(*map(set, ways))
@@ -207,7 +207,7 @@ def none_of_these_is_said_to_win_only_if_it_did(history):
     """It also keeps a seat open if a candidate merely draws level with it."""
     for counts, decision in history.offices():
         question, result = counts[0].question, counts[0].result
-        if len(counts) > 1 or question.method not in TOTALLED or (none := none_of(question)) is None:
+        if len(counts) > 1 or not traits_of(question.method).independent_totals or (none := none_of(question)) is None:
             continue
         text, votes = " ".join(decision_sentences(catalogue("en"), question, decision)), result["rounds"][0]["votes"]
         if "none_of_these" in {unfilled.reason for unfilled in decision.unfilled} and not decision.by_ruling:

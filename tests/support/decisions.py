@@ -5,9 +5,9 @@ from collections import Counter
 from contextlib import suppress
 
 from ballot.voting.counting import METHODS, NO_SEED, Tally, lot
-from ballot.voting.counting.conditions import WITH_MAJORITY, Electorate
+from ballot.voting.counting.conditions import Electorate
 from ballot.voting.counting.method import Form
-from ballot.voting.counting.seat_rules import RECOUNTED
+from ballot.voting.counting.traits import traits_of
 from ballot.voting.counting.withdrawal import can_withdraw
 from ballot.voting.definitions.definition import check_questions
 from ballot.voting.definitions.question import DefinitionError, Question
@@ -93,12 +93,12 @@ def _thresholds(rng, method, names):
     rules |= _sometimes(
         rng, ties=(0.7, rng.choice(("lot", "open", "open", "decide", "decide"))), none_of_these=(0.15, len(names))
     )
-    if method in WITH_MAJORITY:
+    if traits_of(method).takes_majority:
         plan = rng.choice(({"field": "all", "needs": ">1/2"}, {"field": "all_but_last"}, {"best": 3}))
         rules |= _sometimes(rng, needs=(0.4, rng.choice((">1/2", ">1/2", ">=1/4"))), further_rounds=(0.2, [plan]))
     if method == "plurality" and "needs" not in rules:
         rules |= _sometimes(rng, conditions=(0.2, [{"needs": ">1/2"}, {"needs": ">=3/100", "of": "roll"}]))
-    if method in RECOUNTED and "none_of_these" in rules:
+    if traits_of(method).transfers and "none_of_these" in rules:
         rules |= _sometimes(rng, none_of_these_eliminated=(0.5, True))
     if method == "schulze" and rng.random() < 0.3:
         ratios = {names[0]: rng.choice((2, "3/2"))}

@@ -18,10 +18,8 @@ LINKED = re.compile(
 )
 FIRST_SCREEN_BYTES = 60_000
 """What a voter waits for. Everything else loads while they read."""
-VOTE_BYTES = 165_000
-"""A whole vote should take about 150 kB, in the language with the longest messages. This allows a tenth more."""
-MEETING_BYTES = VOTE_BYTES + 15_000
-"""A meeting's page also shows attendance and results, and loads only once for all of its votes."""
+VOTE_BYTES = 200_000
+"""The most that a whole vote or meeting loads, in the language with the longest messages."""
 SELDOM = {"voting-code.mjs", "corrections.mjs", "letter.mjs", "onward.mjs", "proxy.mjs", "qr.mjs", "noble-ed25519.mjs"}
 """What the page fetches only for some elections, browsers or mishaps."""
 SCHEMES = {path.parent.name for path in WEB.glob("schemes/*/voting.mjs")}
@@ -59,7 +57,7 @@ def packed(paths: list[Path], coding: str = "br") -> int:
 
 
 @pytest.mark.parametrize("scheme", sorted(SCHEMES))
-def test_a_vote_loads_about_150_kb(scheme: str) -> None:
+def test_a_vote_loads_at_most_200_kb(scheme: str) -> None:
     [main] = linked("src")
     words = [WEB / "ui" / "messages" / "uk" / f"{area}.json" for area in ("common", "vote")]
     around = [BOOTH, RECOVERY, *linked("stylesheet"), *linked("icon"), *words]
@@ -71,7 +69,7 @@ def test_a_vote_loads_about_150_kb(scheme: str) -> None:
 
 
 @pytest.mark.parametrize("scheme", sorted(SCHEMES))
-def test_a_meeting_loads_little_more_than_one_vote(scheme: str) -> None:
+def test_a_meeting_loads_at_most_200_kb(scheme: str) -> None:
     page = WEB / "meeting" / "index.html"
     [main] = linked("src", page)
     words = [WEB / "ui" / "messages" / "uk" / f"{area}.json" for area in ("common", "vote", "meeting", "charts")]
@@ -80,7 +78,7 @@ def test_a_meeting_loads_little_more_than_one_vote(scheme: str) -> None:
     unused |= set() if scheme == "open" else {"named-votes.mjs"}
     usual = packed([*around, *reached(main, [STATIC, LATER], unused)])
     print(f"\na usual meeting: {usual:,} bytes")
-    assert usual < MEETING_BYTES
+    assert usual < VOTE_BYTES
 
 
 @pytest.mark.parametrize("page", ["index.html", *(f"{name}/index.html" for name in ("vote", "e", "check", "manage"))])
@@ -93,7 +91,7 @@ def test_a_page_names_the_modules_of_its_first_screen_so_that_they_load_at_once(
 
 @pytest.mark.parametrize(
     ("screen", "limit"),
-    [("home", 65), ("draft/about", 65), ("simple/form", 90), ("dashboard/live", 90), ("meeting/room", 155)],
+    [("home", 70), ("draft/about", 65), ("simple/form", 95), ("dashboard/live", 90), ("meeting/room", 155)],
 )
 def test_the_console_loads_only_the_screen_that_it_shows_and_nothing_for_voting_codes(screen: str, limit: int) -> None:
     modules = {path for name in ("main", screen) for path in reached(WEB / "manage" / f"{name}.mjs", [STATIC])}

@@ -1,6 +1,7 @@
 // @ts-check
 // Where an election stands, and how a question is decided, each in one sentence.
 
+import { traitsOf } from "../lib/counting/traits.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { conditions } from "../ui/rules.mjs";
 
@@ -26,7 +27,9 @@ export function countSentence({ count_waits: waits, counts_at: time }) {
 export function methodSentence(question, inMeeting = false) {
   const method = question.method === "motion" ? "" : t(`method.${question.method}`, { count: question.max_choices });
   const doMostWin =
-    ["plurality", "approval"].includes(question.method) && !(question.rules?.needs || question.rules?.conditions);
+    traitsOf(question.method).ticks &&
+    traitsOf(question.method).sums &&
+    !(question.rules?.needs || question.rules?.conditions);
   return [method, doMostWin && t("method.most"), conditions(question, inMeeting)].filter(Boolean).join(" ");
 }
 

@@ -1,6 +1,7 @@
 // @ts-check
 // The ballots of a counted election as files, to be counted again with other tools.
 
+import { traitsOf } from "../lib/counting/traits.mjs";
 import { api, explain } from "./api.mjs";
 import { asWritten, button, notice } from "./components.mjs";
 import { saveFile } from "./files.mjs";
@@ -8,7 +9,7 @@ import { t } from "./i18n.mjs";
 import { html, nothing } from "./page.mjs";
 
 /** BLT has preferences, and neither points nor grades. */
-const WITHOUT_BLT = ["score", "star", "majority_judgement"];
+const WITHOUT_BLT = ["points", "grades"];
 
 export class BallotFiles {
   #problem = "";
@@ -27,7 +28,7 @@ export class BallotFiles {
           describedBy: `ballots-${number}`,
           onClick: () => this.#save(`/api/elections/${id}/ballot-file?question=${number}&form=${format}`, text, format),
         });
-      const formats = [...(WITHOUT_BLT.includes(method) ? [] : ["blt"]), "csv", "json"];
+      const formats = [...(WITHOUT_BLT.includes(traitsOf(method).marking) ? [] : ["blt"]), "csv", "json"];
       return html`<p class="ballot-file"><span id="ballots-${number}">${asWritten(text)}</span> ${formats.map(offer)}</p>`;
     };
     return html`<details class="card no-print" id="ballot-files">

@@ -1,6 +1,7 @@
 // The rules of a question as voters, minutes and the console say them.
 
-import { conditionsOf, listsConditions, RECOUNTED } from "../lib/counting/conditions.mjs";
+import { conditionsOf, listsConditions } from "../lib/counting/conditions.mjs";
+import { traitsOf } from "../lib/counting/traits.mjs";
 import { has, locale, t } from "./i18n.mjs";
 
 /** ">1/2", ">=2/3" or 7 as "more than half", "at least 2/3" or "at least 7". @param {string | number} rule */
@@ -78,8 +79,8 @@ function countingSentences({ method, options, rules = {}, max_choices: ranks, ma
   const points = rules.points ?? Array.from({ length: maxChoices }, (_, rank) => maxChoices - rank);
   const ratio = (value) => (String(value).includes("/") ? value.replace("/", ":") : `${value}:1`);
   return [
-    method === "borda" && t("rule.points", { points: points.join(", ") }),
-    RECOUNTED.includes(method) &&
+    traitsOf(method).pointsByRank && t("rule.points", { points: points.join(", ") }),
+    traitsOf(method).transfers &&
       "none_of_these" in rules &&
       !rules.none_of_these_eliminated &&
       t("rule.none.stays", { name: noneLabel({ options, rules }) }),

@@ -1,5 +1,7 @@
 // What a voter has marked on one question, and the answer that goes into the ballot (docs/guide/counting.md).
 
+import { traitsOf } from "../lib/counting/traits.mjs";
+
 /**
  * @typedef {object} Marks
  * @property {boolean} nobody The voter said so: a blank answer is never an oversight.
@@ -11,25 +13,11 @@
 /** @returns {Marks} */
 export const unmarked = () => ({ nobody: false, chosen: [], level: [], given: {} });
 
-/** How a question of each method is answered. */
-const FORMS = {
-  plurality: "one",
-  approval: "some",
-  irv: "order",
-  stv: "order",
-  schulze: "levels",
-  majority_judgement: "grades",
-  score: "points",
-  meek: "order",
-  borda: "order",
-  star: "points",
-  motion: "one",
-};
-
-export const formOf = ({ method }) => FORMS[method];
+/** How a question is answered. */
+export const formOf = ({ method }) => traitsOf(method).marking;
 
 /** The most points that one option can be given. */
-export const mostPoints = ({ method, rules }) => (method === "star" ? 5 : (rules.max_score ?? 10));
+export const mostPoints = ({ method, rules }) => (traitsOf(method).hasFinalists ? 5 : (rules.max_score ?? 10));
 
 /** How many options may be chosen; names written in are among them. */
 export const most = (question) => (formOf(question) === "levels" ? question.options.length : question.maxChoices);

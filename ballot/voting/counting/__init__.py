@@ -1,4 +1,4 @@
-"""Counting methods. To add one, write a file with a class like those here, and add a line to METHODS.
+"""Counting methods. To add one, write a file with a class like those here, and add it to METHODS and `.traits`.
 
 In: questions and the answers of all valid ballots. Out: a result for each question, with every round (see `.method`).
 

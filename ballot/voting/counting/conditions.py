@@ -32,6 +32,7 @@ from ..definitions.question import DefinitionError, Question, checking, rule_err
 from ..franchise import Franchise
 from ..weight import in_units, joined
 from .result_types import Result
+from .traits import methods_with, traits_of
 
 MOTION = "motion"
 CONDITIONS = (
@@ -61,8 +62,6 @@ DEFAULTS = {
     "ties": "lot",
     "abstentions_of": "took_part",
 }
-WITH_MAJORITY = (MOTION, "plurality", "approval", "irv")
-"""The methods in which a winner has a share of the votes."""
 MOST_VOTES = 9_000_000
 """The most whole votes that a threshold can name: with nine decimals they must stay below 2^53."""
 _SHARE = re.compile("(>=|>|)([1-9][0-9]{0,3})/([1-9][0-9]{0,3})")
@@ -262,8 +261,8 @@ def check_conditions(question: Question) -> None:
     if "conditions" in rules:
         _check_list(question)
     if "needs" in rules:
-        if question.method not in WITH_MAJORITY:
-            others = ", ".join(WITH_MAJORITY)
+        if not traits_of(question.method).takes_majority:
+            others = ", ".join(methods_with(lambda traits: traits.takes_majority))
             detail = f"rule 'needs' is for {others}: {question.method} gives nobody a share of the votes"
             raise rule_error("needs", "not_for_method", detail)
         read_share("needs", rules["needs"])
@@ -287,7 +286,7 @@ def check_conditions(question: Question) -> None:
 
 def _check_list(question: Question) -> None:
     listed = question.rules["conditions"]
-    if question.method not in (MOTION, "plurality") or question.seats != 1:
+    if traits_of(question.method).marking != "one" or question.seats != 1:
         raise rule_error("conditions", "not_for_method", "rule 'conditions' is for a motion, or one seat by plurality")
     if rule := next((rule for rule in SHORT_FORM if rule in question.rules), ""):
         raise rule_error(rule, "no_effect", f"rule {rule!r} has no effect beside 'conditions': state it there")
@@ -343,7 +342,7 @@ def _check_elimination(question: Question) -> None:
     rule = "none_of_these_eliminated"
     if not isinstance(question.rules[rule], bool):
         raise rule_error(rule, "bad_value", f"rule {rule!r} must be true or false")
-    if question.method not in ("irv", "stv", "meek") or "none_of_these" not in question.rules:
+    if not traits_of(question.method).transfers or "none_of_these" not in question.rules:
         raise rule_error(rule, "no_effect", f"rule {rule!r} is for irv, stv and meek with the rule 'none_of_these'")
 
 
@@ -367,7 +366,9 @@ def _check_further_thresholds(question: Question) -> None:
     elif "abstentions_of" in rules:
         detail = "rule 'abstentions_of' says what 'abstention_ceiling' is a share of: give that too"
         raise rule_error("abstentions_of", "no_effect", detail)
-    if "quota_required" in rules and not (question.method == "stv" and isinstance(rules["quota_required"], bool)):
+    if "quota_required" in rules and not (
+        traits_of(question.method).quota == "fixed" and isinstance(rules["quota_required"], bool)
+    ):
         raise rule_error("quota_required", "not_for_method", "rule 'quota_required' is true or false, and is for stv")
 
 

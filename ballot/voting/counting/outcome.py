@@ -30,13 +30,13 @@ from .motion import YES, yes_and_no
 from .result_types import CountDocument, QuorumBy, Result, Round, VerdictName
 from .score import max_score
 from .star import STARS
+from .traits import traits_of
 from .verdict import favoured
 
 Counted = Mapping[str, Any]
 """Any part of a count document. `.result_types` has the exact types."""
 Unit = Literal["votes", "points", "options_beaten"]
-KEEP_LOST_VOTES = (MOTION, "plurality", "approval", "irv")
-"""All other methods count a ballot as blank if it marks only candidates who are not in the count."""
+
 
 Votes = int | float
 Part = TypeVar("Part", bound=msgspec.Struct)
@@ -344,9 +344,9 @@ def _measure(question: Question, result: Result, entry: Round) -> tuple[Unit, in
     match METHODS[question.method].form:
         case Form.POINTS if "finalists" in entry:
             return "points", counted * STARS
-        case Form.POINTS if question.method == "score":
+        case Form.POINTS if traits_of(question.method).sums_scores:
             return "points", counted * max_score(question)
-        case Form.LIST if question.method == "borda":
+        case Form.LIST if traits_of(question.method).points_by_rank:
             return "points", counted * points_of(question)[0]
         case Form.RANKS:
             return "options_beaten", max(0, len(entry["votes"]) - 1)
@@ -385,7 +385,7 @@ def _passed_over(question: Question, result: Result) -> list[WrittenName]:
 
 def left_blank(question: Question, outcome: QuestionOutcome) -> Votes:
     """The blank votes, without those that name only candidates who have withdrawn or are left out of a recount."""
-    if question.method in KEEP_LOST_VOTES or not outcome.withdrawn:
+    if traits_of(question.method).keeps_lost_votes or not outcome.withdrawn:
         return outcome.blank
     blank = Decimal(str(outcome.blank)) - Decimal(str(outcome.withdrawn.votes))
     return int(blank) if blank == int(blank) else float(blank)

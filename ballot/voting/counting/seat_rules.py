@@ -21,16 +21,13 @@ from msgspec.structs import replace
 
 from ..definitions.question import DefinitionError, Question, Rules, rule_error
 from .conditions import MAJORITY_RULES, MOTION, check_conditions
+from .traits import traits_of
 
 T = TypeVar("T")
 
 SEAT_RULES = ("limits", "replacement", "terms", "seat_names", "further_rounds", "reserves", "things")
 SEAT_LABELS = ("terms", "seat_names")
 """The rules that have a text for each seat. A question has at most one of them."""
-RECOUNTED = ("irv", "stv", "meek")
-"""The methods that transfer votes. Their default replacement is a recount."""
-TOTALLED = ("plurality", "approval", "score")
-"""The methods in which a candidate's total does not depend on who else stands."""
 MAX_LIMITS = 200
 MAX_RESERVES = 200
 MAX_FURTHER_ROUNDS = 20
@@ -115,7 +112,7 @@ def further_rounds_of(question: Question) -> list[FurtherRound]:
 
 def is_recounted(question: Question) -> bool:
     """Whether the ballots are counted again without somebody who is passed over or leaves."""
-    return question.rules.get("replacement", "recount" if question.method in RECOUNTED else "next") == "recount"
+    return question.rules.get("replacement", "recount" if traits_of(question.method).transfers else "next") == "recount"
 
 
 def candidates_of(question: Question) -> dict[int, str]:

@@ -16,6 +16,7 @@ from .motion import NO, YES, motion_verdict
 from .result_types import ConditionCount, Result, Round
 from .score import max_score
 from .star import STARS
+from .traits import traits_of
 
 _UNPROVEN = frozenset(("limits", "terms", "seat_names", "abstention_ceiling", "default_option", "quota_required"))
 """With these rules the outcome depends on more than the tests below look at."""
@@ -34,13 +35,14 @@ def could_change(question: Question, without: Result, final: Result, extra: int,
         return True
     if question.method == MOTION:
         return not _motion_holds(question, without, extra, ballots)
-    if without["ballots"] == without["blank"] or question.method not in _HOLDS:
+    holds = _HOLDS.get(traits_of(question.method).family)
+    if without["ballots"] == without["blank"] or holds is None:
         return True
     if "conditions" in without:
         return not _conditions_hold(question, without, extra, ballots)
     if len(without["winners"]) < seats_of(question):
         return not _seats_stay_open(question, without, extra)
-    return not _HOLDS[question.method](question, without, extra)
+    return not holds(question, without, extra)
 
 
 def _votes(entry: Round) -> dict[int, int]:
@@ -96,7 +98,7 @@ def _conditions_hold(question: Question, result: Result, extra: int, ballots: in
 
 def _seats_stay_open(question: Question, result: Result, extra: int) -> bool:
     """Only marks show that nobody else can reach the majority."""
-    if question.method not in ("plurality", "approval") or none_of(question) is not None:
+    if not traits_of(question.method).ticks or none_of(question) is not None:
         return False
     votes, needed = _votes(result["rounds"][0]), _needed(question, result, extra)
     stay_out = all(votes[loser] + extra < needed for loser in _losers(question, result))
@@ -106,9 +108,9 @@ def _seats_stay_open(question: Question, result: Result, extra: int) -> bool:
 def _sums_hold(question: Question, result: Result, extra: int) -> bool:
     worth = (
         points_of(question)[0]
-        if question.method == "borda"
+        if traits_of(question.method).points_by_rank
         else max_score(question)
-        if question.method == "score"
+        if traits_of(question.method).sums_scores
         else 1
     )
     votes, most = _votes(result["rounds"][0]), extra * worth
@@ -180,16 +182,16 @@ def _finals_hold(question: Question, result: Result, extra: int) -> bool:
     return True
 
 
-_HOLDS: dict[str, Callable[[Question, Result, int], bool]] = {
-    "plurality": _sums_hold,
-    "approval": _sums_hold,
-    "score": _sums_hold,
-    "borda": _sums_hold,
-    "irv": _runoff_holds,
-    "stv": _quotas_hold,
-    "meek": _quotas_hold,
-    "schulze": _pairs_hold,
-    "majority_judgement": _grades_hold,
-    "star": _finals_hold,
+def _transfers_hold(question: Question, result: Result, extra: int) -> bool:
+    holds = _quotas_hold if traits_of(question.method).quota else _runoff_holds
+    return holds(question, result, extra)
+
+
+_HOLDS: dict[str | None, Callable[[Question, Result, int], bool]] = {
+    "sums": _sums_hold,
+    "transfers": _transfers_hold,
+    "pairs": _pairs_hold,
+    "medians": _grades_hold,
+    "finalists": _finals_hold,
 }
-"""Whether the winners, who fill all seats, stay the same. For a method that is not listed, nothing is proven."""
+"""Whether the winners, who fill all seats, stay the same. For a family that is not listed, nothing is proven."""

@@ -15,11 +15,11 @@ from msgspec.structs import replace
 
 from ..definitions.question import Question, Rules
 from .conditions import MOTION
-from .irv import OVERVOTED, SKIPPED, InstantRunoff
+from .irv import OVERVOTED, SKIPPED
 from .lot import Lot
-from .marks import Approval
 from .method import Answer, Form, Method, Result, is_blank
 from .seat_rules import label_rule, limits_among, limits_of, read_rule, terms_of
+from .traits import traits_of
 
 Withdrawn = Mapping[int, Set[int]]
 """The numbers of the candidates who have withdrawn, by the number of their question."""
@@ -81,7 +81,7 @@ def count_without(
     standing = [option for option in range(len(question.candidates)) if option not in withdrawn]
     places = {option: place for place, option in enumerate(standing)}
     remaining, lost = [], 0
-    if isinstance(method, InstantRunoff):
+    if traits_of(question.method).keeps_spoilt_ranks:
         # The rank is not skipped. It goes to an option that is not in the count, like one that was eliminated.
         marks = {mark: places.get(mark, len(places) + mark) for mark in range(len(question.candidates))}
         renumber, void = (marks | {SKIPPED: SKIPPED, OVERVOTED: OVERVOTED}).__getitem__, {SKIPPED, *withdrawn}
@@ -95,7 +95,7 @@ def count_without(
             remaining.append((rest, weight))
     drawn = tuple(places[option] for option in lot if option in places)
     counted = _renumbered(method.count(_among(question, places), remaining, drawn), question, standing)
-    if isinstance(method, Approval):
+    if traits_of(question.method).ticks:
         counted["blank"] -= lost
     return counted | {"withdrawn": {"options": sorted(withdrawn), "votes": lost}}
 

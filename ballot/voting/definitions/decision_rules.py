@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 
 from ..counting.seat_rules import SEAT_RULES, SeatLimit
+from ..counting.traits import traits_of
 from .question import About, Question
 
 SHORT_STATEMENT = 2000
@@ -34,7 +35,7 @@ class _Document(msgspec.Struct):
 
 
 def are_newer(method: str, rules: Mapping[str, object]) -> bool:
-    return method == "borda" or rules.get("ties") == "decide" or not _NEWER_RULES.isdisjoint(rules)
+    return traits_of(method).since >= 5 or rules.get("ties") == "decide" or not _NEWER_RULES.isdisjoint(rules)
 
 
 def has_long_statement(about: Iterable[About]) -> bool:

@@ -21,6 +21,7 @@ from ..counting.conditions import MOTION, check_conditions, groups_counted_apart
 from ..counting.heads import is_by_heads
 from ..counting.method import MOST_POINTS, Form
 from ..counting.seat_rules import check_seat_rules, label_rule, limits_of, terms_of
+from ..counting.traits import NO_TRAITS, traits_of
 from ..cryptography.ed25519 import KEY_BYTES, is_sound
 from ..franchise import Franchise
 from ..proxy import MOST_PROXIES
@@ -413,6 +414,8 @@ def _check_question(question: Question) -> None:
         with checking(f"/about/{option}"):
             _check_about(about)
     method = METHODS.get(question.method)
+    if method and traits_of(question.method) is NO_TRAITS:
+        raise DefinitionError(f"method {question.method!r} has not declared its traits")
     if method is None:
         raise DefinitionError(
             f"method {question.method!r} is not one of {', '.join(METHODS)}",

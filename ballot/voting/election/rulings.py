@@ -20,11 +20,12 @@ from ..counting.conditions import MOTION, rule_of
 from ..counting.motion import NO
 from ..counting.result_types import Result
 from ..counting.seat_rules import candidates_of, is_recounted
+from ..counting.traits import traits_of
 from ..definitions.decision_rules import has_decision_rules, has_rules_of_version_6
 from ..definitions.definition import MAX_OPTIONS
 from ..life_cycle import CANCELLED, DRAFT, TALLIED, When
 from ..rulings import fixed_rules_of, nominees_of, yes_no_nominees
-from ..seating.finishing_order import IN_ROUNDS, finishing_order
+from ..seating.finishing_order import finishing_order
 from ..state import Place, View, put
 from ..versions import needs_version
 from .book import (
@@ -286,7 +287,7 @@ def _possible_ties(election: t.Election, number: int) -> list[set[str]]:
         return []
     names = candidates_of(question)
     leaves_out = election.rulings or "limits" in question.rules or definition.one_office or definition.first_round
-    if leaves_out and (is_recounted(question) or question.method in IN_ROUNDS):
+    if leaves_out and (is_recounted(question) or traits_of(question.method).in_rounds):
         return [set(names.values())]
     return [{names.get(option, "") for option in tier} for tier in (*order.qualified, order.open_tie)]
 

@@ -22,6 +22,7 @@ from ..counting.seat_rules import (
     limits_of,
     terms_of,
 )
+from ..counting.traits import traits_of
 from ..counting.withdrawal import rules_among
 from ..definitions.question import About, Question, Rules
 from ..seating.contest import Contest
@@ -145,5 +146,5 @@ def _choices(question: Question, seats: int, options: int) -> int:
     """Where a voter had a mark for each seat, that stays so."""
     if METHODS[question.method].form is not Form.LIST:
         return options
-    is_by_seats = question.method == "approval" and question.max_choices == question.seats
+    is_by_seats = traits_of(question.method).marking == "some" and question.max_choices == question.seats
     return min(seats if is_by_seats else question.max_choices, options)

@@ -12,7 +12,7 @@ from ..counting.conditions import rule_of
 from ..counting.lot import Lot
 from ..counting.method import Answer
 from ..counting.result_types import Result, Round
-from ..counting.seat_rules import RECOUNTED
+from ..counting.traits import traits_of
 from ..counting.verdict import judge_election
 from ..counting.withdrawal import can_withdraw
 from ..definitions.question import Question
@@ -59,7 +59,7 @@ class Contest:
             lot = _rearranged(self.lot, decided)
             result = self._recount(without, lot, decided) if without or decided else self.binding_result
             order = finishing_order(self.question, result, lot, self._continued(without, lot))
-            if without and self.question.method in RECOUNTED:
+            if without and traits_of(self.question.method).transfers:
                 order = dataclasses.replace(order, recounted=result["rounds"][-1]["votes"], recount=result)
             self._orders[without, decided] = order
         return self._orders[without, decided]
@@ -72,7 +72,7 @@ class Contest:
         return self._judged(question, self._count(self.question, without, lot)), self._continued(without, lot)
 
     def _continued(self, without: frozenset[int], lot: Lot) -> Result | None:
-        if self.question.method != "star" or self.ballots is None:
+        if not traits_of(self.question.method).has_finalists or self.ballots is None:
             return None
         everybody = replace(self.question, rules=self.question.rules | {"seats": len(self.question.options)})
         return self._count(everybody, without, lot)

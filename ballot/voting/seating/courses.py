@@ -9,9 +9,10 @@ from typing import NamedTuple
 from ..counting.conditions import has_simple_majority, rule_of
 from ..counting.lot import Lot
 from ..counting.result_types import DropReason, Result, Round, VerdictName
-from ..counting.seat_rules import TOTALLED, candidates_of, is_recounted
+from ..counting.seat_rules import candidates_of, is_recounted
+from ..counting.traits import traits_of
 from .contest import Contest
-from .finishing_order import IN_ROUNDS, VOID, FinishingOrder, finishing_order
+from .finishing_order import VOID, FinishingOrder, finishing_order
 from .ties import Draw, Tier, TieRuling, among, split
 
 
@@ -82,11 +83,11 @@ class VotingRound:
 
     def _count(self, without: frozenset[int]) -> Iterator[Course]:
         contest, method = self.contest, self.question.method
-        if self.is_void or (method in TOTALLED and not self.recounts and self._options):
+        if self.is_void or (traits_of(method).independent_totals and not self.recounts and self._options):
             yield self._course(contest.order(), contest.result, without)
         elif len(without) == len(self._options):
             yield self._course(FinishingOrder([], []), contest.result, without)
-        elif self.ties != "lot" and method in IN_ROUNDS:
+        elif self.ties != "lot" and traits_of(method).in_rounds:
             yield from self._every_course(without)
         elif without:
             result, continued = contest.count_by_lot(without, contest.lot)
@@ -144,7 +145,7 @@ class VotingRound:
         first, last = ([pick.option for pick in given if pick.is_last == side] for side in (False, True))
         lot = (*first, *(option for option in self.contest.lot if option not in first + last), *reversed(last))
         result, continued = self.contest.count_by_lot(without, lot)
-        find = _star_picks if self.question.method == "star" else _transfer_picks
+        find = _star_picks if traits_of(self.question.method).has_finalists else _transfer_picks
         picks: list[_Pick] = []
         for pick in find(continued or result, tuple(option for option in lot if option in self.names)):
             end = -1 if pick.is_last else 0
@@ -164,7 +165,11 @@ def _transfer_picks(result: Result, lot: Lot) -> Iterator[_Pick]:
     rounds = result["rounds"]
     for entry in filter(is_drawn, rounds):
         [picked] = entry["tie"]["chosen"]
-        history = [] if result["method"] == "meek" else [past["votes"] for past in rounds[: entry["round"]]]
+        history = (
+            []
+            if traits_of(result["method"]).quota == "falling"
+            else [past["votes"] for past in rounds[: entry["round"]]]
+        )
         tied = [
             option
             for option in entry["tie"]["options"]
@@ -189,9 +194,9 @@ def _star_picks(result: Result, lot: Lot) -> Iterator[_Pick]:
 
 def _without_lot(order: FinishingOrder, result: Result) -> FinishingOrder:
     """The order whose tiers are the ties that no draw has broken. Meek orders equal winners without noting a draw."""
-    if result["method"] == "star":
+    if traits_of(result["method"]).has_finalists:
         return replace(order, qualified=[[option] for tier in order.qualified for option in tier])
-    if result["method"] != "meek":
+    if traits_of(result["method"]).quota != "falling":
         return order
     elected = {at: (entry["round"], entry["votes"][str(at)]) for entry in result["rounds"] for at in entry["elected"]}
     winners = [list(tier) for _, tier in groupby(result["winners"], key=elected.get)]

@@ -9,10 +9,10 @@ from typing import Literal
 
 from ..counting.conditions import MOTION
 from ..counting.seat_rules import candidates_of, is_recounted, limits_of, terms_of
+from ..counting.traits import traits_of
 from ..definitions.definition import Definition
 from ..definitions.one_office import OneOffice, person_of
 from ..definitions.question import Question
-from .finishing_order import IN_ROUNDS
 
 Edition = Literal[1, 2]
 CURRENT: Edition = 2
@@ -39,7 +39,7 @@ def _can_differ(question: Question) -> bool:
             return True
         case "open" if limits or len(set(terms_of(question))) > 1:
             return True
-        case "open" if question.method in IN_ROUNDS or is_recounted(question):
+        case "open" if traits_of(question.method).in_rounds or is_recounted(question):
             return True
         case "lot" if "needs" in rules or "conditions" in rules:
             return True

@@ -14,7 +14,8 @@ from ..counting.lot import Lot
 from ..counting.majority import majority_value
 from ..counting.result_types import DropReason, Figure, Result, VerdictName
 from ..counting.schulze import layers
-from ..counting.seat_rules import RECOUNTED, candidates_of
+from ..counting.seat_rules import candidates_of
+from ..counting.traits import traits_of
 from ..definitions.question import Question
 
 Tiers = list[list[int]]
@@ -22,7 +23,6 @@ Tiers = list[list[int]]
 
 VOID = ("no_quorum", "undecided")
 """The verdicts of a vote that decides nothing."""
-IN_ROUNDS = (*RECOUNTED, "star")
 
 
 @dataclass(frozen=True)
@@ -52,16 +52,16 @@ def finishing_order(question: Question, result: Result, lot: Lot, continued: Res
     """`continued`: for STAR, the same count with a seat for every option."""
     gone = result["withdrawn"]["options"] if "withdrawn" in result else ()
     standing = [option for option in lot if option in candidates_of(question) and option not in gone]
-    if question.method == "star":
+    if traits_of(question.method).has_finalists:
         order = _star_order(question, result, standing, continued)
-    elif question.method in RECOUNTED:
+    elif traits_of(question.method).transfers:
         order = _transfer_order(question, result, standing)
     else:
         order = _direct_order(question, result, standing)
     verdict = result.get("verdict")
     if verdict in VOID or result["ballots"] == result["blank"]:
         return FinishingOrder([], order.tiers, verdict if verdict in VOID else "nobody")
-    if question.method in IN_ROUNDS and verdict in ("tied", "none_of_these", "no_majority"):
+    if traits_of(question.method).in_rounds and verdict in ("tied", "none_of_these", "no_majority"):
         ties = [entry["tie"] for entry in result["rounds"] if "tie" in entry and entry["tie"]["broken_by"] == "open"]
         tied = [
             option for option in standing if option not in result["winners"] and ties and option in ties[0]["options"]

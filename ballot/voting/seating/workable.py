@@ -8,7 +8,8 @@ from collections.abc import Sequence
 from msgspec import UNSET
 
 from ..counting.conditions import MOTION, check_each_matters, conditions_of, rule_of
-from ..counting.seat_rules import TOTALLED, candidates_of, is_recounted, limits_of
+from ..counting.seat_rules import candidates_of, is_recounted, limits_of
+from ..counting.traits import traits_of
 from ..definitions.question import DefinitionError, Question, checking, rule_error
 from .look_ahead import LookAhead, SeatLimits
 
@@ -20,7 +21,7 @@ def check_effects(question: Question) -> None:
     """Whoever stands, every rule must be able to change a decision."""
     check_each_matters(question)
     rules = question.rules
-    if question.method in TOTALLED and is_recounted(question):
+    if traits_of(question.method).independent_totals and is_recounted(question):
         raise _no_effect("replacement", f"a recount by {question.method} gives the same order")
     can_stay_open = conditions_of(question) or rules.get("quota_required") or rule_of(question, "ties") != "lot"
     if "further_rounds" in rules and question.method != MOTION and not can_stay_open:

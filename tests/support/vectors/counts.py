@@ -7,9 +7,10 @@ from typing import Any
 import msgspec
 
 from ballot.voting.counting import METHODS, Tally, lot
-from ballot.voting.counting.conditions import CONDITIONS, WITH_MAJORITY
+from ballot.voting.counting.conditions import CONDITIONS
 from ballot.voting.counting.method import Electorate, Form, seats_of
 from ballot.voting.counting.star import STARS
+from ballot.voting.counting.traits import traits_of
 from ballot.voting.counting.withdrawal import can_withdraw
 from ballot.voting.definitions.question import Question
 from tests.support.counts import ELECTING, GRADES
@@ -90,7 +91,7 @@ def _motion(random: Random) -> Question:
 
 def _with_conditions(asked: Question, random: Random) -> Question:
     options: list[dict[str, Any]] = [{"ties": "open"}]
-    if asked.method in WITH_MAJORITY:
+    if traits_of(asked.method).takes_majority:
         options += [{"needs": random.choice([">1/2", ">=2/3", ">=1/3"]), "of": random.choice(["counted", "roll"])}]
     none = random.randrange(len(asked.options))
     if seats_of(asked) < len(asked.options) and none != asked.rules.get("drop_in_round_1"):

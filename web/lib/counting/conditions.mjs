@@ -1,5 +1,7 @@
 // The rules that any question may have beside those of its method: majority, quorum, ties, "none of these".
 
+import { methodsWith, traitsOf } from "./traits.mjs";
+
 export const CONDITIONS = [
   "quorum",
   "quorum_by",
@@ -23,16 +25,16 @@ const MAX_CONDITIONS = 20;
 /** The rules that leave the count as it is (see `seat-rules.mjs`). */
 export const SEAT_RULES = ["limits", "replacement", "terms", "seat_names", "further_rounds", "reserves", "things"];
 /** The methods that transfer votes. Their default replacement is a recount. */
-export const RECOUNTED = ["irv", "stv", "meek"];
+export const RECOUNTED = methodsWith((traits) => traits.transfers);
 /** The methods in which a candidate's total does not depend on who else stands. */
-export const TOTALLED = ["plurality", "approval", "score"];
+export const TOTALLED = methodsWith((traits) => traits.independentTotals);
 /** Whether the ballots are counted again without somebody who is passed over or leaves. */
 export const isRecounted = ({ method, rules }) =>
-  (rules.replacement ?? (RECOUNTED.includes(method) ? "recount" : "next")) === "recount";
+  (rules.replacement ?? (traitsOf(method).transfers ? "recount" : "next")) === "recount";
 /** The most whole votes that a threshold can name. */
 export const MOST_VOTES = 9_000_000;
 /** The methods in which a winner has a share of the votes. */
-export const WITH_MAJORITY = ["motion", "plurality", "approval", "irv"];
+export const WITH_MAJORITY = methodsWith((traits) => traits.takesMajority);
 
 /** ">=2/3" as { isMore, part, whole }; null for anything else, and for a share that is more than all. */
 export function readShare(text) {
@@ -142,7 +144,7 @@ function areConditions(question, wholes) {
     ["weight", "heads"].includes(by) &&
     (group === undefined || (typeof group === "string" && group && isFor(question, group)));
   const { conditions: listed, seats = 1 } = rules;
-  const fits = ["motion", "plurality"].includes(method) && seats === 1 && !SHORT_FORM.some((rule) => rule in rules);
+  const fits = traitsOf(method).marking === "one" && seats === 1 && !SHORT_FORM.some((rule) => rule in rules);
   return (
     fits && Array.isArray(listed) && listed.length > 0 && listed.length <= MAX_CONDITIONS && listed.every(isCondition)
   );
@@ -157,11 +159,11 @@ export function conditionsFlaw(question) {
   const fits = {
     conditions: () => !(isByHeads(question) && rules.quorum_by === "weight"),
     none_of_these_eliminated: (value) =>
-      typeof value === "boolean" && RECOUNTED.includes(method) && "none_of_these" in rules,
+      typeof value === "boolean" && traitsOf(method).transfers && "none_of_these" in rules,
     quorum: (value) => readShare(value) || (isInt(value) && value > 0),
     quorum_by: (value) => ["heads", "weight"].includes(value),
     quorum_of: (value) => ["roll", "members"].includes(value),
-    needs: (value) => WITH_MAJORITY.includes(method) && readShare(value) && value.startsWith(">"),
+    needs: (value) => traitsOf(method).takesMajority && readShare(value) && value.startsWith(">"),
     of: (value) => (isMotion || "needs" in rules) && wholes.includes(value),
     count_by: (value) =>
       isMotion && ["weight", "heads", "both"].includes(value) && !(value === "heads" && rules.quorum_by === "weight"),
@@ -170,7 +172,7 @@ export function conditionsFlaw(question) {
     min_yes: (value) => isMotion && (isVotes(value) || readShare(value)),
     abstention_ceiling: (value) => readShare(value) && value.startsWith(">"),
     abstentions_of: (value) => "abstention_ceiling" in rules && wholes.includes(value),
-    quota_required: (value) => method === "stv" && typeof value === "boolean",
+    quota_required: (value) => traitsOf(method).quota === "fixed" && typeof value === "boolean",
     none_of_these: (value) =>
       !isMotion &&
       isInt(value) &&

@@ -2,6 +2,7 @@
 
 import { conditionsOf, isByHeads, isOnMainCount } from "./conditions.mjs";
 import { favoured } from "./method.mjs";
+import { traitsOf } from "./traits.mjs";
 
 /** One for each question of a count document, with what rests on the committee's word. */
 export const outcomesOf = (questions, tally) =>
@@ -156,10 +157,12 @@ function standingOrder({ rounds, winners }) {
 /** [unit, whole] of a round. */
 function measure(question, { ballots, blank, whole = ballots - blank }, { votes, finalists }) {
   const { method, rules, maxChoices = question.max_choices } = question;
-  if (method === "borda") return ["points", (ballots - blank) * (rules?.points?.[0] ?? maxChoices)];
+  if (traitsOf(method).pointsByRank) return ["points", (ballots - blank) * (rules?.points?.[0] ?? maxChoices)];
   if (finalists) return ["points", (ballots - blank) * 5];
-  if (method === "score") return ["points", (ballots - blank) * (rules?.max_score ?? 10)];
-  return method === "schulze" ? ["options_beaten", Math.max(0, Object.keys(votes).length - 1)] : ["votes", whole];
+  if (traitsOf(method).sumsScores) return ["points", (ballots - blank) * (rules?.max_score ?? 10)];
+  return traitsOf(method).family === "pairs"
+    ? ["options_beaten", Math.max(0, Object.keys(votes).length - 1)]
+    : ["votes", whole];
 }
 
 function tieOf(entry, winners) {

@@ -7,6 +7,7 @@ import { fewest, isByHeads, readShare } from "./conditions.mjs";
 import { STARS } from "./forms.mjs";
 import { seatsOf, sum } from "./method.mjs";
 import { motionVerdict } from "./motion.mjs";
+import { traitsOf } from "./traits.mjs";
 
 /**
  * @typedef {{method: string, rules: Record<string, any>, other: number | null, maxChoices?: number,
@@ -32,10 +33,11 @@ export function couldChange(question, without, final, extra, ballots = 0) {
   const outcome = (/** @type {Result} */ { verdict, winners }) => `${verdict} ${[...winners].sort()}`;
   if (outcome(without) !== outcome(final)) return true;
   if (question.method === "motion") return !motionHolds(question, without, extra, ballots);
-  if (without.ballots === without.blank || !(question.method in HOLDS)) return true;
+  const holds = HOLDS[traitsOf(question.method).family];
+  if (without.ballots === without.blank || !holds) return true;
   if (without.conditions) return !conditionsHold(question, without, extra, ballots);
   if (without.winners.length < seatsOf(question)) return !seatsStayOpen(question, without, extra);
-  return !HOLDS[question.method](question, without, extra);
+  return !holds(question, without, extra);
 }
 
 /** Whole votes, rounded down. @param {Round} round @returns {Votes} */
@@ -91,7 +93,7 @@ function conditionsHold(question, result, extra, ballots) {
 
 /** Only marks show that nobody else can reach the majority. @type {Proof} */
 function seatsStayOpen(question, result, extra) {
-  if (!["plurality", "approval"].includes(question.method) || "none_of_these" in question.rules) return false;
+  if (!traitsOf(question.method).ticks || "none_of_these" in question.rules) return false;
   const [votes, least] = [votesIn(result.rounds[0]), needed(question, result, extra)];
   const stayOut = votesFor(votes, losersOf(question, result)).every((count) => count + extra < least);
   return stayOut && votesFor(votes, result.winners).every((count) => count >= least);
@@ -102,7 +104,12 @@ function sumsHold(question, result, extra) {
   const votes = votesIn(result.rounds[0]);
   const { method, rules, maxChoices = question.max_choices } = question;
   const most =
-    extra * (method === "borda" ? (rules.points?.[0] ?? maxChoices) : method === "score" ? (rules.max_score ?? 10) : 1);
+    extra *
+    (traitsOf(method).pointsByRank
+      ? (rules.points?.[0] ?? maxChoices)
+      : traitsOf(method).sumsScores
+        ? (rules.max_score ?? 10)
+        : 1);
   const least = Math.min(...votesFor(votes, result.winners));
   const stayBehind = votesFor(votes, losersOf(question, result)).every((count) => count + most < least);
   return stayBehind && least >= needed(question, result, extra);
@@ -177,14 +184,10 @@ const finalsHold = (_, { rounds }, extra) =>
 
 /** Whether the winners, who fill all seats, stay the same. @type {Record<string, Proof>} */
 const HOLDS = {
-  plurality: sumsHold,
-  approval: sumsHold,
-  score: sumsHold,
-  borda: sumsHold,
-  irv: runoffHolds,
-  stv: quotasHold,
-  meek: quotasHold,
-  schulze: pairsHold,
-  majority_judgement: gradesHold,
-  star: finalsHold,
+  sums: sumsHold,
+  transfers: (question, result, extra) =>
+    (traitsOf(question.method).quota ? quotasHold : runoffHolds)(question, result, extra),
+  pairs: pairsHold,
+  medians: gradesHold,
+  finalists: finalsHold,
 };

@@ -3,6 +3,7 @@
 // without them, and the result gets the ballot's numbers back.
 
 import { isBlank, rising, sum } from "./method.mjs";
+import { traitsOf } from "./traits.mjs";
 
 /**
  * @typedef {{method: string, options: string[], candidates: string[], grades: string[], other: number | null,
@@ -12,8 +13,7 @@ import { isBlank, rising, sum } from "./method.mjs";
  */
 
 const NAMING_AN_OPTION = ["none_of_these", "drop_in_round_1"];
-const MARKS = ["plurality", "approval"];
-const LISTS = [...MARKS, "irv", "stv", "meek", "borda"];
+const LISTS = ["one", "some", "order"];
 
 /**
  * The answers to a motion are no candidates, and nor are "none of these", a default option or all other names.
@@ -37,12 +37,14 @@ export function countWithout(count, question, ballots, lot, withdrawn) {
   const placeOf = (mark) => (mark < 0 ? mark : (places.get(mark) ?? standing.length + mark));
   /** @param {number[]} answer */
   const without = (answer) =>
-    LISTS.includes(question.method)
+    LISTS.includes(traitsOf(question.method).marking)
       ? answer.filter((mark) => !withdrawn.includes(mark)).map(placeOf)
       : answer.filter((_, option) => places.has(option));
   const lost = sum(ballots.map(([answer, weight]) => (isBlank(without(answer)) && !isBlank(answer) ? weight : 0)));
   // In a runoff the rank is not skipped. It goes to an option that is not in the count, like one that was eliminated.
-  const rest = question.method === "irv" ? (/** @type {number[]} */ answer) => answer.map(placeOf) : without;
+  const rest = traitsOf(question.method).keepsSpoiltRanks
+    ? (/** @type {number[]} */ answer) => answer.map(placeOf)
+    : without;
   const moved = NAMING_AN_OPTION.filter((rule) => rule in question.rules);
   const among = {
     ...question,
@@ -55,7 +57,7 @@ export function countWithout(count, question, ballots, lot, withdrawn) {
   /** @type {Ballots} */
   const remaining = ballots.map(([answer, weight]) => [rest(answer), weight]);
   const counted = renumber(count(among, remaining, drawn), question, standing);
-  const blank = counted.blank - (MARKS.includes(question.method) ? lost : 0);
+  const blank = counted.blank - (traitsOf(question.method).ticks ? lost : 0);
   return { ...counted, blank, withdrawn: { options: rising(withdrawn), votes: lost } };
 }
 

@@ -3,6 +3,7 @@
 
 import { METHODS } from "../counting/index.mjs";
 import { candidatesOf, labelRule, termsOf, withMajorityOf } from "../counting/seat-rules.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 
 /**
  * @import { Contest, Question } from "../seating/contest.mjs"
@@ -131,5 +132,8 @@ function openTerms(question, { seats }) {
 /** Where a voter had a mark for each seat, that stays so. @param {Question} question @param {number} seats @param {number} options */
 function choices({ method, maxChoices, rules }, seats, options) {
   if (METHODS[/** @type {keyof typeof METHODS} */ (method)].form !== "list") return options;
-  return Math.min(method === "approval" && maxChoices === (rules.seats ?? 1) ? seats : maxChoices, options);
+  return Math.min(
+    traitsOf(method).marking === "some" && maxChoices === (rules.seats ?? 1) ? seats : maxChoices,
+    options,
+  );
 }

@@ -1,9 +1,9 @@
 // @ts-check
 // One counted question, which can be counted again without some candidates, or with ties that were decided.
 
-import { RECOUNTED } from "../counting/conditions.mjs";
 import { countBallots } from "../counting/index.mjs";
 import { rising } from "../counting/method.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 import { judgeElection } from "../counting/verdict.mjs";
 import { canWithdraw } from "../counting/withdrawal.mjs";
 import { finishingOrder } from "./finishing-order.mjs";
@@ -52,7 +52,7 @@ export class Contest {
     const lot = decided.reduce(rearranged, this.lot);
     const result = without.length || decided.length ? this.#recount(without, lot, decided) : this.bindingResult;
     const order = finishingOrder(question, result, lot, this.#continued(without, lot));
-    if (without.length && RECOUNTED.includes(question.method))
+    if (without.length && traitsOf(question.method).transfers)
       Object.assign(order, { recounted: result.rounds.at(-1)?.votes, recount: result });
     this.#orders.set(key, order);
     return order;
@@ -74,7 +74,7 @@ export class Contest {
   #continued(without, lot) {
     const { question } = this;
     const everybody = { ...question, rules: { ...question.rules, seats: question.options.length } };
-    return question.method === "star" && this.ballots ? this.#count(everybody, without, lot) : undefined;
+    return traitsOf(question.method).hasFinalists && this.ballots ? this.#count(everybody, without, lot) : undefined;
   }
 
   /** @param {number[]} without @param {number[]} lot @param {Preference[]} decided @returns {Result} */

@@ -1,9 +1,10 @@
 // @ts-check
 // The courses of a round's count: one if the lot breaks ties, or else one for each way in which they can fall.
 
-import { hasSimpleMajority, isRecounted, RECOUNTED, TOTALLED } from "../counting/conditions.mjs";
+import { hasSimpleMajority, isRecounted } from "../counting/conditions.mjs";
 import { seatsOf } from "../counting/method.mjs";
 import { candidatesOf } from "../counting/seat-rules.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 import { finishingOrder, inTiers, VOID } from "./finishing-order.mjs";
 import { among, except, remembered, split, within } from "./ties.mjs";
 
@@ -66,10 +67,10 @@ export class VotingRound {
   /** @param {number[]} without */
   #count(without) {
     const { contest, question } = this;
-    const branches = this.ties !== "lot" && [...RECOUNTED, "star"].includes(question.method);
+    const branches = this.ties !== "lot" && traitsOf(question.method).inRounds;
     if (
       this.isVoid ||
-      (TOTALLED.includes(question.method) && !this.recounts && this.withdrawn.length < this.names.length)
+      (traitsOf(question.method).independentTotals && !this.recounts && this.withdrawn.length < this.names.length)
     )
       return [this.#course(contest.order(), contest.result, without)];
     if (without.length + this.withdrawn.length === this.names.length)
@@ -144,7 +145,7 @@ export class VotingRound {
     );
     const lot = [...first, ...except(contest.lot, [...first, ...last]), ...last.reverse()];
     const { result, continued } = contest.countByLot(without, lot);
-    const find = question.method === "star" ? starPicks : transferPicks;
+    const find = traitsOf(question.method).hasFinalists ? starPicks : transferPicks;
     /** @type {Pick[]} */
     const picks = [];
     for (const pick of find(continued ?? result, within(lot, this.options(this.names)))) {
@@ -166,7 +167,7 @@ export const isDrawn = (round) => round.tie?.broken_by === "lot";
 function* transferPicks({ method, rounds, winners }, lot) {
   for (const { round, tie, eliminated } of rounds.filter(isDrawn)) {
     const [option] = tie.chosen;
-    const history = method === "meek" ? [] : rounds.slice(0, round);
+    const history = traitsOf(method).quota === "falling" ? [] : rounds.slice(0, round);
     const tied = within(tie.options, lot).filter((other) =>
       history.every(({ votes }) => votes[other] === votes[option]),
     );
@@ -193,8 +194,8 @@ function* starPicks({ rounds }, lot) {
  * @param {FinishingOrder} order @param {Result} result
  */
 function withoutLot(order, { method, rounds, winners }) {
-  if (method === "star") return { ...order, qualified: order.qualified.flat().map((option) => [option]) };
-  if (method !== "meek") return order;
+  if (traitsOf(method).hasFinalists) return { ...order, qualified: order.qualified.flat().map((option) => [option]) };
+  if (traitsOf(method).quota !== "falling") return order;
   const tiers = rounds.flatMap(({ elected, votes }) => inTiers(elected, (a, b) => votes[a] === votes[b]));
   return { ...order, qualified: [...tiers, ...order.qualified.filter(([option]) => !winners.includes(option))] };
 }

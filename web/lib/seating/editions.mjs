@@ -1,8 +1,9 @@
 // @ts-check
 // Which seating rules decide an election. One that was opened under the first edition keeps it where the two can differ.
 
-import { isRecounted, RECOUNTED } from "../counting/conditions.mjs";
+import { isRecounted } from "../counting/conditions.mjs";
 import { candidatesOf } from "../counting/seat-rules.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 import { personOf } from "../definitions/one-office.mjs";
 
 /**
@@ -29,7 +30,7 @@ function canDiffer(question) {
   if (method === "motion") return false;
   /** @type {SeatLimit[]} */
   const limits = rules.limits ?? [];
-  const countsAgain = [...RECOUNTED, "star"].includes(method) || isRecounted(question);
+  const countsAgain = traitsOf(method).inRounds || isRecounted(question);
   /** @param {SeatLimit} own */
   const overlaps = (own) =>
     limits.some((other) => other !== own && other.candidates.some((name) => own.candidates.includes(name)));

@@ -1,10 +1,11 @@
 // @ts-check
 // The finishing order: all candidates of a count from first to last, and how far down a seat may be given.
 
-import { meetsConditions, RECOUNTED } from "../counting/conditions.mjs";
+import { meetsConditions } from "../counting/conditions.mjs";
 import { compareValues } from "../counting/majority.mjs";
 import { layers } from "../counting/schulze.mjs";
 import { candidatesOf } from "../counting/seat-rules.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 
 /**
  * @import { Ruled } from "../counting/seat-rules.mjs"
@@ -40,7 +41,11 @@ export function finishingOrder(question, result, lot, continued) {
   const { verdict, winners } = result;
   const candidates = candidatesOf(question);
   const standing = lot.filter((option) => candidates.has(option) && !result.withdrawn?.options.includes(option));
-  const inRounds = question.method === "star" ? starOrder : RECOUNTED.includes(question.method) ? transferOrder : null;
+  const inRounds = traitsOf(question.method).hasFinalists
+    ? starOrder
+    : traitsOf(question.method).transfers
+      ? transferOrder
+      : null;
   const order = (inRounds ?? directOrder)(question, result, standing, continued);
   if (VOID.includes(verdict) || result.ballots === result.blank)
     return { qualified: [], unqualified: tiersOf(order), shortfall: VOID.includes(verdict) ? verdict : "nobody" };

@@ -3,6 +3,7 @@
 
 import { isFor } from "../../lib/counting/conditions.mjs";
 import { STARS } from "../../lib/counting/forms.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { branding, logo } from "../../ui/branding.mjs";
 import { asWritten } from "../../ui/components.mjs";
@@ -32,7 +33,7 @@ export async function sheetWords(language) {
 function instruction(question, say) {
   const { max_choices: count, method, rules } = question;
   if (takesTotals(question)) return count === 1 ? say("one") : say("some", { count });
-  return say(formOf(question), { count, best: method === "star" ? STARS : Number(rules?.max_score ?? 10) });
+  return say(formOf(question), { count, best: traitsOf(method).hasFinalists ? STARS : Number(rules?.max_score ?? 10) });
 }
 
 /** @param {Schemas["Question"]} question @param {number[]} withdrawn Their options. @param {Words} say */

@@ -4,6 +4,7 @@
 import { isFor } from "../../lib/counting/conditions.mjs";
 import { FORMS, OVERVOTED } from "../../lib/counting/forms.mjs";
 import { NO_NUMBER } from "../../lib/counting/limits.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { normalForm } from "../../lib/definitions/names.mjs";
 import { isAnswer } from "../../lib/format/paper.mjs";
 
@@ -35,7 +36,7 @@ export class Fault extends Error {
 export const nothingTyped = () => ({ cells: {}, ballots: [], names: [] });
 
 /** @param {any} question As a definition has it, like all questions here. */
-export const takesTotals = ({ method }) => ["plurality", "approval", "motion"].includes(method);
+export const takesTotals = ({ method }) => traitsOf(method).ticks;
 /** @param {any} question */
 export const isSingleChoice = (question) => takesTotals(question) && question.maxChoices === 1;
 /** @param {any} question */
@@ -121,8 +122,8 @@ function ranking(question, marks, ranks) {
     marks.filter((_, at) => ranks[at] === place + 1),
   );
   const shared = places.find((place) => place.length > 1);
-  if (shared && question.method !== "irv") throw new Fault(cellOf(shared[1]), "paper.fault.shared");
-  const kept = places.filter((place) => place.length || question.method === "irv");
+  if (shared && !traitsOf(question.method).keepsSpoiltRanks) throw new Fault(cellOf(shared[1]), "paper.fault.shared");
+  const kept = places.filter((place) => place.length || traitsOf(question.method).keepsSpoiltRanks);
   const answer = kept.map((place) => (place.length > 1 ? OVERVOTED : (place[0] ?? NO_NUMBER)));
   if (!isAnswer(question, answer)) throw new Fault("0", "paper.fault.written");
   return answer;

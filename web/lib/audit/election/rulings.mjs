@@ -1,8 +1,9 @@
 // @ts-check
 // Rulings after the count: a tie is decided, or a candidate accepts, declines, is ineligible or resigns (section 7).
 
-import { isRecounted, RECOUNTED } from "../../counting/conditions.mjs";
+import { isRecounted } from "../../counting/conditions.mjs";
 import { candidatesOf } from "../../counting/seat-rules.mjs";
+import { traitsOf } from "../../counting/traits.mjs";
 import { fromUtf8 } from "../../format/bytes.mjs";
 import { finishingOrder } from "../../seating/finishing-order.mjs";
 import { ensure } from "../book.mjs";
@@ -83,8 +84,7 @@ function possibleTies(election, number) {
     if (question.method === "motion") return result.verdict === "tied" ? [question.options.slice(0, 2)] : [];
     const { qualified, openTie = [] } = finishingOrder(question, result, [...question.candidates.keys()]);
     const leavesOut = election.rulings.length > 0 || question.rules.limits || oneOffice || firstRound;
-    if (leavesOut && (isRecounted(question) || [...RECOUNTED, "star"].includes(question.method)))
-      return [[...names.values()]];
+    if (leavesOut && (isRecounted(question) || traitsOf(question.method).inRounds)) return [[...names.values()]];
     return [...qualified, openTie].map((tier) => tier.flatMap((option) => names.get(option) ?? []));
   } catch {
     return []; // Only a false count is malformed, and the recount reports that.

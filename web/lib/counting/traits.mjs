@@ -1,0 +1,43 @@
+// @ts-check
+// Written by `make generate` from ballot/voting/counting/traits.py, which explains each trait.
+
+const NO_TRAITS = {
+  marking: "",
+  family: "",
+  quota: "",
+  takesMajority: false,
+  keepsSpoiltRanks: false,
+  isMotion: false,
+  ticks: false,
+  sums: false,
+  transfers: false,
+  hasFinalists: false,
+  inRounds: false,
+  pointsByRank: false,
+  sumsScores: false,
+  independentTotals: false,
+  keepsLostVotes: false,
+};
+
+/** @typedef {typeof NO_TRAITS} Traits */
+
+/** @type {Record<string, Traits>} */
+export const TRAITS = {
+  motion: { ...NO_TRAITS, marking: "one", takesMajority: true, isMotion: true, ticks: true, keepsLostVotes: true },
+  plurality: { ...NO_TRAITS, marking: "one", family: "sums", takesMajority: true, ticks: true, sums: true, independentTotals: true, keepsLostVotes: true },
+  approval: { ...NO_TRAITS, marking: "some", family: "sums", takesMajority: true, ticks: true, sums: true, independentTotals: true, keepsLostVotes: true },
+  irv: { ...NO_TRAITS, marking: "order", family: "transfers", takesMajority: true, keepsSpoiltRanks: true, transfers: true, inRounds: true, keepsLostVotes: true },
+  stv: { ...NO_TRAITS, marking: "order", family: "transfers", quota: "fixed", transfers: true, inRounds: true },
+  meek: { ...NO_TRAITS, marking: "order", family: "transfers", quota: "falling", transfers: true, inRounds: true },
+  schulze: { ...NO_TRAITS, marking: "levels", family: "pairs" },
+  majority_judgement: { ...NO_TRAITS, marking: "grades", family: "medians" },
+  score: { ...NO_TRAITS, marking: "points", family: "sums", sums: true, sumsScores: true, independentTotals: true },
+  star: { ...NO_TRAITS, marking: "points", family: "finalists", hasFinalists: true, inRounds: true },
+  borda: { ...NO_TRAITS, marking: "order", family: "sums", sums: true, pointsByRank: true },
+};
+
+/** @param {string} method */
+export const traitsOf = (method) => (Object.hasOwn(TRAITS, method) ? TRAITS[method] : NO_TRAITS);
+
+/** @param {(traits: Traits) => unknown} hasTrait */
+export const methodsWith = (hasTrait) => Object.keys(TRAITS).filter((method) => hasTrait(TRAITS[method]));
