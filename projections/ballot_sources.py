@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Sequence
-from functools import cache
 from typing import NamedTuple
 
 from msgspec import UNSET
@@ -11,13 +10,12 @@ from msgspec.structs import replace
 from ..ledger.clock import system_time_us
 from ..ledger.decision import Refusal
 from ..ledger.format.base64url import b64
-from ..mail.letter import word
 from ..voting import nomination_tables as n
 from ..voting.contests.checks import Checked, are_current, check_command, draft_in, rows_of
-from ..voting.contests.model import NAME, BallotWords, Nominee
+from ..voting.contests.model import Nominee
 from ..voting.contests.sources import BallotSources, StoredDraft
+from ..voting.contests.words import ballot_words
 from ..voting.definitions.draft import ElectionDraft, decode_draft, is_derived, with_contests, without_contests
-from ..voting.definitions.language import Language
 from ..voting.election.book import Denied
 from ..voting.election.nominations import ACCEPTED
 from ..voting.election.vote_opening import OpenMeetingVote
@@ -31,11 +29,6 @@ from .decisions import rulings_of
 from .private import PrivateReader
 from .queries import ElectionRow
 from .rows import Connection
-
-
-@cache
-def ballot_words(language: Language) -> BallotWords:
-    return BallotWords(word("yes", language), word("no", language), word("unopposed_question", language, name=NAME))
 
 
 async def read_sources(
@@ -91,7 +84,7 @@ async def _nominees(connection: Connection, private: PrivateReader, host: bytes)
         details = profile.details | texts.get(row.reason_at, Reason).details
         person, name = b64(row.nominee) if row.nominee in members else "", profile.name
         nominee = Nominee(b64(row.nomination), name, person, profile.statement, profile.photo, details, is_accepted)
-        found.append((row, nominee._replace(version=row.profile_at)))
+        found.append((row, nominee._replace(version=row.profile_at, was_declared="elected" in row.told.split())))
     return found
 
 

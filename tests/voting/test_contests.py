@@ -137,7 +137,9 @@ def test_order_floor_candidates_and_rules_outlast_a_time_without_a_contest():
     chosen = Question("Who?", "schulze", ["Cy", "Ada", "Bo", "Flo", "Nobody"], 5, rules)
     draft = saved(drafted(board(2), people), people, questions=[chosen])
     assert draft.questions == [chosen] and b'Ada"' not in encode_draft(draft).replace(b"id of Ada", b"")
-    assert with_contests(draft, draft.contests, called(nominee("Bo"))).unopposed == [Unopposed("Board", ["Bo", "Flo"])]
+    assert with_contests(draft, draft.contests, called()).unopposed == [Unopposed("Board (long)", ["Flo"])]
+    [ordered] = with_contests(draft, draft.contests, called(nominee("Bo"))).questions
+    assert ordered.options == ["Bo", "Flo", "Nobody"]
 
 
 @pytest.mark.parametrize(

@@ -12,10 +12,11 @@ from msgspec.structs import replace
 from ..counting import METHODS
 from ..counting.conditions import MOTION
 from ..counting.method import Form
-from ..counting.seat_rules import SeatLimit, limits_of
+from ..counting.seat_rules import SeatLimit, limits_of, terms_of
+from ..definitions.definition import MAX_NAME
 from ..definitions.language import Language
 from ..definitions.one_office import OneOffice, person_of, unopposed_twice
-from ..definitions.question import About, DefinitionError, Question, Rules
+from ..definitions.question import About, DefinitionError, Question
 from ..definitions.unopposed import Unopposed, Vacancy
 from ..write_in import normal_form
 from .model import (
@@ -33,6 +34,7 @@ from .model import (
     translated,
     with_seats,
 )
+from .yes_no import yes_no_rules
 
 
 class DraftCandidacy(NamedTuple):
@@ -71,7 +73,7 @@ class DerivedBallot:
     def declare(self, contest: DraftContest, people: Sequence[DraftCandidate], *, are_elected: bool) -> None:
         """Notes what is settled without a vote."""
         if has_winners := are_elected and bool(people):
-            self.unopposed.append(Unopposed(contest.title, [person.name for person in people]))
+            self.unopposed.append(Unopposed(title_with_term(contest), [person.name for person in people]))
             self.elected += [person.id for person in people if person.nominated]
         if (seats := contest.seats - len(people)) > 0:
             beside, names = len(self.unopposed) - 1 if has_winners else UNSET, contest.seat_names
@@ -94,7 +96,8 @@ def derive_ballot(
     goes on the ballot too.
     """
     everybody = people_of(derive_ballot(contests, nominations).candidacies) if one_office else []
-    shared = {own.contest.id for person in everybody if len(person) > 1 for own in person if own.contest.nominations}
+    twice = [candidacy.contest for person in everybody if len(person) > 1 for candidacy in person]
+    shared = {contest.id for contest in twice if not contest.unopposed}
     ballot = DerivedBallot()
     for drafted in contests:
         if drafted.nominations and not (nominations.is_closed and drafted.id in nominations.nominees):
@@ -103,16 +106,18 @@ def derive_ballot(
         accepted = nominations.accepted(drafted) if drafted.nominations else []
         contest = with_nominees(drafted, accepted) if has_details else drafted
         people = list(filter(contest.is_person, contest.candidates))
-        is_contested = needs_a_vote(contest) if contest.nominations else not contest.unopposed
-        asks_yes_no = bool(contest.nominations) and not is_contested and nominations.unopposed == "yes_no"
+        rule = nominations.rule_for(contest)
+        is_contested = has_ordinary_ballot(contest, nominations)
+        asks_yes_no = rule == "yes_no" and not is_contested
         officers = [] if contest.is_about_things else people
         if not asks_yes_no and (contest.id in shared or any(own.name in nominations.elsewhere for own in officers)):
             is_contested = True
         if is_contested:
-            ballot.ask(contest, question_of(fitted(contest) if has_details or contest.unopposed else contest))
+            needs_fitting = has_details or (rule is not None and len(people) <= contest.seats)
+            ballot.ask(contest, question_of(fitted(contest) if needs_fitting else contest))
         for person in people if asks_yes_no else ():
             ballot.ask(contest, yes_no_question(contest, person, nominations.words(language)), person)
-        if contest.unopposed or (contest.nominations and nominations.is_confirmed):
+        if rule and (nominations.is_confirmed or not contest.nominations):
             ballot.declare(contest, people, are_elected=not (is_contested or asks_yes_no))
         ballot.candidacies += [DraftCandidacy(contest, person, is_contested, asks_yes_no) for person in officers]
     return ballot
@@ -145,16 +150,25 @@ def _about(candidates: Sequence[DraftCandidate]) -> list[About]:
     return about if any(entry != About() for entry in about) else []
 
 
-def quorum_rules(rules: Rules) -> Rules:
-    return {rule: value for rule, value in rules.items() if rule.startswith("quorum")}
+def title_with_term(contest: DraftContest) -> str:
+    """The position, with the term that all of its unopposed candidates get."""
+    terms = [] if contest.seat_names else _labels_taken(contest)
+    title = f"{contest.title} ({terms[0]})" if len(set(terms)) == 1 else contest.title
+    return title if len(title) <= MAX_NAME else contest.title
+
+
+def _labels_taken(contest: DraftContest) -> list[str]:
+    """The terms or names of the seats for which there are candidates."""
+    return terms_of(as_question(contest.rules))[: sum(map(contest.is_person, contest.candidates))]
 
 
 def yes_no_question(contest: DraftContest, nominee: DraftCandidate, words: BallotWords) -> Question:
-    """It has the voters and the quorum of its contest. Unopposed nominees all get seats of the same name."""
-    title = f"{contest.title} ({contest.seat_names[0]})" if contest.seat_names else contest.title
-    question = Question(f"{title}: {words.question}", MOTION, [words.yes, words.no], 1, groups=contest.groups)
+    """It has the voters, the quorum and the majority of its contest. All who face one get seats of the same kind."""
+    title = f"{contest.title} ({contest.seat_names[0]})" if contest.seat_names else title_with_term(contest)
+    text = f"{title}: {words.question}"
+    question = Question(text, MOTION, [words.yes, words.no], 1, full_text=contest.full_text, groups=contest.groups)
     question = replace(question, **msgspec.to_builtins(contest.terms.yes_no))
-    question = replace(question, rules=quorum_rules(contest.rules) | question.rules)
+    question = replace(question, rules=yes_no_rules(contest.rules, question.rules))
     question = replace(question, **msgspec.to_builtins(nominee.yes_no))
     about = _about([nominee, *(DraftCandidate() for _ in question.options[1:])])
     return replace(question, text=question.text.replace(NAME, nominee.name), about=about)
@@ -236,6 +250,22 @@ def needs_a_vote(contest: DraftContest) -> bool:
     if len(set(contest.seat_names[:people])) > 1:
         return True
     return people > 0 and (people > contest.seats - sum(map(_shortfall, limits)) or any(map(_is_exceeded, limits)))
+
+
+def has_ordinary_ballot(contest: DraftContest, nominations: Nominations) -> bool:
+    """Whether the voters choose between its candidates or order them. The contest must list its nominees."""
+    rule = nominations.rule_for(contest)
+    if contest.unopposed:
+        return False
+    if rule is None or needs_a_vote(contest):
+        return True
+    accepted = nominations.accepted(contest)
+    are_declared = bool(accepted) and all(nominee.was_declared for nominee in accepted)
+    if are_declared or not any(map(contest.is_person, contest.candidates)):
+        return False
+    has_pairwise_majority = rule == "yes_no" and not contest.rules.keys().isdisjoint(("ratios", "option_quorum"))
+    is_ordinary = rule == "ballot" or bool(contest.write_ins) or has_pairwise_majority
+    return is_ordinary or len(set(_labels_taken(contest))) > 1
 
 
 def fitted(contest: DraftContest) -> DraftContest:

@@ -9,7 +9,7 @@ from ..counting.conditions import MOTION
 from ..counting.seat_rules import check_seat_labels
 from ..definitions.definition import MAX_NAME, MAX_OPTIONS, check_questions
 from ..definitions.entering import as_defined
-from ..definitions.looks import check_apart
+from ..definitions.looks import check_apart, check_looks
 from ..definitions.question import DefinitionError, checking
 from .ballot import (
     DraftCandidacy,
@@ -62,6 +62,8 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
         raise DefinitionError("only a motion has a nominee", field="/nominee")
     if contest.nominations or contest.unopposed:
         _check_position(contest)
+    elif nominations.rule_for(contest) and sum(map(contest.is_person, candidates)) <= contest.seats:
+        _check_few_candidates(contest)
     _check_details(contest)
     return replace(contest, candidates=standing(contest, nominations.accepted(contest)))
 
@@ -69,15 +71,29 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
 def _check_position(contest: DraftContest) -> None:
     if contest.method == MOTION or (contest.nominations and contest.unopposed):
         raise DefinitionError("a contest is a motion, takes nominations or is unopposed, but only one of these")
-    if not 1 <= contest.seats <= MAX_OPTIONS:
-        raise DefinitionError(f"a position has 1 to {MAX_OPTIONS} seats", field="/rules/seats")
+    _check_seats(contest)
     _check_label("a position's title", contest.title, MAX_NAME)
-    if contest.seat_names:
-        check_seat_labels(as_question(contest.rules))
     if contest.unopposed and needs_a_vote(with_nominees(contest, [])):
         why = "can have the same seat" if contest.seat_names else "can have a seat"
         raise DefinitionError(f"not all candidates {why}, so they are not unopposed", field="/unopposed")
     _check_rules(contest)
+
+
+def _check_few_candidates(contest: DraftContest) -> None:
+    """They may get no ordinary ballot, so nothing else would check their names and the rules."""
+    _check_seats(contest)
+    _check_rules(contest)
+    if any(map(contest.is_person, contest.candidates)):
+        ordinary = [question_of(fitted(contest))]
+        check_questions(ordinary)
+        check_looks(ordinary, [])
+
+
+def _check_seats(contest: DraftContest) -> None:
+    if not 1 <= contest.seats <= MAX_OPTIONS:
+        raise DefinitionError(f"a position has 1 to {MAX_OPTIONS} seats", field="/rules/seats")
+    if contest.seat_names:
+        check_seat_labels(as_question(contest.rules))
 
 
 def _check_label(what: str, text: str, limit: int) -> None:
@@ -111,7 +127,8 @@ def _check_rules(contest: DraftContest) -> None:
     count = min(contest.seats + 1, MAX_OPTIONS - len(answers) - bool(contest.write_ins))
     people = [DraftCandidate(f"Nominee {number}", f"\n{number}") for number in range(max(count, 1))]
     trial = fitted(with_candidates(contest, people + answers))
-    check_questions([question_of(trial), yes_no_question(trial, people[0], BallotWords("Yes", "No", NAME))])
+    check_questions([question_of(trial)])
+    check_questions([yes_no_question(trial, people[0], BallotWords("Yes", "No", NAME))])
 
 
 def _with_people(contests: Sequence[DraftContest]) -> list[DraftContest]:

@@ -21,12 +21,12 @@ from ..definitions.unopposed import Unopposed, Vacancy
 from .ballot import (
     derive_ballot,
     detail_limits,
+    has_ordinary_ballot,
     introduced,
     most_choices,
-    needs_a_vote,
-    quorum_rules,
     standing,
     statement_of,
+    title_with_term,
     with_nominees,
     yes_no_question,
 )
@@ -47,6 +47,7 @@ from .model import (
     with_seats,
     with_terms,
 )
+from .yes_no import quorum_rules, yes_no_rules
 
 T = TypeVar("T")
 _Sent = tuple[Question, QuestionIds]
@@ -152,6 +153,12 @@ def with_unopposed(
     """Nominees can be renamed in this list, but the nominations say which of them are in it. Raises DefinitionError."""
     kept, typed = [contest for contest in contests if not contest.unopposed], list(sent)
     asked = {ids.contest for ids in derive_ballot(kept, nominations, one_office=one_office).ids}
+    for contest in [contest for contest in kept if contest.if_unopposed and contest.id not in asked]:
+        for won in derive_ballot([contest]).unopposed:
+            if won in typed:
+                typed.remove(won)
+            else:
+                kept.remove(contest)
     for number, contest in enumerate(kept):
         is_unopposed = (
             contest.nominations and contest.id not in asked and derive_ballot([contest], nominations).unopposed
@@ -175,9 +182,9 @@ def with_unopposed(
         if len(listed) > contest.seats or any(own.nominated and at not in places for at, own in enumerate(people)):
             raise _from_nominations(contest, "/unopposed")
         revised = replace(contest, candidates=listed + [own for own in current if own not in people])
-        kept[number] = _with_edits(
-            with_terms(revised, title="" if won.position == contest.text else won.position), nominations
-        )
+        if won.position != title_with_term(revised):
+            revised = with_terms(revised, title="" if won.position == contest.text else won.position)
+        kept[number] = _with_edits(revised, nominations)
     return kept + unopposed_contests(typed)
 
 
@@ -252,7 +259,7 @@ class Revision:
         for key, contest in reversed(self._contests.items()):  # Those without a question stay before their successors.
             if key in sent:
                 place = [own.id for own in revised].index(key)
-            elif contest.nominations or contest.unopposed:
+            elif contest.nominations or contest.unopposed or not self._shown_questions(contest):
                 revised.insert(place, contest)
         return revised
 
@@ -300,13 +307,20 @@ class Revision:
         if isinstance(key, int):
             return contest_of(sent[0][0])
         contest = self._contests[key]
+        if contest.if_unopposed and not contest.nominations:
+            if [question for question, _ in sent] == self._shown_questions(contest):
+                return contest
+            if any(ids.nominee for _, ids in sent):
+                detail = f"the Yes/No questions for {contest.title!r} follow from its contest: change it in `contests`"
+                raise DefinitionError(detail, field="/questions")
         ballots = [(question, ids) for question, ids in sent if not (ids.nominee and contest.nominations)]
         if len(ballots) > 1:
             raise DefinitionError(f"the id {key!r} is used twice", cause="id_used_twice", field="/question_ids")
         for question, ids in ballots:
             contest = (self._with_ballot if contest.nominations else contest_of)(question, ids.candidates, contest)
             is_new = self._is_strict and contest.nominations and not self._shown_question(contest)
-            if is_new and not needs_a_vote(with_nominees(contest, self._nominations.accepted(contest))):
+            accepted = self._nominations.accepted(contest)
+            if is_new and not has_ordinary_ballot(with_nominees(contest, accepted), self._nominations):
                 raise _from_nominations(contest)
         return self._with_yes_no(contest, [own for own in sent if own not in ballots])
 
@@ -343,6 +357,10 @@ class Revision:
         sent = replace(sent, nominations=terms, rules=self._own_rules(contest, sent, question, shown))
         sent = _with_edits(sent, self._nominations)
         return with_seats(sent, question.seats if shown and question.seats != shown.seats else contest.seats)
+
+    def _shown_questions(self, contest: DraftContest) -> list[Question]:
+        shown = zip(self._shown.questions, self._shown.ids, strict=True)
+        return [question for question, ids in shown if ids.contest == contest.id]
 
     def _shown_question(self, contest: DraftContest) -> Question | None:
         shown = zip(self._shown.questions, self._shown.ids, strict=True)
@@ -381,7 +399,9 @@ class Revision:
             raise _from_nominations(contest)
         first = sent[0][0]
         if all((question.rules, question.groups) == (first.rules, first.groups) for question, _ in sent):
-            yes_no = replace(contest.terms.yes_no, rules=_without_quorum(first.rules) or msgspec.UNSET)
+            yes_no = contest.terms.yes_no
+            if _without_quorum(first.rules) != _without_quorum(yes_no_rules(contest.rules, yes_no.rules or {})):
+                yes_no = replace(yes_no, rules=_without_quorum(first.rules) or msgspec.UNSET)
             rules = _without_quorum(contest.rules) | quorum_rules(first.rules)
             contest = replace(
                 contest, rules=rules, groups=first.groups, nominations=replace(contest.terms, yes_no=yes_no)
@@ -396,7 +416,8 @@ class Revision:
         if self._nominations.is_confirmed:
             about, name = next(iter(question.about), About()), self._nominee_in(question) or nominee.name
             nominee = replace(nominee, name=name, statement=about.text, link=about.link, photo=about.photo or "")
-        usual = yes_no_question(contest, replace(nominee, yes_no=YesNo()), self._nominations.words(self._language))
+        whole = with_nominees(contest, self._nominations.accepted(contest))
+        usual = yes_no_question(whole, replace(nominee, yes_no=YesNo()), self._nominations.words(self._language))
         fields = [name for name in YesNo.__struct_fields__ if getattr(question, name) != getattr(usual, name)]
         special: dict[str, Any] = {name: getattr(question, name) for name in fields}
         if not self._is_strict and self._nominee_in(question):  # It has an earlier title or language.

@@ -12,6 +12,8 @@ from ..counting.seat_rules import is_about_things, limits_of, read_rule, seat_na
 from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
 from ..definitions.language import Language
 from ..definitions.question import DefinitionError, Question, Rules
+from .words import BallotWords as BallotWords
+from .words import ballot_words
 
 MAX_DETAILS, MAX_DETAIL = 8, 90
 TICKED = "yes"
@@ -25,6 +27,7 @@ ANSWER_RULES = (*NUMBERED_RULES, "default_option")
 Key = Annotated[str, Meta(max_length=MAX_DETAIL)]
 Seats = Annotated[int, Meta(ge=0, le=MAX_OPTIONS)]
 UnopposedRule = Literal["elected", "yes_no"]
+IfUnopposed = Literal["elected", "yes_no", "ballot"]
 
 
 class Detail(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -111,6 +114,10 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
     `nominations`: it takes nominations. `unopposed`: its candidates take the seats without a vote, and other seats stay
     vacant. `continues`: the number of a question of the earlier round. `nominee`: a motion elects this person.
     `details`: for a contest without nominations, what limits need to know about its candidates.
+
+    `if_unopposed`: if there are seats for all its candidates, each faces a `yes_no` vote, is `elected` without one, or
+    stands on the ordinary `ballot`. Other seats stay vacant. If it is left out, the ballot is ordinary, and needs a
+    candidate for each seat. With `nominations`, the call's rule applies instead.
     """
 
     text: str
@@ -129,6 +136,7 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
     continues: Annotated[int, Meta(ge=0, lt=MAX_QUESTIONS)] | None = None
     nominee: str = ""
     details: Details = []
+    if_unopposed: IfUnopposed | None = None
 
     @property
     def seats(self) -> int:
@@ -171,7 +179,10 @@ class QuestionIds(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class Nominee(NamedTuple):
-    """`person` is empty for somebody who was never on the roll. `details` are those in force, by their keys."""
+    """`person` is empty for somebody who was never on the roll. `details` are those in force, by their keys.
+
+    `was_declared`: she has been told that she is elected without a vote.
+    """
 
     id: str
     name: str
@@ -181,14 +192,7 @@ class Nominee(NamedTuple):
     details: Mapping[str, str] = {}
     is_accepted: bool = True
     version: int = 0
-
-
-class BallotWords(NamedTuple):
-    """`question` asks whether the unopposed candidate `NAME` is elected."""
-
-    yes: str
-    no: str
-    question: str
+    was_declared: bool = False
 
 
 class Nominations(NamedTuple):
@@ -207,8 +211,17 @@ class Nominations(NamedTuple):
     def accepted(self, contest: DraftContest) -> list[Nominee]:
         return [nominee for nominee in self.nominees.get(contest.id, ()) if nominee.is_accepted]
 
+    def rule_for(self, contest: DraftContest) -> IfUnopposed | None:
+        """What happens if there are seats for all its candidates. None if its ballot is taken as it is."""
+        if contest.nominations:
+            return self.unopposed
+        if contest.unopposed:
+            return "elected"
+        elects_people = contest.method != "motion" and not contest.is_about_things
+        return contest.if_unopposed if elects_people and contest.continues is None else None
 
-NO_NOMINATIONS = Nominations({}, "elected", lambda _: BallotWords("", "", ""), is_closed=False, is_confirmed=False)
+
+NO_NOMINATIONS = Nominations({}, "elected", ballot_words, is_closed=False, is_confirmed=False)
 
 
 def as_question(rules: Rules) -> Question:

@@ -56,6 +56,11 @@ def on_ballot(draft: ElectionDraft) -> list[str]:
     return [*names, *filter(None, draft.nominees or ())]
 
 
+def _typed_like_nominees(draft: ElectionDraft) -> set[str]:
+    contests = [contest for contest in draft.contests or () if contest.if_unopposed]
+    return {candidacy.candidate.name for candidacy in derive_ballot(contests).candidacies}
+
+
 def with_position(contest: DraftContest, position: OpenPosition) -> DraftContest:
     """A contest that has a wording of its own keeps it."""
     text = contest.text if contest.terms.title else position.title
@@ -133,6 +138,8 @@ class BallotSources:
         for place, (vote, stored) in enumerate(self.drafts.items()):
             if vote != election and not stored.is_dropped and (stored.fixed or place < order.index(election)):
                 names |= {name for won in (stored.fixed or stored.draft).unopposed or () for name in won.names}
+            if vote != election and stored.is_waiting:
+                names |= _typed_like_nominees(stored.draft)
             if stored.fixed and not stored.is_dropped:  # Its own too: whoever was voted on never becomes unopposed.
                 names |= set(on_ballot(stored.fixed))
         return frozenset(names)

@@ -426,7 +426,7 @@ def encode_draft(draft: ElectionDraft, *, unfinished: bool = False) -> bytes:
     if draft.contests is UNSET:
         return _checked_document(draft, without_contests(draft), unfinished=unfinished)
     if draft.one_office:
-        check_people(derive_ballot(draft.contests).candidacies)
+        check_people(derive_ballot(draft.contests, one_office=True).candidacies)
     derived: dict[str, Any] = dict.fromkeys((*_DERIVED, "derived_from"), UNSET) | {"continues": draft.continues}
     stored = replace(draft, **derived, questions=[], one_office=bool(draft.one_office) or UNSET)
     typed = with_contests(draft, draft.contests)

@@ -176,3 +176,8 @@ def has_private_attachments_or_named_votes(message: DraftElection | AmendElectio
 def has_contests(message: DraftElection | AmendElection) -> bool:
     fields = (b"contests", b"derived_from", b"vacancies", b"continues", b"nominees", b"across_meeting")
     return any(b'"%s":' % name in message.draft for name in fields)
+
+
+@needs_version(7)
+def has_rule_for_the_unopposed(message: DraftElection | AmendElection) -> bool:
+    return b'"if_unopposed":' in message.draft
