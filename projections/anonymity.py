@@ -8,15 +8,20 @@ from ..voting.definitions.draft import ElectionDraft
 from ..voting.election.annulment import repeat_of
 from ..voting.election.roll_call import drops_weights
 from ..voting.franchise import Franchise
+from ..voting.identity import folded
 from ..voting.life_cycle import BEFORE_CLOSE, TALLIED
 from ..voting.weight import joined
-from . import franchises, meetings, proxies, queries
+from . import franchises, meetings, proxies, queries, roll_views
 from .paper import SLIP
+from .private import PrivateReader
 from .queries import ElectionRow
 from .rows import Connection, select
 
 Action = Literal["close", "hands", "withdraw"]
 """Closing the vote now, taking all remaining votes by hand or on paper, and withdrawing or reinstating a candidate."""
+
+MAX_COMPARED = 10_000
+"""Larger rolls are not read voter by voter, to compare rounds or to find the ballots of one person."""
 
 _BALLOTS = f"""
 select case when is_listed then listed_weight else weight end,
@@ -44,30 +49,54 @@ async def sets_of(
     *,
     with_earlier: bool = True,
     moves: Mapping[Franchise, Franchise] | None = None,
+    private: PrivateReader | None = None,
 ) -> list[AnonymitySet]:
     """Before the close it assumes that everybody who still can will vote online. A named vote has no sets.
     `moves` are those that the opening of a draft will make.
+
+    A warning passes `private`, and so also counts a person with several ballots once, and compares rounds outside
+    meetings. A result does not, because neither an erasure nor an upgrade may change what it states.
     """
     if draft.is_named:
         return []
-    earlier = await _earlier(connection, row, draft) if with_earlier else None
+    earlier = await _earlier(connection, row, draft) if with_earlier and (row.meeting or private) else None
+    persons = await _persons(connection, private, row) if private else {}
+    all_named = bool(earlier or persons)
     if row.eid is None:
-        return anonymity_sets(
-            await _expected(connection, row, draft, moves or {}, all_named=bool(earlier)), (), earlier
-        )
+        expected = await _expected(connection, row, draft, moves or {}, all_named=all_named)
+        return anonymity_sets(expected, (), earlier, persons=persons)
     changes = await _candidacies(connection, row, draft)
     is_forecast = action is None and row.status in BEFORE_CLOSE
-    if is_forecast and not (changes or earlier or draft.proxies or row.voted_offline):
+    if is_forecast and not (changes or all_named or draft.proxies or row.voted_offline):
         ballots = [Ballots(*pair) for pair in (await franchises.on_roll(connection, row.election)).items()]
     else:
-        ballots = await _on_roll(connection, row, draft, changes, all_named=bool(earlier))
+        ballots = await _on_roll(connection, row, draft, changes, all_named=all_named)
     if action == "close" or row.status not in BEFORE_CLOSE:
         ballots = [part for part in ballots if part.at != NOT_YET]
     elif action == "hands":
         ballots = [part._replace(offline=True) if part.at == NOT_YET else part for part in ballots]
     elif action == "withdraw":
         changes.append(Candidacy(NOT_YET - 1, candidate, draft.questions[candidate[0]].groups))
-    return anonymity_sets(ballots, changes, earlier, by_hand=bool(row.meeting))
+    return anonymity_sets(ballots, changes, earlier, by_hand=bool(row.meeting), persons=persons)
+
+
+async def _persons(connection: Connection, private: PrivateReader, row: ElectionRow) -> dict[bytes, bytes]:
+    """Maps the ids of a member who has a ballot in each of several groups to one of them.
+
+    The reader of lists has put the group after the name and the number of each such ballot (`Upload.label_groups`).
+    """
+    roll = row.meeting or row.election
+    listed = await franchises.listed(connection, roll) if row.roll_size <= MAX_COMPARED else ()
+    labels = tuple({f" ({franchise.group})" for franchise in listed})
+    if len(labels) < 2:
+        return {}
+    first_ids: dict[tuple[str, str], bytes] = {}
+    persons = {}
+    for member in await roll_views.members(connection, private, roll):
+        if (labelled := member.number or member.name).endswith(labels):
+            person = folded(min(map(labelled.removesuffix, labels), key=len)), "" if member.number else member.address
+            persons[member.voter] = first_ids.setdefault(person, member.voter)
+    return persons
 
 
 async def _on_roll(
@@ -137,8 +166,10 @@ async def _candidacies(connection: Connection, row: ElectionRow, draft: Election
 
 
 async def _earlier(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> EarlierVote | None:
-    """Only a meeting's votes are compared."""
-    if row.meeting is None or row.is_meeting:
+    """The counted vote that this one repeats or continues."""
+    if row.meeting is None:
+        return await _previous_round(connection, row, draft)
+    if row.is_meeting:
         return None
     votes = {vote.election: vote for vote in await queries.votes_of(connection, row.meeting)}
     repeated, vote = {repeat_of(name): vote for name, vote in votes.items()}, row
@@ -148,6 +179,16 @@ async def _earlier(connection: Connection, row: ElectionRow, draft: ElectionDraf
             return await _as_earlier(connection, vote, "repeat")
     first = votes.get(bytes.fromhex(draft.first_round or ""))
     return await _as_earlier(connection, first, "second_round") if first else None
+
+
+async def _previous_round(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> EarlierVote | None:
+    """Leaves out the groups that are asked nothing in this round."""
+    previous = await queries.election(connection, bytes.fromhex(draft.first_round)) if draft.first_round else None
+    if previous is None or max(previous.roll_size, row.roll_size) > MAX_COMPARED:
+        return None
+    cause, voters = await _as_earlier(connection, previous, "second_round")
+    asked = {own for own in set(voters.values()) if any(question.is_for(own.group) for question in draft.questions)}
+    return EarlierVote(cause, {voter: franchise for voter, franchise in voters.items() if franchise in asked})
 
 
 async def _as_earlier(

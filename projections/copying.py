@@ -1,9 +1,14 @@
 """Reads a roll with all that is known of its voters, so that it can be copied."""
 
+from collections import defaultdict
+from collections.abc import AsyncIterator, Awaitable, Callable
 from types import SimpleNamespace
 
+from msgspec import msgpack
 from msgspec.structs import asdict
 
+from ..ledger.store.vault import Vault
+from ..ledger.turns import take_turn
 from ..voting.election.addresses import ListedAddress
 from ..voting.election.roll import NewVoter
 from ..voting.events import PrivateErased, read_private
@@ -11,6 +16,9 @@ from ..voting.weight import joined
 from .private import PrivateReader, addresses_in
 from .rolls import READ_AT_ONCE
 from .rows import Connection, column, fetch
+
+Place = tuple[int, bytes]
+Page = tuple[list[NewVoter], Place | None]
 
 START = (0, b"")
 
@@ -28,9 +36,7 @@ select index from ledger_entry
 where kind = 'PrivateErased' and index > (select drafted_at from elections where election = %b)"""
 
 
-async def voters_after(
-    connection: Connection, private: PrivateReader, election: bytes, place: tuple[int, bytes]
-) -> tuple[list[NewVoter], tuple[int, bytes] | None]:
+async def voters_after(connection: Connection, private: PrivateReader, election: bytes, place: Place) -> Page:
     """The next voters on the roll, and the place to go on from, if any. Who has no private part has no `tag`.
     A meeting's guests are not among them, but those who had no question are.
 
@@ -51,6 +57,32 @@ async def voters_after(
         given = [name for name in NewVoter.__struct_fields__ if known.get(name) is not None]
         voters.append(NewVoter(**{name: known[name] for name in given}))
     return voters, (rows[-1].added_at, rows[-1].voter) if len(rows) == READ_AT_ONCE else None
+
+
+async def mixed_voters(
+    read_page: Callable[[Place], Awaitable[Page]], vault: Vault, copy: bytes
+) -> AsyncIterator[list[NewVoter]]:
+    """A whole roll, some voters at a time, in a secret order that is the same for each attempt at this `copy`.
+
+    The voters wait encoded and in buckets, because sorting a million objects would hold the event loop.
+    """
+    buckets = defaultdict[int, dict[bytes, bytes]](dict)
+    place: Place | None = START
+    while place is not None:
+        page, place = await read_page(place)
+        for voter in page:
+            await take_turn()
+            rank = vault.copied_id(copy, voter.voter)
+            buckets[rank[0]][rank] = msgpack.encode(voter)
+    voters = []
+    for number in sorted(buckets):
+        for _, encoded in sorted(buckets.pop(number).items()):
+            voters.append(msgpack.decode(encoded, type=NewVoter))
+            if len(voters) == READ_AT_ONCE:
+                yield voters
+                voters = []
+    if voters:
+        yield voters
 
 
 async def erased_since(connection: Connection, private: PrivateReader, election: bytes) -> set[bytes]:

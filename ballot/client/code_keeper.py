@@ -113,7 +113,7 @@ class CodeKeeper:
         issuer, known = compared.issuer, {id(member) for member in self.file.members}
         there = ((line, compared.followed.members[line.id]) for line in compared.roll if not line.key)
         waiting = [(line, one) for line, one in there if id(one) in known and line.status != "began"]
-        keys = [(unb64(line.id), _key_of(issuer, one)) for line, one in waiting if compared.needs_code(one)]
+        keys = sorted((unb64(line.id), _key_of(issuer, one)) for line, one in waiting if compared.needs_code(one))
         new = [_line(one, _key_of(issuer, one) if compared.needs_code(one) else b"", compared) for one in members]
         for line in new:
             line.distinct = b64(line.id) in distinct

@@ -22,7 +22,7 @@ from ..voting.election.roll import MOST_VOTERS
 from ..voting.franchise import Franchise
 from ..voting.merging import class_for
 from ..voting.orders import MOST_ORDERED, tidy_words
-from ..voting.paper import PaperBatch, encode_paper, paper_digest
+from ..voting.paper import PaperBatch, encode_paper, paper_digest, sorted_batches
 from ..voting.seating.decision import Ruling
 from ..voting.weight import Weight, as_number
 from .api import Api, Refused
@@ -30,6 +30,7 @@ from .chair import Chair
 from .code_file import CodeFileError
 from .committee import Committee
 from .proxies import Proxies
+from .roll_pieces import change_pieces, mixed_pieces, renumbered
 from .waiting import until
 
 ROLL_PIECE = 2000
@@ -106,7 +107,7 @@ class Organiser:
         """Adds any number of voters: members, addresses, or addresses with weights. `told` hears how many were sent.
 
         Returns {accepted, already, refused: [{line, value, reason, cause}], roll_size}; `line` counts the voters from
-        1. What the election cannot take is refused before anybody is added. After any other error the first voters may
+        1. What the election cannot take is refused before anybody is added. After any other error some voters may
         be on the roll. To send them again does no harm.
         """
         if isinstance(voters, Mapping):
@@ -124,13 +125,24 @@ class Organiser:
     ) -> dict[str, Any]:
         whole: dict[str, Any] = {"accepted": 0, "already": 0, "refused": []}
         classes = definition.franchises()
-        for sent in range(0, len(members), MOST_ORDERED):
-            piece = [replace(one, id=one.id or secrets.token_bytes(16)) for one in members[sent : sent + MOST_ORDERED]]
+        for places in mixed_pieces(list(map(roll_line, members)), MOST_ORDERED):
+            piece = [replace(members[place], id=members[place].id or secrets.token_bytes(16)) for place in places]
             joined = (class_for(definition.questions, classes, Franchise(new.weight, new.group)) for new in piece)
             act = orders.adding((new.id, *franchise, new.key) for new, franchise in zip(piece, joined, strict=True))
-            answer = await self._order(election, act, "/roll", {"voters": list(map(roll_line, piece))})
+            try:
+                answer = await self._order(election, act, "/roll", {"voters": list(map(roll_line, piece))})
+            except Refused as refused:
+                detail = renumbered(refused.detail, places)
+                raise Refused(
+                    refused.status,
+                    refused.refusal,
+                    detail,
+                    cause=refused.cause,
+                    field=refused.field,
+                    values=refused.values,
+                ) from refused
             whole |= {"accepted": whole["accepted"] + answer["accepted"], "roll_size": answer["roll_size"]}
-            told(sent + len(piece))
+            told(whole["accepted"])
         return whole
 
     async def remove_voter(self, election: bytes, voter: bytes) -> None:
@@ -156,18 +168,14 @@ class Organiser:
         """Removes voters by their ids, corrects others ({id, email, ...}), and adds some (see `roll_line`). It is
         refused if the roll has changed since this `version`. Returns {removed, changed, added, roll_size, version}.
         """
-        steps = [*(("remove", one) for one in remove), *(("change", one) for one in change)]
-        steps += [("add", one) for one in add]
-        for start in range(0, len(steps) or 1, CHANGES_PIECE):
-            body: dict[str, Any] = {"version": version, "remove": [], "change": [], "add": []}
-            for kind, step in steps[start : start + CHANGES_PIECE]:
-                body[kind].append(step)
-            answer = await self._ask("POST", election, "/roll/changes", body)
+        for piece in change_pieces(remove, change, add, CHANGES_PIECE):
+            answer = await self._ask("POST", election, "/roll/changes", {"version": version, **piece})
             version = None if version is None else answer["version"]
         return answer | {"removed": len(remove), "changed": len(change), "added": len(add)}
 
     async def give_codes(self, election: bytes, keys: Sequence[tuple[bytes, bytes]]) -> dict[str, Any]:
         """Gives up to `MOST_ORDERED` voters the key of a code, in place of any other. Returns {added, replaced}."""
+        keys = sorted(keys)
         codes = [{"voter": b64(voter), "key": b64(key)} for voter, key in keys]
         return await self._order(election, orders.giving_codes(keys), "/codes", {"codes": codes})
 
@@ -182,6 +190,7 @@ class Organiser:
 
         With `slips`, they vote on paper slips in a meeting's secret vote.
         """
+        voters = sorted(voters)
         body = {"voters": list(map(b64, voters)), "undo": undo} | ({"slips": True} if slips else {})
         return await self._order(election, orders.ticking(voters, undo=undo), "/paper/voters", body)
 
@@ -189,6 +198,8 @@ class Organiser:
         self, election: bytes, batches: Sequence[PaperBatch], *, version: int | None = None
     ) -> dict[str, Any]:
         """Enters all paper ballots after the close. It is refused if anything has changed since this `version`."""
+        if self.key:  # A server sorts only what is not signed.
+            batches = sorted_batches(batches)
         act = orders.entering_paper(paper_digest(encode_paper(batches)))
         body = {"batches": msgspec.to_builtins(list(batches)), "version": version}
         return await self._order(election, act, "/paper/ballots", body)
@@ -210,14 +221,20 @@ class Organiser:
         self, election: bytes, path: str, listed: list[dict[str, Any]], told: Callable[[int], None]
     ) -> dict[str, Any]:
         whole: dict[str, Any] = {"accepted": 0, "already": 0, "refused": []}
-        for sent in range(0, len(listed) or 1, ROLL_PIECE):
-            piece = listed[sent : sent + ROLL_PIECE]
-            answer = await self._ask("POST", election, path, {"voters": piece})
+        sent = 0
+        for piece in mixed_pieces(listed, ROLL_PIECE) or [[]]:
+            piece.sort()  # The server mixes each piece, after it has resolved duplicates in the list's order.
+            answer = await self._ask("POST", election, path, {"voters": [listed[place] for place in piece]})
             whole["accepted"] += answer["accepted"]
             whole["already"] += answer["already"]
-            whole["refused"] += [one | {"line": sent + one["line"]} for one in answer["refused"]]
+            whole["refused"] += [
+                refusal | {"line": piece[refusal["line"] - 1] + 1, "reason": renumbered(refusal["reason"], piece)}
+                for refusal in answer["refused"]
+            ]
             whole["roll_size"] = answer["roll_size"]
-            told(sent + len(piece))
+            sent += len(piece)
+            told(sent)
+        whole["refused"].sort(key=lambda refusal: refusal["line"])
         return whole
 
     async def voters(self, election: bytes, **wanted: str) -> AsyncIterator[dict[str, Any]]:

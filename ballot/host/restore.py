@@ -13,6 +13,7 @@ import tempfile
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import IO
 
@@ -25,7 +26,7 @@ from ..node.config import Settings
 from ..node.operator import record
 from ..node.recover import end_api_keys, recover, without_duties
 from ..projections import committee, mail_views, queries, trustees
-from ..projections.copying import START, voters_after
+from ..projections.copying import mixed_voters, voters_after
 from ..projections.private import PrivateReader, addresses_in
 from ..projections.rows import Connection, column, select
 from ..projections.scheme import node_scheme
@@ -178,9 +179,8 @@ async def _voters(
     settings: Settings, connection: Connection, election: queries.ElectionRow, copy: bytes
 ) -> Sequence[c.Command]:
     private, commands = PrivateReader(settings.vault()), []
-    place: tuple[int, bytes] | None = START
-    while place is not None:
-        voters, place = await voters_after(connection, private, election.election, place)
+    read_page = partial(voters_after, connection, private, election.election)
+    async for voters in mixed_voters(read_page, settings.vault(), copy):
         # A code file knows a voter by the id, and so does the organiser if there is no private part.
         added = [
             msgspec.structs.replace(one, voter=secrets.token_bytes(ID_BYTES), salt=secrets.token_bytes(SALT_BYTES))

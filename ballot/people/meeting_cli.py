@@ -198,8 +198,9 @@ def attendance(meeting: bytes, present: tuple[str, ...], gone: tuple[str, ...], 
         at, chair = held.organiser, held.organiser.chair(meeting)
         known = await _in_file(held, meeting)
         members = [with_names(one, known.get(one["id"])) async for one in at.voters(meeting)] if present or gone else []
-        for member, is_present in [(member_named(members, who), who in present) for who in (*present, *gone)]:
-            await chair.mark(unb64(member["id"]), present=is_present)
+        marks = [(member_named(members, who)["id"], who in present) for who in (*present, *gone)]
+        for member, is_present in sorted(marks, key=lambda mark: mark[0]):
+            await chair.mark(unb64(member), present=is_present)
         shown = await chair.attendance()
         came = [with_names(one, known.get(one["id"])) for one in shown["attendance"]]
         return shown | {"attendance": came, "presence": (await chair.show())["presence"]}

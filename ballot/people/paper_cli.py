@@ -62,7 +62,8 @@ def voted(election: bytes, members: tuple[str, ...], undo: bool, **options: Any)
 
     async def work(held: Keeping) -> dict[str, Any]:
         find = await _finder(held, await held.organiser.election(election))
-        chosen, refused = {find(member)["id"]: member for member in members}, []
+        chosen = {find(member)["id"]: member for member in members}
+        reasons: dict[str, str] = {}
 
         async def tick(voters: Sequence[str]) -> None:
             """A request ticks all or none, so a refused one is halved until the member is found."""
@@ -72,14 +73,14 @@ def voted(election: bytes, members: tuple[str, ...], undo: bool, **options: Any)
                 if error.refusal not in ("VotedOnline", "AlreadyTicked", "NotTicked"):
                     raise
                 if len(voters) == 1:
-                    refused.append(f"{chosen[voters[0]]}: {error.detail}")
+                    reasons[voters[0]] = error.detail
                 else:
                     await tick(voters[: len(voters) // 2])
                     await tick(voters[len(voters) // 2 :])
 
         for start in range(0, len(chosen), MOST_ORDERED):
-            await tick(list(chosen)[start : start + MOST_ORDERED])
-        if refused:
+            await tick(sorted(chosen)[start : start + MOST_ORDERED])
+        if refused := [f"{member}: {reasons[voter]}" for voter, member in chosen.items() if voter in reasons]:
             raise NotReady("; ".join(refused) + (". The others are recorded" if len(refused) < len(chosen) else ""))
         return {"on_paper": len((await held.organiser.paper(election))["voters"])}
 

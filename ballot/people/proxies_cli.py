@@ -1,5 +1,6 @@
 """`ballot organiser proxies`: who votes for whom."""
 
+import secrets
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -11,6 +12,7 @@ from ..client.organiser import Organiser
 from ..client.voter import NotReady
 from ..errors import in_one_line
 from ..ledger.format.base64url import unb64
+from ..lists.mixing import mixed_parts
 from ..lists.proxies import ListedProxy, WhichHolder, read_proxies
 from ..lists.sheet import WhichSheet
 from ..voting.proxy import MOST_PROXIES
@@ -85,7 +87,7 @@ def add(
     async def work(held: Keeping) -> dict[str, Any]:
         recorder, name = held.signer.proxies(election), await naming(held, election)
         refused = [{"line": row.line, "reason": row.fault} for row in rows if row.fault]
-        for row in (row for row in rows if not row.fault):
+        for row in _mixed([row for row in rows if not row.fault]):
             try:
                 await recorder.record(name(row.member), name(row.holder))
             except (Refused, NotReady) as error:
@@ -152,3 +154,16 @@ def _added_text(done: dict[str, Any]) -> str:
 
 
 COMMANDS = (proxies,)
+
+
+def _mixed(rows: list[ListedProxy]) -> list[ListedProxy]:
+    """Hides the file's order from the log. Rows that name the same person keep theirs, because the first one wins."""
+    first_row: dict[str, int] = {}
+    related = [
+        (first_row.setdefault(name.casefold(), place), place)
+        for place, row in enumerate(rows)
+        for name in (row.member, row.holder)
+    ]
+    return [
+        rows[place] for part in mixed_parts(len(rows), related, len(rows), secrets.token_bytes(32)) for place in part
+    ]

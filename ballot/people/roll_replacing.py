@@ -151,7 +151,7 @@ class RollReplacement:
 
     async def _apply(self, accepted: Comparison, *, adds: bool) -> int:
         """Returns the size of the roll. `adds`: those who are new too."""
-        removed = [entry.id for entry in accepted.gone]
+        removed = sorted(entry.id for entry in accepted.gone)
         if self._at.key and not self._is_draft:  # Each needs an order of its own.
             await self._at.change_roll(self._election, version=self._version)
             while removed:

@@ -68,36 +68,45 @@ def anonymity_sets(
     earlier: EarlierVote | None = None,
     *,
     by_hand: bool = False,
+    persons: Mapping[bytes, bytes] | None = None,
 ) -> list[AnonymitySet]:
-    """The sets of a secret vote. With `by_hand` the offline votes, except slips, are hands, which hide in none."""
+    """The sets of a secret vote. With `by_hand` the offline votes, except slips, are hands, which hide in none.
+
+    Where one person has several ballots, `persons` maps each of their ids to the same one. These need their `voter`.
+    """
+    persons = persons or {}
     ballots = [part for part in ballots if part.size > 0]
-    in_class, online = Counter[Franchise](), Counter[Franchise]()
+    in_class = defaultdict[Franchise, list[Ballots]](list)
     alike: dict[tuple[Franchise, frozenset[tuple[int, int]] | None], list[Ballots]] = defaultdict(list)
     for part in ballots:
-        in_class[part.franchise] += part.size
+        in_class[part.franchise].append(part)
         if not part.offline:
-            online[part.franchise] += part.size
             alike[part.franchise, _not_offered(part, candidacies)].append(part)
         elif part.slip or not by_hand:
             alike[part.franchise, None].append(part)
+    turnout = _people(ballots, persons)
+    online = Counter[Franchise]()
+    for franchise, parts in in_class.items():
+        online[franchise] = _people([part for part in parts if not part.offline], persons)
     sets = []
     for (franchise, not_offered), parts in alike.items():
-        count, is_paper = sum(part.size for part in parts), not_offered is None
-        people = count if is_paper else _people(parts)
+        count = sum(part.size for part in parts)
+        is_paper = not_offered is None
+        people = _people(parts, persons, by_holder=not is_paper)
         narrowing: list[tuple[Cause, int]] = [
-            ("turnout", in_class.total()),
-            ("class", in_class[franchise]),
+            ("turnout", turnout),
+            ("class", _people(in_class[franchise], persons)),
             ("offline", online[franchise]),
-            ("withdrawal", count),
+            ("withdrawal", _people(parts, persons)),
             ("proxies", people),
         ]
         if is_paper:
-            narrowing = [("paper", count)]
+            narrowing = [("paper", people)]
         causes = (cause for cause, left in narrowing if left < CROWD)
         is_open = not is_paper and not_offered == _not_offered(Ballots(franchise), candidacies)
         sets.append(AnonymitySet(franchise, count, people, next(causes, None), is_open))
     if earlier:
-        sets += (found for found in _differences(ballots, earlier) if not 0 < online[found.franchise] < CROWD)
+        sets += (found for found in _differences(ballots, earlier, persons) if not 0 < online[found.franchise] < CROWD)
     return sorted(sets, key=lambda found: (found.franchise, found.people, found.cause or ""))
 
 
@@ -110,17 +119,24 @@ def _not_offered(part: Ballots, candidacies: Iterable[Candidacy]) -> frozenset[t
     return frozenset(withdrawn)
 
 
-def _people(parts: Sequence[Ballots]) -> int:
-    named = {part.holder or part.voter for part in parts if part.voter}
-    return len(named) + sum(part.size for part in parts if not part.voter)
+def _people(parts: Sequence[Ballots], persons: Mapping[bytes, bytes], *, by_holder: bool = False) -> int:
+    """How many people these ballots belong to, or `by_holder`, how many cast them."""
+    named = {part.holder if by_holder and part.holder else part.voter for part in parts if part.voter}
+    return len({persons.get(voter, voter) for voter in named}) + sum(part.size for part in parts if not part.voter)
 
 
-def _differences(ballots: Iterable[Ballots], earlier: EarlierVote) -> Iterator[AnonymitySet]:
+def _differences(
+    ballots: Iterable[Ballots], earlier: EarlierVote, persons: Mapping[bytes, bytes]
+) -> Iterator[AnonymitySet]:
     """If the others vote as before, the difference between the two counts is the vote of these members."""
     now = {part.voter: part.franchise for part in ballots if not part.offline}
     both = {**earlier.voters, **now}
-    for franchise, count in Counter(both[voter] for voter in now.keys() ^ earlier.voters.keys()).items():
-        yield AnonymitySet(franchise, count, count, earlier.cause if count < CROWD else None)
+    differing = defaultdict[Franchise, list[bytes]](list)
+    for voter in now.keys() ^ earlier.voters.keys():
+        differing[both[voter]].append(persons.get(voter, voter))
+    for franchise, owners in differing.items():
+        people = len(set(owners))
+        yield AnonymitySet(franchise, len(owners), people, earlier.cause if people < CROWD else None)
 
 
 def small(sets: Iterable[AnonymitySet]) -> list[AnonymitySet]:

@@ -95,6 +95,16 @@ def takes_paper(definition: Definition) -> bool:
     return bool(definition.paper or definition.meeting)
 
 
+def sorted_batches(batches: Sequence[PaperBatch]) -> list[PaperBatch]:
+    """The same ballots in an order that shows neither the list of members nor how the papers lay."""
+
+    def in_order(batch: PaperBatch) -> PaperBatch:
+        counts = [QuestionCount(sorted(own.answers, key=msgspec.json.encode), own.spoilt) for own in batch.questions]
+        return PaperBatch(sorted(batch.voters), batch.weight, batch.group, counts)
+
+    return sorted(map(in_order, batches), key=lambda batch: (batch.weight, batch.group, batch.voters))
+
+
 def encode_paper(batches: Sequence[PaperBatch]) -> bytes:
     """Raises PaperError."""
     try:

@@ -88,7 +88,7 @@ async def _clear_the_room(services: Services, user: bytes, election: bytes) -> N
     await services.position.ask_majority()
     if not (await services.ask(meeting_row, election)).adjourned_us:
         return  # A request that comes again after the meeting was resumed.
-    present = [row.voter for row in await services.ask(meetings.attendance, election) if row.present]
+    present = sorted(row.voter for row in await services.ask(meetings.attendance, election) if row.present)
     for start in range(0, len(present), MARKS_AT_ONCE):
         voters = present[start : start + MARKS_AT_ONCE]
         commands = [c.MarkAttendance(secrets.token_bytes(16), election, user, voter, False) for voter in voters]

@@ -11,7 +11,7 @@ from ...voting import commands as c
 from ...voting.definitions.definition import Definition, decode_definition
 from ...voting.franchise import Franchise
 from ...voting.merging import class_for
-from ...voting.paper import PaperBatch, PaperError, encode_paper
+from ...voting.paper import PaperBatch, PaperError, encode_paper, sorted_batches
 from ...voting.weight import in_units, joined
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -31,6 +31,8 @@ async def tick_off(
 ) -> None:
     """All of them, or none."""
     eid = (await services.ask(counted_election, election, user)).eid or b""
+    if order is None:
+        voters = sorted(voters)  # The log must not show the order of a list.
     await _record(
         services, c.TickPaperVoters(derive_id(req, user), election, user, eid, voters, undo, order, slips), "voters"
     )
@@ -52,7 +54,7 @@ async def enter_ballots(
     if order is None and row.definition and await services.ask(franchises.are_merged, row.meeting or election):
         batches = _in_merged_classes(decode_definition(row.definition), batches)
     try:
-        document = encode_paper(batches)
+        document = encode_paper(batches if order else sorted_batches(batches))
     except PaperError as error:
         raise Refused("BadPaperBallots", str(error)) from error
     command = c.EnterPaperBallots(derive_id(req, user), election, user, eid, document, version, order)

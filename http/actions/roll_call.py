@@ -143,7 +143,7 @@ async def _draft(services: Services, listed: queries.ElectionRow, vote: queries.
 
 
 async def _voters(services: Services, meeting: bytes, vote: bytes, entitled: Set[bytes]) -> list[c.NewVoter]:
-    """The entitled members, with the ids that they have on the meeting's list."""
+    """The entitled members, sorted by the ids that they have on the meeting's list."""
     async with services.reading() as connection:
         recorded = await services.private.members(connection, await proxies.named_at(connection, vote, list(entitled)))
 
@@ -158,4 +158,4 @@ async def _voters(services: Services, meeting: bytes, vote: bytes, entitled: Set
     while place is not None:
         members, place = await services.ask(voters_after, services.private, meeting, place)
         voters += await in_turns(for_vote, [member for member in members if member.voter in entitled])
-    return voters
+    return sorted(voters, key=lambda member: member.voter)

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from ...ledger.format.entry import decode_map
 from ...ledger.turns import take_turn
 from ...lists.members import RollMember
+from ...lists.mixing import mixed_parts, packed, related_members
 from ...lists.upload import tidy
 from ...mail.address import normal_address
 from ...projections import queries, roll_views, rolls
@@ -46,9 +47,23 @@ class RowChange(NamedTuple):
 @dataclass
 class _Plan:
     has_personal_links: bool
-    edits: list[c.VoterEdit] = field(default_factory=list)
+    removals: list[c.VoterEdit] = field(default_factory=list)
+    corrections: list[c.VoterEdit] = field(default_factory=list)
+    spellings: list[RollMember] = field(default_factory=list)  # Two for each correction: before and after.
+    additions: list[c.VoterEdit] = field(default_factory=list)
     new_addresses: set[bytes] = field(default_factory=set)  # The tags of the voters whom no invitation has reached.
     franchises: set[Franchise] = field(default_factory=set)
+
+    def parts(self, added: Sequence[RollMember], key: bytes) -> list[list[c.VoterEdit]]:
+        """The edits of each command, which do not follow the list. Edits that depend on each other stay together."""
+        related = ((first // 2, second // 2) for first, second in related_members(self.spellings))
+        groups = [self.removals]
+        for places in mixed_parts(len(self.corrections), related, MAX_EDITS, key):
+            groups.append([self.corrections[place] for place in places])
+        groups = [sorted(edits, key=lambda edit: edit.old or b"") for edits in groups]
+        for places in mixed_parts(len(added), related_members(added), MAX_EDITS, key):
+            groups.append([self.additions[place] for place in places])
+        return packed(groups, MAX_EDITS) or [[]]
 
 
 def with_fields(member: RollMember, fields: Mapping[str, Any]) -> RollMember:
@@ -102,9 +117,11 @@ class RollEditor:
         if plan.franchises:
             await check_franchises(self._services, self._row, plan.franchises)
         newest, eid = version, self._row.eid or b""
-        for start in range(0, len(plan.edits) or 1, MAX_EDITS):
-            edits = await self._with_earlier_ids(plan.edits[start : start + MAX_EDITS])
-            name, expected = self._derive_id(f"edit {start}"), None if version is None else newest
+        key = self._services.deps.vault.mixing_key(self._derive_id("order"))
+        for number, part in enumerate(await asyncio.to_thread(plan.parts, additions, key)):
+            edits = await self._with_earlier_ids(part)
+            name = self._derive_id(f"edit {number}")
+            expected = None if version is None else newest
             command = c.EditRoll(
                 from_list(name) if is_list else name, self._election, self._user, edits, eid, expected, order
             )
@@ -128,11 +145,11 @@ class RollEditor:
         for voter, fields, version in changes:
             await take_turn()
             if fields is None:
-                plan.edits.append(c.VoterEdit(voter, None, version))
+                plan.removals.append(c.VoterEdit(voter, None, version))
             else:
                 line = lines[voter]
                 new = await self._corrected(plan, line, hidden.get(voter, NOBODY), fields)
-                plan.edits.append(c.VoterEdit(voter, new, line.version if version is None else version))
+                plan.corrections.append(c.VoterEdit(voter, new, line.version if version is None else version))
 
     async def _corrected(
         self, plan: _Plan, line: RollRow, hidden: ListedAddress, fields: Mapping[str, Any]
@@ -141,6 +158,7 @@ class RollEditor:
         known = RollMember(number=hidden.number, name=hidden.name, email=hidden.address, key=line.key or b"")
         known.weight, known.group, known.id = before.weight, before.group, b"" if hidden.tag else line.voter
         member = with_fields(known, fields)
+        plan.spellings += known, member
         new = new_voter(self._services.deps.vault, member)
         if self._row.eid is None and (franchise := Franchise(member.weight, member.group)) != before:
             plan.franchises.add(franchise)
@@ -166,12 +184,11 @@ class RollEditor:
         chosen, spell = {}, await group_speller(self._services, self._election)
         for place, member in enumerate(additions):
             await take_turn()
-            voter, group = (
-                member.id or self._derive_id(f"id {place}"),
-                member.group if member.key else spell(member.group),
-            )
+            # Without the vault's secret, whoever guesses the Idempotency-Key could compute the id of each line.
+            voter = member.id or self._services.deps.vault.copied_id(self._election, self._derive_id(f"id {place}"))
+            group = member.group if member.key else spell(member.group)
             new = new_voter(self._services.deps.vault, replace(member, id=voter, group=group))
-            plan.edits.append(c.VoterEdit(None, new, distinct=member.distinct))
+            plan.additions.append(c.VoterEdit(None, new, distinct=member.distinct))
             plan.franchises.add(Franchise(new.weight, new.group))
             if member.email:
                 plan.new_addresses.add(new.tag)

@@ -1,6 +1,7 @@
 """Reads an uploaded roll, and adds its voters part by part."""
 
 import asyncio
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import islice
@@ -26,7 +27,7 @@ from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import own_election
 from .new_voters import check_franchises, group_speller, new_voter, refuse_names
-from .roll_parsing import PackedUpload, UploadPart, read_packed
+from .roll_parsing import PART_LINES, PackedUpload, UploadPart, read_packed
 from .roll_upload import Line, RollUpload
 from .voting_codes import check_keys
 
@@ -73,7 +74,7 @@ class RollImporter:
             refuse_names(draft, "send ids and keys as JSON, and keep the list in the code file")
         on_roll = await self._services.ask(franchises.groups, election) if row.eid else []
         chosen = replace(chosen, groups=_groups(draft).union(filter(None, on_roll)))
-        upload = await self._read(req, chosen)
+        upload = await self._read(req, user, chosen)
         if upload.has_names:
             refuse_names(draft, "send only ids, weights, groups and keys")
         if row.eid is None and row.roll_size + upload.size > MOST_VOTERS:
@@ -96,11 +97,13 @@ class RollImporter:
         spell: Callable[[str], str],
     ) -> RollAnswer:
         """Without a request it only looks."""
-        accepted, already, refused = upload.size, 0, list[RefusedLine]()
+        accepted = upload.size
+        already = 0
+        by_block = defaultdict[int, list[RefusedLine]](list)
         for parts in _at_once(upload):
             for member in (member for part in parts.values() for member in part.members):
                 member.group = member.group if member.key else spell(member.group)  # A code file has the group too.
-            commands = {place: derive_id(req, user, f"part {place}") if req else None for place in parts}
+            commands = {place: derive_id(req, user, f"mixed part {place}") if req else None for place in parts}
             found = await asyncio.gather(
                 *(self._add(user, row, commands[place], part.members) for place, part in parts.items())
             )
@@ -108,7 +111,12 @@ class RollImporter:
                 await take_turn()
                 accepted -= len(left_out)
                 already += sum(one.cause == "already" for one in left_out)
-                refused += _encoded(part.refused + left_out)
+                for refusal in part.refused + left_out:
+                    by_block[refusal.line // PART_LINES].append(refusal)
+        refused: list[RefusedLine] = []
+        for block in sorted(by_block):
+            await take_turn()
+            refused += _encoded(by_block.pop(block))
         return await self._answer(user, row.election, upload, accepted, already, refused)
 
     async def _answer(
@@ -127,11 +135,12 @@ class RollImporter:
     async def _add_by_order(
         self, command: bytes, user: bytes, row: queries.ElectionRow, upload: PackedUpload, order: bytes | None
     ) -> None:
-        """The entry must be exactly what was signed, so nobody can be left out. Raises Refused."""
+        """The entry must be exactly what was signed, so nobody can be left out or moved. Raises Refused."""
         if upload.size > MOST_ORDERED:
             raise Refused("RollTooLarge", f"one order adds at most {MOST_ORDERED} voters")
         parts = list(upload.parts())
-        members, refused = [one for part in parts for one in part.members], [one for p in parts for one in p.refused]
+        members = sorted((member for part in parts for member in part.members), key=lambda member: member.line)
+        refused = [refusal for part in parts for refusal in part.refused]
         if refused or not all(member.id for member in members):
             raise Refused(
                 "BadVoter", f"voter {refused[0].line}: {refused[0].reason}" if refused else "a voter has no `id`"
@@ -139,9 +148,10 @@ class RollImporter:
         lines = await self._lines(user, row, members)
         await RollUpload(self._services, row, user).add_by_order(command, lines, order)
 
-    async def _read(self, req: Request, chosen: Chosen) -> PackedUpload:
+    async def _read(self, req: Request, user: bytes, chosen: Chosen) -> PackedUpload:
         body = await read_body(req, self._services.settings.max_roll)
-        read = partial(read_packed, media_type(req), body, charset(req), chosen)
+        key = self._services.deps.vault.mixing_key(derive_id(req, user))
+        read = partial(read_packed, media_type(req), body, charset(req), chosen, key)
         limit = LARGE_JSON_BYTES if media_type(req) == JSON else LARGE_BYTES
         if len(body) <= limit and not body.startswith(MARK):  # A small workbook may unpack to a large one.
             return await asyncio.to_thread(read)

@@ -11,6 +11,7 @@ import msgspec
 from ...lists.columns import Chosen, Column, UnclearColumns
 from ...lists.doubts import mark_distinct
 from ...lists.members import RollMember
+from ...lists.mixing import mixed_parts, packed, related_members
 from ...lists.roll import read_roll
 from ...lists.sheet import SheetError, TooManyLines, WhichSheet
 from ...lists.upload import RefusedLine, Upload, Weights
@@ -137,19 +138,18 @@ class PackedUpload:
         return (msgspec.msgpack.decode(zlib.decompress(part), type=UploadPart) for part in self.packed)
 
 
-def read_packed(media: str, data: bytes, charset: str = "", chosen: Chosen | None = None) -> PackedUpload:
-    """As `read_upload`, in parts of `PART_LINES`."""
+def read_packed(media: str, data: bytes, charset: str, chosen: Chosen, key: bytes) -> PackedUpload:
+    """As `read_upload`, in parts of `PART_LINES`. The members are mixed with the secret `key`."""
     upload = read_upload(media, data, charset, chosen)
-    lines: list[RollMember | RefusedLine] = [*upload.members, *upload.refused]
-    lines.sort(key=lambda one: one.line)
-    packed = [_pack(lines[at : at + PART_LINES]) for at in range(0, len(lines), PART_LINES)]
+    members = sorted(upload.members, key=lambda member: member.line)
+    mixed = mixed_parts(len(members), related_members(members), PART_LINES, key)
+    parts = [UploadPart([members[place] for place in places], []) for places in mixed]
+    parts += (UploadPart([], refused) for refused in packed([upload.refused], PART_LINES))
     weights = Weights.of([member.weight for member in upload.members])
     read = upload.columns, upload.unread, upload.assumed, sum(bool(member.also) for member in upload.members)
     has_names = any(member.number or member.name or member.email for member in upload.members)
-    return PackedUpload(len(upload.members), upload.franchises, weights, *read, has_names, packed)
+    return PackedUpload(len(upload.members), upload.franchises, weights, *read, has_names, list(map(_pack, parts)))
 
 
-def _pack(lines: list[RollMember | RefusedLine]) -> bytes:
-    members = [one for one in lines if isinstance(one, RollMember)]
-    part = UploadPart(members, [one for one in lines if isinstance(one, RefusedLine)])
+def _pack(part: UploadPart) -> bytes:
     return zlib.compress(msgspec.msgpack.encode(part), 1)

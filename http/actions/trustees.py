@@ -132,6 +132,7 @@ async def _invite(services: Services, command: c.InviteTrustee, *, again: bool =
 async def withdraw_trustee(
     services: Services, command: bytes, user: bytes, election: bytes, body: WithdrawBody
 ) -> InvitedList:
+    await services.ask(own_election, election, user)  # Nobody else may learn whether an address is invited.
     trustee = await _named(services, election, body)
     recorded = await services.record(c.WithdrawTrustee(command, election, user, trustee))
     if decode_map(recorded.public)["user"] != trustee:

@@ -56,6 +56,8 @@ async def give_codes(
 ) -> CodesAnswer:
     """`keys` has (voter, key). Raises Refused."""
     row = await services.ask(own_election, election, user)
+    if order is None:
+        keys = sorted(keys)  # The log must not show the order of a list.
     await check_keys(services, user, election, keys)
     holders = await services.ask(code_keys.last_holders, election, [key for _, key in keys])
     command = derive_id(req, user)

@@ -45,6 +45,7 @@ from ...voting.definitions.way import Way
 from ...voting.election.book import definition_of
 from ...voting.election.committee import Seat
 from ...voting.election.count_gate import WaitReason
+from ...voting.franchise import CROWD
 from ...voting.further_rounds.round_changes import RoundChange
 from ...voting.life_cycle import OPEN, UNCOUNTED, Status
 from ...voting.merging import LARGE_CLASS
@@ -334,12 +335,14 @@ def _may_hide_among_few(
     """Whether a voter's class may be divided so far that its size misleads. To find out takes the whole roll."""
     before_withdrawal = row.issued if any(correction.kind == "withdrawn" for correction in corrected) else 0
     apart = row.voted_offline + before_withdrawal + (counted.given + counted.used if counted else 0)
-    return row.status is OPEN and apart > 0 and in_class - apart < LARGE_CLASS
+    may_be_few_people = CROWD <= in_class < 4 * CROWD  # Each of them may have several ballots.
+    return row.status is OPEN and (may_be_few_people or (apart > 0 and in_class - apart < LARGE_CLASS))
 
 
 async def _forecast(connection: Connection, services: Services, election: bytes) -> list[AnonymitySet]:
     row = await known_election(connection, election)
-    return await sets_of(connection, row, await services.draft(connection, row), with_earlier=False)
+    draft = await services.draft(connection, row)
+    return await sets_of(connection, row, draft, with_earlier=False, private=services.private)
 
 
 async def _with_successors(services: Services, shown: ElectionView, row: queries.ElectionRow) -> ElectionView:

@@ -79,5 +79,6 @@ async def secrecy_view(
         if action == "withdraw" and question >= len(draft.questions):
             raise Refused("UnknownCandidate", "there is no such question")
         moves = await planned_moves(services, connection, row, draft)
-        sets = await sets_of(connection, row, draft, action, (question, -1 if option is None else option), moves=moves)
+        candidate = question, -1 if option is None else option
+        sets = await sets_of(connection, row, draft, action, candidate, moves=moves, private=services.private)
     return SecrecyView(*exposure(sets), warning_views(sets))

@@ -34,6 +34,7 @@ class Vault:
         self._newest_first = [AESGCM(key) for key in reversed(ring)]
         self._mail_key = hmac.digest(ring[0], b"ballot mail tag", hashlib.sha256)
         self._copy_key = hmac.digest(ring[0], b"ballot copied voter", hashlib.sha256)
+        self._mixing_key = hmac.digest(ring[0], b"ballot mixed list", hashlib.sha256)
         self._link_key = hmac.digest(ring[0], b"ballot personal link", hashlib.sha256)
         self._tagger = HMAC(hmac.digest(ring[0], b"ballot address tag", hashlib.sha256), SHA256())
 
@@ -60,6 +61,10 @@ class Vault:
     def copied_id(self, election: bytes, voter: bytes) -> bytes:
         """The id that a voter gets in this copy of a roll. The log does not show which two ids are one person's."""
         return hmac.digest(self._copy_key, election + voter, hashlib.sha256)[:16]
+
+    def mixing_key(self, request: bytes) -> bytes:
+        """The secret that orders the voters of this request in the log. A retry gets the same one at every node."""
+        return hmac.digest(self._mixing_key, request, hashlib.sha256)
 
     def mail_tag(self, claim: bytes, voter: bytes) -> bytes:
         """8 bytes in each mail, by which we recognise it if it comes back (HMAC-SHA-256, shortened)."""

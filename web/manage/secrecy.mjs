@@ -64,3 +64,12 @@ export function secrecyNotice(warnings, { title = t("secrecy.title"), isOpened =
   };
   return causes.length ? notice({ kind: "warn", title, text: causes.map(paragraph) }) : nothing;
 }
+
+/**
+ * A warning if few voters differ between this further round and the one before. Throws Refused, NoAnswer.
+ * @param {import("#api").Schemas["ElectionView"]} election
+ */
+export async function readRoundSecrecy(election) {
+  if (!election.first_round || !["draft", "scheduled", "open"].includes(election.status)) return nothing;
+  return secrecyNotice((await readSecrecy(election)).filter(({ cause }) => cause === "second_round"));
+}

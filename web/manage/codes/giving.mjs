@@ -58,6 +58,7 @@ export async function giveCodes(desk, voters) {
       return { voter: voter.id, key: base64url(key) };
     }),
   );
+  codes.sort((first, second) => (first.voter < second.voter ? -1 : 1)); // The log must not show the order of names.
   for (let start = 0; start < codes.length; start += PIECE) {
     try {
       await act(desk, "codes", { codes: codes.slice(start, start + PIECE) });

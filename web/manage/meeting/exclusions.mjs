@@ -82,7 +82,8 @@ export class Exclusions extends Component {
       if (!chosen.length) return form.refuse("members", t("agenda.exclude.tick"));
       if (!reason.trim()) return form.refuse("reason", t("agenda.reason.missing"));
       return desk.try(async () => {
-        for (const { id } of chosen) await api.put(`/api/elections/${vote}/exclusions/${id}`, { reason });
+        for (const id of chosen.map((member) => member.id).sort())
+          await api.put(`/api/elections/${vote}/exclusions/${id}`, { reason });
         form.clear();
         list.query = "";
         element.closest("details")?.removeAttribute("open");

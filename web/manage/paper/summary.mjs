@@ -69,10 +69,11 @@ export function summary({ questions, isNamed, voters }, batches) {
   /** @param {QuestionCount} count @param {number} at */
   const countTable = (count, at) =>
     ballotsIn(count) ? table({ caption: questions[at].text, columns, rows: rowsOf(questions[at], count) }) : nothing;
-  /** @param {Batch} batch */
-  const batchView = (batch) => {
+  const piles = batches.map((batch) => {
     const members = batch.voters.flatMap((id) => byId.get(id) ?? []);
-    return html`<h2>${asWritten(pileName(members, isNamed))}</h2>${batch.questions.map(countTable)}`;
-  };
-  return batches.length ? batches.map(batchView) : html`<p>${t("paper.none")}</p>`;
+    return { name: pileName(members, isNamed), counts: batch.questions };
+  });
+  piles.sort((first, second) => first.name.localeCompare(second.name, undefined, { numeric: true }));
+  const views = piles.map(({ name, counts }) => html`<h2>${asWritten(name)}</h2>${counts.map(countTable)}`);
+  return views.length ? views : html`<p>${t("paper.none")}</p>`;
 }

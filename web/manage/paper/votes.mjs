@@ -94,15 +94,19 @@ export class PaperVotes {
 
   /** @param {string[]} ids @param {boolean} [undo] @param {{slips?: boolean}} [how] */
   async tick(ids, undo = false, how = {}) {
+    const sorted = [...ids].sort(); // The log must not show the order of names.
     for (let start = 0; start < ids.length; start += TICKS_AT_ONCE) {
-      const body = { voters: ids.slice(start, start + TICKS_AT_ONCE), undo, ...how };
+      const body = { voters: sorted.slice(start, start + TICKS_AT_ONCE), undo, ...how };
       const send = (/** @type {string} */ since) => act(this.desk, "paper/voters", body, this.election, since);
       await this.#takeAnswer(this.#withChanges(send, undo ? body.voters : []));
     }
   }
 
   /** @param {import("../../lib/format/paper.mjs").Batch[]} batches @param {number} version The one that they were typed for. */
-  enter = (batches, version) => this.#send("ballots", { batches, version });
+  enter(batches, version) {
+    const sorted = [...batches].sort((first, second) => (first.voters[0] < second.voters[0] ? -1 : 1));
+    return this.#send("ballots", { batches: sorted, version });
+  }
 
   /** What is signed is made from what was shown. @param {import("../../lib/format/paper.mjs").Batch[]} batches */
   confirm = (batches) => this.#send("confirm", { digest: base64url(paperDigest(batches)) });

@@ -7,12 +7,14 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
 import { readRoute } from "../route.mjs";
-import { rollPage } from "./roll-pages.mjs";
+import { inOrder, rollPage } from "./roll-pages.mjs";
 
 /** @typedef {import("#api").Schemas["VoterView"]} Voter */
 
 const FIRST_ROWS = 10;
 const MORE_ROWS = 50;
+/** The nodes give a roll in a random order. Up to this size it is read whole, so that the list begins with A. */
+const MAX_SORTED = 10_000;
 const TYPING_MS = 200;
 /** The parameters of each filter. An address such as #ID/voters/waiting chooses one. @type {Record<string, object>} */
 const FILTERS = {
@@ -66,7 +68,8 @@ export class RollList {
     const fits = (/** @type {Voter} */ voter) => filter !== "paper" || voter.on_paper;
     /** @type {Voter[]} */
     const voters = page.voters.filter(fits);
-    while (page.next && voters.length <= rows && request === this.#requests) {
+    const readsAll = this.desk.election.roll_size <= MAX_SORTED;
+    while (page.next && (readsAll || voters.length <= rows) && request === this.#requests) {
       page = await rollPage(this.desk, wanted, page.next);
       voters.push(...page.voters.filter(fits));
     }
@@ -74,6 +77,7 @@ export class RollList {
     const turnout = voters.some(({ status }) => status === "began") && (await api.get(this.desk.path));
     if (request !== this.#requests) return;
     this.#haveAllFinished = turnout && turnout.issued === turnout.cast;
+    if (readsAll || !page.next) voters.sort(inOrder);
     [this.#voters, this.groups, this.#rows] = [voters.sort(this.order), groups, rows];
   }
 

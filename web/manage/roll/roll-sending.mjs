@@ -1,6 +1,7 @@
 // @ts-check
 // Sends changes of the roll to the nodes, piece by piece, and invites those who come late.
 
+import { mixed, sortedById } from "../../lists/mixing.mjs";
 import { api } from "../../ui/api.mjs";
 import { act } from "../codes/acts.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
@@ -46,7 +47,8 @@ export async function addVoters(desk, members, sent) {
   // Only the code file knows who these are, so they are added only to the roll with which it was compared.
   const version = way === "code" && status === "draft" ? await rollVersion(desk) : null;
   /** @type {Voter[]} */
-  const voters = way === "mail" || !members.length ? members : await (await loadCodeTools()).withCodes(desk, members);
+  const listed = way === "mail" || !members.length ? members : await (await loadCodeTools()).withCodes(desk, members);
+  const voters = mixed(listed);
   sent.already += members.length - voters.length;
   sent.done += members.length - voters.length;
   // The nodes see one piece at a time. Shown every weight first, they refuse before anybody is added.
@@ -59,6 +61,7 @@ export async function addVoters(desk, members, sent) {
   const isAlone = (voter) => voter.isBack && status !== "draft";
   for (const piece of pieces(voters.filter((voter) => !isAlone(voter)))) await sendPiece(desk, piece, sent);
   for (const voter of voters.filter(isAlone)) await sendPiece(desk, [voter], sent);
+  sent.refused.sort((first, second) => first.line - second.line);
   if (sent.accepted) sent.isInvited = await areInvited(desk);
   if (sent.accepted && sent.isInvited) await inviteTheRest(desk.path);
 }
@@ -95,8 +98,11 @@ export async function correctVoters(desk, changes, send) {
     return Object.keys(told).length ? [{ id: entry.id, ...told }] : [];
   });
   const inFile = changes.filter(({ entry }) => entry.key);
-  if (!inFile.length) return send(theirs);
-  return (await loadCodeTools()).correctInFile(desk, inFile, () => send(theirs));
+  // New numbers keep their order, because each may free one for the next.
+  const renumbered = theirs.filter((fields) => "number" in fields);
+  const ordered = [...renumbered, ...sortedById(theirs.filter((fields) => !("number" in fields)))];
+  if (!inFile.length) return send(ordered);
+  return (await loadCodeTools()).correctInFile(desk, inFile, () => send(ordered));
 }
 
 /**
@@ -110,15 +116,15 @@ export async function changeRoll(desk, { version, add, change, remove }, sent) {
   const addsAtOnce = way === "mail" && add.length <= PIECE && change.length + remove.length > 0;
   await correctVoters(desk, change, async (changes) => {
     const step = {
-      remove: needsOrders ? [] : remove.map(({ id }) => id),
+      remove: needsOrders ? [] : remove.map(({ id }) => id).sort(),
       change: changes,
-      add: addsAtOnce ? linesOf(desk, add) : [],
+      add: addsAtOnce ? linesOf(desk, mixed(add)) : [],
     };
     await sendChanges(desk, version, step, sent);
   });
   sent.done += change.length - sent.changed; // Some are only in the code file.
   sent.changed = change.length;
-  for (const { id } of needsOrders ? remove : []) {
+  for (const { id } of needsOrders ? sortedById(remove) : []) {
     await act(desk, "remove", { voter: id });
     sent.removed += 1;
     sent.done += 1;

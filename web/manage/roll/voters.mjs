@@ -12,6 +12,7 @@ import { wayQuestion } from "../codes/way.mjs";
 import { Component } from "../component.mjs";
 import { unusedGroups } from "../questions/groups.mjs";
 import { label, sheet } from "../result/sheet.mjs";
+import { readRoundSecrecy } from "../secrecy.mjs";
 import { skipsTrustees } from "../stages.mjs";
 import { ListUpload } from "./list-upload.mjs";
 import { RollList } from "./roll-list.mjs";
@@ -23,6 +24,8 @@ export class Screen extends Component {
   #message = "";
   /** @type {unknown} */
   #doubleVotes = nothing;
+  /** @type {unknown} */
+  #roundSecrecy = nothing;
   roll = new RollList(this.desk);
   upload = new ListUpload(this.desk, () => this.#changed());
   person = new VoterForm(this.desk, this.roll, (message) => this.#changed(message));
@@ -33,6 +36,7 @@ export class Screen extends Component {
     await Promise.all([roll.load(), this.codeless.load()]);
     upload.follow(roll.groups);
     if (!desk.election.eid) this.#doubleVotes = await readDoubleVotes(desk, roll.groups);
+    this.#roundSecrecy = await readRoundSecrecy(desk.election);
   };
 
   async #changed(message = "") {
@@ -54,7 +58,7 @@ export class Screen extends Component {
       <div class="no-print">
         ${upload.result()} ${savedNote(desk)} ${this.codeless.view()} ${upload.hasSent || this.#message ? lettersNote(desk) : nothing}
         ${mayPrepare ? [this.#doubleVotes, unusedGroups(desk, this.roll.groups), wayQuestion(desk, this.load)] : nothing}
-        ${mayAdd ? this.#adding() : nothing} ${desk.problems()}
+        ${this.#roundSecrecy} ${mayAdd ? this.#adding() : nothing} ${desk.problems()}
         ${this.#message ? notice({ kind: "good", text: this.#message }) : nothing}
       </div>
       ${size ? html`<section class="roll"><h2>${t("roll", { count: size })}</h2>${this.roll.view(this.person.actions)}</section>` : nothing}

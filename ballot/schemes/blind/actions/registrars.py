@@ -56,7 +56,7 @@ async def registrars_view(services: Services, user: bytes, election: bytes) -> R
         listed = await franchises.listed(connection, election if row.eid else row.meeting or election)
         moves = await planned_moves(services, connection, row, draft)
         voters = await franchises.on_roll(connection, election) if row.eid else merged(listed, moves)
-        sets = await sets_of(connection, row, draft, moves=moves)
+        sets = await sets_of(connection, row, draft, moves=moves, private=services.private)
         if row.meeting and drops_weights(draft):
             voters = unweighted(voters)
         wanted = 0 if draft.scheme else len(voters)  # Other schemes have no registrars.
