@@ -1,4 +1,4 @@
-"""What docs/reference/security.md promises of secrecy, roles, kept records and erasure, in the cases that are easily
+"""What the manual promises of secrecy, roles, kept records and erasure, in the cases that are easily
 missed."""
 
 import secrets
