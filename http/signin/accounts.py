@@ -191,15 +191,18 @@ class Accounts:
         it never gets around a password.
         """
         codes, asked = self._services.codes, asked._replace(body=b"voting" if voting else b"")
-        if (user := await codes.remembered(asked)) is None:
+
+        async def confirm() -> bytes:
             async with codes.check(ENTER, asked.challenge, asked.code) as (pending, _):
                 await self._require_provider(pending.tag)
                 needs_no_password = voting and pending.what != "welcome"
                 user = await self._whoever(pending, None if needs_no_password else password)
                 await self._confirmed(client, pending)
             log.info("code accepted", extra={"use": pending.what, "user": user.hex()})
-            await codes.remember(asked, user)
-        elif await self._ask(queries.account_by_user, user) is None:
+            return user
+
+        user = await codes.once(asked, confirm)
+        if await self._ask(queries.account_by_user, user) is None:
             await self._services.position.ask_majority()  # Another node may have made the account just now.
         try:
             return await self.user(user, voting=voting)
@@ -306,7 +309,8 @@ class Accounts:
         """Sets a new password, and ends every login and API key. Returns a device token: the mailbox is proven."""
         check_strength(password)
         codes, asked = self._services.codes, asked._replace(body=password.encode())
-        if (tag := await codes.remembered(asked)) is None:
+
+        async def set_password() -> bytes:
             async with codes.check(RESET, asked.challenge, asked.code) as (pending, command):
                 if pending.what != "reset":
                     raise wrong_code()
@@ -317,8 +321,9 @@ class Accounts:
                 ended += await self._end_api_keys(pending.user)  # A login may have created another until now.
             self._services.outbox.post(pending.address, "changed", language, keys=", ".join(ended))
             await self._confirmed(client, pending)
-            await codes.remember(asked, tag)
-        return self._services.devices.issue(tag)
+            return tag
+
+        return self._services.devices.issue(await codes.once(asked, set_password))
 
     async def change_password(self, req: Request, user: bytes, old: str, new: str, language: Language) -> User:
         """Sets a new password and ends every login. Raises Refused, Unavailable."""

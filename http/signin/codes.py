@@ -12,7 +12,7 @@ client asks whose challenges got very many wrong codes: it may be trying a few f
 
 import hmac
 import secrets
-from collections.abc import AsyncIterator, Collection
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection
 from contextlib import asynccontextmanager, suppress
 from time import time
 from typing import Any, Literal, NamedTuple, cast
@@ -28,6 +28,8 @@ from ..plumbing.problems import Refused, refusal_of
 
 TRIES = 5
 SENDS = 3
+RUNNING_S = 20
+"""For how many seconds an attempt holds up its retries at most, in case its worker dies."""
 AGAIN_S = 60
 """How many seconds the same request may be sent again with its Idempotency-Key."""
 SHORT, LONG = 6, 12
@@ -234,15 +236,28 @@ class Codes:
                 await self._keep(use, challenge, pending, nonce, int(digits) == LONG, name=own_name)
             raise
 
-    async def remember(self, asked: Asked, user: bytes) -> None:
-        """Remembers that this request was carried out, in case the answer is lost and the client asks again."""
-        if asked.key is not None:
-            kept = hmac.digest(self._key, asked.body, "sha256") + user
-            await self._redis.set(self._asked_name(asked), kept, ex=AGAIN_S)
+    async def once(self, asked: Asked, carry_out: Callable[[], Awaitable[bytes]]) -> bytes:
+        """Carries a request out, and gives the same result to a retry with its Idempotency-Key.
 
-    async def remembered(self, asked: Asked) -> bytes | None:
-        """The user of this request, if it was carried out a moment ago. Raises Refused(IdempotencyKeyReused)."""
-        found = None if asked.key is None else await self._redis.get(self._asked_name(asked))
+        Raises Refused(Unavailable) while the first attempt is still running, because that has used the code up.
+        """
+        if asked.key is None:
+            return await carry_out()
+        name = self._asked_name(asked)
+        if not await self._redis.set(f"{name}:running", 1, nx=True, ex=RUNNING_S):
+            raise Refused("Unavailable", "the same request is still being processed")
+        try:
+            if (result := await self._remembered(asked)) is None:
+                result = await carry_out()
+                await self._redis.set(name, hmac.digest(self._key, asked.body, "sha256") + result, ex=AGAIN_S)
+            return result
+        finally:
+            with suppress(RedisError):
+                await self._redis.delete(f"{name}:running")
+
+    async def _remembered(self, asked: Asked) -> bytes | None:
+        """The result of this request, if it was carried out a moment ago. Raises Refused(IdempotencyKeyReused)."""
+        found = await self._redis.get(self._asked_name(asked))
         if not isinstance(found, bytes):
             return None
         if not hmac.compare_digest(found[:32], hmac.digest(self._key, asked.body, "sha256")):

@@ -1,5 +1,6 @@
 """Accounts over real HTTP on three nodes: sessions end when they must, guessing is bounded, nobody is locked out."""
 
+import asyncio
 from typing import Any
 
 import aiohttp
@@ -29,6 +30,17 @@ async def begun(town: Town, what: str, email: str, node: int = 0, **more: str) -
 
 def session_of(account: Account) -> dict[str, str]:
     return {"refresh_token": account.refresh_token}
+
+
+@pytest.mark.parametrize("path", ["otp/verify", "password/reset"])
+async def test_a_retry_during_the_first_attempt_is_never_told_that_the_code_has_expired(town: Town, path: str) -> None:
+    if path == "otp/verify":
+        fields = await begun(town, "register", "impatient@example.org", password=PASSWORD)
+    else:
+        fields = await begun(town, "password/forgot", (await town.account(password=True)).email) | {"password": NEW}
+    answers = await asyncio.gather(*(post(town, node, path, fields, Idempotency_Key="again") for node in (0, 1, 2, 0)))
+    assert {answer.status for answer in answers} - {503} == {200}
+    assert (await post(town, 1, path, fields, Idempotency_Key="again")).status == 200
 
 
 async def test_a_changed_password_ends_the_other_sessions_and_keeps_ones_own(town: Town) -> None:
