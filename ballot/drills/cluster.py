@@ -71,6 +71,12 @@ class DrillCluster:
             account.api.index = max(account.api.index, answer.index)
         return Organiser(self._organiser.api)
 
+    async def dismiss_organiser(self) -> None:
+        """Takes the role back, so that the drill's account is not listed among the real organisers."""
+        if self._organiser is not None:
+            withdrawal = c.WithdrawRole(secrets.token_bytes(16), self._organiser.id, "organiser", b"")
+            await self.ledger.submit(c.encode_command(withdrawal))
+
     async def voters(self, count: int) -> list[Voter]:
         return list(await asyncio.gather(*(self._voter() for _ in range(count))))
 

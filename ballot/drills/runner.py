@@ -3,6 +3,7 @@
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 
 from ..client.api import Connections
@@ -74,10 +75,13 @@ class Drills:
                 step.saw = ", ".join(f"node {node}" for node in gone)
             parts = replace(parts, urls={node: url for node, url in parts.urls.items() if node not in gone})
         async with Connections(list(parts.urls.values()), timeout_s=ANSWER_TIMEOUT_S) as connections:
+            cluster = DrillCluster(parts, connections)
             try:
-                await drill(DrillCluster(parts, connections), record)
+                await drill(cluster, record)
             except Failed as error:
                 log.error("a drill failed", extra={"drill": record.drill, "reason": str(error)})
+            with suppress(Failed), record.step("the drill's accounts keep no role"):
+                await cluster.dismiss_organiser()
         report = record.report()
         log.warning("a drill ended", extra={"drill": report.drill, "passed": report.passed})
         return report

@@ -76,3 +76,4 @@ async def test_the_drill_passes_and_leaves_no_election_open(town: Town, admin: A
     assert all(step["ok"] for step in report["steps"])
     assert len(report["steps"]) >= 4, seen
     await until(lambda: open_elections(town) <= before)
+    assert b"@drill.invalid" not in (await admin.api.ask("GET", "/api/roles?consistency=linearizable")).body
