@@ -305,6 +305,14 @@ class MeetingReport:
 
 
 @dataclass(frozen=True)
+class SkippedElection:
+    """An unrelated election that was not checked from entry `index` on, because a newer version wrote that entry."""
+
+    election: str
+    index: int
+
+
+@dataclass(frozen=True)
 class Report:
     """The whole report. `findings` are in the order of their entries, and `more` counts those that were not kept, by
     level and name. `level` is the last one that was checked.
@@ -320,6 +328,7 @@ class Report:
     root: str
     level: Level = Level.COUNT
     meetings: Sequence[MeetingReport] = ()
+    skipped: Sequence[SkippedElection] = ()
 
     @property
     def passed(self) -> bool:
@@ -373,7 +382,7 @@ class Report:
             "recoveries": [asdict(recovery) for recovery in self.recoveries],
             "elections": elections,
             "meetings": [asdict(meeting) for meeting in self.meetings],
-        }
+        } | ({"skipped": [asdict(election) for election in self.skipped]} if self.skipped else {})
 
 
 class Findings:
@@ -401,8 +410,11 @@ class Findings:
         return any(FINDINGS[name] in (Level.STRUCTURE, Level.CHAIN) for name in self.seen)
 
     def sorted(self) -> list[Finding]:
-        """Sorted by entry, then by level."""
-        found = [replace(finding, led_by=self.leader(finding.index)) for finding in self._kept]
+        """Sorted by entry, then by level. No node is named for what this version cannot read."""
+        found = [
+            finding if finding.detail.startswith(NEWER) else replace(finding, led_by=self.leader(finding.index))
+            for finding in self._kept
+        ]
         return sorted(found, key=lambda finding: (finding.index, LEVELS.index(finding.level)))
 
     def leader(self, index: int) -> int:

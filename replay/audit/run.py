@@ -20,6 +20,7 @@ from collections.abc import Iterable, Set
 from msgspec.structs import replace
 
 from ...ledger.format.entry import Entry
+from ...ledger.format.newer import NEWER
 from ...voting import events as e
 from ...voting.election.book import Violation, enforce, objections
 from ...voting.fold import fold
@@ -33,7 +34,7 @@ from .count import Recount, check_attestations
 from .decisions import ruling_reports, standings_in, unopposed_in, with_decision
 from .meetings import meetings_in
 from .pool import Pool
-from .report import ElectionReport, Findings, Level, Report, reaches
+from .report import ElectionReport, Findings, Level, Report, SkippedElection, reaches
 from .state import HANDLERS, AuditedElection, AuditState, Progress
 
 PROGRESS_ENTRIES = 256
@@ -41,6 +42,10 @@ PROGRESS_ENTRIES = 256
 MANY_ENTRIES = 4096
 MOST_WORKERS = 61
 """Windows has no larger pools of processes."""
+
+
+class NoSuchElection(LookupError):
+    """The log is sound, but does not have the election that was asked for."""
 
 
 def audit(
@@ -52,6 +57,7 @@ def audit(
     level: Level = Level.COUNT,
     reopen: bool = False,
     organisers: Set[bytes] = frozenset(),
+    election: bytes = b"",
 ) -> Report:
     """Audits an export, which is read once, up to `level`.
 
@@ -60,7 +66,11 @@ def audit(
     the published seeds, or with `reopen` all of them with the released keys. `organisers` are fingerprints that the
     auditor knows to be an organiser's; each must be that of an election.
 
-    Raises BrokenExecutor if a process was ended from outside, OSError if there is no room for temporary data.
+    With `election`, only that election or meeting and those related to it are counted and reported. Other elections
+    that a newer version wrote are then skipped, and do not prevent a verdict.
+
+    Raises NoSuchElection, BrokenExecutor if a process was ended from outside, and OSError if there is no room for
+    temporary data.
     """
     findings = Findings(level)
     pool = Pool(min(workers or os.cpu_count() or 1, MOST_WORKERS), findings.report)
@@ -69,18 +79,10 @@ def audit(
     try:
         reader = _Reader(state, genesis_hash, progress)
         reader.read(records)
-        elections, recounts = [], {}
-        for election in state.elections.values():
-            if election.row.meeting == election.election:  # A meeting's list is no election.
-                continue
-            election.scheme.log_ended()
-            recount = recounts[election.election] = Recount(state, election, reopen=reopen)
-            if level is Level.COUNT:
-                recount.run(progress)
-            elections.append(with_codes(state, election, _report(state, election, recount), organisers))
-        decided = standings_in(state, recounts)
-        elections = [with_decision(report, decided.get(report.election)) for report in elections]
-        check_organisers(state, elections, organisers)
+        skipped = _narrow(state, election)
+        elections = _count(state, progress, level, organisers, reopen=reopen)
+        if len(skipped) == len(state.unreadable.entries):  # Otherwise the key may be that of an unreadable election.
+            check_organisers(state, elections, organisers)
         return Report(
             findings=findings.sorted(),
             more=findings.more(),
@@ -92,10 +94,44 @@ def audit(
             root=state.tree.root().hex(),
             level=level,
             meetings=list(meetings_in(state)),
+            skipped=skipped,
         )
     finally:
         pool.close()
         state.close()
+
+
+def _narrow(state: AuditState, election: bytes) -> list[SkippedElection]:
+    """Keeps the elections that were asked for and can be judged. Returns the others that a newer version wrote."""
+    unreadable = state.unreadable
+    affecting = unreadable.affecting(election) if election else unreadable.entries
+    for entry in affecting:
+        state.find(entry.finding, entry.position, entry.detail)
+    if election and election not in state.elections and state.deep and not state.findings.seen:
+        raise NoSuchElection
+    wanted = unreadable.related(election) if election else set(state.elections)
+    state.elections = {
+        name: audited for name, audited in state.elections.items() if name in wanted and not unreadable.affecting(name)
+    }
+    skipped = (entry for entry in unreadable.entries if entry not in affecting)
+    return [SkippedElection(entry.election.hex(), entry.position) for entry in skipped]
+
+
+def _count(
+    state: AuditState, progress: Progress, level: Level, organisers: Set[bytes], *, reopen: bool
+) -> list[ElectionReport]:
+    reports = []
+    recounts = {}
+    for election in state.elections.values():
+        if election.row.meeting == election.election:  # A meeting's list is no election.
+            continue
+        election.scheme.log_ended()
+        recount = recounts[election.election] = Recount(state, election, reopen=reopen)
+        if level is Level.COUNT:
+            recount.run(progress)
+        reports.append(with_codes(state, election, _report(state, election, recount), organisers))
+    decided = standings_in(state, recounts)
+    return [with_decision(report, decided.get(report.election)) for report in reports]
 
 
 class _Reader:
@@ -143,10 +179,12 @@ class _Reader:
 
     def _take_entry(self, entry: Entry, *, has_new_members: bool) -> None:
         state = self._state
+        if state.unreadable.skips(entry):
+            return
         try:
             event = e.read_event(entry)
         except e.UnknownKind as error:
-            state.find("UnknownKind", entry.index, str(error))
+            state.unreadable.add(entry, "UnknownKind", str(error))
         except e.EventError as error:
             state.find("MalformedEvent", entry.index, str(error))
         else:
@@ -160,7 +198,10 @@ def _judge(state: AuditState, event: e.Event, entry: Entry) -> None:
     try:
         enforce(state.tables, event, entry.time_us)
     except Violation as broken:
-        state.find(broken.finding, entry.index, broken.detail)
+        if broken.detail.startswith(NEWER):
+            state.unreadable.add(entry, broken.finding, broken.detail)
+        else:
+            state.find(broken.finding, entry.index, broken.detail)
         return
     for objection in objections(state.tables, event, entry.time_us):
         state.find(objection.finding, entry.index, objection.detail)

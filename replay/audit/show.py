@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator
 from dataclasses import asdict
 
+from ...ledger.format.base64url import b64
 from ...ledger.format.newer import NEWER
 from ...reports.catalogue import catalogue
 from ...reports.decisions import decision_sentences, verdict_sentence
@@ -38,6 +39,11 @@ def show_report(report: Report, *, pinned: bool) -> None:
         say("")
     for election in elections.values():
         say("", *election_lines(election, counted=counted), "")
+    for skipped in report.skipped:
+        say(
+            f"NOTICE: skipped the unrelated election {b64(bytes.fromhex(skipped.election))} from entry {skipped.index} "
+            "on, because a newer version wrote it. Only the chain of its later entries was verified."
+        )
     levels = [(level.value, report.verdict(level), len(report.at(level))) for level in LEVELS]
     for name, verdict, findings in [("level", "verdict", "findings"), *levels]:
         say(f"  {name:<14}{verdict:<13}{findings}")
@@ -47,6 +53,7 @@ def show_report(report: Report, *, pinned: bool) -> None:
     for name, count in report.more.items():
         say(f"and {count} more of {name}")
     if report.newer:
+        say("An election that uses nothing newer may still get a verdict: see --election.")
         say(f"audit: no verdict, {NEWER}")
         return
     if report.first is not None:

@@ -19,6 +19,7 @@ from ...voting.known_keys import key_hash
 from ...voting.seating.decision_types import RoundLink
 from ...voting.state import Scope, TableRow, described
 from ...voting.tally import OpenedBallot
+from ...voting.unreadable import Unreadable
 from ..trail import BallotTrail
 from .disk_tables import DiskTables
 from .logtree import LogTree
@@ -142,6 +143,7 @@ class AuditState:
         self.membership: Membership | None = None
         self.recoveries: list[RecoveryReport] = []
         self.elections: dict[bytes, AuditedElection] = {}
+        self.unreadable = Unreadable()
         self.further_rounds: set[bytes] = set()  # Those that may still be running.
         self.touched: set[bytes] = set()  # The elections that changed since the last checkpoint.
         self.owners: dict[bytes, str] = {}  # Whose each RSA key is.

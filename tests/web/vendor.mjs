@@ -20,7 +20,7 @@ function licence(name) {
   return `// @ts-nocheck\n/*! ${name} ${lock[path].version}\n\n${read(file).trim()}\n*/\n`;
 }
 
-/** What these exports need of a package, and no more: whole, the packages would take a quarter of a voter's 150 kB. */
+/** What these exports need of a package, and no more: whole, the packages would take a fifth of a voter's 200 kB. */
 function partOf(name, contents) {
   const options = { bundle: true, minify: true, target: "es2021", write: false };
   const built = buildSync({ ...options, stdin: { contents, resolveDir: "." }, format: "esm", legalComments: "none" });

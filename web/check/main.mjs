@@ -117,6 +117,7 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
     ${scope(report, meant(opened, wanted))}
     ${report.passed ? electionResults(elections, meetings, wanted) : nothing}
     ${trusted(meant(opened, wanted), state.fingerprint, (fingerprint) => change({ fingerprint }))}
+    ${report.skipped ? html`<p class="soft">${t("check.skipped.newer")}</p>` : nothing}
     ${hasSkipped ? html`<p class="soft">${t("check.skipped")}</p><p>${button(t("check.others"), { onClick: widen })}</p>` : nothing}
     <details><summary>${t("check.details")}</summary>
       <p class="small">${took} ${t("check.compare")}</p>

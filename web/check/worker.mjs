@@ -60,16 +60,17 @@ async function download(nodes, token) {
 }
 
 /** `only`: the id in hex of the one election or meeting that the reader came for. */
-async function check(data, only = "") {
+async function check(data, only = "", related = null) {
   const started = performance.now();
   const records = counted(readExport(data), data.length);
-  const { report, state: read } = await auditAll(records, "", tell, runOnAll, [], only, workFor);
+  const { report, state: read } = await auditAll(records, "", tell, runOnAll, [], related ?? only, workFor);
   for (const pool of Object.values(pools)) pool.close();
   // A decision may rest on another round, which was skipped.
   const isIncomplete = report.elections.some(
     ({ status, recounted, decision }) => status === "tallied" && recounted && !decision,
   );
-  if (only && (isIncomplete || !read.elections.has(only))) return check(data);
+  if (only && !report.newer && !read.elections.has(only)) return check(data);
+  if (only && isIncomplete && !related) return check(data, only, [...read.unreadable.related(only)]);
   state = read;
   return {
     report,

@@ -9,6 +9,8 @@
 // topics.mjs puts the topics in order. Begin with election/closing.mjs, the shortest one.
 
 import { verifyPss } from "../cryptography/rsa.mjs";
+import { hex } from "../format/bytes.mjs";
+import { NEWER } from "../format/newer.mjs";
 
 /**
  * @import { LIFE_CYCLE } from "../../schemes/events.mjs"
@@ -61,15 +63,17 @@ export async function ensureSigned(finding, modulus, signature, message) {
 
 /**
  * Calls a rule or an objection, and reports its Violation. True if there was none.
- * @param {{state: AuditState, index: number}} step @param {() => unknown} rule
+ * @param {{state: AuditState, index: number, event?: any}} step @param {() => unknown} rule
  */
-export async function holds({ state, index }, rule) {
+export async function holds({ state, index, event }, rule) {
   try {
     await rule();
     return true;
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
-    state.findBrokenRule(error.level, error.finding, index, error.message);
+    const { level, finding: name, message: detail } = error;
+    if (detail.startsWith(NEWER)) state.unreadable.add({ level, name, index, detail, election: hex(event.election) });
+    else state.findBrokenRule(level, name, index, detail);
     return false;
   }
 }

@@ -94,7 +94,12 @@ export function summary(state, checkpoints, elections) {
   const isForged = failed.has("chain") || findings.some(({ name }) => name === "CheckpointSignature");
   const newer = findings.length > 0 && findings[0].detail.startsWith(NEWER) && !isForged;
   const verdict = (/** @type {Level} */ level) => (newer ? "not checked" : failed.has(level) ? "fail" : unfailed);
+  const { tooNew } = state;
+  const skipped = state.unreadable.entries
+    .filter((entry) => !tooNew.includes(entry))
+    .map(({ election, index }) => ({ election, index }));
   return {
+    ...(skipped.length > 0 && { skipped }),
     passed: findings.length === 0,
     newer,
     entries: state.tree.size,

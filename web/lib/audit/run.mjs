@@ -12,6 +12,7 @@ import { Lookahead } from "./lookahead.mjs";
 import { meetingsOf, reportOn, summary } from "./report.mjs";
 import { AuditState } from "./state.mjs";
 import { take } from "./topics.mjs";
+import { electionNamed } from "./unreadable.mjs";
 
 /**
  * @import { Run } from "./checks.mjs"
@@ -35,8 +36,9 @@ export const audit = async (records, pinned, tell, organisers) =>
  * @param {Tell} [tell]
  * @param {Run} [run] Does the jobs that take most of the time.
  * @param {string[]} [organisers]
- * @param {string} [only] The id in hex of an election or a meeting. The whole log is still read, but the keys, ballots
- *   and counts of other elections are not checked, and the report leaves those elections out.
+ * @param {string | string[]} [only] The ids in hex of elections or meetings. The whole log is still read, but the keys,
+ *   ballots and counts of other elections are not checked, and the report leaves those elections out. Unrelated ones
+ *   that a newer version wrote are skipped.
  * @param {AuditState["workFor"]} [workFor]
  */
 export async function auditAll(
@@ -53,6 +55,8 @@ export async function auditAll(
   const chain = new ChainCheck(state, pinned);
   await readAll(records, state, chain);
   await state.settle(run, (done, total) => tell("check", done, total));
+  for (const { level, name, index, detail } of state.tooNew) state.find(level, name, index, detail);
+  for (const id of state.elections.keys()) if (state.unreadable.affecting(id).length) state.elections.delete(id);
   const covered = [...state.elections.values()].filter((election) => !election.isList && state.covers(election));
   const sizes = covered.map((election) => election.scheme?.ballots(election).length ?? 0);
   const total = sizes.reduce((sum, size) => sum + size, 0);
@@ -69,7 +73,7 @@ export async function auditAll(
     election.confirmed = organisers.includes(election.fingerprint) && !unsigned.has(election.election);
   }
   for (const known of new Set(organisers)) {
-    if (elections.some((election) => election.fingerprint === known)) continue;
+    if (state.tooNew.length || elections.some((election) => election.fingerprint === known)) continue;
     state.find("signatures", "OrganiserKeyDiffers", state.tree.size, `no election has the fingerprint ${known}`);
   }
   return { report: summary(state, chain.checkpoints, elections), state };
@@ -111,15 +115,17 @@ export async function readRecords(records, state, chain, onEnd = () => {}) {
 
 /** @param {AuditState} state @param {any} entry Null if its payload cannot be believed. */
 async function takeEntry(state, entry) {
-  if (entry === null) return;
+  if (entry === null || state.unreadable.skips(entry)) return;
   const index = state.tree.size; // Of a log put together from pieces, the header may say otherwise.
   let event;
   try {
     event = readEvent(entry);
   } catch (error) {
     if (!(error instanceof EventError || error instanceof UnknownKind)) throw error;
-    if (error instanceof UnknownKind) state.find("structure", "UnknownKind", index, error.message);
-    else state.findBrokenRule("structure", "MalformedEvent", index, error.message);
+    if (error instanceof UnknownKind) {
+      const election = electionNamed(entry.publicPart);
+      state.unreadable.add({ level: "structure", name: "UnknownKind", index, detail: error.message, election });
+    } else state.findBrokenRule("structure", "MalformedEvent", index, error.message);
     return;
   }
   const election = event.election && state.elections.get(hex(event.election));

@@ -4,8 +4,10 @@
 import { hex } from "../format/bytes.mjs";
 import { keyHash } from "../format/frame.mjs";
 import { Tree } from "../format/merkle.mjs";
+import { NEWER } from "../format/newer.mjs";
 import { Lookahead } from "./lookahead.mjs";
 import { NO_BYTES } from "./tables.mjs";
+import { Unreadable } from "./unreadable.mjs";
 
 /**
  * @import { Job, Run } from "./checks.mjs"
@@ -51,13 +53,17 @@ class Findings {
   /** By index, then level. `led_by` is the node that led when the entry was appended, 0 where the log does not say. */
   sorted() {
     const rank = (/** @type {Finding} */ finding) => LEVELS.indexOf(finding.level);
-    const all = this.kept.map((finding) => ({ ...finding, led_by: this.leader(finding.index) }));
+    const all = this.kept.map((finding) => ({
+      ...finding,
+      led_by: finding.detail.startsWith(NEWER) ? 0 : this.leader(finding.index),
+    }));
     return all.sort((a, b) => a.index - b.index || rank(a) - rank(b));
   }
 }
 
 export class AuditState {
   findings = new Findings();
+  unreadable = new Unreadable();
   tree = new Tree();
   /** @type {{origin: string, nodes: Node[]} | null} */
   members = null;
@@ -88,9 +94,9 @@ export class AuditState {
   /** @type {(scheme: string) => import("../parallel/work.mjs").Work} Where a scheme's checks run that are too long to be jobs. */
   workFor = () => ({});
 
-  /** @param {string} [only] The id in hex of the one election or meeting to check in full. */
-  constructor(only = "") {
-    this.only = only;
+  /** @param {string | string[]} [only] The ids in hex of the elections or meetings to check in full. */
+  constructor(only = []) {
+    this.only = [only].flat().filter(Boolean);
   }
 
   /**
@@ -99,7 +105,14 @@ export class AuditState {
    * @param {Election} election
    */
   covers({ id, meeting }) {
-    return !this.only || hex(id) === this.only || (meeting !== null && hex(meeting.list.id) === this.only);
+    const { only } = this;
+    return !only.length || only.includes(hex(id)) || (meeting !== null && only.includes(hex(meeting.list.id)));
+  }
+
+  /** The entries of a newer version that prevent a verdict. */
+  get tooNew() {
+    const { only, unreadable } = this;
+    return only.length ? [...new Set(only.flatMap((id) => unreadable.affecting(id)))] : unreadable.entries;
   }
 
   /** Events that are yet to come, for checking many at once. @template {Kind} K @param {K} kind */

@@ -12,7 +12,8 @@ from ....client.log import Log
 from ....client.organiser import Organiser
 from ....client.trust import Untrusted, UpdateNeeded, doubting
 from ....ledger.format.base64url import unb64
-from ....ledger.format.entry import Entry, EntryError
+from ....ledger.format.entry import Entry
+from ....ledger.format.newer import NEWER
 from ....voting import events as e
 from ....voting import tables as t
 from ....voting.anonymity import AnonymitySet, Ballots, Candidacy, EarlierVote, anonymity_sets
@@ -22,6 +23,7 @@ from ....voting.election.roll import franchise_of
 from ....voting.fold import fold
 from ....voting.life_cycle import TALLIED
 from ....voting.state import MemoryTables, Scope
+from ....voting.unreadable import Unreadable, election_named
 from ..voting.casting import MixBallotCast
 from ..voting.record import DecidedStep, MixRecord
 from ..voting.turns import opened_election
@@ -46,6 +48,7 @@ class ElectionReader:
         self.decided: list[DecidedStep] = []
         self.warnings: list[str] = []
         self.late_voters = self.new_codes = 0
+        self._unreadable = Unreadable()
         self._followed: set[bytes] = set()
         self._earlier: list[tuple[bytes, Literal["repeat", "second_round"]]] = []
         self._voters: dict[bytes, set[bytes]] = defaultdict(set)  # Everybody who was ever on each roll.
@@ -98,6 +101,8 @@ class ElectionReader:
                 await asyncio.to_thread(self._apply, batch)
                 batch = []
         await asyncio.to_thread(self._apply, batch)
+        if affecting := self._unreadable.affecting(self._election):
+            raise UpdateNeeded(affecting[0].detail)
 
     async def _related(self) -> set[bytes]:
         """The elections whose state the rules read. If a node names too few, the opening is void here."""
@@ -130,6 +135,8 @@ class ElectionReader:
     def _apply(self, entries: list[Entry]) -> None:
         for entry in entries:
             self._newest = entry
+            if self._unreadable.skips(entry):
+                continue
             try:
                 event = e.read_event(entry)
                 name = getattr(event, "election", None)
@@ -137,11 +144,14 @@ class ElectionReader:
                     continue
                 enforce(self.tables, event, entry.time_us)
             except (Violation, e.EventError) as error:
-                if _election_in(entry) == self._election:
+                if isinstance(error, Violation) and error.detail.startswith(NEWER):
+                    self._unreadable.add(entry, error.finding, error.detail)
+                elif election_named(entry) == self._election:
                     self.warnings.append(f"entry {entry.index} is void: {getattr(error, 'detail', error)}")
                 continue
             except e.UnknownKind as error:
-                raise UpdateNeeded(str(error)) from error
+                self._unreadable.add(entry, "UnknownKind", str(error))
+                continue
             if name == self._election:
                 self.warnings += [
                     f"entry {entry.index}: {o.detail}" for o in objections(self.tables, event, entry.time_us)
@@ -171,14 +181,6 @@ class ElectionReader:
             self.names.add(sha256(event.ballot).digest())
         if self.record is not None and (decided := self.record.add(event, index)):
             self.decided.append(decided)
-
-
-def _election_in(entry: Entry) -> object:
-    """What even a malformed entry names as its election."""
-    try:
-        return entry.fields.get("election")
-    except EntryError:
-        return None
 
 
 async def input_names(api: Api, log: Log, election: bytes) -> set[bytes]:

@@ -8,11 +8,12 @@ import { leftASeatOpen } from "../../../lib/audit/election/opening.mjs";
 import { FINISHED } from "../../../lib/audit/life-cycle.mjs";
 import { readRecords } from "../../../lib/audit/run.mjs";
 import { AuditState } from "../../../lib/audit/state.mjs";
+import { electionNamed } from "../../../lib/audit/unreadable.mjs";
 import { NoAnswer } from "../../../lib/client/nodes.mjs";
 import { demand } from "../../../lib/client/reader.mjs";
 import { hex, unbase64url } from "../../../lib/format/bytes.mjs";
 import { ExportError, ExportReader } from "../../../lib/format/export.mjs";
-import { unpack } from "../../../lib/format/msgpack.mjs";
+import { UpdateNeeded } from "../../../lib/format/newer.mjs";
 
 /**
  * @import { ExportRecord } from "../../../lib/format/export.mjs"
@@ -56,14 +57,7 @@ class TrusteeState extends AuditState {
 
   /** The id in hex of the election that this entry names, if the trustee follows it. @param {number} index */
   #followedAt(index) {
-    let fields;
-    try {
-      fields = unpack(this.reading.get(index) ?? new Uint8Array(), { textKeys: true });
-    } catch {
-      return ""; // It names none.
-    }
-    const id = fields instanceof Map && fields.get("election");
-    const election = id instanceof Uint8Array && this.elections.get(hex(id));
+    const election = this.elections.get(electionNamed(this.reading.get(index) ?? new Uint8Array()));
     return election && this.covers(election) ? hex(election.id) : "";
   }
 }
@@ -88,7 +82,7 @@ export class AuditedLog {
     this.#chain = new ChainCheck(this.state, hex(log.genesis));
   }
 
-  /** Reads what is new. Throws Untrusted, Refused, NoAnswer. @param {(fraction: number) => void} [onProgress] */
+  /** Reads what is new. Throws Untrusted, UpdateNeeded, Refused, NoAnswer. @param {(fraction: number) => void} [onProgress] */
   catchUp(onProgress = () => {}) {
     const read = () => this.#read(onProgress);
     this.#reading = this.#reading.then(read, read);
@@ -109,6 +103,7 @@ export class AuditedLog {
     demand(this.#chain.covered === state.tree.size, "the end of the log is not signed");
     if (this.#unproven) await this.#log.follow(this.#unproven);
     this.#unproven = null;
+    if (state.tooNew.length) throw new UpdateNeeded(state.tooNew[0].detail);
   }
 
   /** @param {ExportRecord[]} batch */

@@ -2,6 +2,7 @@
 // The whole count in one go, for an organiser who holds the only key. It checks all that a trustee's page checks.
 
 import { bestStore } from "../../../lib/client/store.mjs";
+import { UpdateNeeded } from "../../../lib/format/newer.mjs";
 import { api } from "../../../ui/api.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { Counter } from "../trustee/counter.mjs";
@@ -36,6 +37,7 @@ export const OWN_COUNT = {
 
   explain(error) {
     if (error.fault === "SecondInput") return t("own.second");
+    if (error instanceof UpdateNeeded) return t("own.newer");
     return isFault(error) ? t("own.refused", { detail: error.message }) : "";
   },
 };

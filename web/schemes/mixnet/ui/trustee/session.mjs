@@ -3,6 +3,7 @@
 // Everything that matters is in the log or in the key file, so it can begin again at any point.
 
 import { bestStore, memoryStore } from "../../../../lib/client/store.mjs";
+import { UpdateNeeded } from "../../../../lib/format/newer.mjs";
 import { api, explain, NoAnswer, shortForm } from "../../../../ui/api.mjs";
 import { annulment } from "../../../../ui/corrections.mjs";
 import { t } from "../../../../ui/i18n.mjs";
@@ -238,6 +239,7 @@ export class Session {
     } catch (/** @type {any} */ error) {
       if (error.fault === "SecondInput") this.refusal = t("mix.refused.second");
       else if (error.fault === "CountedTooEarly") this.trouble = t("mix.clock");
+      else if (error instanceof UpdateNeeded) this.trouble = t("mix.newer");
       else if (isFault(error)) {
         this.refusal = t("mix.refused", { detail: error.message });
       } else if (error instanceof NoAnswer) this.trouble = t("mix.offline");

@@ -1,0 +1,119 @@
+"""One election's new features stop neither the audit nor the trustees and voters of another, and accuse nobody."""
+
+from types import SimpleNamespace
+from unittest.mock import AsyncMock
+
+import pytest
+
+from ballot.client.trust import UpdateNeeded
+from ballot.replay.export.records import EntryRecord
+from ballot.schemes.mixnet.client.reader import ElectionReader
+from ballot.voting.definitions import document
+from ballot.voting.definitions.definition import Question, election_id
+from ballot.voting.unreadable import Unreadable
+from tests.support import node
+from tests.support.auditing import audited
+from tests.support.exporting import as_bytes
+from tests.world.log import Draft, Log, founded
+from tests.world.rounds import Rounds
+
+CHAIR = Question("Chair", "plurality", ["Ada", "Bo"], 1, {"ties": "open"})
+
+
+@pytest.fixture(scope="module")
+def held():
+    """A tie and its runoff, and then an unrelated election."""
+    log = Rounds()
+    first = log.hold([CHAIR], ["Ada", "Bo"])
+    runoff = log.next_round(first)
+    log.count(runoff, ["Bo"])
+    return log, {"first": first, "runoff": runoff, "other": log.hold([CHAIR], ["Ada"])}
+
+
+def from_newer_version(log, election, what):
+    """The log with one entry of that election made unreadable, and that entry's index. Later entries depend on it."""
+    kind = "ElectionOpened" if what == "definition" else "VotersAdded"
+    [entry] = [entry for entry in log.entries if entry.kind == kind and entry.fields["election"] == election]
+    if what == "definition":
+        definition = document.encode(document.decode(entry.fields["definition"]) | {"delegation": True})
+        draft = Draft(kind, entry.fields | {"definition": definition, "eid": election_id(definition)})
+    else:
+        draft = Draft("VotersImported", entry.fields if what == "kind" else {})
+    changed = Log([*log.drafts[: entry.index - 1], draft, *log.drafts[entry.index :]])
+    return changed, entry.index
+
+
+async def follow(log, election, followed):
+    """Reads the log as the commands of a mix-net's trustees and voters do. Returns the error, and the warnings."""
+
+    async def after(entry, at_least):
+        for later in log.entries[entry.index :]:
+            yield later
+
+    proven = SimpleNamespace(entry=AsyncMock(return_value=log.entries[0]), after=after)
+    reader = ElectionReader(SimpleNamespace(index=0), proven, election)
+    reader._related = AsyncMock(return_value=set(followed))
+    try:
+        await reader.catch_up()
+    except UpdateNeeded:
+        return "UpdateNeeded", reader.warnings
+    assert reader.election.tally
+    return "", reader.warnings
+
+
+@pytest.mark.parametrize(
+    ("newer", "what", "judged"),
+    [
+        ("first", "kind", {"other"}),
+        ("runoff", "kind", {"other"}),
+        ("runoff", "definition", {"other"}),
+        ("other", "kind", {"first", "runoff"}),
+        ("other", "definition", {"first", "runoff"}),
+        ("other", "no election", set()),
+    ],
+)
+async def test_only_related_elections_lose_their_verdict(held, tmp_path, newer, what, judged):
+    original, elections = held
+    log, index = from_newer_version(original, elections[newer], what)
+    (export := tmp_path / "log").write_bytes(as_bytes(log.records()))
+    ids = [election.hex() for election in elections.values()]
+    pages = node.run("tests/web/mixnet/newer_log.mjs", export, log.entries[0].hash.hex(), *ids)
+
+    without_verdict = [audited(log.records()).to_json(), *node.audits([export])]
+    for (name, election), page in zip(elections.items(), pages, strict=True):
+        expected = ("" if name in judged else "UpdateNeeded", [])
+        assert (page["trustee"], page["warnings"]) == expected
+        assert await follow(log, election, elections.values()) == expected
+        reports = [audited(log.records(), election=election).to_json(), page["report"]]
+        if name not in judged:
+            without_verdict += reports
+            continue
+        for report in reports:
+            assert report["passed"], report["findings"]
+            assert report["skipped"] == [{"election": elections[newer].hex(), "index": index}]
+            assert election.hex() in [own["election"] for own in report["elections"] if own["recounted"]]
+    for report in without_verdict:
+        assert report["newer"]
+        assert [(finding["index"], finding["led_by"]) for finding in report["findings"]] == [(index, 0)]
+
+
+def test_the_chain_of_a_skipped_election_is_still_verified(held):
+    original, elections = held
+    log, index = from_newer_version(original, elections["first"], "kind")
+    records = log.records()
+    records.remove([record for record in records if isinstance(record, EntryRecord)][index + 1])
+    report = audited(records, election=elections["other"])
+    assert (report.passed, report.newer) == (False, False)
+
+
+@pytest.mark.parametrize(
+    ("kind", "field"), [("VoteAdded", "vote"), ("ElectionReissued", "original"), ("New", "meeting")]
+)
+def test_votes_and_corrections_are_related_even_by_a_later_entry(kind, field):
+    newer, hub, sibling, other = (bytes([number]) * 16 for number in range(4))
+    log = Log(founded())
+    unreadable = Unreadable()
+    unreadable.add(log.append("VotersImported", {"election": newer}), "UnknownKind", "")
+    assert not unreadable.skips(log.append(kind, {"election": hub, field: sibling}))
+    assert unreadable.skips(log.append(kind, {"election": hub, field: newer}))
+    assert unreadable.affecting(sibling) and not unreadable.affecting(other)
