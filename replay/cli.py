@@ -4,42 +4,34 @@ unknown.
 
 import json
 from collections.abc import Iterator
-from concurrent.futures import BrokenExecutor
-from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import asdict
 from pathlib import Path
 
 import click
 import msgspec
 
-from ..ledger.format.entry import EntryError
-from ..ledger.format.newer import NewerFormat
 from ..ledger.format.receipt import ReceiptError
 from .audit.report import Level
 from .audit.run import audit as run_audit
 from .audit.show import json_parts, show_report
 from .consistency import Older, read_older, read_proof
 from .count.cli import count_command
-from .export.answer import SourceError, is_url
+from .events.cli import log_command, show_command
+from .export.answer import is_url
 from .export.download import download
-from .export.records import ExportError
 from .export.source import open_source
 from .monitor.cli import follow_command, witness_key_command
 from .options import Bar, Pin, accept_option, as_json, existing_file, genesis_option, organiser_key_option
+from .reading import email_option, failures, login
 from .rebuild.memory import SAME, Compared, PublicState, compare_at, compare_nodes
 from .receipt import Confirmed, check_in_export, check_receipt, pinned
-from .terminal import NoVerdict, PlainErrors, ask_code, say
+from .terminal import PlainErrors, say
 
 ON_BOARD = {
     True: "the ballot is on the board",
     False: "NOT ON THE BOARD: the ballot was recorded, and is missing among those published. Show this receipt.",
     None: "whether it is on the board can be seen in an --export once all ballots are published",
 }
-
-
-email_option = click.option(
-    "--email", metavar="ADDRESS", help="Sign in with a mailed code, if the server keeps its log for members."
-)
 
 
 class WalletReceipt(msgspec.Struct):
@@ -59,6 +51,7 @@ def replay() -> None:
     with the parts of such a file.
 
     \b
+      ballot replay log http://127.0.0.1:8001 --follow                 what is happening?
       ballot replay export http://127.0.0.1:8001 election.ballots      download the log
       ballot replay audit election.ballots --genesis 5d3c...           is the election right?
       ballot replay receipt my-receipt.txt --export election.ballots   is my vote in it?
@@ -73,6 +66,8 @@ def replay() -> None:
 
 replay.add_command(count_command)
 replay.add_command(follow_command)
+replay.add_command(log_command)
+replay.add_command(show_command)
 replay.add_command(witness_key_command)
 
 
@@ -122,7 +117,7 @@ def audit_command(
     election with voting codes also give --organiser-key: without it, a server may have put its own key there.
     """
     pin = Pin(genesis)
-    with _failures(), _login(email, source), Bar(quiet=as_json) as bar:
+    with failures(), login(email, source), Bar(quiet=as_json) as bar:
         records = open_source(source, bar.reading)
         report = run_audit(
             records,
@@ -162,7 +157,7 @@ def rebuild_command(
     """
     if nodes and at is not None:
         raise click.UsageError("a node gives its digest only for where it stands: --at and --node exclude each other")
-    with _failures(), _login(email, source, *nodes), Bar(quiet=as_json) as bar:
+    with failures(), login(email, source, *nodes), Bar(quiet=as_json) as bar:
         index, digest, compared = _rebuild(source, at, dsn, nodes, bar)
     if as_json:
         click.echo(json.dumps({"index": index, "digest": digest, "nodes": [asdict(node) for node in compared]}))
@@ -215,7 +210,7 @@ def receipt_command(
         raise click.UsageError("give the nodes' keys: --genesis FILE, or --export SOURCE")
     kept = _kept(file)
     body = ballot.read_bytes() if ballot else (kept.body or None)
-    with _failures(), _login(email, source or ""):
+    with failures(), login(email, source or ""):
         try:
             older = _older(kept, checkpoint, consistency)
             confirmed = _confirm(kept.receipt, body, source, pin, accepted, older)
@@ -253,7 +248,7 @@ def export_command(url: str, file: Path, email: str | None) -> None:
     """
     if not is_url(url):
         raise click.UsageError("URL must start with http:// or https://")
-    with _failures(), _login(email, url), Bar(quiet=False) as bar:
+    with failures(), login(email, url), Bar(quiet=False) as bar:
         done = download(url, file, lambda count, total: bar.show("entries", count, total))
     say(f"{file}: {file.stat().st_size} bytes, {done.count} entries")
 
@@ -305,31 +300,3 @@ def _kept(file: Path) -> WalletReceipt:
         return msgspec.json.decode(data, type=WalletReceipt)
     except msgspec.MsgspecError as error:
         raise click.UsageError(f"{file} is not a wallet record with a receipt: {error}") from error
-
-
-def _login(email: str | None, *sources: str) -> AbstractContextManager[None]:
-    """A login at those of the sources that are servers, if an address is given."""
-    nodes = list(filter(is_url, sources))
-    if not email or not nodes:
-        return nullcontext()
-    from .export.login import signed_in  # An audit of a file loads nothing that opens connections.
-
-    return signed_in(nodes, email, ask_code)
-
-
-@contextmanager
-def _failures() -> Iterator[None]:
-    """Prints an error in one line. Status 1: the input is wrong. Status 3: it cannot be checked."""
-    try:
-        yield
-    except NewerFormat as error:
-        raise NoVerdict(str(error)) from error
-    except ReceiptError as error:
-        raise click.ClickException(f"{error.name}: {error}") from error
-    except (ExportError, EntryError) as error:
-        raise click.ClickException(str(error)) from error
-    except (SourceError, OSError) as error:
-        raise NoVerdict(str(error)) from error
-    except BrokenExecutor as error:
-        lost = "a process that checked signatures was ended from outside, as when memory is short"
-        raise NoVerdict(f"{lost}: no verdict. Begin again, perhaps with --workers 1") from error

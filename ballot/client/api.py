@@ -221,7 +221,9 @@ class Api:
 
     def stream(self, path: str, turn: int, silence_s: float) -> AbstractAsyncContextManager[AsyncIterator[bytes]]:
         """As `Connections.stream`, at the node whose turn it is."""
-        headers = {"Authorization": f"Bearer {self.bearer}"} if self.bearer else {}
+        headers = {"Accept": "text/event-stream"}
+        if self.bearer:
+            headers["Authorization"] = f"Bearer {self.bearer}"
         node = (self._first + turn) % len(self._connections.urls)
         return self._connections.stream(node, path, headers, silence_s)
 

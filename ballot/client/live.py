@@ -1,9 +1,9 @@
-"""Listens to a meeting, for as long as the caller likes and whatever the network does."""
+"""Listens to a meeting or another stream, for as long as the caller likes and whatever the network does."""
 
 import asyncio
 import random
 from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Mapping
-from contextlib import suppress
+from contextlib import aclosing, suppress
 from itertools import count
 from typing import Any
 
@@ -12,7 +12,7 @@ from ..voting.life_cycle import FINISHED
 from .api import Api, NoAnswer, Refused, read_json
 
 SILENCE_S = 25.0
-"""A node says the time every ten seconds."""
+"""A node gives a sign of life at least every fifteen seconds."""
 AGAIN_S = 1.0
 
 Event = tuple[str, dict[str, Any]]
@@ -29,13 +29,20 @@ async def listen(
     """
     told: dict[str, dict[str, Any]] = {}
     path = f"/api/meetings/{b64(meeting)}/events{'?seldom=1' if seldom else ''}"
+    async with aclosing(subscribe(api, lambda: path, renew)) as events:
+        async for name, fields in events:
+            if told.get(name) != fields:
+                told[name] = fields
+                yield name, fields
+
+
+async def subscribe(api: Api, path: Callable[[], str], renew: Renew | None) -> AsyncGenerator[Event, None]:
+    """The server-sent events at `path()`. Whenever a stream ends, it asks the next node. Raises Refused."""
     for turn in count():
         try:
-            async with api.stream(path, turn, SILENCE_S) as chunks:
-                async for name, fields in _events(chunks):
-                    if told.get(name) != fields:
-                        told[name] = fields
-                        yield name, fields
+            async with api.stream(path(), turn, SILENCE_S) as chunks:
+                async for event in _events(chunks):
+                    yield event
         except NoAnswer:
             pass
         except Refused as refused:
@@ -60,7 +67,9 @@ async def _events(chunks: AsyncIterator[bytes]) -> AsyncIterator[Event]:
         for block in blocks:
             try:
                 lines = dict(line.split(b": ", 1) for line in block.split(b"\n"))
-                event = lines[b"event"].decode(), dict(read_json(lines[b"data"]))
+                if b"data" not in lines:
+                    continue  # A sign of life.
+                event = lines.get(b"event", b"message").decode(), dict(read_json(lines[b"data"]))
             except (ValueError, KeyError, TypeError) as error:
                 raise NoAnswer("an event does not parse") from error
             yield event

@@ -14,7 +14,7 @@ from rich.table import Table
 
 from ..errors import in_one_line
 from ..local.machine import default_folder, end_by_signals, require_linux
-from .following import FollowedLog
+from .following import FollowedLog, Narrator
 
 if TYPE_CHECKING:
     from ..http.actions.trial_cluster import LocalState
@@ -42,7 +42,9 @@ if TYPE_CHECKING:
 @click.option("--drills", is_flag=True, help="Allow `ballot drill`, which breaks things on purpose.")
 @click.option("--organiser", default="", metavar="EMAIL", help="Make this address an organiser.")
 @click.option(
-    "--verbose", is_flag=True, help="Also print the nodes' log lines, and how a shell gets node 1's settings."
+    "--verbose",
+    is_flag=True,
+    help="Also print sign-ins, locks, events and leaders, and how a shell gets node 1's settings.",
 )
 def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbose: bool) -> None:
     """Start a small cluster on this machine, to try everything out.
@@ -63,6 +65,8 @@ def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbo
     local = LocalState(data / "local")
     # All users have the address of this machine, so limits for each client would stop them.
     settings = {"BALLOT_DRILLS": str(int(drills)), "BALLOT_LOCAL": str(data / "local")}
+    if verbose:
+        settings["BALLOT_LOG_LEVEL"] = "debug"
     nodes = len(list(data.glob("keys/node[0-9]"))) or nodes
     cluster = Cluster(data, nodes=nodes, workers=workers, settings=settings)
     end_by_signals()
@@ -117,13 +121,14 @@ def _print_details(console: Console, cluster: Cluster) -> None:
 
 def _stay(console: Console, cluster: Cluster, organiser: str, local: LocalState, logs: list[FollowedLog]) -> None:
     """Waits for a signal. Shows new lines of these logs, and on a terminal the progress of the sample election."""
+    narrator = Narrator()
     with console.status("") as status:
         while True:
             sample = local.sample
             status.update(f"sample election: {sample.doing}, {sample.done} of {sample.total}" if sample.doing else "up")
             time.sleep(1)
-            for line in (line for log in logs for line in log.new_lines()):
-                console.print(line, markup=False, highlight=False)
+            for line in narrator.lines([record for log in logs for record in log.new_records()]):
+                console.print(line, markup=False, emoji=False, highlight=False)
             for number in cluster.revive():
                 console.print(f"node {number} had ended and was started again")
             if organiser and _appoint(console, cluster, organiser):

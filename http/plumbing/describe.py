@@ -69,7 +69,7 @@ class Operation:
     as long as a roll. `by_code`: a login by a voting code or a personal link is enough for a `user`. `by_trustee_link`:
     so is the link in a trustee's mail. `by_api_key`: whether an API key may do this, if that differs from what `who`
     implies. `by_limited_key`: so may a key with the scope `limited`, which otherwise only reads. `by_teller`: a
-    meeting's teller may do this, like an `organiser`.
+    meeting's teller may do this, like an `organiser`. `stream`: what a client can ask for instead of `answer`.
     """
 
     id: str
@@ -99,6 +99,7 @@ class Operation:
     by_api_key: bool | None = None
     by_limited_key: bool = False
     by_teller: bool = False
+    stream: Media | None = None
     links: str = ""
     example: Any = None
 
@@ -114,6 +115,11 @@ class Operation:
         if self.method == "get":
             return "read", "limited", "manage"
         return ("limited", "manage") if self.by_limited_key else ("manage",)
+
+    @cached_property
+    def answers(self) -> dict[str, Body]:
+        """The possible bodies of a success, by their media types."""
+        return {media_of(body): body for body in (self.answer, self.stream) if body is not None}
 
     @cached_property
     def all_refusals(self) -> list[str]:
@@ -161,8 +167,8 @@ class Operation:
 
     def check(self, req: Request) -> None:
         """The checks of headers that all routes share. Raises Refused(BadParameter, NotAcceptable)."""
-        if self.answer is not None and not req.client_accepts(media_of(self.answer)):
-            raise Refused("NotAcceptable", f"this answers with {media_of(self.answer)}")
+        if self.answers and not any(map(req.client_accepts, self.answers)):
+            raise Refused("NotAcceptable", f"this answers with {' or '.join(self.answers)}")
         key = req.get_header("Idempotency-Key") if self.appends else None
         if key is not None and not re.fullmatch(KEY, key):
             raise Refused("BadParameter", "an Idempotency-Key has 1 to 128 printable ASCII characters")

@@ -11,7 +11,7 @@ import msgspec
 
 from ...voting.counting import METHODS
 from ..services import Routes, Services
-from .describe import KEY, Body, Media, Operation, media_of, route
+from .describe import KEY, Body, Media, Operation, route
 from .limits import RATE_HEADERS
 from .parse import B64, CSV, JSON, OCTETS, PDF, TEXT, XLSX, b64_pattern
 from .problems import MEDIA_TYPE, REFUSALS, Problem
@@ -19,7 +19,7 @@ from .sections import sections
 
 Document = dict[str, Any]
 
-_FIELD = re.compile(r"\{(\w+)(?::b64\((\d+)\))?\}")
+_FIELD = re.compile(r"\{(\w+)(?::b64\((\d+)\)|:(int))?\}")
 _OTHER = {
     PDF: "the file",
     OCTETS: "the bytes themselves",
@@ -130,7 +130,7 @@ def _schemas(operations: Sequence[Operation]) -> tuple[Document, dict[type, Docu
 
 
 def _shapes(operation: Operation) -> Iterator[type]:
-    for body in (operation.body, operation.answer):
+    for body in (operation.body, *operation.answers.values()):
         if isinstance(body, type):
             yield body
         elif isinstance(body, Media):
@@ -189,8 +189,9 @@ def _content(body: Body, names: dict[type, Document]) -> Document:
 
 def _parameters(operation: Operation) -> list[Document]:
     found: list[Document] = []
-    for name, length in _FIELD.findall(operation.path):
-        schema = {"type": "string", "pattern": b64_pattern(int(length)) if length else "^[a-z-]+$"}
+    for name, length, is_number in _FIELD.findall(operation.path):
+        pattern = b64_pattern(int(length)) if length else "^[a-z-]+$"
+        schema = {"type": "integer", "minimum": 1} if is_number else {"type": "string", "pattern": pattern}
         found.append({"name": name, "in": "path", "required": True, "schema": schema})
     found += _query(operation.query)
     shared = ["LedgerIndex"] if operation.who != "nobody" else []
@@ -215,7 +216,7 @@ def _responses(operation: Operation, names: dict[type, Document]) -> Document:
     for status in operation.statuses:
         one = found[str(status)] = {"description": HTTPStatus(status).phrase, "headers": _headers(headers)}
         if operation.answer is not None and status != HTTPStatus.NO_CONTENT:
-            one["content"] = {media_of(operation.answer): _content(operation.answer, names)}
+            one["content"] = {media: _content(body, names) for media, body in operation.answers.items()}
         if operation.links:
             given = {"election": "$response.body#/id"}
             one["links"] = {name: {"operationId": name, "parameters": given} for name in operation.links.split()}

@@ -36,13 +36,13 @@ def stopping_of(req: Request) -> asyncio.Event:
     return stopping
 
 
-async def moments(req: Request) -> AsyncIterator[float]:
-    """The time in seconds, now and at every multiple of `POLL_S`, until `LASTS_S` are over or the worker ends."""
+async def moments(req: Request, every_s: float = POLL_S) -> AsyncIterator[float]:
+    """The time in seconds, now and at every multiple of `every_s`, until `LASTS_S` are over or the worker ends."""
     stopping, began = stopping_of(req), monotonic()
     yield time()
     while monotonic() < began + LASTS_S:
         try:
-            async with asyncio.timeout(POLL_S - time() % POLL_S):
+            async with asyncio.timeout(every_s - time() % every_s):
                 await stopping.wait()
             return
         except TimeoutError:

@@ -166,6 +166,13 @@ def verify_note(note: bytes, origin: str, members: Sequence[Member]) -> Checkpoi
     return checkpoint
 
 
+def note_signers(note: bytes, members: Sequence[Member]) -> dict[Signature, set[str]]:
+    """The names of the members who signed a verified note, by their kind of signature."""
+    known = _known_keys(members)
+    keys = [known.get((name, blob[:_KEY_ID_SIZE])) for name, blob in _parse_lines(split_note(note)[1])]
+    return {wanted: {member.name for kind, member in filter(None, keys) if kind is wanted} for wanted in Signature}
+
+
 def cosignature_times(note: bytes, members: Sequence[Member]) -> list[int]:
     """When these members say that they signed, in seconds since 1970. Nothing is verified. Raises CheckpointError."""
     known = _known_keys(members)

@@ -166,6 +166,7 @@ class Applier:
                 await self._apply()  # An erasure begins a batch: it depends on everything before it.
             self._check_follows(entry.index, entry.prev_hash)
             self.tree.append(leaf_hash(entry.header))
+            log.debug("entry committed", extra={"index": entry.index, "kind": entry.kind, "term": entry.term})
             self._head = entry.hash
             self._batch.append(entry)
             self._batch_bytes += entry.size

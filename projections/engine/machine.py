@@ -31,6 +31,7 @@ from ...voting.state import Change, Clear, Place, Put
 from ...voting.versions import version_needed
 from ..ballot_sources import LeaderCheck, leader_check
 from ..erasing import Erasures
+from ..event_index import fill_event_index, index_entries
 from ..member_index import LeaderIndex, fill_name_tags
 from ..private import PrivateReader
 from ..rows import Connection
@@ -81,6 +82,7 @@ class ElectionMachine:
         await fill_name_tags(self._reader, PrivateReader(self._vault), self._vault.address_tag)
         self._lane = Lane(await AsyncConnection.connect(self._dsn, autocommit=True))
         await backfill_history(self._reader, self._lane)
+        await fill_event_index(self._reader, self._lane)
 
     async def close(self) -> None:
         await self._rounds.close()
@@ -206,7 +208,7 @@ class ElectionMachine:
         await self._erasures.look(self._reader, entries)
         self._folded = await in_turns(lambda entry: (entry.index, self._fold(entry)), entries)
         await take_turn()
-        return [*statements(self._folded), *self._bookkeeping()]
+        return [*statements(self._folded), index_entries(entries), *self._bookkeeping()]
 
     def _bookkeeping(self) -> Iterator[Statement]:
         """Why a row that an entry wrote may be missing (`consistency.py`), and which tables need a purge."""

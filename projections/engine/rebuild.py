@@ -28,7 +28,15 @@ from ...voting.tables import TABLES
 from ..rows import Connection, column, select
 from .machine import ElectionMachine
 
-FOLDED = (*TABLES, "skipped_entries", "untagged_entries", "history_backfill", "ledger_tile", "ledger_applied")
+FOLDED = (
+    *TABLES,
+    "event_index",
+    "skipped_entries",
+    "untagged_entries",
+    "history_backfill",
+    "ledger_tile",
+    "ledger_applied",
+)
 """The tables that are filled from the log."""
 SUMS = ("franchises", "mail_counts")
 """Triggers fill these from the others."""

@@ -27,11 +27,13 @@ class PublicState:
         self._last: Entry | None = None
         self.view = MemoryTables(Scope.PUBLIC, Scope.RULES)
 
-    def apply(self, entry: Entry) -> None:
-        """Applies an entry. A void entry changes nothing."""
-        if not check(self.view, entry):
+    def apply(self, entry: Entry) -> bool:
+        """Applies an entry, and returns whether it counts. A void entry changes nothing."""
+        counts = not check(self.view, entry)
+        if counts:
             self.view.merge(entry.index, fold(entry))
         self.index, self._last = entry.index, entry
+        return counts
 
     def take(self, records: Iterable[Record], at: int | None = None) -> None:
         """Applies the (first `at`) entries of an export. Raises as `entries_of`."""

@@ -46,7 +46,7 @@ def test_every_route_is_in_the_document_and_everything_in_the_document_is_a_rout
     app: Application, described: dict[str, Any]
 ) -> None:
     routed = {
-        (re.sub(r":b64\(\d+\)", "", route.path), method.method.lower())
+        (re.sub(r":b64\(\d+\)|:int", "", route.path), method.method.lower())
         for route in inspect_routes(app)
         for method in route.methods
         if not method.internal

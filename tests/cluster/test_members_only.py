@@ -29,7 +29,7 @@ async def replay(club: Town, monkeypatch: pytest.MonkeyPatch, *words: str) -> Re
     def mailed(email: str) -> str:
         return asyncio.run_coroutine_threadsafe(club.postbox.code(email), loop).result()
 
-    monkeypatch.setattr("ballot.replay.cli.ask_code", mailed)
+    monkeypatch.setattr("ballot.replay.reading.ask_code", mailed)
     return await asyncio.to_thread(CliRunner().invoke, main, ["replay", *words])
 
 
@@ -50,11 +50,13 @@ async def test_members_vote_and_audit_and_strangers_see_nothing(
 
     shown = [f"/api/elections/{b64(election)}{part}" for part in ("", "/results", "/turnout", "/board", "/ballots")]
     shown += [f"/api/ledger/{part}" for part in ("entries", "entries?from=1&to=9", "entry?index=9", "export")]
+    shown += ["/api/ledger/events", "/api/ledger/events/9"]
     for path in [*shown, f"/api/ledger/entries?from={voter.account.api.index}&to={voter.account.api.index}"]:
         told = [await club.ask("GET", path, who) for who in (None, stranger, removed, voter.account)]
         assert [one.status for one in told] == [401, 403, 403, 200], path
         assert "public" not in told[-1].headers["Cache-Control"]
     assert (await club.ask("GET", f"/api/elections/{b64(election)}/events")).status == 401
+    assert (await club.ask("GET", "/api/ledger/events", stranger, Accept="text/event-stream")).status == 403
     for who in (None, stranger):
         assert (await club.ask("GET", "/api/elections", who)).json["elections"] == []
     for part in ("checkpoint", "members", "entries?from=1&to=1"):
@@ -63,7 +65,7 @@ async def test_members_vote_and_audit_and_strangers_see_nothing(
     url, file = club.cluster.nodes[0].url, str(tmp_path / "club.ballots")
     refused = await replay(club, monkeypatch, "export", url, file)
     assert refused.exit_code == 3 and "--email" in refused.output
-    for words in (("export", url, file), ("audit", url, "--workers", "1")):
+    for words in (("export", url, file), ("audit", url, "--workers", "1"), ("log", url), ("show", url, "9")):
         done = await replay(club, monkeypatch, *words, "--email", voter.account.email)
         assert done.exit_code == 0, done.output
 

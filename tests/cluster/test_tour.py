@@ -30,11 +30,12 @@ def test_the_tour(folder, tmp_path):  # noqa: F811
             ["bash", "-ec", SCRIPT], cwd=tmp_path, env=variables, capture_output=True, text=True, timeout=5 * PATIENCE_S
         )
     printed = iter(done.stdout.splitlines())
-    assert len(expected) == 10 and all(line in printed for line in expected), done.stdout + done.stderr
+    assert len(expected) == 11 and all(line in printed for line in expected), done.stdout + done.stderr
 
-    logged = [line for line in console if re.match(r"node \d  ", line)]
-    assert {line[:6] for line in logged} == {"node 1", "node 2", "node 3"}
-    assert any("route=/api/auth/register" in line for line in logged)
-    # A request that fails for want of a leader is logged, but none that succeeds, and no address.
-    linking = r"ballot\.request: .*(/api/votes|/credential)|@example\.org"
-    assert [line for line in logged if re.search(linking, line)] == []
+    logged = "".join(console)
+    appended = [int(index) for index in re.findall(r"event +(\d+) \w+ appended in term \d+, commit index", logged)]
+    assert appended == list(range(1, len(appended) + 1))
+    for words in ("with a mailed code", "mutex taken", "BallotCast", "refused  BadSignature", "refused  AlreadyIssued"):
+        assert words in logged
+    assert logged.count("migration") == 1 and logged.count("elected for term") >= 2
+    assert "@example.org" not in logged

@@ -21,7 +21,7 @@ from tests.support.services import StubLedger, make_deps
 PACKAGE = Path(ballot.__file__).parent
 FOR_PROGRAMS = {
     "client": """
-        __init__ account answers api chair code_file code_keeper committee corrections files issuing live log
+        __init__ account answers api chair code_file code_keeper committee corrections events files issuing live log
         member organiser personal_link proxies scheme sealed_file taking_part trust trustee vote voter voting_code
         waiting wallet""",
     "ledger/format": """

@@ -198,7 +198,7 @@ def test_the_migrated_columns_are_those_of_the_tables(dsn: str) -> None:
     with psycopg.connect(dsn) as connection:
         found = connection.execute(query).fetchall()
     others = ("schema_migration", "mail_counts", "franchises", "registrar_keys", "untagged_entries", "history_backfill")
-    others += ("derived", "skipped_entries", "participation")  # The last is a view.
+    others += ("derived", "event_index", "skipped_entries", "participation")  # The last is a view.
     own = {row for row in found if not row[0].startswith("ledger_") and row[0] not in others}
     types = {name: {**table.types, "at": "bigint"} for name, table in TABLES.items()}
     assert own == {(name, column, kind) for name, columns in types.items() for column, kind in columns.items()}

@@ -1,0 +1,95 @@
+"""/api/ledger/events: the public log in a readable form, as pages or as a live stream."""
+
+import re
+from typing import Annotated
+
+from falcon.asgi import Request, Response
+from msgspec import UNSET, UnsetType
+
+from ...ledger.format.base64url import unb64
+from ...voting.readable import ELECTION_ID_BYTES, EventFilter, LedgerEvent
+from ..plumbing.describe import Media, route
+from ..plumbing.limits import Listeners, hold
+from ..plumbing.parse import JSON, Index, PageSize, b64_pattern, matching
+from ..plumbing.problems import Refused
+from ..plumbing.sse import EVENT_STREAM, send_events
+from ..services import Routes, Services
+from ..views import ledger_events as views
+from ..views.ledger_stream import Feed
+
+Kinds = Annotated[str, matching("^[A-Za-z0-9_]{1,64}(,[A-Za-z0-9_]{1,64})*$", "kinds of events, separated by commas")]
+ElectionId = Annotated[str, matching(b64_pattern(ELECTION_ID_BYTES), "16 bytes in base64url, without padding")]
+
+
+class Events(Routes):
+    def __init__(self, services: Services) -> None:
+        super().__init__(services)
+        self._listeners = Listeners(most=500, of_a_user=50, strangers=250)
+        self._feed = Feed(services)
+
+    @route(
+        "GET /api/ledger/events",
+        "guest",
+        "UnknownElection",
+        stream=Media(EVENT_STREAM, "one message for each event, with its index as the id", {"message": LedgerEvent}),
+        limited=True,
+        large=True,
+        by_trustee_link=True,
+    )
+    async def ledger_events(
+        self,
+        req: Request,
+        resp: Response,
+        user: bytes,
+        from_: Index | UnsetType = UNSET,
+        before: Index | UnsetType = UNSET,
+        limit: PageSize = 100,
+        kind: Kinds | UnsetType = UNSET,
+        election: ElectionId | UnsetType = UNSET,
+    ) -> views.LedgerEvents | None:
+        """The events that a checkpoint covers, as a page or live.
+
+        They are listed from the index `from` on, or with `before` the newest first. `fields` needs a login or an API
+        key. Nothing in a list is proven.
+
+        With `Accept: text/event-stream`, the list continues live. The header `Last-Event-ID` takes the place of `from`,
+        and resumes after that event on any node.
+        """
+        is_stream = req.client_prefers([JSON, EVENT_STREAM]) == EVENT_STREAM
+        if before and (from_ or is_stream):
+            raise Refused("BadParameter", "`before` lists backwards, so it goes neither with `from` nor with a stream")
+        selection = views.Selection(_filter(kind or "", election or ""), limit, with_fields=bool(user))
+        await views.require_possible(self._services, selection.wanted)
+        if before:
+            return await self._ask(views.page_before, selection, before, await views.last_listed(self._services))
+        first = await self._first(from_ or 1, req.get_header("Last-Event-ID") if is_stream else None)
+        if not is_stream:
+            return await self._ask(views.page_from, selection, first, await views.last_listed(self._services))
+        hold(req, self._listeners.place(user))
+        resp.content_type = EVENT_STREAM
+        send_events(resp, self._feed.subscribe(req, selection, first))
+        return None
+
+    @route("GET /api/ledger/events/{index:int}", "guest", current=False, large=True, by_trustee_link=True)
+    async def ledger_event(self, user: bytes, index: int) -> views.ProvenEvent:
+        """One whole event, with its inclusion proof and a signed checkpoint.
+
+        `fields` needs a login or an API key.
+        """
+        return await views.proven_event(self._services, index, with_fields=bool(user))
+
+    async def _first(self, first: int, last_event_id: str | None) -> int:
+        """Where a list begins, which may be just after the log's end. Raises Refused(BadParameter, BadRange)."""
+        if last_event_id:
+            if not re.fullmatch("[0-9]{1,19}", last_event_id):
+                raise Refused("BadParameter", "Last-Event-ID must be the index of an event")
+            first = int(last_event_id) + 1
+        await views.require_in_log(self._services, first - 1, "Last-Event-ID" if last_event_id else "from")
+        return first
+
+
+def _filter(kinds: str, election: str) -> EventFilter:
+    try:
+        return EventFilter(frozenset(kinds.split(",") if kinds else ()), unb64(election))
+    except ValueError as error:
+        raise Refused("BadParameter", "election: this is not an id") from error

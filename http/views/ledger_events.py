@@ -1,0 +1,114 @@
+"""The log as readable events: a page of them, or one with its proof."""
+
+from collections.abc import Sequence
+
+import msgspec
+
+from ...ledger.format.base64url import b64
+from ...ledger.rpc import size_of
+from ...ledger.turns import in_turns
+from ...projections import event_index
+from ...projections.rows import Connection
+from ...voting.events import KINDS
+from ...voting.readable import EventFilter, LedgerEvent, describe, require_known_kinds
+from ..plumbing.parse import B64
+from ..plumbing.problems import Refused
+from ..services import Services
+
+
+class LedgerEvents(msgspec.Struct, frozen=True):
+    """`last` is the newest entry that a checkpoint covers.
+
+    `next` is the `from` of the next page. Once it is above `last`, you have everything so far. In a list that was asked
+    for with `before`, it is the next `before`, or null at the end.
+    """
+
+    events: list[LedgerEvent]
+    next: int | None
+    last: int
+
+
+class ProvenEvent(LedgerEvent, frozen=True, kw_only=True):
+    """A whole event. `header` and `public` are the raw entry. `proof` leads from the header to the root in the signed
+    `checkpoint`, which covers `size` entries.
+    """
+
+    header: B64
+    public: B64
+    size: int
+    proof: list[B64]
+    checkpoint: str
+
+
+class Selection(msgspec.Struct, frozen=True):
+    """What a reader asks for, and whether the reader may see the fields."""
+
+    wanted: EventFilter
+    limit: int
+    with_fields: bool
+
+
+async def require_possible(services: Services, wanted: EventFilter) -> None:
+    """Refuses a filter that names what does not exist. Raises Refused(BadParameter, UnknownElection), Unavailable."""
+    if undeclared := wanted.kinds.difference(KINDS):
+        try:  # A newer version may have written them.
+            require_known_kinds(undeclared.difference(await services.ask(event_index.newest_by_kind)))
+        except ValueError as error:
+            raise Refused("BadParameter", f"kind: {error}") from error
+    if wanted.election and not await services.peek(event_index.newest_by_kind, wanted.election):
+        await services.position.ask_majority()  # This node may be behind.
+        if not await services.peek(event_index.newest_by_kind, wanted.election):
+            raise Refused("UnknownElection", f"election: no event names {b64(wanted.election)}")
+
+
+async def require_in_log(services: Services, index: int, parameter: str) -> None:
+    """Raises Refused(BadRange) if the log is shorter, and not just this node's copy. Raises Unavailable."""
+    position = services.position
+    if index > position.index:
+        await position.ask_majority()
+    if index > position.index:
+        raise Refused("BadRange", f"{parameter} is beyond the end of the log, which has {position.index} entries")
+
+
+async def last_listed(services: Services) -> int:
+    """The newest entry that a checkpoint covers, and that this node can find. Raises Unavailable."""
+    note = await services.deps.ledger.checkpoint()
+    return min(size_of(note), await services.peek(event_index.last_indexed)) if note else 0
+
+
+async def page_from(connection: Connection, selection: Selection, first: int, last: int) -> LedgerEvents:
+    found = await event_index.find(connection, selection.wanted, first, last, selection.limit + 1)
+    events = await _events(connection, selection, found)
+    following = events[-1].index + 1 if len(found) > len(events) else max(first, last + 1)
+    return LedgerEvents(events, following, last)
+
+
+async def page_before(connection: Connection, selection: Selection, before: int, last: int) -> LedgerEvents:
+    newest = min(before - 1, last)
+    found = await event_index.find(connection, selection.wanted, 1, newest, selection.limit + 1, newest_first=True)
+    events = await _events(connection, selection, found)
+    return LedgerEvents(events, events[-1].index if len(found) > len(events) else None, last)
+
+
+async def _events(connection: Connection, selection: Selection, indexes: Sequence[int]) -> list[LedgerEvent]:
+    rows = await event_index.read(connection, indexes[: selection.limit])
+    return await in_turns(lambda row: describe(row[0], void=row[1], with_fields=selection.with_fields), rows)
+
+
+async def proven_event(services: Services, index: int, *, with_fields: bool) -> ProvenEvent:
+    """Raises Refused(BadRange), Unavailable."""
+    if index < 1:
+        raise Refused("BadRange", "index: the log begins with entry 1")
+    await require_in_log(services, index, "index")
+    note = await services.deps.ledger.checkpoint_over(index)
+    proof = await services.deps.ledger.inclusion(index, size_of(note))
+    [(entry, void)] = await services.ask(event_index.read, [index])
+    event = describe(entry, void=void, with_fields=with_fields, whole=True)
+    return ProvenEvent(
+        **msgspec.structs.asdict(event),
+        header=B64(entry.header),
+        public=B64(entry.public),
+        size=size_of(note),
+        proof=[B64(node) for node in proof],
+        checkpoint=note.decode(),
+    )

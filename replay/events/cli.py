@@ -1,0 +1,133 @@
+"""The commands `ballot replay log` and `ballot replay show`."""
+
+import json
+import time
+from collections.abc import Iterator
+from contextlib import closing
+
+import click
+import msgspec
+
+from ...ledger.format.base64url import b64, unb64
+from ...voting.readable import ELECTION_ID_BYTES, EventFilter, require_known_kinds
+from ..export.answer import Gone, SourceError, is_url
+from ..export.download import Downloaded, records_of
+from ..export.records import CutShort, Record
+from ..export.source import open_source
+from ..options import Pin, accept_option, as_json, genesis_option
+from ..reading import email_option, failures, login
+from ..terminal import NoVerdict, say
+from .reader import EventReader
+from .text import in_full, one_line, signatures_by_node
+
+FOLLOW_S = 0.5
+
+
+def _read_kinds(context: click.Context, parameter: click.Parameter, values: tuple[str, ...]) -> frozenset[str]:
+    kinds = frozenset(kind.strip() for value in values for kind in value.split(","))
+    try:
+        require_known_kinds(kinds)
+    except ValueError as error:
+        raise click.BadParameter(str(error)) from error
+    return kinds
+
+
+def _read_election(context: click.Context, parameter: click.Parameter, value: str | None) -> bytes:
+    try:
+        return b"" if value is None else unb64(value, ELECTION_ID_BYTES)
+    except ValueError as error:
+        raise click.BadParameter("an election's id has 22 characters, as in the address of its page") from error
+
+
+@click.command("log")
+@click.argument("source")
+@click.option("--election", metavar="ID", callback=_read_election, help="Print only the events of this election.")
+@click.option("--kind", "kinds", metavar="A,B", multiple=True, callback=_read_kinds, help="Print only these kinds.")
+@click.option("--follow", is_flag=True, help="Wait for a server's new events, until Ctrl-C.")
+@genesis_option
+@accept_option
+@email_option
+@as_json
+def log_command(
+    source: str,
+    election: bytes,
+    kinds: frozenset[str],
+    follow: bool,
+    genesis: str | None,
+    accepted: frozenset[bytes],
+    email: str | None,
+    as_json: bool,
+) -> None:
+    """Print one line for each event of a public log.
+
+    SOURCE is a file, a folder with its parts, or a server's address. An event is printed once its hash, its place in
+    the chain and the nodes' signatures are verified. With --json, each line is one object.
+    """
+    if follow and not is_url(source):
+        raise click.UsageError("--follow needs a server's address")
+    wanted = EventFilter(kinds, election)
+    with failures(), login(email, source), closing(EventReader(Pin(genesis).hash, accepted)) as reader:
+        for records in _downloads(source) if follow else [open_source(source)]:
+            knew_all = not reader.first_unknown
+            for signed in reader.read(records, wanted.matches):
+                say(json.dumps(msgspec.to_builtins(signed.event)) if as_json else one_line(signed.event))
+            if election and election not in reader.elections:
+                raise click.BadParameter(f"no event names {b64(election)}", param_hint="--election")
+            if knew_all:
+                _warn_of_unknown(reader)
+
+
+@click.command("show")
+@click.argument("source")
+@click.argument("index", type=click.IntRange(min=1))
+@genesis_option
+@accept_option
+@email_option
+@as_json
+def show_command(
+    source: str, index: int, genesis: str | None, accepted: frozenset[bytes], email: str | None, as_json: bool
+) -> None:
+    """Print one event, and who signed for it.
+
+    SOURCE is a file, a folder with its parts, or a server's address. The log is verified from its genesis to the first
+    checkpoint that covers entry INDEX.
+    """
+    with failures(), login(email, source), closing(EventReader(Pin(genesis).hash, accepted)) as reader:
+        signed = next(reader.read(open_source(source), lambda entry: entry.index == index, whole=True), None)
+    if signed is None:
+        raise NoVerdict(f"there is no entry {index}: this log ends at entry {reader.covered}")
+    if as_json:
+        checkpoint = {"size": signed.checkpoint.size, "root": signed.checkpoint.root.hex()}
+        say(json.dumps({**msgspec.to_builtins(signed.event), **checkpoint, "signers": signatures_by_node(signed)}))
+    else:
+        say(*in_full(signed))
+    _warn_of_unknown(reader)
+
+
+def _warn_of_unknown(reader: EventReader) -> None:
+    if reader.first_unknown:
+        say(f"A newer version wrote entry {reader.first_unknown}, so void entries after it are not marked.", err=True)
+
+
+def _downloads(node: str) -> Iterator[Iterator[Record]]:
+    """A server's export, and then again and again what it has gained."""
+    progress = Downloaded()
+    yield records_of(node, progress)
+    while True:
+        yield _next_records(node, progress)
+
+
+def _next_records(node: str, progress: Downloaded) -> Iterator[Record]:
+    """The records after `progress`, however long the server is away."""
+    has_warned = False
+    while True:
+        time.sleep(FOLLOW_S)
+        try:
+            yield from records_of(node, progress)
+            return
+        except SourceError as error:
+            if not isinstance(error.__cause__, Gone | CutShort):
+                raise
+            if not has_warned:
+                say(f"Waiting for the server: {error}", err=True)
+            has_warned = True
