@@ -7,7 +7,7 @@ import shutil
 import subprocess
 import threading
 from collections.abc import Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from types import SimpleNamespace
@@ -38,13 +38,13 @@ class Node(BaseHTTPRequestHandler):
         pass
 
 
-def on_one_machine(port: int, node: int) -> str:
-    """The file as it is, but for TLS, Docker's name server and where the nodes are. The first node is down."""
-    text = re.sub(r"bind .*", f"bind 127.0.0.1:{port}", CONFIG)
+def on_one_machine(config: str, port: int, node: int) -> str:
+    """The file as it is, but for TLS, Docker's name server and where the nodes are."""
+    text = re.sub(r"bind .*", f"bind 127.0.0.1:{port}", config)
     text = re.sub(r"resolvers docker\n(    .*\n)+", "", text)
     text = re.sub(r" resolvers docker.*", "", text)
-    text = text.replace("ledger1:8000", "ledger1:8000 disabled")
-    return re.sub(r"ledger\d:8000", f"127.0.0.1:{node}", text) + "    http-send-name-header Node\n"
+    text = text.replace("\ndefaults\n", "\ndefaults\n    http-send-name-header Node\n")
+    return re.sub(r"ledger\d:8000", f"127.0.0.1:{node}", text)
 
 
 @pytest.fixture(scope="module")
@@ -54,11 +54,17 @@ def gateway_log(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def gateway(gateway_log: Path) -> Iterator[int]:
-    """Its port."""
+    """Its port. The first node is down."""
+    with running_gateway(CONFIG.replace("ledger1:8000", "ledger1:8000 disabled"), gateway_log) as port:
+        yield port
+
+
+@contextmanager
+def running_gateway(config: str, gateway_log: Path) -> Iterator[int]:
     node, port = ThreadingHTTPServer(("127.0.0.1", 0), Node), free_port()
     threading.Thread(target=node.serve_forever, daemon=True).start()
     file = gateway_log.with_suffix(".cfg")
-    file.write_text(on_one_machine(port, node.server_port))
+    file.write_text(on_one_machine(config, port, node.server_port))
     with gateway_log.open("w") as log:
         running = subprocess.Popen([HAPROXY, "-db", "-f", str(file)], stdout=log, stderr=log)
     try:
@@ -164,3 +170,12 @@ def test_caddy_passes_a_rewritten_link_on_and_does_not_log_it_even_if_the_node_i
 def test_pages_come_from_the_first_node_that_is_ready_and_the_api_from_all(gateway: int) -> None:
     assert {ask(gateway, "/v/0/ui/api.mjs")[1]["node"] for _ in range(6)} == {"ledger2"}
     assert {ask(gateway, "/api/nodes")[1]["node"] for _ in range(6)} == {"ledger2", "ledger3"}
+
+
+@pytest.mark.parametrize("replaced", ["1", "2", "3", "12", "123"])
+def test_pages_come_from_one_node_whichever_were_replaced(replaced: str, tmp_path: Path) -> None:
+    config = CONFIG
+    for new, old in enumerate(replaced, 4):
+        config = config.replace(f"server ledger{old} ledger{old}", f"server ledger{new} ledger{new}")
+    with running_gateway(config, tmp_path / "haproxy.log") as port:
+        assert len({ask(port, "/v/0/ui/api.mjs")[1]["node"] for _ in range(12)}) == 1
