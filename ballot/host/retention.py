@@ -1,15 +1,19 @@
-"""Which backups there are, when another is due, and which are deleted. No date decides that: a clock can be wrong."""
+"""Which backups there are, when another is due, and which are deleted. None is deleted for its age: clocks go wrong."""
 
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import datetime, timedelta
+from itertools import groupby
 from pathlib import Path
 from typing import NamedTuple
 
 import msgspec
 
 EVERY = timedelta(days=1)
-KEPT = 30
+DAYS_KEPT = 30
+"""The first backup of a day is kept until so many later days have one."""
+NEWEST_KEPT = 5
+"""The others, which follow the steps of elections, are kept while they are among so many newest."""
 CLOCK_TOLERANCE = timedelta(minutes=5)
 DAYS_TO_RECONSIDER = 7
 """A restore may have begun from the wrong backup. For so long, and so many backups, it deletes none from before."""
@@ -109,7 +113,7 @@ def is_due(records: list[BackupRecord], progress: ElectionSteps, now: datetime, 
 
 
 def outdated(records: Iterable[BackupRecord], newest: BackupRecord) -> list[BackupRecord]:
-    """Backups that could link votes to voters where `newest` cannot, and the oldest of too many.
+    """Backups that could link votes to voters where `newest` cannot, and those that are too many.
 
     `newest` is known to be whole, and is never among them. Nor are those of another server.
     """
@@ -119,4 +123,10 @@ def outdated(records: Iterable[BackupRecord], newest: BackupRecord) -> list[Back
     if len(since_restore) < DAYS_TO_RECONSIDER or newest.at - since_restore[0].at < DAYS_TO_RECONSIDER * EVERY:
         ours = since_restore
     linking = [record for record in ours if set(record.linkable) - set(newest.linkable)]
-    return linking + [record for record in ours if record not in linking][: 1 - KEPT]
+    return linking + _surplus([record for record in (*ours, newest) if record not in linking])
+
+
+def _surplus(records: list[BackupRecord]) -> list[BackupRecord]:
+    """`records` has the oldest first. Days without a backup do not count, so a jump of the clock costs only one."""
+    daily = [next(of_day) for _, of_day in groupby(records, lambda record: record.at.date())]
+    return [record for record in records[:-NEWEST_KEPT] if record not in daily[-DAYS_KEPT:]]

@@ -12,7 +12,7 @@ import pytest
 from ballot.host.backup import BackupHead, move_backups, new_key, recipient_of
 from ballot.host.config import Belongings, HostConfig, HostError, HostFolder
 from ballot.host.restore import restore
-from ballot.host.retention import KEPT, BackupRecord, ElectionSteps, is_due, outdated, records_in
+from ballot.host.retention import DAYS_KEPT, NEWEST_KEPT, BackupRecord, ElectionSteps, is_due, outdated, records_in
 from ballot.projections.scheme import may_go_on
 from ballot.voting.definitions.draft import ElectionDraft
 from tests.support.hosting import store_backup
@@ -46,8 +46,23 @@ def test_one_from_the_voting_days_goes_as_soon_as_a_later_one_cannot_link_those_
 
 
 def test_only_so_many_are_kept() -> None:
-    records = [made(hour) for hour in range(KEPT + 2)]
+    records = [made(24 * day) for day in range(DAYS_KEPT + 2)]
     assert outdated(records, records[-1]) == records[:2]
+
+
+def test_a_meeting_of_thirty_votes_displaces_no_daily_backup() -> None:
+    daily = [made(24 * day) for day in range(DAYS_KEPT)]
+    meeting = [made(1000 + step, at=daily[-1].at + timedelta(hours=18, minutes=step)) for step in range(90)]
+    kept = list(daily)
+    for newest in meeting:
+        deleted = outdated(kept, newest)
+        kept = [record for record in (*kept, newest) if record not in deleted]
+    assert kept == daily + meeting[-NEWEST_KEPT:]
+
+
+def test_a_clock_that_jumps_by_years_costs_one_daily_backup() -> None:
+    daily = [made(24 * day) for day in range(DAYS_KEPT)]
+    assert outdated(daily, made(24 * 5000)) == daily[:1]
 
 
 def test_a_clock_that_was_ahead_neither_stops_backups_nor_has_new_ones_deleted(tmp_path: Path) -> None:
