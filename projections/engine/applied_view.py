@@ -79,8 +79,7 @@ class AppliedView(RowCache):
             log.error("an entry breaks a rule", extra={"index": entry.index, "kind": entry.kind, "rule": problem})
             return []
         changes = self._with_name_tags(entry, fold(self._without_others(self._without_unsigned(entry))))
-        for change in changes:
-            self.change(entry.index, change)
+        self.change(entry.index, changes)
         return changes
 
     def _with_name_tags(self, entry: Entry, changes: list[Change]) -> list[Change]:

@@ -13,7 +13,7 @@ from ...ledger.store.lane import Lane, Statement, array
 from ...voting.fold import fold
 from ...voting.state import Change, Clear, Key, Place, Put, TableRow, merge
 from ...voting.tables import TABLES
-from .row_cache import RowCache, query
+from .row_cache import Clears, RowCache, query, with_joined_clears
 
 KEEP_ROWS = 2000
 
@@ -24,7 +24,7 @@ class LeaderView(RowCache):
         self._in_flight: dict[Place, deque[tuple[int, Put]]] = {}
         # Rows with their changes in flight. Otherwise each ballot would add up all ballots before it.
         self._ahead: dict[Place, TableRow | None] = {}
-        self._clears: list[tuple[int, Clear]] = []
+        self._clears: list[tuple[int, Clears]] = []
         self._missed: list[tuple[int, list[Change]]] | None = None
 
     def _row(self, place: Place) -> TableRow | None:
@@ -37,8 +37,8 @@ class LeaderView(RowCache):
 
     def _changed(self, place: Place) -> TableRow | None:
         row = self._kept[place]
-        changes: list[tuple[int, Change]] = [*self._in_flight.get(place, ())]
-        if clears := [clear for clear in self._clears if clear[1].table == place[0]]:
+        changes: list[tuple[int, Put | Clears]] = [*self._in_flight.get(place, ())]
+        if clears := [clear for clear in self._clears if place[0] in clear[1].tables]:
             changes = sorted([*changes, *clears], key=lambda change: change[0])
         for index, change in changes:
             if isinstance(change, Put):
@@ -63,7 +63,7 @@ class LeaderView(RowCache):
 
     def proposed(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
-            for change in fold(entry):
+            for change in with_joined_clears(fold(entry)):
                 if isinstance(change, Put):
                     place = (change.table, change.key)
                     self._in_flight.setdefault(place, deque()).append((entry.index, change))
@@ -88,8 +88,8 @@ class LeaderView(RowCache):
         self._ahead.clear()
         if not (self._kept or self._in_flight or self._clears):
             return  # This node has never led.
+        self.change(index, changes)
         for change in changes:
-            self.change(index, change)
             if isinstance(change, Clear):
                 self._clears = [clear for clear in self._clears if clear[0] > index]
                 continue

@@ -3,15 +3,36 @@
 from collections import OrderedDict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
-from itertools import islice
+from itertools import groupby, islice
 from typing import Any, cast
 
-from ...voting.state import Change, Key, Place, Put, R, TableRow, merge
+from ...voting.state import Change, Clear, Key, Place, Put, R, TableRow, merge
 from ...voting.tables import TABLES
 from ..rows import quoted
 
 LOADED_AT_ONCE = 2000
 """Reading more rows in one step, as for the roll call of a large meeting, would hold up the heartbeats."""
+
+
+class Clears:
+    """Deletions that are looked for in one pass. Erasing a person has several for each roll that they were on."""
+
+    def __init__(self, clears: Iterable[Clear]) -> None:
+        self.tables: dict[str, dict[str, set[Any]]] = {}
+        for clear in clears:
+            self.tables.setdefault(clear.table, {}).setdefault(clear.column, set()).add(clear.value)
+
+    def hits(self, row: TableRow) -> bool:
+        return any(getattr(row, column) in values for column, values in self.tables.get(row.table, {}).items())
+
+
+def with_joined_clears(changes: Iterable[Change]) -> Iterator[Put | Clears]:
+    """The changes in their order, with each run of deletions as one."""
+    for kind, run in groupby(changes, type):
+        if kind is Clear:
+            yield Clears(cast("Iterator[Clear]", run))
+        else:
+            yield from cast("Iterator[Put]", run)
 
 
 class RowCache:
@@ -57,16 +78,18 @@ class RowCache:
         while len(self._kept) > self._most:
             self._kept.popitem(last=False)
 
-    def change(self, index: int, change: Change) -> None:
+    def change(self, index: int, changes: Iterable[Change]) -> None:
         """Entry `index` changes rows. Deleted rows stay as None, because a waiting batch may need to know it."""
-        if isinstance(change, Put):
-            place = (change.table, change.key)
-            if place in self._kept:
+        for change in with_joined_clears(changes):
+            if isinstance(change, Clears):
+                self._clear(index, change)
+            elif (place := (change.table, change.key)) in self._kept:
                 self._kept[place] = merge(self._kept[place], change, index)
-            return
+
+    def _clear(self, index: int, clears: Clears) -> None:
         for place, row in self._kept.items():
-            if place[0] == change.table and row is not None and change.hits(row):
-                self._kept[place] = row if row.at > index else None
+            if place[0] in clears.tables and row is not None and row.at <= index and clears.hits(row):
+                self._kept[place] = None
 
 
 @lru_cache
