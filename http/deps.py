@@ -8,8 +8,6 @@ from typing import Any, Protocol
 from psycopg import AsyncConnection
 from psycopg_pool import AsyncConnectionPool
 from redis.asyncio import Redis
-from redis.asyncio.retry import Retry
-from redis.backoff import NoBackoff
 
 from ..drills.report import DrillResult
 from ..ledger.client import LedgerClient
@@ -24,7 +22,6 @@ from .signin.tokens import TokenKey
 
 Pool = AsyncConnectionPool[AsyncConnection[Any]]
 
-REDIS_TIMEOUT_S = 0.3
 # A busy worker can take longer to read an answer, and by then Redis has used up the code or the refresh token.
 SIGN_IN_TIMEOUT_S = 5.0
 # The pool waits twice as long after each failure. After a minute without a database it could notice its return a minute
@@ -135,15 +132,4 @@ def make_pool(dsn: str, size: int = 8) -> Pool:
         reconnect_timeout=RECONNECT_S,
         open=False,
         kwargs={"autocommit": True, "options": "-c default_transaction_read_only=on"},
-    )
-
-
-def make_redis(url: str, timeout_s: float = REDIS_TIMEOUT_S) -> Redis:
-    """A client that gives up quickly and does not try again by itself: the callers can go on without Redis."""
-    return Redis.from_url(
-        url,
-        socket_timeout=timeout_s,
-        socket_connect_timeout=timeout_s,
-        retry=Retry(NoBackoff(), 0),
-        max_connections=256,
     )

@@ -18,12 +18,12 @@ from hypothesis import HealthCheck, settings
 from psycopg.conninfo import make_conninfo
 from redis.asyncio import Redis
 
-from ballot.http.deps import make_redis
 from ballot.ledger.format import rsa
 from ballot.loading import collector_paused
 from ballot.local.cluster import Cluster
 from ballot.local.embedded import EmbeddedPostgres, EmbeddedRedis
 from ballot.local.ports import free_port
+from ballot.redis_clients import make_redis
 from tests.support.guards import run_without_guards
 from tests.support.in_process import InProcessCluster
 from tests.support.postgres import empty, running_postgres

@@ -10,14 +10,13 @@ from contextlib import closing, suppress
 from typing import Any
 
 import psycopg
-from redis import Redis, RedisError
-from redis.backoff import NoBackoff
-from redis.retry import Retry
+from redis import RedisError
 
 from ..http.views.host import FULL_BYTES
 from ..ledger.client import LedgerClient
 from ..ledger.errors import Unavailable
 from ..node.config import Settings
+from ..redis_clients import make_blocking_redis
 from .config import HostConfig, HostError, HostFolder
 from .logins import LOGIN_REDIS
 
@@ -47,8 +46,7 @@ def _ask_postgres(settings: Settings) -> None:
 
 
 def _ask_redis(url: str) -> None:
-    patience: dict[str, Any] = {"socket_timeout": TIMEOUT_S, "socket_connect_timeout": TIMEOUT_S}
-    with Redis.from_url(url, retry=Retry(NoBackoff(), 0), **patience) as redis:
+    with make_blocking_redis(url, TIMEOUT_S) as redis:
         redis.ping()
 
 

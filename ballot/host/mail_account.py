@@ -7,12 +7,12 @@ from typing import TypeVar
 
 from redis.exceptions import RedisError
 
-from ..http.deps import make_redis
 from ..mail.letter import Letter
 from ..mail.provider import Provider
 from ..mail.transport import MailDown
 from ..node.config import Settings
 from ..node.mail_sender import make_mailer
+from ..redis_clients import make_redis
 from . import checks
 from .alarms import Alarms, send
 from .config import HostConfig, HostError, HostFolder

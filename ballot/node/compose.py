@@ -7,12 +7,13 @@ from typing import Any
 from redis.asyncio import Redis
 
 from ..http.app import create_app
-from ..http.deps import SIGN_IN_TIMEOUT_S, Deps, DrillRunner, HttpSettings, Pool, make_pool, make_redis
+from ..http.deps import SIGN_IN_TIMEOUT_S, Deps, DrillRunner, HttpSettings, Pool, make_pool
 from ..http.signin.tokens import TokenKey
 from ..keys.pem import load_token_keys
 from ..ledger.client import LedgerClient
 from ..ledger.format.members import membership_of
 from ..loop_watch import LoopWatch
+from ..redis_clients import make_redis
 from .collector import relax_collector
 from .config import ConfigError, Settings, read_settings
 from .logs import configure

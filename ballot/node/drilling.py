@@ -7,10 +7,11 @@ from redis.asyncio import Redis
 from ..drills.cluster import Parts
 from ..drills.report import DrillResult
 from ..drills.runner import Drills, NotNow, Tell
-from ..http.deps import Pool, make_pool, make_redis
+from ..http.deps import Pool, make_pool
 from ..http.plumbing.problems import Refused
 from ..ledger.client import LedgerClient
 from ..projections import queries
+from ..redis_clients import make_redis
 from ..voting.definitions.draft import decode_draft
 from .config import Settings
 

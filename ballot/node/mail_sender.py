@@ -1,16 +1,12 @@
 """How a node sends mail, from its settings."""
 
-from redis import Redis
-from redis.asyncio import Redis as AsyncRedis
-from redis.asyncio.retry import Retry
-from redis.backoff import NoBackoff
-
 from ..drills.mailbox import DrillMailer
 from ..mail.languages import VoterLanguages
 from ..mail.provider import Provider
 from ..mail.smtp import BadSmtpUrl, own_name, smtp_mailer
 from ..mail.transport import MailboxMailer, Mailer
 from ..projections.jobs.mail_writing import MailSender
+from ..redis_clients import make_blocking_redis, make_redis
 from .config import ConfigError, Settings
 
 REDIS_TIMEOUT_S = 2.0
@@ -20,7 +16,7 @@ REDIS_TIMEOUT_S = 2.0
 def make_mailer(settings: Settings) -> Mailer:
     """Raises ConfigError."""
     mailer = _real_mailer(settings)
-    return DrillMailer(mailer, Redis.from_url(settings.redis_url)) if settings.drills else mailer
+    return DrillMailer(mailer, make_blocking_redis(settings.redis_url, REDIS_TIMEOUT_S)) if settings.drills else mailer
 
 
 def _real_mailer(settings: Settings) -> Mailer:
@@ -37,12 +33,7 @@ def _real_mailer(settings: Settings) -> Mailer:
 
 def make_post(settings: Settings) -> MailSender:
     """Raises ConfigError."""
-    redis = AsyncRedis.from_url(
-        settings.redis_url,
-        socket_timeout=REDIS_TIMEOUT_S,
-        socket_connect_timeout=REDIS_TIMEOUT_S,
-        retry=Retry(NoBackoff(), 1),
-    )
+    redis = make_redis(settings.redis_url, REDIS_TIMEOUT_S)
     provider = Provider(make_mailer(settings), redis, settings.mail_limits)
     requires_sign_on = settings.provider is not None and settings.provider.only
     return MailSender(provider, VoterLanguages(redis), settings.mail_from, settings.site_url, not requires_sign_on)

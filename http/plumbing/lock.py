@@ -84,7 +84,7 @@ class _Steps:
         arguments = [value for step in steps for value in (step.token, step.hold_ms)]
         try:
             answers = await self._script(keys=keys, args=arguments)
-        except (RedisError, OSError, TimeoutError) as error:
+        except Exception as error:  # Whatever it is, every request must hear of it.
             # The requests that came meanwhile would wait as long, and fail too.
             steps, self._waiting = steps + self._waiting, []
             for step in steps:

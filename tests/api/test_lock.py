@@ -8,9 +8,9 @@ from unittest.mock import patch
 import pytest
 from redis.asyncio import Redis
 
-from ballot.http.deps import REDIS_TIMEOUT_S, make_redis
 from ballot.http.plumbing.lock import FAILURE_SHOWN_S, Mutex
 from ballot.local.embedded import EmbeddedRedis
+from ballot.redis_clients import REDIS_TIMEOUT_S, make_redis
 from tests.support.services import refuses
 from tests.support.waiting import PATIENCE_S
 

@@ -11,13 +11,13 @@ from email import message_from_bytes, policy
 from email.message import EmailMessage
 from typing import Any
 
-from ballot.http.deps import make_redis
 from ballot.local.ports import free_port
 from ballot.mail.limits import DAY_S, MailLimits
 from ballot.mail.message import MailMessage
 from ballot.mail.provider import MailClock, Provider
 from ballot.mail.refusal import read_refusal
 from ballot.mail.transport import Delivery, Mailer, MailSession
+from ballot.redis_clients import make_redis
 
 
 def read(message: MailMessage) -> EmailMessage:

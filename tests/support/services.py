@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 from falcon.testing import Result, simulate_request
 
 from ballot.http.app import create_app
-from ballot.http.deps import Deps, HttpSettings, make_pool, make_redis
+from ballot.http.deps import Deps, HttpSettings, make_pool
 from ballot.http.plumbing.problems import refusal_of
 from ballot.http.signin.tokens import AccessTokens, TokenKey
 from ballot.ledger.client import Answer, LedgerClient
@@ -21,6 +21,7 @@ from ballot.ledger.store.vault import Vault
 from ballot.local.ports import free_port
 from ballot.mail.message import MailMessage
 from ballot.mail.transport import Delivery, MailSession
+from ballot.redis_clients import make_redis
 
 T = TypeVar("T")
 

@@ -7,8 +7,8 @@ import pytest
 from playwright.async_api import Page, Route, expect
 from redis.asyncio import Redis
 
-from ballot.http.deps import REDIS_TIMEOUT_S
 from ballot.ledger.format.base64url import b64
+from ballot.redis_clients import REDIS_TIMEOUT_S
 from tests.support import node
 from tests.support.town import FRUIT, Town
 from tests.web.console import NEVER_MS
