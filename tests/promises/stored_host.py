@@ -1,9 +1,9 @@
 """Keeps the folder of a real `ballot host`, for later versions to upgrade: `python -m tests.promises.stored_host FILE`.
 
 The host has counted one election. In a second, which is still open, Ada has voted. Since 0.4.0 it also has the
-elections of `stored_contests.py`, and an export. PostgreSQL's own files would fit only one of its versions and one kind
-of processor, so a dump takes their place. Of the backups, only the newest is kept.
-Nothing in the file is a secret of anybody.
+elections of `stored_contests.py` and an export, and since 0.5.0 those of `stored_corrections.py`. PostgreSQL's own files
+would fit only one of its versions and one kind of processor, so a dump takes their place. Of the backups, only the
+newest is kept. Nothing in the file is a secret of anybody.
 """
 
 import asyncio
@@ -18,6 +18,7 @@ from pathlib import Path
 from ballot.ledger.format.base64url import b64
 from ballot.local.embedded import EmbeddedPostgres
 from tests.promises.stored_contests import hold_contests
+from tests.promises.stored_corrections import hold_corrections
 from tests.support.club import sitting
 from tests.support.hosting import backup_key, outside_world
 
@@ -28,6 +29,7 @@ async def hold(outside, machine, kept):
         await club.count(counted)
         await club.vote("ada@example.org", still_open := await club.open("open"))
         (kept / "contests.json").write_text(json.dumps(await hold_contests(club)))
+        (kept / "corrections.json").write_text(json.dumps(await hold_corrections(club)))
         (kept / "export").write_bytes((await club.admin.ask("GET", "/api/ledger/export")).body)
     return {"counted": b64(counted), "open": b64(still_open)}
 

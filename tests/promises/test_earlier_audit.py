@@ -1,7 +1,9 @@
-"""The last release's own audit reads today's logs, as long as an election uses nothing new."""
+"""An earlier release's own audit reads today's logs, as long as an election uses nothing new."""
 
 import subprocess
 import sys
+
+import pytest
 
 from ballot.voting.contests.model import DraftCandidate, DraftContest
 from ballot.voting.definitions.draft import DraftChange, ElectionDraft, amended
@@ -9,6 +11,7 @@ from tests.support.exporting import as_bytes
 from tests.support.releases import RELEASE, unpack
 from tests.world.rounds import Rounds, members, motion
 
+RELEASE_0_4 = "d1fd908d"
 AUDIT = """import sys
 from tests.support.auditing import audited, found
 print(*found(audited(sys.stdin.buffer.read())))"""
@@ -20,15 +23,16 @@ def findings(log, release):
 
 
 def test_a_yes_no_nominee_needs_a_newer_audit_only_after_a_ruling(tmp_path):
-    release, log = unpack(RELEASE, tmp_path), Rounds()
+    release, log = unpack(RELEASE_0_4, tmp_path), Rounds()
     election = log.hold([motion("Shall Ada be treasurer?")], ["Yes"], nominees=["Ada"])
     assert findings(log, release) == []
     log.rule(election, "declined", "Ada")
     assert findings(log, release) == ["UnknownKind"]
 
 
-def test_an_election_that_was_drafted_as_contests_needs_no_newer_audit(tmp_path):
+@pytest.mark.parametrize("release", [RELEASE_0_4, RELEASE])
+def test_an_election_that_was_drafted_as_contests_needs_no_newer_audit(release, tmp_path):
     log, chair = Rounds(), DraftContest("Chair", "plurality", [DraftCandidate("Ada"), DraftCandidate("Bo")])
     draft = amended(ElectionDraft("Annual vote", [], 0, 0, scheme="open"), DraftChange(contests=[chair]))
     log.count(log.open(log.draft(draft, members((1, "")))), ["Ada"])
-    assert findings(log, unpack(RELEASE, tmp_path)) == []
+    assert findings(log, unpack(release, tmp_path)) == []

@@ -14,7 +14,8 @@ from ballot.host.backup import open_backup
 from ballot.host.retention import records_in
 from ballot.host.servers import host_servers
 from ballot.ledger.format.base64url import unb64
-from tests.promises.upgraded_contests import end_contests
+from tests.promises.upgraded_contests import CORRECTED, end_contests
+from tests.promises.upgraded_corrections import end_corrections
 from tests.support.club import VOTERS, sitting
 from tests.support.hosting import needs_partners, outside_world, wait_until
 from tests.support.town import refusal
@@ -75,6 +76,9 @@ async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
         await club.vote(BOB, elections["open"])
         assert await club.count(elections["open"]) == 2
         if (contests := outside.folder / "contests.json").exists():
-            await end_contests(club, json.loads(contests.read_text()), tmp_path)
+            corrected = CORRECTED if file.name.startswith("0.4.0") else {}
+            await end_contests(club, json.loads(contests.read_text()), corrected, tmp_path)
+        if (corrections := outside.folder / "corrections.json").exists():
+            await end_corrections(club, json.loads(corrections.read_text()))
         assert not (await club.audit()).recoveries
     wait_until(lambda: not (folder.own_backups / old_backup.name).exists())  # It could link Ada's vote to her.

@@ -15,7 +15,7 @@ CORRECTED = {
     "tie in a limit": [["Cy"]],
     "tied terms": [["Ada", "Bo"]],
 }
-"""Whom today's rules would seat, where that or a term differs."""
+"""Whom today's rules would seat, where that or a term differs from what 0.4.0 decided."""
 
 
 def without_new_fields(current, recorded):
@@ -30,7 +30,7 @@ def winners(results, field="decision"):
     return [[seat["name"] for seat in decision["seats"]] for decision in results[field]]
 
 
-async def end_contests(club, kept, folder):
+async def end_contests(club, kept, corrected, folder):
     elections = {title: unb64(election) for title, election in kept["elections"].items()}
     script = Api(club.line)
     script.bearer = kept["api_key"]
@@ -41,12 +41,12 @@ async def end_contests(club, kept, folder):
             title
         )
     society = Society(club)
-    await check_corrected(society, {title: elections[title] for title in kept["decisions"]}, folder)
+    await check_corrected(society, {title: elections[title] for title in kept["decisions"]}, corrected, folder)
     await end_runoffs(society, elections)
     await end_nominations(society, elections)
 
 
-async def check_corrected(society, counted, folder):
+async def check_corrected(society, counted, expected, folder):
     """The committee and both audits are told what today's rules would decide. A voter's results do not say it."""
 
     def corrected(results):
@@ -55,14 +55,14 @@ async def check_corrected(society, counted, folder):
 
     voter = Organiser((await society.account(MEMBERS[0])).api)
     told = corrected([await society.organiser.results(election) for election in counted.values()])
-    assert told == CORRECTED, told
+    assert told == expected, told
     assert corrected([await voter.results(election) for election in counted.values()]) == {}
     (export := folder / "upgraded.ballots").write_bytes(
         (await Public(society.club.line).get("/api/ledger/export")).body
     )
     for report in ((await society.club.audit()).to_json(), *node.audits([export], "", [])):
         audited = {own["election"]: own for own in report["elections"]}
-        assert corrected([audited[election.hex()] for election in counted.values()]) == CORRECTED
+        assert corrected([audited[election.hex()] for election in counted.values()]) == expected
 
 
 async def end_runoffs(society, elections):

@@ -7,7 +7,7 @@ import time
 
 from .machine import NOT_RUN, ROOT
 
-PREVIOUS_RELEASE = "d1fd908d"
+PREVIOUS_RELEASE = "db69a8ea"
 PARTS = {
     "answers": ["tests.release.answers"],
     "webkit": ["tests.release.webkit"],

@@ -19,7 +19,7 @@ from .corrections import correction_for
 from .differences import differences
 from .machine import ROOT, conclude, say
 
-RELEASES = {"0.3.0": "ee95055f", "0.4.0": "d1fd908d"}
+RELEASES = {"0.3.0": "ee95055f", "0.4.0": "d1fd908d", "0.5.0": "db69a8ea"}
 ELECTIONS = Path(__file__).with_name("elections.py")
 
 

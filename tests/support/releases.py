@@ -14,8 +14,8 @@ from ballot.local.cluster import Cluster, ClusterNode
 from tests.support.shortcuts import FOLDER as SHORTCUTS
 from tests.support.shortcuts import ROOT
 
-RELEASE = "d1fd908d"
-"""0.4.0, which has the cluster version 5."""
+RELEASE = "db69a8ea"
+"""0.5.0, which has the cluster version 6."""
 
 _START_HTTP = """
 import os
