@@ -57,22 +57,41 @@ class RaftCore:
 
         `check(before, entry)` raises if `entry` may not follow `before`. Then nothing of the append is kept.
         """
-        self.config, self.node = config, config.node
+        self.config = config
+        self.node = config.node
+        self.seal = seal
+        self.check = check
+        self._rng = rng
+
         self.log = RaftLog(durable)
-        self.seal, self.check, self._rng = seal, check, rng
-        self.term, self.vote, self.commit = durable.hard.term, durable.hard.vote, durable.hard.commit
+        self.term = durable.hard.term  # The latest term that this node has seen. It never decreases.
+        self.vote = durable.hard.vote  # Whom it voted for in that term, or 0.
+        self.commit = durable.hard.commit  # The highest index known to be committed. Invariant: commit <= last_index.
         if self.commit > self.log.last_index:
             raise Halt(f"commit {self.commit} is beyond the last entry {self.log.last_index}")
-        self.role, self.leader, self.applied = FOLLOWER, 0, 0
-        self.leadership: Leadership | None = None
-        self.out = Ready()
-        self.belief, self._votes = Belief(), dict[int, bool]()
-        self._elapsed = self._timeout = self.write_ticks = 0
+        self.applied = 0  # The highest index that the caller has applied.
+        self._applied_out = 0  # The highest index that the caller was told to apply.
+
+        self.role = FOLLOWER
+        self.leader = 0  # The leader of this term, or 0 if none is known.
+        self.leadership: Leadership | None = None  # The state of replication, while this node leads.
+        self.belief = Belief()  # Decides which messages of other nodes are credible.
+        self._votes: dict[int, bool] = {}  # Each node's answer in the current campaign.
+        self._elapsed = 0  # Ticks since the election timer was reset.
+        self._timeout = 0  # The randomised number of ticks after which this node campaigns.
+        self._reads = 0  # The number of the latest linearizable read.
+
+        self.out = Ready()  # What the next call of `ready()` hands to the caller.
+        self._soft = Soft(self.role, self.leader, self.term)  # What the caller was last told of role and leader.
+        # Messages that vouch for this node's stored state, such as votes and acknowledgements. None may be sent before
+        # everything that preceded it is written (rule R2), so they wait here for the next write.
         self._after: list[Message] = []
+        # The one write in progress, and the messages from `_after` that are sent when it is done.
         self._flight: tuple[Write, list[Message]] | None = None
-        self._reads = self.writes = self._unwritten_ticks = self._applied_out = 0
-        self._saved = durable.hard
-        self._soft = Soft(self.role, self.leader, self.term)
+        self._saved = durable.hard  # The term, vote and commit index of the last finished write.
+        self.writes = 0  # The number of writes begun, which is also the token of the latest.
+        self.write_ticks = 0  # How long the write in progress has taken. It reveals a stalled disk.
+        self._unwritten_ticks = 0  # Ticks since the last write began. A new commit index alone is written lazily.
         self._reset_timer()
 
     # -- inputs
