@@ -21,7 +21,7 @@ class StateMachine(Protocol):
     """Decides on commands, and says how entries change the tables.
 
     `decide` sees everything that is applied or `proposed` (rule R9 in docs/develop/architecture.md). `void` counts the
-    entries that broke a rule and changed nothing. `projections.machine.ElectionMachine` is the one for elections.
+    entries that broke a rule and changed nothing. `projections/engine/machine.py` has the one for elections.
     """
 
     cluster_version: int

@@ -50,15 +50,15 @@ class SimView(LeaderView):
 class SimMachine(ElectionMachine):
     def __init__(self, rows: Rows) -> None:
         super().__init__("", Vault(bytes(32)))
-        self._ahead = SimView(rows)
+        self._decider.view = SimView(rows)
 
     def folded(self, index: int, changes: Sequence[Put]) -> None:
-        self._ahead.applied(index, list(changes))
+        self._decider.view.applied(index, list(changes))
 
     @property
     def is_open(self) -> bool:
         """Whether people vote, as far as the log goes."""
-        row = self._ahead.get(t.Election, ELECTION.election)
+        row = self._decider.view.get(t.Election, ELECTION.election)
         return row is not None and row.status == "open"
 
 

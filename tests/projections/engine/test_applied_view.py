@@ -77,6 +77,6 @@ def test_a_node_checks_a_ballot_once_for_each_election() -> None:
 def test_what_the_own_worker_checked_is_remembered_but_not_for_ever() -> None:
     machine = ElectionMachine("", Vault(bytes(32)))
     machine.checked([b"nonsense", c.encode_command(c.CastBallot(ELECTION, GOOD))])
-    assert list(machine._applied.signature_checks[0]._checked.values()) == [ELECTION]
+    assert list(machine._runner.view.signature_checks[0]._checked.values()) == [ELECTION]
     others = [(ELECTION, b"%d" % number) for number in range(KEEP_CHECKED)]
     assert recorded(SPOILED, (ELECTION, SPOILED), *others) == ["elections"]

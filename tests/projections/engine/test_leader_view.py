@@ -135,7 +135,7 @@ async def test_the_rows_of_all_paper_voters_are_not_read_in_one_step(
 
     monkeypatch.setattr(row_cache, "LOADED_AT_ONCE", 4)
     monkeypatch.setattr(row_cache.RowCache, "keep", noting)
-    for cache in (leader.machine._ahead, leader.machine._applied):
+    for cache in (leader.machine._decider.view, leader.machine._runner.view):
         monkeypatch.setattr(cache, "_most", 0)
     [entered] = await leader.submit(life.enter(life.ballots({voter: [0] for voter in life.voters})))
     await leader.apply()
@@ -214,7 +214,7 @@ async def test_what_is_applied_between_two_queries_of_a_load_is_merged_in_its_or
     leader.model.record_all([LIFE.amend(), LIFE.add("ada")])
 
     during_load(monkeypatch, partial(leader.apply, 1))
-    facts = leader.machine._ahead
+    facts = leader.machine._decider.view
     assert leader.machine._lane is not None
     await facts.load(leader.machine._lane, [("elections", (LIFE.election,)), ("users", (LIFE.organiser,))])
     row = facts.get(t.Election, LIFE.election)
