@@ -21,7 +21,16 @@ from .export.answer import is_url
 from .export.download import download
 from .export.source import open_source
 from .monitor.cli import follow_command, witness_key_command
-from .options import Bar, Pin, accept_option, as_json, existing_file, genesis_option, organiser_key_option
+from .options import (
+    Bar,
+    Pin,
+    accept_option,
+    as_json,
+    existing_file,
+    genesis_option,
+    organiser_key_option,
+    read_election,
+)
 from .reading import email_option, failures, login
 from .rebuild.memory import SAME, Compared, PublicState, compare_at, compare_nodes
 from .receipt import Confirmed, check_in_export, check_receipt, pinned
@@ -75,6 +84,12 @@ replay.add_command(witness_key_command)
 @click.argument("source")
 @genesis_option
 @organiser_key_option
+@click.option(
+    "--election",
+    metavar="ID",
+    callback=read_election,
+    help="Count only this election or meeting and its related votes. Skip others that a newer version wrote.",
+)
 @click.option("--workers", type=click.IntRange(min=1), help="Number of processes. Default: one for each core.")
 @click.option(
     "--level",
@@ -96,6 +111,7 @@ def audit_command(
     genesis: str | None,
     workers: int | None,
     organisers: frozenset[bytes],
+    election: bytes,
     level: str,
     reopen: bool,
     as_json: bool,
@@ -127,6 +143,7 @@ def audit_command(
             level=Level(level),
             reopen=reopen,
             organisers=organisers,
+            election=election,
         )
     if as_json:
         for part in json_parts(report):

@@ -6,9 +6,11 @@ from typing import Self
 
 import click
 
+from ..ledger.format.base64url import unb64
 from ..ledger.format.entry import EntryError, decode_map
 from ..ledger.format.frame import frame
 from ..ledger.format.receipt import ReceiptError
+from ..voting.readable import ELECTION_ID_BYTES
 from .receipt import pinned
 
 existing_file = click.Path(exists=True, dir_okay=False, path_type=Path)
@@ -49,6 +51,13 @@ organiser_key_option = click.option(
     callback=_read_fingerprints,
     help="The fingerprint of the organiser's key, from a letter or the minutes. The audit fails if no election has it.",
 )
+
+
+def read_election(context: click.Context, parameter: click.Parameter, value: str | None) -> bytes:
+    try:
+        return b"" if value is None else unb64(value, ELECTION_ID_BYTES)
+    except ValueError as error:
+        raise click.BadParameter("an election's id has 22 characters, as in the address of its page") from error
 
 
 def _is_hash(text: str) -> bool:

@@ -9,6 +9,7 @@ import click
 from ..ledger.format.entry import EntryError
 from ..ledger.format.newer import NewerFormat
 from ..ledger.format.receipt import ReceiptError
+from .audit.run import NoSuchElection
 from .export.answer import SourceError, is_url
 from .export.records import ExportError
 from .terminal import NoVerdict, ask_code
@@ -41,7 +42,7 @@ def failures() -> Iterator[None]:
         raise click.ClickException(str(error)) from error
     except BrokenPipeError:
         raise  # The reader has seen enough, as `head` does. Click then ends quietly.
-    except (SourceError, OSError) as error:
+    except (NoSuchElection, SourceError, OSError) as error:
         raise NoVerdict(str(error)) from error
     except BrokenExecutor as error:
         lost = "a process that checked signatures was ended from outside, as when memory is short"

@@ -13,8 +13,8 @@ import msgspec
 
 from ..ledger.format.entry import Entry, EntryError
 from .events import KINDS
+from .readable import ELECTION_ID_BYTES, named_election
 
-_ID_BYTES = 16
 _LINKING_KINDS = ("ElectionOpened", "ElectionReissued", "VoteAdded")
 _LINKING_FIELDS = ("meeting", "original", "vote")
 
@@ -58,10 +58,10 @@ class Unreadable:
         """Notes which elections the entry relates, and returns whether it must be left unjudged."""
         if entry.kind in _LINKING_KINDS or entry.kind not in KINDS:
             self._relate(_fields(entry))
-        return bool(self._first and self.affecting(election_named(entry)))
+        return bool(self._first and self.affecting(named_election(entry)))
 
     def add(self, entry: Entry, finding: str, detail: str) -> None:
-        election = election_named(entry)
+        election = named_election(entry)
         self._first.setdefault(election, UnreadableEntry(entry.index, election, finding, detail))
 
     def _relate(self, fields: Mapping[str, Any]) -> None:
@@ -72,12 +72,6 @@ class Unreadable:
             self._related.update(dict.fromkeys(joined, joined))
 
 
-def election_named(entry: Entry) -> bytes:
-    """The election that an entry names, even if it is malformed or of an unknown kind. Empty if it names none."""
-    election: bytes = _fields(entry).get("election", b"")
-    return election if _is_id(election) else b""
-
-
 def _fields(entry: Entry) -> Mapping[str, Any]:
     try:
         return entry.fields
@@ -86,7 +80,7 @@ def _fields(entry: Entry) -> Mapping[str, Any]:
 
 
 def _is_id(value: object) -> bool:
-    return isinstance(value, bytes) and len(value) == _ID_BYTES
+    return isinstance(value, bytes) and len(value) == ELECTION_ID_BYTES
 
 
 def _linked(fields: Mapping[str, Any]) -> Iterator[Any]:

@@ -19,6 +19,7 @@ from collections.abc import Iterable, Set
 
 from msgspec.structs import replace
 
+from ...ledger.format.base64url import b64
 from ...ledger.format.entry import Entry
 from ...ledger.format.newer import NEWER
 from ...voting import events as e
@@ -108,7 +109,7 @@ def _narrow(state: AuditState, election: bytes) -> list[SkippedElection]:
     for entry in affecting:
         state.find(entry.finding, entry.position, entry.detail)
     if election and election not in state.elections and state.deep and not state.findings.seen:
-        raise NoSuchElection
+        raise NoSuchElection(f"this log has no election {b64(election)}")
     wanted = unreadable.related(election) if election else set(state.elections)
     state.elections = {
         name: audited for name, audited in state.elections.items() if name in wanted and not unreadable.affecting(name)

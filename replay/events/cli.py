@@ -8,13 +8,13 @@ from contextlib import closing
 import click
 import msgspec
 
-from ...ledger.format.base64url import b64, unb64
-from ...voting.readable import ELECTION_ID_BYTES, EventFilter, require_known_kinds
+from ...ledger.format.base64url import b64
+from ...voting.readable import EventFilter, require_known_kinds
 from ..export.answer import Gone, SourceError, is_url
 from ..export.download import Downloaded, records_of
 from ..export.records import CutShort, Record
 from ..export.source import open_source
-from ..options import Pin, accept_option, as_json, genesis_option
+from ..options import Pin, accept_option, as_json, genesis_option, read_election
 from ..reading import email_option, failures, login
 from ..terminal import NoVerdict, say
 from .reader import EventReader
@@ -32,16 +32,9 @@ def _read_kinds(context: click.Context, parameter: click.Parameter, values: tupl
     return kinds
 
 
-def _read_election(context: click.Context, parameter: click.Parameter, value: str | None) -> bytes:
-    try:
-        return b"" if value is None else unb64(value, ELECTION_ID_BYTES)
-    except ValueError as error:
-        raise click.BadParameter("an election's id has 22 characters, as in the address of its page") from error
-
-
 @click.command("log")
 @click.argument("source")
-@click.option("--election", metavar="ID", callback=_read_election, help="Print only the events of this election.")
+@click.option("--election", metavar="ID", callback=read_election, help="Print only the events of this election.")
 @click.option("--kind", "kinds", metavar="A,B", multiple=True, callback=_read_kinds, help="Print only these kinds.")
 @click.option("--follow", is_flag=True, help="Wait for a server's new events, until Ctrl-C.")
 @genesis_option

@@ -1,9 +1,9 @@
 """Keeps the folder of a real `ballot host`, for later versions to upgrade: `python -m tests.promises.stored_host FILE`.
 
 The host has counted one election. In a second, which is still open, Ada has voted. Since 0.4.0 it also has the
-elections of `stored_contests.py` and an export, and since 0.5.0 those of `stored_corrections.py`. PostgreSQL's own files
-would fit only one of its versions and one kind of processor, so a dump takes their place. Of the backups, only the
-newest is kept. Nothing in the file is a secret of anybody.
+elections of `stored_contests.py` and an export, and since 0.5.0 those of `stored_corrections.py`. PostgreSQL's own
+files would fit only one of its versions and one kind of processor, so a dump takes their place. Of the backups, only
+the newest is kept. Nothing in the file is a secret of anybody.
 """
 
 import asyncio

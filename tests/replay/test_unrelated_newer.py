@@ -6,13 +6,14 @@ from unittest.mock import AsyncMock
 import pytest
 
 from ballot.client.trust import UpdateNeeded
+from ballot.ledger.format.base64url import b64
 from ballot.replay.export.records import EntryRecord
 from ballot.schemes.mixnet.client.reader import ElectionReader
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import Question, election_id
 from ballot.voting.unreadable import Unreadable
 from tests.support import node
-from tests.support.auditing import audited
+from tests.support.auditing import audited, run
 from tests.support.exporting import as_bytes
 from tests.world.log import Draft, Log, founded
 from tests.world.rounds import Rounds
@@ -95,6 +96,21 @@ async def test_only_related_elections_lose_their_verdict(held, tmp_path, newer, 
     for report in without_verdict:
         assert report["newer"]
         assert [(finding["index"], finding["led_by"]) for finding in report["findings"]] == [(index, 0)]
+
+
+def test_the_command_says_what_it_skipped_and_refuses_an_unknown_election(held, tmp_path):
+    original, elections = held
+    log, index = from_newer_version(original, elections["other"], "kind")
+    (export := tmp_path / "log").write_bytes(as_bytes(log.records()))
+    for election, status, words in (
+        (b64(elections["first"]), 0, f"skipped the unrelated election {b64(elections['other'])} from entry {index}"),
+        (b64(elections["other"]), 3, "audit: no verdict"),
+        (b64(bytes(16)), 3, "this log has no election"),
+        ("Chair", 2, "22 characters"),
+    ):
+        result = run("audit", export, "--workers", 1, f"--election={election}")
+        assert (result.exit_code, words in result.output) == (status, True), result.output
+        assert " led)" not in result.output
 
 
 def test_the_chain_of_a_skipped_election_is_still_verified(held):

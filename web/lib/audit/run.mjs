@@ -12,7 +12,7 @@ import { Lookahead } from "./lookahead.mjs";
 import { meetingsOf, reportOn, summary } from "./report.mjs";
 import { AuditState } from "./state.mjs";
 import { take } from "./topics.mjs";
-import { electionNamed } from "./unreadable.mjs";
+import { namedElection } from "./unreadable.mjs";
 
 /**
  * @import { Run } from "./checks.mjs"
@@ -123,7 +123,7 @@ async function takeEntry(state, entry) {
   } catch (error) {
     if (!(error instanceof EventError || error instanceof UnknownKind)) throw error;
     if (error instanceof UnknownKind) {
-      const election = electionNamed(entry.publicPart);
+      const election = namedElection(entry.publicPart);
       state.unreadable.add({ level: "structure", name: "UnknownKind", index, detail: error.message, election });
     } else state.findBrokenRule("structure", "MalformedEvent", index, error.message);
     return;

@@ -42,7 +42,7 @@ export class Unreadable {
    */
   skips({ kind, publicPart }) {
     if (LINKING_KINDS.includes(kind) || !Object.hasOwn(KINDS, kind)) this.#relate(fieldsOf(publicPart));
-    return this.#first.size > 0 && this.affecting(electionNamed(publicPart)).length > 0;
+    return this.#first.size > 0 && this.affecting(namedElection(publicPart)).length > 0;
   }
 
   /** @param {UnreadableEntry} entry */
@@ -63,7 +63,7 @@ export class Unreadable {
 }
 
 /** The election that an entry names, even if it is malformed or of an unknown kind. @param {Uint8Array} publicPart */
-export const electionNamed = (publicPart) => idOf(fieldsOf(publicPart).get("election"));
+export const namedElection = (publicPart) => idOf(fieldsOf(publicPart).get("election"));
 
 /** @param {unknown} value */
 const idOf = (value) => (value instanceof Uint8Array && value.length === ID_BYTES ? hex(value) : "");

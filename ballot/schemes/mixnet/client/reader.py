@@ -22,8 +22,9 @@ from ....voting.election.book import Violation, definition_of, election_of, enfo
 from ....voting.election.roll import franchise_of
 from ....voting.fold import fold
 from ....voting.life_cycle import TALLIED
+from ....voting.readable import named_election
 from ....voting.state import MemoryTables, Scope
-from ....voting.unreadable import Unreadable, election_named
+from ....voting.unreadable import Unreadable
 from ..voting.casting import MixBallotCast
 from ..voting.record import DecidedStep, MixRecord
 from ..voting.turns import opened_election
@@ -146,7 +147,7 @@ class ElectionReader:
             except (Violation, e.EventError) as error:
                 if isinstance(error, Violation) and error.detail.startswith(NEWER):
                     self._unreadable.add(entry, error.finding, error.detail)
-                elif election_named(entry) == self._election:
+                elif named_election(entry) == self._election:
                     self.warnings.append(f"entry {entry.index} is void: {getattr(error, 'detail', error)}")
                 continue
             except e.UnknownKind as error:

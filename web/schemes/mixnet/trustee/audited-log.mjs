@@ -8,7 +8,7 @@ import { leftASeatOpen } from "../../../lib/audit/election/opening.mjs";
 import { FINISHED } from "../../../lib/audit/life-cycle.mjs";
 import { readRecords } from "../../../lib/audit/run.mjs";
 import { AuditState } from "../../../lib/audit/state.mjs";
-import { electionNamed } from "../../../lib/audit/unreadable.mjs";
+import { namedElection } from "../../../lib/audit/unreadable.mjs";
 import { NoAnswer } from "../../../lib/client/nodes.mjs";
 import { demand } from "../../../lib/client/reader.mjs";
 import { hex, unbase64url } from "../../../lib/format/bytes.mjs";
@@ -57,7 +57,7 @@ class TrusteeState extends AuditState {
 
   /** The id in hex of the election that this entry names, if the trustee follows it. @param {number} index */
   #followedAt(index) {
-    const election = this.elections.get(electionNamed(this.reading.get(index) ?? new Uint8Array()));
+    const election = this.elections.get(namedElection(this.reading.get(index) ?? new Uint8Array()));
     return election && this.covers(election) ? hex(election.id) : "";
   }
 }
