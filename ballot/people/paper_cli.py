@@ -11,9 +11,7 @@ import msgspec
 
 from ..client.api import Refused
 from ..client.voter import NotReady
-from ..ledger.format.base64url import b64, unb64
-from ..lists.members import RollMember
-from ..lists.naming import Directory
+from ..ledger.format.base64url import unb64
 from ..replay.count.ballot_file import BallotFileError
 from ..replay.count.paper_file import BLANK, SPOILT, PaperLine, question_count, read_paper_file
 from ..voting.anonymity import exposed_in_batch
@@ -29,7 +27,7 @@ from ..voting.paper import Answer, PaperBatch
 from ..voting.scheme import is_named_vote
 from .code_keeping import Keeping, keeping, signing_options
 from .prompts import ElectionCommand, confirm, election_argument, run, tell, yes_option
-from .proxies_cli import naming
+from .proxies_cli import voter_finder
 
 Fields = Mapping[str, Any]
 Finder = Callable[[str], Fields]
@@ -61,7 +59,7 @@ def voted(election: bytes, members: tuple[str, ...], undo: bool, **options: Any)
     """
 
     async def work(held: Keeping) -> dict[str, Any]:
-        find = await _finder(held, await held.organiser.election(election))
+        find = await voter_finder(held, await held.organiser.election(election))
         chosen = {find(member)["id"]: member for member in members}
         reasons: dict[str, str] = {}
 
@@ -109,7 +107,7 @@ def ballots(
         questions, is_named = msgspec.convert(shown["questions"], list[Question]), is_named_vote(shown.get("scheme"))
         if len(files) != len(questions) and (files or state["voters"]):
             raise NotReady(f"give one file for each question, in their order: {len(questions)}, not {len(files)}")
-        piles = _Piles(state["voters"], questions, await _finder(held, shown), is_named=is_named)
+        piles = _Piles(state["voters"], questions, await voter_finder(held, shown), is_named=is_named)
         for number, (path, question) in enumerate(zip(files, questions, strict=False)):
             try:
                 piles.add(number, question, read_paper_file(path, question, written, encoding, piles.weights(question)))
@@ -160,29 +158,6 @@ def _state(state: Fields) -> dict[str, Any]:
 def _state_text(state: Fields) -> str:
     rest = "they count" if state["final"] else "another organiser has to confirm them: `ballot organiser paper confirm`"
     return f"paper ballots entered: {state['on_paper']}; {rest}"
-
-
-async def _finder(held: Keeping, election: Fields) -> Finder:
-    """Finds a voter on the roll by what was typed. A signature needs the id, so no server is asked who is meant."""
-    in_code_file = await naming(held, unb64(election["meeting"] or election["id"]))
-    roll = {voter["id"]: voter async for voter in held.organiser.voters(unb64(election["id"]))}
-    members = Directory(
-        RollMember(
-            id=unb64(voter["id"]), number=voter["number"] or "", name=voter["name"] or "", email=voter["email"] or ""
-        )
-        for voter in roll.values()
-    )
-
-    def find(text: str) -> Fields:
-        name = in_code_file(text)
-        found = [name] if name in roll else [b64(member.id) for member in members.called(name)]
-        if len(found) > 1:
-            raise NotReady(f"several members share {text!r}: name one by number or id")
-        if not found:
-            raise NotReady(f"nobody on the roll has the number, name, address or id {text!r}")
-        return dict(roll[found[0]])
-
-    return find
 
 
 def _class_of(voter: Fields) -> Franchise:

@@ -1,7 +1,8 @@
 """`ballot organiser proxies`: who votes for whom."""
 
 import secrets
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -11,8 +12,10 @@ from ..client.api import Refused
 from ..client.organiser import Organiser
 from ..client.voter import NotReady
 from ..errors import in_one_line
-from ..ledger.format.base64url import unb64
+from ..ledger.format.base64url import b64, unb64
+from ..lists.members import RollMember
 from ..lists.mixing import mixed_parts
+from ..lists.naming import Directory
 from ..lists.proxies import ListedProxy, WhichHolder, read_proxies
 from ..lists.sheet import WhichSheet
 from ..voting.proxy import MOST_PROXIES
@@ -87,7 +90,7 @@ def add(
     async def work(held: Keeping) -> dict[str, Any]:
         recorder, name = held.signer.proxies(election), await naming(held, election)
         refused = [{"line": row.line, "reason": row.fault} for row in rows if row.fault]
-        for row in _mixed([row for row in rows if not row.fault]):
+        for row in await _mixed(held, election, [row for row in rows if not row.fault]):
             try:
                 await recorder.record(name(row.member), name(row.holder))
             except (Refused, NotReady) as error:
@@ -141,6 +144,45 @@ async def naming(held: Keeping, election: bytes) -> Callable[[str], str]:
     return lambda text: find(text).id
 
 
+async def voter_finder(held: Keeping, election: Mapping[str, Any]) -> Callable[[str], Mapping[str, Any]]:
+    """Finds a voter on the roll by what was typed. A signature needs the id, so no server is asked who is meant."""
+    in_code_file = await naming(held, unb64(election["meeting"] or election["id"]))
+    roll = {voter["id"]: voter async for voter in held.organiser.voters(unb64(election["id"]))}
+    members = Directory(
+        RollMember(
+            id=unb64(voter["id"]), number=voter["number"] or "", name=voter["name"] or "", email=voter["email"] or ""
+        )
+        for voter in roll.values()
+    )
+
+    def find(text: str) -> Mapping[str, Any]:
+        name = in_code_file(text)
+        found = [name] if name in roll else [b64(member.id) for member in members.called(name)]
+        if len(found) > 1:
+            raise NotReady(f"several members share {text!r}: name one by number or id")
+        if not found:
+            raise NotReady(f"nobody on the roll has the number, name, address or id {text!r}")
+        return dict(roll[found[0]])
+
+    return find
+
+
+async def _mixed(held: Keeping, election: bytes, rows: list[ListedProxy]) -> list[ListedProxy]:
+    """Hides the file's order from the log. Rows that name the same member keep theirs, because the first one wins."""
+    if len(rows) < 2:
+        return rows
+    roll = unb64((await held.organiser.proxies(election).show())["election"])
+    find = await voter_finder(held, await held.organiser.election(roll))
+    first_row: dict[str, int] = {}
+    related = []
+    for place, row in enumerate(rows):
+        for name in (row.member, row.holder):
+            with suppress(NotReady):  # The row is refused when its turn comes.
+                related.append((first_row.setdefault(find(name)["id"], place), place))
+    [places] = mixed_parts(len(rows), related, len(rows), secrets.token_bytes(32))
+    return [rows[place] for place in places]
+
+
 def _with_option(error: Exception) -> str:
     """Names the option that answers a question about the file."""
     if isinstance(error, WhichHolder):
@@ -154,16 +196,3 @@ def _added_text(done: dict[str, Any]) -> str:
 
 
 COMMANDS = (proxies,)
-
-
-def _mixed(rows: list[ListedProxy]) -> list[ListedProxy]:
-    """Hides the file's order from the log. Rows that name the same person keep theirs, because the first one wins."""
-    first_row: dict[str, int] = {}
-    related = [
-        (first_row.setdefault(name.casefold(), place), place)
-        for place, row in enumerate(rows)
-        for name in (row.member, row.holder)
-    ]
-    return [
-        rows[place] for part in mixed_parts(len(rows), related, len(rows), secrets.token_bytes(32)) for place in part
-    ]
