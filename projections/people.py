@@ -27,15 +27,20 @@ select exists (select from users where user_id = %(user)b)
 _USER = "(select user_id from accounts where tag = %(tag)b)"
 _HAS_ROLE = f"cardinality({roles_of(_USER)}) > 0"
 
+NOT_DELETED = """(elections.status <> 'cancelled' or elections.eid is not null
+                  or exists (select from meetings where election = elections.election and began_us > 0))"""
+"""A condition: the roll and the trustees of this election are members. A meeting's list is cancelled when it ends."""
+
 # No joins: without statistics PostgreSQL would read every roll. This looks into each one by its key.
 _IS_MEMBER = f"""
 select {_HAS_ROLE}
     or exists (
         select from elections
-        where (select max((select weight from roll where election = listed.election and voter = listed.voter))
-               from roll_tags as listed where election = elections.election and mailbox = %(tag)b) is not null
-           or (select invited_at from invited_trustees where election = elections.election and user_id =
-                  (select user_id from trustee_tags where election = elections.election and tag = %(tag)b)) is not null
+        where {NOT_DELETED} and (
+            (select max((select weight from roll where election = listed.election and voter = listed.voter))
+             from roll_tags as listed where election = elections.election and mailbox = %(tag)b) is not null
+            or (select invited_at from invited_trustees where election = elections.election and user_id =
+                  (select user_id from trustee_tags where election = elections.election and tag = %(tag)b)) is not null)
     )"""
 
 _HAS_OFFICE = f"""
@@ -51,8 +56,14 @@ async def person(connection: Connection, user: bytes) -> Person:
 
 
 async def is_member(connection: Connection, tag: bytes) -> bool:
-    """Whether the address with this tag has a role, is on a roll, or is invited as a trustee."""
+    """Whether the address with this tag has a role, is on a roll, or is a trustee. Deleted drafts do not count."""
     return bool((await column(connection, _IS_MEMBER, {"tag": tag}))[0])
+
+
+async def have_members(connection: Connection, elections: list[bytes]) -> bool:
+    """Whether any of these elections is more than a deleted draft."""
+    query = f"select 1 from elections where election = any(%b::bytea[]) and {NOT_DELETED} limit 1"
+    return bool(await column(connection, query, (elections,)))
 
 
 async def has_office(connection: Connection, tag: bytes) -> bool:

@@ -4,8 +4,10 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from ..ledger.format.base64url import b64
 from ..ledger.format.entry import Entry
 from ..voting import orders
+from .api import Refused
 from .log import Log
 from .trust import Untrusted, doubting, number_in
 from .vote import TrustedElection
@@ -41,6 +43,16 @@ async def corrected(
         if election.definition.way:
             _require_order(election, kind, entry)
     return election
+
+
+async def corrected_anonymously(log: Log, election: TrustedElection) -> TrustedElection:
+    """As `corrected`, without a login. A server for members then shows only changes of dates. Also raises Refused."""
+    path = f"/api/elections/{b64(election.id)}"
+    try:
+        shown = (await log.public.get(f"{path}/status")).json()
+    except Refused:
+        shown = {"corrections": (await log.public.get(f"{path}/sign-in")).json().get("date_changes")}
+    return await corrected(log, election, shown, as_member=False)
 
 
 def _with_candidacy(election: TrustedElection, entry: Entry, *, undo: bool) -> TrustedElection:

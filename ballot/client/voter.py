@@ -11,7 +11,6 @@ import msgspec
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 from ..ledger.format import rsa
-from ..ledger.format.base64url import b64
 from ..ledger.format.entry import Entry
 from ..voting.codes import voter_key
 from ..voting.counting import Choice
@@ -20,7 +19,7 @@ from ..voting.scheme import DEFAULT_SCHEME
 from . import vote
 from .account import Account
 from .api import Refused, Reply
-from .corrections import corrected
+from .corrections import corrected, corrected_anonymously
 from .log import Log
 from .organiser import Organiser
 from .proxies import Proxies
@@ -124,8 +123,7 @@ class Voter:
         if not election.takes_ballots_at(vote.recorded_us(election, text)):
             # The dates may have been corrected since. Nobody says who they are just after casting.
             with suppress(Refused):
-                shown = (await self.log.public.get(f"/api/elections/{b64(election.id)}/status")).json()
-                election = await corrected(self.log, election, shown, as_member=False)
+                election = await corrected_anonymously(self.log, election)
         vote.check_recorded_for(election, text)
         election.voting.check_recorded(election, text)
         if election.voting.casts_signed_in:

@@ -52,7 +52,11 @@ SETTINGS = (
     click.option("--mail-rate", metavar="14/s|30/min", help="How fast your provider takes mail. 0: no limit."),
     click.option("--mail-connections", type=click.IntRange(1), help="How many connections your provider allows."),
     click.option("--mail-per-day", type=click.IntRange(0), help="How many mails your provider takes in a day."),
-    click.option("--members-only/--public", default=None, help="Whether the log and all results need a login."),
+    click.option(
+        "--members-only/--public",
+        default=None,
+        help="Whether only members can read questions and results. A first installation in a terminal asks.",
+    ),
     click.option("--oidc-issuer", metavar="URL", help="The organisation's own sign-in (OpenID Connect). '' ends it."),
     click.option("--oidc-client", metavar="ID", help="The client ID there. Asks for its secret."),
     click.option("--oidc-name", metavar="TEXT", help="What members call that sign-in."),

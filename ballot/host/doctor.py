@@ -64,6 +64,12 @@ def _site(config: HostConfig) -> str:
     return f"{config.site} answers"
 
 
+def _readers(config: HostConfig) -> str:
+    if config.members_only:
+        return "only members can read the questions and results"
+    return "anybody can read all questions and results: `ballot host install --members-only` keeps them for members"
+
+
 def _programs(folder: HostFolder, config: HostConfig) -> str:
     if not (is_running(folder) and folder.version.exists()):
         raise checks.Advice("they can be checked only while the server runs")
@@ -125,6 +131,7 @@ def examine(folder: HostFolder, *, test_mail: bool = False) -> Iterator[tuple[st
         "server": lambda: _server(folder, config),
         "name": lambda: checks.name_leads_here(config),
         "site": lambda: _site(config),
+        "readers": lambda: _readers(config),
         "certificate": lambda: _certificate(folder, config, now),
         "clock": lambda: _clock(folder, config),
         "disk": lambda: checks.disk(folder.path),

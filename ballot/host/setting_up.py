@@ -29,6 +29,7 @@ QUESTIONS = {
     "sender": ("--from", "The address that mails come from"),
     "admin": ("--admin", "Your own email address"),
 }
+READERS_QUESTION = "Keep questions and results for members? Otherwise anybody on the internet can read them"
 PASSWORD_QUESTION = "The password of the mail account"  # noqa: S105
 OAUTH_QUESTION = "The client secret of the mail account (for Google: then a space, and the refresh token)"
 KEY_NOTICE = """
@@ -175,6 +176,8 @@ def _merged(before: HostConfig | None, options: dict[str, Any]) -> HostConfig:
         if value is not None:
             fields[field] = READERS[field](value) if field in READERS else value
     fields |= {field: _ask(field) for field in QUESTIONS if field not in fields}
+    if "members_only" not in fields and sys.stdin.isatty():
+        fields["members_only"] = click.confirm(READERS_QUESTION, default=True, err=True)
     return HostConfig(**fields)
 
 

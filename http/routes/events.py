@@ -13,6 +13,7 @@ from ..views.election_status import (
     election_events,
     status_view,
 )
+from ..views.outsiders import ElectionSignIn, election_sign_in
 
 
 class ElectionEvents(Routes):
@@ -23,6 +24,14 @@ class ElectionEvents(Routes):
         No token is needed, because this is in the public log: a page can say so before anybody signs in.
         """
         return await status_view(self._services, user, election)
+
+    @route(f"GET {ELECTION}/sign-in", "anyone", etag=True)
+    async def election_sign_in(self, election: bytes) -> ElectionSignIn:
+        """Whether an election is open, and how voters sign in.
+
+        A server for members refuses the status to outsiders, and tells them only this.
+        """
+        return election_sign_in(await status_view(self._services, b"", election))
 
     @route(
         f"GET {ELECTION}/events",

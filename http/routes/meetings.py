@@ -39,6 +39,7 @@ from ..views.meetings import (
     vote_view,
     with_detail,
 )
+from ..views.outsiders import MeetingSignIn, meeting_sign_in
 
 
 class AgendaBody(Input, frozen=True):
@@ -108,6 +109,14 @@ class Meetings(Routes):
         No token is needed: a page can say so before anybody signs in.
         """
         return await meeting_status(self._services, election)
+
+    @route(f"GET {MEETING}/sign-in", "anyone", etag=True)
+    async def meeting_sign_in(self, election: bytes) -> MeetingSignIn:
+        """How far a meeting is, and how its members sign in.
+
+        A server for members refuses the status to outsiders, and tells them only this.
+        """
+        return meeting_sign_in(await meeting_status(self._services, election))
 
     @route(f"GET {MEETING}", "guest", "NotOnRoll", etag=True, by_trustee_link=True)
     async def meeting(self, req: Request, user: bytes, election: bytes, votes: VoteDetail = "full") -> MeetingView:

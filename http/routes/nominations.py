@@ -46,6 +46,7 @@ from ..views.nominations import (
     own_members,
     read_call,
 )
+from ..views.outsiders import call_for_outsiders
 
 ENTRY = f"{NOMINATIONS}/entries/{{nomination:b64(16)}}"
 OWN = f"{NOMINATIONS}/own"
@@ -182,10 +183,15 @@ class OwnNominations(Routes):
         await count_step(self._services, resp, actor)
         return actor
 
-    @route(f"GET {NOMINATIONS}/call", "anyone", "NoNominations")
-    async def nomination_call(self, election: bytes) -> CallView:
-        """The call for nominations, for anybody who has its link."""
-        return call_view(await read_call(self._services, election))
+    @route(f"GET {NOMINATIONS}/call", "reader", "NoNominations", partly_open=True)
+    async def nomination_call(self, req: Request, election: bytes) -> CallView:
+        """The call for nominations, for anybody who has its link.
+
+        On a server for members, outsiders get only `status`, `period`, `way`, `fingerprint` and `replaced_by`. The
+        other fields are then placeholders, and `version` is 0.
+        """
+        call = call_view(await read_call(self._services, election))
+        return call if await self._services.access.may_read(req) else call_for_outsiders(call)
 
     @route(f"GET {OWN}", "user", AS_MEMBER, etag=True, by_code=True)
     async def own_nominations(

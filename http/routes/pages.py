@@ -13,10 +13,14 @@ class NodeAddress(msgspec.Struct, frozen=True):
 
 
 class NodeList(msgspec.Struct, frozen=True):
-    """`casts`: another name of the nodes, only for ballots. Pages never send a token there."""
+    """`casts`: another name of the nodes, only for ballots. Pages never send a token there.
+
+    `members_only`: only members can read the log, the elections and their results.
+    """
 
     nodes: list[NodeAddress]
     casts: str | None
+    members_only: bool = False
 
 
 class PagesView(msgspec.Struct, frozen=True):
@@ -34,7 +38,7 @@ class Nodes(Routes):
     async def nodes(self) -> NodeList:
         """Where the nodes can be asked."""
         nodes = [NodeAddress(number, url) for number, url in sorted(self._settings.public_urls.items())]
-        return NodeList(nodes, self._settings.casts_url or None)
+        return NodeList(nodes, self._settings.casts_url or None, self._settings.members_only)
 
     @route("GET /api/pages", "anyone", etag=True)
     async def pages(self) -> PagesView:

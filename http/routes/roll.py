@@ -64,6 +64,8 @@ class Roll(Routes):
         elections with `late_voters`, and the log shows each new voter. With an `order` all of up to 1,000
         voters are added, or none; each has an `id`.
 
+        The log lists the voters in a secret order, unless they were signed. Mix a list before you split or sign it.
+
         `email`, `weight`, `number`, `name`, `first_name` and `group` choose a file's columns: by heading, by number
         from 1, or `none`. `email=all` makes each address in the file a voter. `decimal` is the mark in its weights, and
         `sheet` a workbook's sheet. A column that has a group which a question names is taken for the groups.

@@ -10,6 +10,7 @@ from ...ledger.format.frame import read_u64
 from ...projections import api_keys, code_keys, people, personal_links, queries, trustee_links
 from ...projections.api_keys import ApiKeyRow
 from ...projections.committee import COMMITTEE
+from ...projections.rows import Connection
 from ...voting.commands import Command
 from ...voting.key_scope import RollCommand
 from ..plumbing.describe import MEETING, NOMINATIONS, Operation
@@ -91,10 +92,9 @@ class Access:
 
     async def may_read(self, req: Request) -> bool:
         """Whether the log and its elections may be shown: to everybody, unless they are kept for members."""
-        if not self._members_only or req.context.roles or (req.context.bearer and not req.context.bearer.has_account):
+        if not self._members_only or req.context.roles:
             return True
-        account = req.context.bearer and await self._ask(queries.account_by_user, req.context.user)
-        return account is not None and await self._ask(people.is_member, account.tag)
+        return req.context.bearer is not None and await self._peek(_is_member, req.context.bearer)
 
     async def require_reader(self, req: Request) -> None:
         """Raises Refused(NotAuthenticated, MembersOnly) unless `may_read`."""
@@ -159,6 +159,19 @@ class Access:
         if seat == "observer" and operation.method != "get":
             raise Refused("NotOrganiser", "an observer changes nothing")
         return seat is not None
+
+
+async def _is_member(connection: Connection, bearer: Bearer) -> bool:
+    if bearer.by_trustee_link:
+        elections = [bearer.login]
+    elif bearer.has_account:
+        account = await queries.account_by_user(connection, bearer.user)
+        return account is not None and await people.is_member(connection, account.tag)
+    elif bearer.by_link:
+        elections = [bearer.user[: personal_links.ID_BYTES]]
+    else:
+        elections = [election for election, _, _ in await code_keys.holders(connection, [bearer.user])]
+    return await people.have_members(connection, elections)
 
 
 def erased() -> Refused:

@@ -30,9 +30,15 @@ class EntryView(msgspec.Struct, frozen=True):
 MOST_ENTRIES, MOST_BYTES = 500, 4 * 1024 * 1024
 MOST_LISTS = 100
 OPEN_KINDS = frozenset(
-    {*CONF_KINDS, ANNOUNCED, *(kind for scheme in schemes().values() for kind in scheme.claim_kinds)}
+    {
+        *CONF_KINDS,
+        ANNOUNCED,
+        "ElectionStartedEarly",
+        "DeadlineMoved",
+        *(kind for scheme in schemes().values() for kind in scheme.claim_kinds),
+    }
 )
-"""Never kept for members. Whoever claims an unused credential must be able to look for that entry unrecognised."""
+"""Never kept for members. A voter must be able to check a receipt, or the claim of a credential, unrecognised."""
 RESTS_TIMES = 4
 """After a digest was computed, the next one waits this many times as long as it took."""
 

@@ -153,6 +153,7 @@ def the_doctor_finds_what_is_missing(outside: Outside, machine: Machine) -> None
     # How the clock and the disk of this machine are is not ours to say.
     assert found.pop("clock") and found.pop("disk") and found.pop("DMARC") == "WRONG"
     assert found.pop("DKIM") == found.pop("copy") == "WARN"
+    assert found.pop("readers") == "ok"
     assert found == dict.fromkeys(("server", "name", "site", "certificate", "programs", "mail", "SPF", "backup"), "ok")
 
 

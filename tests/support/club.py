@@ -53,7 +53,7 @@ class Club:
         return int((await self.organiser.wait_for(election, ["tallied"], PATIENCE_S))["cast"])
 
     async def audit(self) -> Report:
-        export = (await Public(self.line).get("/api/ledger/export")).body
+        export = (await self.admin.ask("GET", "/api/ledger/export")).body
         report = audit(read_export(io.BytesIO(export)), genesis_hash=self.genesis.hash, workers=1)
         assert report.passed, report.findings
         return report

@@ -255,14 +255,16 @@ class Town:
         return len(set((await same_entry(self.line))[1])) == 1
 
     async def export(self, index: int = 0) -> bytes:
-        """As anybody gets it, once a majority has signed for entry `index`, or for all that the organiser has seen."""
+        """As a reader gets it, once a majority has signed for entry `index`, or for all that the organiser has seen."""
         wanted = index or self.organiser_account.api.index
 
         def covers(reply: Reply) -> None:
             if sum(isinstance(one, EntryRecord) for one in read_export(io.BytesIO(reply.body))) < wanted:
                 raise NoAnswer(f"no majority has signed for entry {wanted} yet")
 
-        return (await Public(self.line).get("/api/ledger/export", check=covers)).body
+        public = Public(self.line)
+        public.member = self.organiser_account.api
+        return (await public.get("/api/ledger/export", check=covers, as_member=True)).body
 
     async def entries(self, index: int = 0) -> list[Entry]:
         """The public log, as far as `export` waits for it."""

@@ -1,7 +1,7 @@
 // Check everything: /check/#ID. The whole audit in the reader's own browser, and one's own ballot in it.
 
 import { hex, unbase64url } from "../lib/format/bytes.mjs";
-import { api } from "../ui/api.mjs";
+import { api, recoverFrom } from "../ui/api.mjs";
 import { button, notice, progress } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing, openPage } from "../ui/page.mjs";
@@ -11,6 +11,8 @@ import { limits } from "./limits.mjs";
 import { electionResults, explained, levelList, meant, passedNotice } from "./report.mjs";
 import { trusted } from "./trust.mjs";
 
+/** @type {import("../ui/code-signin.mjs").CodeSignIn | undefined} */
+let signIn;
 const wanted = location.hash.slice(1);
 /** `answer` is what the audit came to, `ballot` what became of the reader's own. */
 const state = {
@@ -47,6 +49,17 @@ async function everything() {
   await audit("nodes", { nodes: api.nodes });
   const token = state.answer.refusal === "NotAuthenticated" && (await api.accessToken().catch(() => ""));
   if (token) await audit("nodes", { nodes: api.nodes, token });
+  if (isOutsider(state.answer.refusal)) await askWho().catch(recoverFrom);
+}
+
+const isOutsider = (refusal) => ["NotAuthenticated", "InvalidToken", "MembersOnly"].includes(refusal);
+
+/** A member with a voting code may have no mailbox. */
+async function askWho() {
+  const { CodeSignIn, WORDS } = await import("../ui/code-signin.mjs");
+  await page.learn(WORDS);
+  signIn = new CodeSignIn(page, everything, { mail: new SignIn(page, everything) });
+  page.update();
 }
 
 /** A voter's receipt is small and JSON; anything else is taken for a record. */
@@ -95,9 +108,9 @@ function running() {
 }
 
 function outcome({ report, elections, meetings, hasSkipped, seconds, problem, detail, refusal }) {
-  if (["NotAuthenticated", "InvalidToken", "MembersOnly"].includes(refusal)) {
+  if (isOutsider(refusal)) {
     const text = refusal === "MembersOnly" ? t("refused.MembersOnly") : t("check.members");
-    return html`${notice({ text })}${signIn.view()}`;
+    return html`${notice({ text })}${signIn?.view()}`;
   }
   if (!report) {
     const retry = html`<div class="actions">${button(t("check.again"), { kind: "main", onClick: everything })}</div>`;
@@ -151,7 +164,6 @@ function drop() {
 }
 
 const page = await openPage({ areas: ["check", "trust", "election", "charts", "corrections"], view });
-const signIn = new SignIn(page, everything);
 const auditor = new Auditor((told) => change({ progress: told }));
 // The check needs no login. Whom to ask is shown only to those who may see the election.
 const about = (path) => api.get(path).catch(() => null);

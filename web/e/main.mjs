@@ -1,7 +1,7 @@
 // An election for everybody: /e/#ID. Its state, its questions and, once counted, its result.
 
 import { isNamed } from "../lib/scheme/name.mjs";
-import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
+import { api, explain, isOutsider, readStatus, recoverFrom } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { BallotFiles } from "../ui/ballot-files.mjs";
 import { roundChangeNotices } from "../ui/charts/rounds.mjs";
@@ -42,7 +42,7 @@ async function load() {
     page.title = election.title;
     if (!ENDED.includes(election.status) || results.attestations.length < state.servers) setTimeout(load, AGAIN_MS);
   } catch (error) {
-    state.asksWho = isSignedOut(error);
+    state.asksWho = isOutsider(error);
     if (state.asksWho) await allowLetter(path).catch(recoverFrom);
     state.problem = state.asksWho ? "" : explain(error).text;
   }
@@ -56,14 +56,16 @@ async function askWho() {
   await allowLetter(`/api/elections/${id}`).catch(recoverFrom);
 }
 
+/** Throws Refused (MembersOnly), which the sign-in then explains. */
 async function signedIn() {
+  await api.get(`/api/elections/${id}/status`).catch((error) => isOutsider(error) && Promise.reject(error));
   if (state.wantsNames) await namedVotes.load(id);
   await load();
 }
 
 /** A member with a voting code may have no mailbox. */
 async function allowLetter(path) {
-  const { way, fingerprint } = await api.get(`${path}/status`);
+  const { way, fingerprint } = await readStatus(path, api);
   if (!fingerprint) return;
   const { CodeSignIn, WORDS } = await import("../ui/code-signin.mjs");
   await page.learn(WORDS);

@@ -1,6 +1,6 @@
 // The way into a meeting: what anybody may know of it, and the one sign-in, by mail, provider, letter or both.
 
-import { api, explain, shortForm } from "../ui/api.mjs";
+import { api, explain, readStatus, shortForm } from "../ui/api.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
@@ -38,8 +38,8 @@ export class Entrance {
   start(given) {
     this.#given = given;
     return this.try(async () => {
-      this.shown = await api.get(`/api/meetings/${this.id}/status`);
-      this.page.help = { name: this.shown.organised_by, contact: this.shown.contact };
+      this.shown = await readStatus(`/api/meetings/${this.id}`, api);
+      this.page.help = { name: this.shown.organised_by ?? "", contact: this.shown.contact ?? "" };
       if (given || this.shown.fingerprint) {
         const { LetterDoor, WORDS } = await loadLetter();
         await this.page.learn(WORDS);
@@ -86,6 +86,7 @@ export class Entrance {
     if (this.letter && !holder) return this.#door.askAgain(t("code.both.other", { email: api.user.email }));
     if (!voters.length) return this.#startOver(`${t("meeting.stranger")}. ${t("meeting.stranger.text")}`);
     if (!holder && voters.every(({ key }) => key)) return this.#door.askAgain(t("code.needed"));
+    this.page.help = { name: meeting.organised_by, contact: this.shown.contact ?? meeting.contact };
     const { Seat } = await loadSeat();
     this.#seat?.end();
     const { user } = api;

@@ -73,6 +73,8 @@ function show(asking) {
 async function signedIn() {
   try {
     await member?.load();
+    const shown = member?.list?.call; // Before the sign-in, a server for members has left out all texts.
+    if (shown) page.help = { name: shown.organised_by, contact: shown.contact };
     [signIn, problem] = [null, ""];
     page.turn();
   } catch (error) {
@@ -92,8 +94,8 @@ function view() {
   if (form) return form;
   return html`
     <h1>${t("nominate.title")}</h1>
-    <p class="lead">${asWritten(shown.title)}</p>
-    ${signIn?.isWaiting ? nothing : about(shown)} ${warning}
+    <p class="lead">${shown.version ? asWritten(shown.title) : t("refused.MembersOnly")}</p>
+    ${signIn?.isWaiting || !shown.version ? nothing : about(shown)} ${warning}
     ${signIn ? html`<div class="card">${signIn.view()}</div>` : member?.view()}
   `;
 }

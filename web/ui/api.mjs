@@ -1,11 +1,11 @@
 // The API as pages use it: who is signed in here, any node that answers, and refusals in words.
 
-import { Account, isSignedOut } from "../lib/client/account.mjs";
+import { Account, isOutsider, isSignedOut, readStatus } from "../lib/client/account.mjs";
 import { LoginStore } from "../lib/client/login-store.mjs";
 import { NoAnswer, Refused, send } from "../lib/client/nodes.mjs";
 import { has, t } from "./i18n.mjs";
 
-export { isSignedOut, NoAnswer, Refused };
+export { isOutsider, isSignedOut, NoAnswer, Refused, readStatus };
 
 const OWN = "";
 const list = document.querySelector("meta[name=nodes]");
@@ -68,6 +68,9 @@ export async function meetNodes() {
     // Then there is this node alone.
   }
 }
+
+/** Whether only members can read this server's elections. Throws Refused, NoAnswer. */
+export const isForMembers = async () => Boolean((await api.get("/api/nodes")).members_only);
 
 /** How Chromium, Firefox and Safari say that an `import()` got no module. They give it no class of its own. */
 const NO_MODULE = /dynamically imported module|module script failed|valid JavaScript MIME type/i;

@@ -2,7 +2,7 @@
 // under way while the other modules still load.
 
 import { bestStore } from "../lib/client/store.mjs";
-import { api, Refused } from "../ui/api.mjs";
+import { api, Refused, readStatus } from "../ui/api.mjs";
 import { askWords, wantedLanguage } from "../ui/i18n.mjs";
 
 export const AREAS = ["vote"];
@@ -31,6 +31,6 @@ export const store = bestStore("ballots");
 export function lookAt(id) {
   return api.get(`/api/elections/${id}`).catch((error) => {
     if (!(error instanceof Refused)) throw error;
-    return api.get(`/api/elections/${id}/status`);
+    return readStatus(`/api/elections/${id}`, api);
   });
 }

@@ -1,6 +1,7 @@
 // What the booth knows and does. Each screen shows it; "recorded" is true only of a verified receipt.
 
-import { Refused, send } from "../lib/client/nodes.mjs";
+import { anonymous, isOutsider, readStatus } from "../lib/client/account.mjs";
+import { Refused } from "../lib/client/nodes.mjs";
 import { partOf } from "../lib/client/store.mjs";
 import { api, casting, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
@@ -14,6 +15,8 @@ export class Booth extends Paper {
   #correctedAt = 0;
   /** The `eid` and `definition` of a vote that was already reserved when the page was opened. */
   #reserved = null;
+  /** Whether the voter signs in only to look for the ballot in the count, which a server for members asks for. */
+  wantsCount = false;
   isForgotten = false;
   /** Whether the vote was there when the page was opened: then somebody else may be reading. */
   wasThere = false;
@@ -133,7 +136,9 @@ export class Booth extends Paper {
     if (api.link && !api.user) await api.confirm();
     if (api.link && !api.user) this.problem = t("error.offline"); // A reload tries the link again.
     if (api.link && api.user) await this.#findStoreOf(api.user.id);
-    const secrets = await this.#kept();
+    // A link that did not sign in may be another member's than the one whose vote this device keeps.
+    const isUnknown = api.hasLinkEnded || (api.link && !api.user);
+    const secrets = isUnknown ? undefined : await this.#kept();
     if (secrets?.body && !this.#awaitsLogin(secrets)) return this.#finish(secrets);
     if (this.shown && !this.#isDue && !secrets?.body) return this.show("stopped");
     if (secrets && (await this.#continue(secrets))) return;
@@ -205,6 +210,7 @@ export class Booth extends Paper {
 
   /** Somebody signed in: are they invited, is it open, did they begin elsewhere? Throws what `explain` has words for. */
   async signedIn() {
+    if (this.wantsCount) return this.#findInCount();
     if (this.email !== api.user.email) this.#beginAnew();
     this.problem = "";
     this.shown = await api.get(`/api/elections/${this.id}`);
@@ -309,9 +315,8 @@ export class Booth extends Paper {
     return Boolean(api.user) && !isAnonymous && !this.hasSent;
   }
 
-  async #status() {
-    const path = `/api/elections/${this.id}/status`;
-    return this.#mayNameVoter ? api.get(path) : (await send(api.nodes, path)).json();
+  #status() {
+    return readStatus(`/api/elections/${this.id}`, this.#mayNameVoter ? api : anonymous(api.nodes));
   }
 
   /** Without an answer, the ballot can still be sealed now and sent later. */
@@ -403,6 +408,16 @@ export class Booth extends Paper {
 
   /** Looks its own ballot up in what was published with the count. */
   async showCounted() {
+    try {
+      await this.#findInCount();
+    } catch (error) {
+      if (!isOutsider(error)) throw error;
+      this.wantsCount = true;
+      this.startOver();
+    }
+  }
+
+  async #findInCount() {
     this.kit = await loadProtocol();
     const secrets = await this.store.load(this.id);
     const from = this.shown?.published_at ?? secrets.recorded.index;

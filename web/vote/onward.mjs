@@ -1,12 +1,12 @@
 // Where a link leads that is not for the election that it names.
 // Letters, and links that people copy, name a meeting as they name an election. It has a page of its own.
 
-import { api } from "../ui/api.mjs";
+import { api, readStatus } from "../ui/api.mjs";
 import { held } from "./letter.mjs";
 
 /** Goes there, if this is the id of a meeting or of a draft with nominations. `given`: the voting code, or the link with one, that the member came with. */
 export async function toOwnPage(id, given) {
-  if (!(await api.get(`/api/meetings/${id}/status`).catch(() => null))) return toNominations(id, given);
+  if (!(await readStatus(`/api/meetings/${id}`, api).catch(() => null))) return toNominations(id, given);
   held(id, given || undefined);
   // A link was in the address bar before, and so passes where a browser stores nothing.
   location.replace(`/meeting/#${given?.includes("/") ? given : id}`);

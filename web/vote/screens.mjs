@@ -19,12 +19,13 @@ const loading = () => html`<h1>${t("vote.title")}</h1><div class="waiting" aria-
 
 /** What is voted on, and who asks for it. @param {Booth} booth */
 function welcome(booth, { signIn }) {
-  const { title = t("vote.title"), organised_by: name, description, closes_at: closes, status } = booth.shown ?? {};
+  const heading = t(booth.wantsCount ? "vote.inclusion" : "vote.title");
+  const { title = heading, organised_by: name, description, closes_at: closes, status } = booth.shown ?? {};
   const facts = html`
     ${name ? html`<p class="soft">${parts("vote.by", { name: asWritten(name) })}</p>` : nothing}
     ${description ? html`<div class="intro">${prose(description)}</div>` : nothing}
     ${closes && status === "open" ? html`<p>${t("vote.until", { time: moment(closes) })}</p>` : nothing}
-    ${signIn.asksAddress ? html`<p>${t("vote.begin")}</p>` : nothing}
+    ${signIn.asksAddress ? html`<p>${t(booth.wantsCount ? "refused.MembersOnly" : "vote.begin")}</p>` : nothing}
   `;
   return html`<h1><bdi>${title}</bdi></h1>${signIn.isWaiting ? nothing : facts}${signInProblem(booth.problem)}
     <div class="card">${signIn.view()}</div>`;

@@ -86,6 +86,19 @@ def test_it_asks_one_by_one_until_it_understands_and_remembers_the_answers(
 
 
 @pytest.mark.parametrize(
+    ("flags", "answer", "is_for_members"), [([], "\n", True), ([], "n\n", False), (["--public"], "", False)]
+)
+def test_a_first_installation_in_a_terminal_asks_who_may_read(
+    run, outside, folder, monkeypatch, flags, answer, is_for_members
+):
+    monkeypatch.setattr("click.testing._NamedTextIOWrapper.isatty", lambda stream: True, raising=False)
+    words = [NAME, "--smtp", outside.smtp, "--from", SENDER, "--admin", ADMIN, *flags]
+    assert ("for members?" in run(*words, typed=f"{answer}{PASSWORD}\n").output) == (not flags)
+    assert run(typed="").output == "started\n"
+    assert folder.config().members_only == is_for_members
+
+
+@pytest.mark.parametrize(
     ("words", "remedy"),
     [
         (["nowhere.example.org"], "add an A record"),

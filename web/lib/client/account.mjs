@@ -287,3 +287,16 @@ export class Account {
 /** Whether nobody is signed in any more, for whoever asked. */
 export const isSignedOut = (error) =>
   error instanceof Refused && ["NotAuthenticated", "InvalidToken"].includes(error.refusal);
+
+/** Whether only another sign-in can help: nobody is signed in, or a server for members does not know this login. */
+export const isOutsider = (error) => isSignedOut(error) || error?.refusal === "MembersOnly";
+
+/**
+ * The status of the election or meeting at `path`. A server for members tells outsiders only what a sign-in needs.
+ * @param {string} path @param {Pick<Account, "get">} account @returns {Promise<any>}
+ */
+export const readStatus = (path, { get }) =>
+  get(`${path}/status`).catch((error) => (isOutsider(error) ? get(`${path}/sign-in`) : Promise.reject(error)));
+
+/** Reads without anything that could link the request to a login. @param {string[]} nodes @returns {Pick<Account, "get">} */
+export const anonymous = (nodes) => ({ get: async (path) => (await send(nodes, path)).json() });

@@ -6,7 +6,7 @@ import { equal, hex, unbase64url, utf8 } from "../format/bytes.mjs";
 import { frameHash } from "../format/frame.mjs";
 import { unpack } from "../format/msgpack.mjs";
 import { OutOfTime } from "../format/receipt.mjs";
-import { send } from "./nodes.mjs";
+import { anonymous, readStatus } from "./account.mjs";
 import { demand } from "./reader.mjs";
 import { alone } from "./store.mjs";
 
@@ -129,10 +129,11 @@ export class BaseVoter {
     const recorded = await check(kept.corrected ?? definition).catch(async (error) => {
       if (!(error instanceof OutOfTime)) throw error;
       // The dates may have been corrected since. Nobody says who they are just after casting.
-      const shown = await send(this.log.reader.nodes, `/api/elections/${id}/status`).catch((why) => {
+      const shown = await readStatus(`/api/elections/${id}`, anonymous(this.log.reader.nodes)).catch((why) => {
         throw why.refusal ? error : why;
       });
-      return check((await this.#corrected(await shown.json(), eid, definition, false)) ?? definition);
+      const corrections = shown.corrections ?? shown.date_changes;
+      return check((await this.#corrected({ corrections }, eid, definition, false)) ?? definition);
     });
     demand(recorded.index === answer.index, "the receipt is for another place than the answer says");
     await this.keep(id, { receipt: answer.receipt, recorded });

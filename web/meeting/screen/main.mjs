@@ -1,7 +1,7 @@
 // The projector's page: /meeting/screen/#ID. It reads the meeting's stream, which has no draft, no name and no partial count.
 
 import { memory } from "../../lib/client/account.mjs";
-import { api, explain, isSignedOut, shortForm } from "../../ui/api.mjs";
+import { api, explain, isForMembers, isOutsider, shortForm } from "../../ui/api.mjs";
 import { notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { follow } from "../../ui/live.mjs";
@@ -17,6 +17,7 @@ const id = location.hash.slice(1);
 const wall = { id, known: {}, isLive: true, aheadMs: 0 };
 /** @type {SignIn | null} */
 let signIn = null;
+let needsMember = false;
 let problem = "";
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let fading;
@@ -37,10 +38,16 @@ listen();
 function listen() {
   follow(id || "-", hear, (isLive, refusal) => {
     wall.isLive = isLive;
-    if (isSignedOut(refusal) || refusal?.refusal === "MembersOnly") signIn = new SignIn(page, signedIn, "");
-    problem = refusal && !isSignedOut(refusal) ? explain(refusal).text : "";
+    if (isOutsider(refusal)) askWho();
+    problem = refusal && !isOutsider(refusal) ? explain(refusal).text : "";
     show();
   });
+}
+
+async function askWho() {
+  needsMember = await isForMembers().catch(() => false);
+  signIn = new SignIn(page, signedIn, "");
+  show();
 }
 
 function hear(name, fields) {
@@ -71,7 +78,7 @@ function view() {
   return html`<h1>${t("meeting.title")}</h1>
     ${problem ? notice({ kind: "bad", text: problem }) : nothing}
     ${wall.isLive || signIn || problem ? nothing : notice({ kind: "warn", text: t("meeting.offline") })}
-    ${signIn ? html`<p>${t("meeting.screen.signin")}</p><div class="card">${signIn.view()}</div>` : nothing}`;
+    ${signIn ? html`<p>${t(needsMember ? "refused.MembersOnly" : "meeting.screen.signin")}</p><div class="card">${signIn.view()}</div>` : nothing}`;
 }
 
 function show() {

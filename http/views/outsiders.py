@@ -1,0 +1,84 @@
+"""What a server for members tells outsiders: enough to sign in and to check a receipt, and no text or figure."""
+
+from datetime import datetime
+from typing import Annotated
+
+import msgspec
+
+from ...projections.meetings import State
+from ...voting.definitions.way import Way
+from ...voting.election.count_gate import WaitReason
+from ..plumbing.parse import B64, doc
+from .election_status import StatusView
+from .elections import StatusWord
+from .meetings import MeetingStatus
+from .nominations import CallView
+
+_DATE_CHANGES = ("started_early", "deadline_moved", "back_to_draft")
+
+
+class DateChange(msgspec.Struct, frozen=True):
+    """A correction that changed when ballots are taken, and its entry."""
+
+    kind: str
+    index: int
+
+
+class ElectionSignIn(msgspec.Struct, frozen=True):
+    """The fields of an election's status that contain no text."""
+
+    status: StatusWord
+    eid: B64 | None
+    replaced_by: B64 | None
+    way: Way
+    organiser_key: str | None
+    fingerprint: str | None
+    proxies: int
+    opens_at: datetime | None
+    closes_at: datetime | None
+    count_waits: bool
+    counts_at: datetime | None
+    count_waits_for: WaitReason | None
+    date_changes: Annotated[list[DateChange], doc("With these, a voter can check a receipt without a login.")]
+
+
+class MeetingSignIn(msgspec.Struct, frozen=True):
+    """How far a meeting is, and how its members sign in."""
+
+    state: State
+    way: Way
+    fingerprint: str | None
+    opens_at: datetime | None
+    adjourned_at: datetime | None
+
+
+def election_sign_in(status: StatusView) -> ElectionSignIn:
+    shared = {name: getattr(status, name) for name in ElectionSignIn.__struct_fields__ if name != "date_changes"}
+    changes = [DateChange(change.kind, change.index) for change in status.corrections if change.kind in _DATE_CHANGES]
+    return ElectionSignIn(**shared, date_changes=changes)
+
+
+def meeting_sign_in(status: MeetingStatus) -> MeetingSignIn:
+    return MeetingSignIn(status.state, status.way, status.fingerprint, status.opens_at, status.adjourned_at)
+
+
+def call_for_outsiders(call: CallView) -> CallView:
+    """The other fields are placeholders, which `version` 0 shows."""
+    return CallView(
+        status=call.status,
+        period=call.period,
+        way=call.way,
+        fingerprint=call.fingerprint,
+        replaced_by=call.replaced_by,
+        title="",
+        organised_by="",
+        contact="",
+        opens_at=None,
+        closes_at=None,
+        positions=[],
+        order=[],
+        supporters=0,
+        unopposed="elected",
+        instructions="",
+        version=0,
+    )
