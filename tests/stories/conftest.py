@@ -8,6 +8,9 @@ from tests.support.shortcuts import shortcuts
 from tests.support.waiting import PATIENCE_S
 from tests.web.shots import MISSING, PROGRAM
 
+FOR_MEMBERS = {"allotments", "choir", "foundation", "homeowners", "owners", "society", "students"}
+"""These stories play on a server for members, and the others on a public one."""
+
 
 @pytest.fixture
 def settings() -> dict[str, str]:
@@ -22,9 +25,16 @@ def nodes() -> int:
 
 
 @pytest.fixture
-def stage(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, settings: dict[str, str], nodes: int) -> Iterator[Stage]:
+def stage(
+    request: pytest.FixtureRequest,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    settings: dict[str, str],
+    nodes: int,
+) -> Iterator[Stage]:
     if PROGRAM is None:
         pytest.skip(MISSING)
     # On a busy machine, the last of a thousand codes takes longer than the demo waits.
     monkeypatch.setattr("ballot.demo.crowd.MAIL_TIMEOUT_S", 2 * PATIENCE_S)
-    yield from staged(tmp_path, shortcuts() | settings, nodes)
+    readers = {"BALLOT_MEMBERS_ONLY": str(int(request.path.stem.removeprefix("test_") in FOR_MEMBERS))}
+    yield from staged(tmp_path, shortcuts() | readers | settings, nodes)

@@ -310,7 +310,7 @@ async def test_the_general_meeting(stage: Stage) -> None:
         async with (
             club.browser("phone", link, address(TELLER)) as club.teller,
             club.browser("phone", f"{stage.url}/vote/") as club.phone,
-            club.browser("desktop", f"{stage.url}/meeting/screen/#{club.id}", **WALL) as club.wall,
+            club.browser("desktop", f"{stage.url}/meeting/screen/#{club.id}", address(ABSENT), **WALL) as club.wall,
         ):
             await says(club.teller, de("teller.waiting"))
             club.voters = {name: await crowd.by_mail(stage, address(name)) for name in BY_MAIL if name != ABSENT}
