@@ -3,14 +3,13 @@
 import asyncio
 import secrets
 from collections.abc import Mapping, Sequence
-from functools import partial
 from hashlib import sha256
 
 from msgspec.structs import replace
 
 from ...ledger.turns import in_turns
 from ...projections import roll_views
-from ...projections.copying import erased_since, mixed_voters, voters_after
+from ...projections.copying import Page, Place, erased_since, mixed_voters, voters_after
 from ...voting import commands as c
 from ...voting.definitions.question import Question
 from ...voting.definitions.way import Way
@@ -56,7 +55,10 @@ async def copy_roll(
         command = sha256(target + b"".join(one.voter for one in part)).digest()[:16]
         await services.record(c.AddVoters(command, target, organiser, part))
 
-    async for voters in mixed_voters(partial(services.ask, voters_after, services.private, source), vault, target):
+    async def read_page(place: Place) -> Page:
+        return await services.ask(voters_after, services.private, source, place)
+
+    async for voters in mixed_voters(read_page, vault, target):
         wanted = list(filter(is_wanted, voters))
         new = await in_turns(renewed, wanted)
         await asyncio.gather(*(add(new[at : at + PART_LINES]) for at in range(0, len(new), PART_LINES)))
