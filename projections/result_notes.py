@@ -1,6 +1,5 @@
 """What must be said beside a result, wherever it is shown: the organiser's notices, and what it rests on."""
 
-import dataclasses
 from collections import Counter
 from collections.abc import Hashable, Mapping, Sequence
 from decimal import Decimal
@@ -10,25 +9,20 @@ import msgspec
 from msgspec.structs import replace
 
 from ..ledger.format.base64url import b64, unb64
-from ..mail.notices import Occasion
 from ..reports.basis import Basis, DecidingCount, deciding_counts
 from ..reports.influence import Doubt, Influence, across_offices, paper_influence, unfinished_influence
+from ..reports.record import BallotNotice
 from ..voting.counting import count_question
 from ..voting.counting.outcome import outcomes_of
 from ..voting.counting.result_types import CountDocument
 from ..voting.definitions.definition import Definition, decode_definition
-from ..voting.definitions.question import Question
 from ..voting.franchise import Franchise
-from ..voting.leading_rounds import Family
 from ..voting.paper import EnteredPaper
-from ..voting.rulings import ruling_of
 from ..voting.seating.decision import Decision
-from ..voting.seating.decision_types import RoundLink, Ruling
 from ..voting.tally import Count, valid_ballots
 from ..voting.weight import Weight, as_number, in_units
-from . import corrections, franchises, paper, queries
+from . import franchises, paper, queries
 from .corrections import CorrectionRow
-from .decisions import decided, rulings_of, unopposed_of
 from .lease import in_thread
 from .queries import ElectionRow
 from .rows import Connection
@@ -36,13 +30,6 @@ from .rows import Connection
 KEPT_BASES = 64
 
 _kept: dict[Hashable, list[Basis]] = {}
-
-
-class BallotNotice(msgspec.Struct, frozen=True):
-    """A notice that the organiser put on the ballot in entry `index`."""
-
-    index: int
-    text: str
 
 
 def standing_notices(corrections: Sequence[CorrectionRow]) -> list[BallotNotice]:
@@ -140,46 +127,3 @@ async def bases_of(connection: Connection, row: ElectionRow, decisions: Sequence
         while len(_kept) > KEPT_BASES:
             del _kept[next(iter(_kept))]
     return bases
-
-
-async def _other_offices(connection: Connection, family: Family, election: bytes) -> list[tuple[Question, Decision]]:
-    """The offices that this round has settled or changed without being about them."""
-    own, offices = family.questions(election), []
-    asked = {link for standing in own for link in standing.decision.rounds}
-    for link in dict.fromkeys(link for standing in own for link in standing.related if link not in asked):
-        other = family.questions(unb64(link.election))[link.question]
-        is_news = b64(election) in other.changed_since and link == other.decision.rounds[0]
-        if is_news and (row := await queries.election(connection, unb64(link.election))):
-            offices.append((decode_definition(row.definition or b"").questions[link.question], other.decision))
-    return offices
-
-
-async def _tie_rulings(connection: Connection, decisions: Sequence[Decision]) -> list[tuple[Ruling, str]]:
-    """Those in force in any round, with their reasons. Each has its question's number among the `decisions`."""
-    numbers = {link: number for number, decision in enumerate(decisions) for link in decision.rounds}
-    return [
-        (dataclasses.replace(ruling_of(row), question=numbers[link]), row.reason)
-        for election in dict.fromkeys(link.election for link in numbers)
-        for row in await rulings_of(connection, unb64(election))
-        if row.kind == "tie" and not row.taken_back_us and (link := RoundLink(election, row.question)) in numbers
-    ]
-
-
-async def with_result_notes(connection: Connection, row: ElectionRow, occasion: Occasion) -> Occasion:
-    """The occasion of a mail, with all that stands beside its result, if it tells one."""
-    family = await decided(connection, row.election) if occasion.outcomes else Family()
-    if not (standings := family.questions(row.election)):
-        return occasion
-    decisions = [standing.decision for standing in standings]
-    notices = standing_notices((await corrections.of(connection, [row.election]))[row.election])
-    return occasion._replace(
-        decisions=decisions,
-        rounds=[standing.rounds for standing in standings],
-        in_meeting=bool(row.meeting),
-        tie_rulings=await _tie_rulings(connection, decisions),
-        other_offices=await _other_offices(connection, family, row.election),
-        unopposed=await unopposed_of(connection, row),
-        bases=await bases_of(connection, row, decisions),
-        unfinished=silent_voters(row),
-        notices=[notice.text for notice in notices],
-    )

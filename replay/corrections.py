@@ -4,16 +4,6 @@ from datetime import datetime
 
 from ..voting.events import CORRECTIONS
 
-_EARLIER = {"roll": "the roll as it was at the opening", "members": "the members as they were when the meeting began"}
-_OTHER_VERDICTS = {
-    "carried": "it would have been carried",
-    "not_carried": "it would not have been carried",
-    "no_quorum": "there would have been no quorum",
-    "quorum": "there would have been a quorum",
-    "no_majority": "these votes would not have been the majority needed",
-    "majority": "a candidate who missed the majority needed would have reached it",
-}
-
 
 def correction_words(kind: str, text: str, before: datetime | None, closes: datetime | None, count: int = 0) -> str:
     """
@@ -24,14 +14,6 @@ def correction_words(kind: str, text: str, before: datetime | None, closes: date
         return "the notice was taken off the ballot"
     values = {"text": " ".join(text.split()), "before": written(before), "closes": written(closes)}
     return CORRECTIONS.get(kind, "corrected").format(count=count, **values)
-
-
-def other_verdict_words(verdict: str, of: str, voters: int) -> str:
-    """
-    >>> other_verdict_words("no_quorum", "roll", 10)
-    'With the roll as it was at the opening (10 entitled), there would have been no quorum.'
-    """
-    return f"With {_EARLIER[of]} ({voters} entitled), {_OTHER_VERDICTS[verdict]}."
 
 
 def period(first: str, last: str | None) -> str:

@@ -1,9 +1,10 @@
-"""The English wording that version 0.4 offered to programs. `reports/decisions.py` has today's."""
+"""The English wording that version 0.4 offered to programs. `reports/statements/` has today's."""
 
 from collections.abc import Iterator
 
 from ..reports.catalogue import catalogue
-from ..reports.decisions import explanations, verdict_sentence
+from ..reports.statements.decision import explanations, verdict_statement
+from ..reports.wording import lines_of, worded
 from ..voting.seating.decision import Decision
 
 PASSED_OVER = {
@@ -27,10 +28,10 @@ MOTIONS = {
 
 
 def decision_headline(decision: Decision) -> str:
-    return verdict_sentence(catalogue("en"), None, decision)
+    return worded(catalogue("en"), verdict_statement(None, decision))
 
 
 def decision_details(decision: Decision) -> Iterator[str]:
-    yield from explanations(catalogue("en"), None, decision)
+    yield from lines_of(catalogue("en"), explanations(None, decision))
     if decision.reserves:
         yield catalogue("en")("decision.reserves", names=", ".join(decision.reserves))

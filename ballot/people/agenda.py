@@ -27,7 +27,9 @@ def meeting_text(meeting: Fields) -> str:
     for number, vote in enumerate(meeting["votes"], 1):
         status = status_of(vote)
         waiting = [one["name"] for one in vote["trustees"] if one["status"] == "invited" and status == "draft"]
-        note = f" ({vote['cast']} of {vote['roll_size']} voted)" if vote["eid"] else ""
+        if any(correction["kind"] == "annulled" for correction in vote.get("corrections", ())):
+            status = "annulled"
+        note = f" ({vote['cast'] + vote.get('on_paper', 0)} of {vote['roll_size']} voted)" if vote["eid"] else ""
         note += f" (no key yet from {', '.join(waiting)})" if waiting else ""
         lines.append(f"{number:3}  {vote['id']}  {WORDS.get(status, status):9}  {vote['title']}{note}")
     return "\n".join(lines)

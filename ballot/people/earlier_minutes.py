@@ -3,39 +3,22 @@
 Programs call these functions, and the commands use them with a server that cannot word the minutes itself.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from datetime import datetime
-from fractions import Fraction
-from math import floor
 from typing import Any
-
-from msgspec.structs import replace
 
 from ..replay.audit.show import WAYS
 from ..replay.corrections import correction_words, period
-from ..voting.counting.conditions import MOTION, Share, read_share, rule_of
-from ..voting.counting.outcome import Counted, OptionLine, QuestionOutcome, with_point
-from ..voting.counting.words import figure_of, headline, remarks
+from ..reports.catalogue import catalogue, fraction, rounded_percent
+from ..reports.count import CountReport
+from ..voting.counting.words import figure_of
 from ..voting.definitions.moment import zone_of
-from ..voting.definitions.question import Question
 from .named_votes import is_named, named_lines
 from .proxy_words import proxy_lines
-from .results import Results, at_opening, counted_questions, decision_lines, standing, took_part
+from .results import Results, question_lines, record_in, took_part
 
 Fields = Mapping[str, Any]
 SIGNATURES = ("Place and date", "Chair of the meeting", "Secretary")
-VOTED_YES = {"roll": "of all eligible votes were Yes", "members": "of all members' votes were Yes"}
-HALF = Fraction(1, 2)
-METHOD_NAMES = {
-    "approval": "approval voting",
-    "irv": "instant runoff",
-    "stv": "single transferable vote (STV), Scottish rules",
-    "meek": "single transferable vote (STV), Meek's method",
-    "schulze": "Schulze method",
-    "majority_judgement": "majority judgement",
-    "score": "score voting",
-    "star": "STAR voting",
-}
 
 
 def election_minutes(election: Fields, results: Results, proxies: Fields | None = None) -> str:
@@ -85,28 +68,11 @@ def _presence(presence: Fields, quorum_by: str) -> Iterator[str]:
     is_of_shares = is_weighted and needed is not None and quorum_by == "weight"
     yield f"Present or represented: {presence['present']} of {presence['members']} members"
     if is_weighted:
-        share = _percent(weight, whole, [_fraction(needed, whole)] if is_of_shares else [])
+        share = rounded_percent(weight, whole, [fraction(needed, whole)] if is_of_shares else [])
         yield f"Shares present: {figure_of(weight)} of {figure_of(whole)} ({figure_of(share)} %)"
     if needed is not None:
         verdict = "Quorum reached" if presence["has_quorum"] else "No quorum"
         yield f"{verdict}." if is_of_shares else f"{verdict} (needed: {figure_of(needed)})."
-
-
-def _fraction(part: float | str, whole: float) -> Fraction:
-    return Fraction(str(part)) / Fraction(str(whole)) if whole else Fraction(0)
-
-
-def _percent(part: float | str, whole: float, limits: Iterable[Fraction] = ()) -> float:
-    """To one decimal, or to as many as it takes to tell it from none, half, all, and each of the `limits`.
-
-    >>> _percent(2, 3), _percent(4997, 10000), _percent(1333, 2000, [Fraction(2, 3)])
-    (66.7, 49.97, 66.65)
-    """
-    share, scale = _fraction(part, whole), 10
-    others = {Fraction(0), HALF, Fraction(1), *limits} - {share}
-    while floor(100 * scale * share + HALF) in {floor(100 * scale * limit + HALF) for limit in others}:
-        scale *= 10
-    return floor(100 * scale * share + HALF) / scale
 
 
 def _proxies(shown: Fields | None) -> list[str]:
@@ -148,7 +114,7 @@ def _vote(election: Fields, results: Results, numbered: str) -> Iterator[str]:
     figures = results["accounting"]
     yield from ["Named vote"] if is_named(election) else []
     yield f"Entitled: {figures['roll']}"
-    yield f"Took part: {took_part(results)} ({figure_of(_percent(took_part(results), figures['roll']))} %)"
+    yield f"Took part: {took_part(results)} ({figure_of(rounded_percent(took_part(results), figures['roll']))} %)"
     yield from _on_paper(results)
     if results["tally"] is None:
         yield f"Not counted: it is {results['status']}."
@@ -185,70 +151,14 @@ def _corrections(election: Fields) -> Iterator[str]:
 
 
 def _decisions(results: Results, numbered: str) -> Iterator[str]:
-    if any(decision["differs"] or decision["by_ruling"] for decision in results.get("decision") or ()):
-        yield from ("", *decision_lines(results), "By the count alone:")
-    for number, (question, result, outcome) in enumerate(counted_questions(results)):
+    record = record_in(results)
+    for number, question in enumerate(record.questions):
+        count = record.signed_count(number)
+        method = CountReport(catalogue("en"), question, count.result, count.outcome).method()
+        lines = [*question_lines(record, number), method, *named_lines(question, number, results.get("named", []))]
         yield from ("", f"{numbered}{number + 1}. {question.text}")
         yield from (f"   > {line}" for line in question.full_text.splitlines())
-        caveats = at_opening(results, number)
-        if question.method == MOTION:
-            lines = [headline(question, outcome), *_majority(question, outcome), *caveats]
-            lines += remarks(question, replace(outcome, needed=None))
-        else:
-            precise = _with_precise_shares(question, outcome)
-            lines = [headline(question, precise), *caveats, *standing(question, precise), *remarks(question, precise)]
-            lines.append(" ".join(_method(question, result)))
-        lines += named_lines(question, number, results.get("named", []))
-        yield from (f"   {line}" for line in lines)
-
-
-def _needed_share(question: Question) -> Share:
-    return read_share("needs", rule_of(question, "needs"))
-
-
-def _majority(question: Question, outcome: QuestionOutcome) -> Iterator[str]:
-    """Why a motion was carried or not, in per cent."""
-    whole, (yes, _, *abstentions) = outcome.deciding.whole, outcome.deciding.standing
-    if not whole or outcome.verdict == "no_quorum":
-        return
-    needs, of = _needed_share(question), rule_of(question, "of")
-    limit = Fraction(needs.part, needs.whole)
-    is_at_limit = _fraction(yes.votes, whole) == limit
-    # No percentage says that exactly two thirds voted Yes.
-    is_endless = is_at_limit and (1000 * limit).denominator > 1
-    share = str(limit) if is_endless else f"{figure_of(_percent(yes.votes, whole, [limit]))} %"
-    leaves_out = of == "yes_no" and any(line.votes for line in abstentions)
-    voted = VOTED_YES.get(of, "voted Yes, leaving out abstentions" if leaves_out else "voted Yes")
-    if is_at_limit and not needs.is_more and outcome.verdict == "not_carried":
-        yield f"{share} {voted}. A tie is not enough."
-    else:
-        needed = f"{'More than' if needs.is_more else 'At least'} {'half' if limit == HALF else limit}"
-        yield f"{share} {voted}. {'100 %' if limit == 1 else needed} was needed."
-
-
-def _with_precise_shares(question: Question, outcome: QuestionOutcome) -> QuestionOutcome:
-    """The outcome in which no rounded percentage seems to reach a majority that was missed."""
-    if "needs" not in question.rules:
-        return outcome
-    needs = _needed_share(question)
-
-    def precise(line: OptionLine, whole: float) -> OptionLine:
-        limits = [Fraction(needs.part, needs.whole)]
-        return line if line.percent is None else replace(line, percent=_percent(line.votes, whole, limits))
-
-    rounds = [
-        replace(entry, standing=[precise(line, entry.whole) for line in entry.standing]) for entry in outcome.rounds
-    ]
-    return replace(outcome, rounds=rounds)
-
-
-def _method(question: Question, result: Counted) -> Iterator[str]:
-    yield f"Method: {METHOD_NAMES.get(question.method, question.method)}."
-    yield f"Seats: {question.rules.get('seats', 1)}."
-    quotas = [one["threshold"] for one in result["rounds"] if float(one["threshold"])]
-    if quotas and question.method in ("stv", "meek"):
-        first, last = (figure_of(with_point(quotas[at], result.get("decimals", 0)) or 0) for at in (0, -1))
-        yield f"Quota: {first}." if first == last else f"Quota: {first} at first, {last} in the last round."
+        yield from (f"   {line}" for line in lines if line)
 
 
 def _local(time: str, election: Fields) -> datetime:

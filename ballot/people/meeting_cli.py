@@ -256,7 +256,7 @@ def close(meeting: bytes, yes: bool, **options: Any) -> None:
             raise NotReady("no vote was opened yet")
         vote, name = opened[-1], unb64(opened[-1]["id"])
         if vote["status"] == "open":
-            tell(f"{vote['title']}: {vote['cast']} of {vote['roll_size']} have voted")
+            tell(f"{vote['title']}: {vote['cast'] + vote.get('on_paper', 0)} of {vote['roll_size']} have voted")
             if missing := [one async for one in at.voters(name) if one["status"] != "began"]:
                 tell(f"not voted: {await _names(held, meeting, missing)}")
             if unfinished := vote["issued"] - vote["cast"]:

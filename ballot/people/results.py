@@ -4,19 +4,20 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
-from ..replay.corrections import other_verdict_words
-from ..reports.basis import Basis, judged
-from ..reports.catalogue import catalogue
-from ..reports.decisions import decision_sentences, unopposed_sentence, verdict_sentence
-from ..reports.rounds import round_sentences
-from ..voting.counting.outcome import Counted, QuestionOutcome, outcomes_of, percent, with_point
-from ..voting.counting.words import amount, headline, remarks
+from ..reports.basis import judged
+from ..reports.catalogue import catalogue, rounded_percent
+from ..reports.count import needed_shares
+from ..reports.record import PollFacts, ResultRecord, has_shares
+from ..reports.statements import statements_of, subjects_of
+from ..reports.statements.count import counts_shares
+from ..reports.statements.model import ResultStatement, headline, only, without
+from ..reports.wording import lines_of
+from ..voting.counting.outcome import QuestionOutcome, left_blank, outcomes_of, percent, with_point
+from ..voting.counting.words import amount
 from ..voting.definitions.question import Question
-from ..voting.further_rounds.standing import RoundSummary
 from ..voting.harmless import csv_file
-from ..voting.seating.decision import Decision
-from ..voting.seating.unopposed import UnopposedResult
 
 Results = Mapping[str, Any]
 """What GET /api/elections/ID/results answers, once there is a tally."""
@@ -30,101 +31,83 @@ def took_part(results: Results) -> int:
     return int(results["accounting"]["cast"] + results["accounting"].get("on_paper", 0))
 
 
+def record_in(results: Results) -> ResultRecord:
+    """Earlier servers state no outcome or poll, and their tallies lack some of today's fields."""
+    record = msgspec.convert({**results, "tally": None, "outcome": None}, ResultRecord)
+    tally = results["tally"]
+    if "poll" not in results:
+        accounting = results["accounting"]
+        poll = PollFacts(accounting["roll"], took_part(results), accounting.get("silent") or 0, has_shares(tally))
+        record = replace(record, poll=poll)
+    return replace(record, tally=tally, outcome=judged(outcomes_of(record.questions, tally), record.basis))
+
+
 def result_text(results: Results) -> str:
-    cast, roll = took_part(results), results["accounting"]["roll"]
-    lines = [*decision_lines(results), f"{cast} of {roll} have voted ({percent(cast, roll) or 0} %)"]
+    record = record_in(results)
+    poll = record.poll
+    lines = [f"{poll.voted} of {poll.entitled} have voted ({percent(poll.voted, poll.entitled) or 0} %)"]
     if results["disputed"] or not results["final"]:
         lines.append("DISPUTED: a server found another result." if results["disputed"] else "NOT FINAL yet.")
-    for number, (question, _, outcome) in enumerate(counted_questions(results)):
-        other = _other_decision(results, number)
-        lines += ["", f"{question.text} {_count_headline(question, outcome, other)}"]
-        lines += _recount_lines(results, number) if other else []
-        said = (*at_opening(results, number), *standing(question, outcome), *remarks(question, outcome))
-        lines += [f"  {line}" for line in said]
+    for number, question in enumerate(record.questions):
+        verdict, *details = question_lines(record, number)
+        lines += ["", f"{question.text} {verdict}", *(f"  {line}" for line in details)]
+    for position, statements in list(subjects_of(record))[len(record.questions) :]:
+        lines += ["", f"{position}: {' '.join(_lines(statements))}"]
     return "\n".join(lines)
 
 
-def decision_lines(results: Results) -> Iterator[str]:
-    """An earlier server has none."""
-    if not results.get("decision") or results.get("annulled"):
-        return
-    words, accounting = catalogue("en"), results["accounting"]
-    questions = msgspec.convert(results["questions"], list[Question])
-    could_change = accounting.get("silent_could_change") or [False] * len(questions)
-    could_change = [basis["unfinished"] == "possible" for basis in results.get("basis", ())] or could_change
-    yield words("decision.title")
-    for number, decision in enumerate(msgspec.convert(results["decision"], list[Decision])):
-        unfinished = [words("decision.unfinished", count=accounting["silent"])] if could_change[number] else []
-        sentences = [questions[number].text, *decision_sentences(words, questions[number], decision), *unfinished]
-        rounds = msgspec.convert(results["rounds"][number] if results.get("rounds") else [], list[RoundSummary])
-        sentences += round_sentences(words, rounds, results.get("in_meeting", False))
-        yield f"  {' '.join(sentences)}"
-    yield from (f"  {seats.position}: {unopposed_sentence(words, seats)}" for seats in _unopposed(results))
-    yield from (f"  {words('decision.notice', text=' '.join(it['text'].split()))}" for it in results.get("notices", ()))
-    yield ""
-
-
-def _unopposed(results: Results) -> list[UnopposedResult]:
-    return msgspec.convert(results.get("unopposed", []), list[UnopposedResult])
-
-
-def _other_decision(results: Results, number: int) -> Decision | None:
-    """The decision on a question, if rules, rulings or further rounds have made it differ from the count."""
-    if not results.get("decision") or results.get("annulled"):
-        return None
-    decision = msgspec.convert(results["decision"][number], Decision)
-    return decision if decision.differs else None
-
-
-def _recount_lines(results: Results, number: int) -> Iterator[str]:
-    """The recounts that decided, and then the heading of the count from which the decision differs."""
-    basis = msgspec.convert(results["basis"][number], Basis) if results.get("basis") else Basis()
-    for count in basis.counts:
+def question_lines(record: ResultRecord, number: int) -> Iterator[str]:
+    """The verdict, what else is stated about the decision, and each count that it rests on."""
+    statements = statements_of(record, number)
+    details = _details(statements)
+    yield from _lines([headline(statements), *(statement for statement in details if not statement.round)])
+    for count in record.deciding_counts(number):
+        own = [statement for statement in details if statement.round == count.round]
+        yield from _lines(without(own, "total", "trust"))
         if count.is_recount:
-            yield "  The recount that decided:"
-            yield from (f"  {line}" for line in standing(count.question, count.outcome))
-    yield "  The figures before rules, rulings and further rounds:"
+            yield "The recount that decided:"
+        elif record.decision_of(number).differs and not record.basis_of(number).counts:
+            yield "The figures before rules, rulings and further rounds:"
+        yield from standing(count.question, count.outcome, has_shares=counts_shares(record, count.question))
+        yield from _lines(only(own, "total", "trust"))
 
 
-def _count_headline(question: Question, outcome: QuestionOutcome, other: Decision | None) -> str:
-    return verdict_sentence(catalogue("en"), question, other) if other else headline(question, outcome)
+def _details(statements: list[ResultStatement]) -> list[ResultStatement]:
+    return without(statements, "verdict", "lead", "votes", "paper", "turnout")
+
+
+def _lines(statements: list[ResultStatement]) -> list[str]:
+    """A reason or a notice must not begin a line of its own."""
+    return [line.replace("\n", " ") for line in lines_of(catalogue("en"), statements)]
 
 
 def result_sheet(results: Results) -> bytes:
-    """Every round of every question, an option a line; then blank votes, written names, and the outcome in words.
+    """Every round of every question, an option a line; then blank votes, written names, and the result in words.
 
     Where the decision differs from the count, those who hold the seats come first, and only they are `elected`.
     """
-    rows = [
-        {"question": asked[0].text, **row}
-        for number, asked in enumerate(counted_questions(results))
-        for row in _rows(*asked, at_opening(results, number), _other_decision(results, number))
-    ]
-    for seats in _unopposed(results):
-        note = unopposed_sentence(catalogue("en"), seats)
-        rows += [{"question": seats.position, "option": name, "elected": "yes", "note": note} for name in seats.names]
-        rows += [] if seats.names else [{"question": seats.position, "note": note}]
+    record = record_in(results)
+    rows: list[dict[str, object]] = []
+    for number, (subject, statements) in enumerate(subjects_of(record)):
+        note = " ".join(_lines([headline(statements), *_details(statements)]))
+        if number < len(record.questions):
+            own: list[dict[str, object]] = [*_rows(record, number), {"note": note}]
+        else:
+            names = [] if record.annulled else record.unopposed[number - len(record.questions)].names
+            own = [{"option": name, "elected": "yes", "note": note} for name in names] or [{"note": note}]
+        rows += [{"question": subject, **row} for row in own]
     return csv_file([COLUMNS, *([row.get(column) for column in COLUMNS] for row in rows)])
 
 
-def counted_questions(results: Results) -> Iterator[tuple[Question, Counted, QuestionOutcome]]:
-    questions = msgspec.convert(results["questions"], list[Question])
-    outcomes = judged(outcomes_of(questions, results["tally"]), msgspec.convert(results.get("basis", []), list[Basis]))
-    return zip(questions, results["tally"]["questions"], outcomes, strict=True)
-
-
-def at_opening(results: Results, number: int) -> list[str]:
-    """A sentence, if the verdict of this question would be another one with the roll of the opening."""
-    others = results.get("at_opening")  # An earlier server does not say.
-    other = others[number] if others else None
-    return [other_verdict_words(other["verdict"], other["of"], other["voters"])] if other else []
-
-
-def standing(question: Question, outcome: QuestionOutcome) -> Iterator[str]:
+def standing(question: Question, outcome: QuestionOutcome, *, has_shares: bool) -> Iterator[str]:
     deciding, names = outcome.deciding, question.candidates
     for line in deciding.standing:
-        share = "" if line.percent is None else f" ({line.percent} % of {deciding.whole})"
-        has = amount(line.votes, deciding.unit)
+        share = (
+            ""
+            if line.percent is None
+            else f" ({rounded_percent(line.votes, deciding.whole, needed_shares(question))} % of {deciding.whole})"
+        )
+        has = amount(line.votes, "shares" if has_shares and deciding.unit == "votes" else deciding.unit)
         yield f"{names[line.option]}: {has}{share} {_grade(question, outcome.round)}".strip()
 
 
@@ -133,29 +116,35 @@ def _grade(question: Question, round_: int) -> str:
     return f"{question.grades[round_ - 1]} or better" if question.grades else ""
 
 
-def _rows(
-    question: Question, result: Counted, outcome: QuestionOutcome, caveats: list[str], other: Decision | None
-) -> Iterator[dict[str, object]]:
-    names, decimals = question.candidates, result.get("decimals", 0)
-    for seat in other.seats if other else ():
+def _rows(record: ResultRecord, number: int) -> Iterator[dict[str, object]]:
+    count = record.signed_count(number)
+    question = count.question
+    result = count.result
+    outcome = count.outcome
+    names = question.candidates
+    decimals = outcome.decimals
+    decision = record.decision_of(number)
+    count_stands = not (decision.differs or record.annulled)
+    for seat in decision.seats if decision.differs and not record.annulled else ():
         yield {"option": seat.name, "elected": "yes", "note": seat.term}
-    for one, entry in zip(outcome.rounds, result["rounds"], strict=True):
-        for line in one.standing:
+    for stage, entry in zip(outcome.rounds, result["rounds"], strict=True):
+        for line in stage.standing:
             yield {
-                "round": one.round,
+                "round": stage.round,
                 "option": names[line.option],
-                one.unit: line.votes,
-                "elected": "yes" if line.fate == "elected" and not other else "",
+                stage.unit: line.votes,
+                "elected": "yes" if line.fate == "elected" and count_stands else "",
                 "percent": line.percent,
-                "of": None if line.percent is None else one.whole,
-                "note": "leaves" if line.fate == "out" else _grade(question, one.round),
+                "of": None if line.percent is None else stage.whole,
+                "note": "leaves" if line.fate == "out" else _grade(question, stage.round),
             }
         for reason, votes in entry["inactive"].items():
             if float(votes):
-                yield {"round": one.round, "votes": with_point(votes, decimals), "note": reason.replace("_", " ")}
-    yield {"votes": outcome.blank, "note": "blank"}
-    for written in result.get("write_ins", {}).get("listed", ()):
-        votes = with_point(written["votes"], decimals)
-        yield {"option": written["name"], "votes": votes, "note": "written in, cannot be elected"}
-    decided = decision_sentences(catalogue("en"), question, other) if other else [headline(question, outcome)]
-    yield {"note": " ".join([*decided, *caveats, *remarks(question, outcome)])}
+                yield {"round": stage.round, "votes": with_point(votes, decimals), "note": reason.replace("_", " ")}
+    blank = left_blank(question, outcome)
+    yield {"votes": blank, "note": "blank"}
+    if outcome.withdrawn and blank != outcome.blank:
+        yield {"votes": outcome.withdrawn.votes, "note": "withdrawn"}
+    for written in result["write_ins"]["listed"] if "write_ins" in result else ():
+        figure = with_point(written["votes"], decimals)
+        yield {"option": written["name"], "votes": figure, "note": "written in, cannot be elected"}

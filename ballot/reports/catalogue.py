@@ -25,7 +25,7 @@ class Catalogue:
     """
     >>> words = catalogue("de")
     >>> words("charts.counted", count=1200), words.percent(1, 8), words.join(["Ada", "Bo"])
-    ('1.200 Stimmen gezählt', '12,5\\xa0%', 'Ada und Bo')
+    ('1.200 Stimmen gezählt.', '12,5\\xa0%', 'Ada und Bo')
     """
 
     def __init__(self, language: str) -> None:
@@ -50,18 +50,15 @@ class Catalogue:
         return format_decimal(Decimal(str(number)).normalize(), locale=self.locale, decimal_quantization=False)
 
     def percent(self, part: Number | str, whole: Number, limits: Iterable[Fraction] = ()) -> str:
-        """To one decimal, or to as many as it takes to tell it from none, half, all, and each of the `limits`.
-
+        """
         >>> words = catalogue("en")
         >>> words.percent(2, 3), words.percent(4997, 10000), words.percent(1333, 2000, [Fraction(2, 3)])
         ('66.7%', '49.97%', '66.65%')
         """
-        share, scale = fraction(part, whole), 1000
-        others = {Fraction(0), HALF, Fraction(1), *limits} - {share}
-        while floor(scale * share + HALF) in {floor(scale * limit + HALF) for limit in others}:
-            scale *= 10
-        rounded = Decimal(floor(scale * share + HALF)) / scale
-        return format_percent(rounded, locale=self.locale, decimal_quantization=False)
+        return self.percentage(rounded_percent(part, whole, limits))
+
+    def percentage(self, percent: float) -> str:
+        return format_percent(Decimal(str(percent)) / 100, locale=self.locale, decimal_quantization=False)
 
     def join(self, names: Iterable[str]) -> str:
         return format_list(list(names), locale=self.locale)
@@ -74,3 +71,13 @@ def catalogue(language: str) -> Catalogue:
 
 def fraction(part: Number | str, whole: Number) -> Fraction:
     return Fraction(str(part)) / Fraction(str(whole)) if whole else Fraction(0)
+
+
+def rounded_percent(part: Number | str, whole: Number, limits: Iterable[Fraction] = ()) -> float:
+    """To one decimal, or to as many as it takes to tell it from none, half, all, and each of the `limits`."""
+    share = fraction(part, whole)
+    others = {Fraction(0), HALF, Fraction(1), *limits} - {share}
+    scale = 1000
+    while floor(scale * share + HALF) in {floor(scale * limit + HALF) for limit in others}:
+        scale *= 10
+    return 100 * floor(scale * share + HALF) / scale

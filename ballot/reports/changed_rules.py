@@ -1,11 +1,12 @@
-"""The rules that differ in a further round, in words. `web/ui/charts/rounds.mjs` says the same on pages."""
+"""The rules that differ in a further round, in words. `web/ui/charts/changed-rules.mjs` says the same on pages."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ..voting.counting.traits import traits_of
 from .catalogue import Catalogue
-from .conditions import amount, bar_phrase
+from .statements.names import requirement
 
 QUALIFIERS = ("quorum_by", "quorum_of", "abstentions_of")
 STRUCTURED = (
@@ -67,7 +68,7 @@ def _phrases(words: Catalogue, rule: str, rules: Mapping[str, Any], in_meeting: 
             if (of := rules.get("abstentions_of", "took_part")) in ("yes_no", "counted"):
                 yield words("rule.abstentions.counted", needs=amount(words, value))
             else:
-                yield words("rule.abstentions", share=bar_phrase(words, value, of, in_meeting=in_meeting))
+                yield words("rule.abstentions", share=_requirement(words, value, of, in_meeting))
         case "ties":
             yield words({"open": "rule.ties", "decide": "rule.ties.decide"}.get(value, "rounds.rule.lot"))
         case "limits":
@@ -84,12 +85,32 @@ def _phrases(words: Catalogue, rule: str, rules: Mapping[str, Any], in_meeting: 
             key = MESSAGES.get(rule, f"rounds.rule.{rule}").format(value)
             text = ", ".join(map(str, value)) if isinstance(value, list) else value
             values = dict.fromkeys(("number", "name", "terms", "points"), text)
-            key = "rounds.rule.approval" if key == "method.approval" else key
+            key = "rounds.rule.approval" if rule == "method" and traits_of(value).marking == "some" else key
             yield words(key, **values) if key in words else f"{rule}: {text}"
 
 
 def _majority(words: Catalogue, rules: Mapping[str, Any], in_meeting: bool) -> Iterator[str]:
     for own in rules.get("conditions", [rules] if rules.keys() & {"needs", "of"} else []):
-        phrase = bar_phrase(words, own.get("needs", ">1/2"), own.get("of", "counted"), in_meeting=in_meeting)
+        phrase = _requirement(words, own.get("needs", ">1/2"), own.get("of", "counted"), in_meeting)
         scope = ", ".join(filter(None, [own.get("group"), own.get("by") and words(f"condition.by.{own['by']}")]))
         yield f"{phrase} ({scope})" if scope else phrase
+
+
+def _requirement(words: Catalogue, needs: str | int, of: str, in_meeting: bool) -> str:
+    return words(requirement(needs, of, in_meeting).key, needs=amount(words, str(needs)), number=needs)
+
+
+def amount(words: Catalogue, rule: str) -> str:
+    """
+    >>> from .catalogue import catalogue
+    >>> [amount(catalogue("en"), rule) for rule in (">1/2", ">=2/3", "7", ">=1/1")]
+    ['more than half', 'at least 2/3', 'at least 7', '100%']
+    """
+    share = rule.lstrip(">=")
+    key = "motion.more" if rule == f">{share}" else "motion.least"
+    if share == "1/1":
+        return words.percent(1, 1)
+    part, _, whole = share.partition("/")
+    if whole and int(whole) > 10 and 1000 % int(whole) == 0:  # Statutes say "8%", and not "2/25".
+        return words(key, share=words.percent(int(part), int(whole)))
+    return words(f"{key}.half") if share == "1/2" else words(key, share=share)

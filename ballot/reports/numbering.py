@@ -13,10 +13,14 @@ class NumberedItem(NamedTuple):
 
 
 def number_items(
-    invited: Sequence[str], actual: Sequence[str], votes: Set[str], parents: Mapping[str, str]
+    invited: Sequence[str],
+    actual: Sequence[str],
+    votes: Set[str],
+    parents: Mapping[str, str],
+    rounds: Set[str] = frozenset(),
 ) -> list[NumberedItem]:
     """`actual` is the order in the meeting. A vote that was added there belongs to the item that `parents` names.
-    Whatever belongs to nothing, or to itself, gets a new number.
+    Whatever belongs to nothing, or to itself, gets a new number. Further `rounds` keep the number of their parents.
 
     >>> votes = ["amend", "party", "fees"]
     >>> [item.parts for item in number_items(["hello", "fees"], votes, set(votes), {"amend": "fees"})]
@@ -33,7 +37,12 @@ def number_items(
     numbered = []
     for number, top in enumerate(dict.fromkeys([*invited, *owners.values()]), 1):
         parts = [item for item in order if owners[item] == top]
-        below = [item for item in parts if item != top]
+        further = [
+            item for at, item in enumerate(parts) if item in rounds and item != top and parents.get(item) in parts[:at]
+        ]
+        below = [item for item in parts if item != top and item not in further]
         labels = {top: str(number)} | {item: f"{number}.{at}" for at, item in enumerate(below, 1)}
+        for item in further:
+            labels[item] = labels[parents[item]]
         numbered.append(NumberedItem(top, str(number), [(item, labels[item]) for item in parts]))
     return numbered

@@ -13,10 +13,10 @@ from ...ledger.clock import system_time_us
 from ...ledger.format.base64url import b64
 from ...mail.letter import Addressee, Kind, Letter
 from ...mail.message import read_sender
-from ...mail.notices import Occasion, occasion_of
+from ...mail.notices import Occasion
 from ...mail.provider import Trouble
 from ...mail.transport import Cause, State
-from ...projections import corrections, history, mail_views
+from ...projections import corrections, mail_views
 from ...projections.agenda import announced
 from ...projections.branding import current_branding
 from ...projections.call_mail import CALL_KINDS, with_call
@@ -25,7 +25,7 @@ from ...projections.correction_notes import with_corrections
 from ...projections.corrections import CorrectionRow
 from ...projections.mail_budget import expected_invitations
 from ...projections.reissues import allowed_proxies
-from ...projections.result_notes import with_result_notes
+from ...projections.results import with_result
 from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.definitions.draft import DraftBody, DraftChange, ElectionDraft, Time, draft_of
 from ...voting.definitions.moment import from_time
@@ -155,7 +155,6 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
         row = await own_election(connection, election, user)
         draft = row.with_dates(await services.draft(connection, row))
         draft = replace(draft, contact=await current_contact(connection, services.private, row, draft.contact))
-        at_opening = await history.other_verdicts(connection, row)
         branding = await current_branding(connection)
         corrected = (await corrections.of(connection, [election]))[election]
         ends_proxies = await allowed_proxies(connection, election if body.reissue else row.replaces)
@@ -172,8 +171,9 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
     # Invitations go out when the election opens, which it does at once unless it has a time.
     status = DRAFT if body.reissue else row.status
     status = OPEN if body.start or (status == DRAFT and not draft.opens_us) else status
-    occasion = occasion_of(services.settings.site, b64(election), draft, status, row.tally, at_opening)
-    occasion = await services.ask(with_result_notes, row, occasion)
+    occasion = Occasion(services.settings.site, b64(election), draft, is_open=status == OPEN)
+    if not body.reissue:
+        occasion = await services.ask(with_result, row, occasion)
     occasion = with_corrections(occasion, [*corrected, *_planned_corrections(election, draft, body)])
     occasion = occasion._replace(why=tidy_text(body.reason, "the reason"), ends_proxies=ends_proxies)
     if kind in CALL_KINDS:

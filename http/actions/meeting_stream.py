@@ -19,15 +19,15 @@ from falcon.asgi import SSEvent
 
 from ...ledger.errors import Unavailable
 from ...ledger.rpc import size_of
-from ...projections import corrections, history, meetings, queries
+from ...projections import corrections, meetings, queries
 from ...projections.agenda import agenda_at
-from ...projections.decisions import decided
 from ...projections.meetings import MeetingRow
-from ...projections.result_notes import BallotNotice, bases_of, standing_notices
+from ...projections.results import load_result
 from ...projections.rows import Connection
-from ...reports.basis import Basis, judged
+from ...reports.basis import Basis
+from ...reports.record import BallotNotice, PollFacts, RulingView
 from ...voting.counting.at_opening import OtherVerdict
-from ...voting.counting.outcome import QuestionOutcome, outcomes_of
+from ...voting.counting.outcome import QuestionOutcome
 from ...voting.definitions.draft import Audience, ElectionDraft
 from ...voting.definitions.moment import to_time
 from ...voting.further_rounds.standing import RoundSummary
@@ -45,7 +45,6 @@ from ..views.elections import StatusWord
 from ..views.ledger import EntryView
 from ..views.meetings import MeetingStatus, presence_at, settings_of, status_of
 from ..views.results import time_of_entry
-from ..views.rulings import RulingView, ruling_views
 from ..views.trustees import keys_of
 from .confirmations import Confirmations, ConfirmedOpening
 from .hands import is_show_of_hands
@@ -84,7 +83,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     """The vote that was opened last. `began` and `ended` are the times of its opening and its close.
 
     `counts` are the `questions` of the results' `tally`: with them, no phone has to ask for the results.
-    `decision`, `basis`, `rounds`, `rulings`, `notices`, `at_opening` and `annulled` are as in those.
+    `decision`, `basis`, `rounds`, `rulings`, `notices`, `poll`, `at_opening` and `annulled` are as in those.
     `corrected_at` is the entry of its newest notice or withdrawal, or 0. `withdrawn` has the question's and the
     option's number of each candidate who has withdrawn. `number` counts the meeting's opened votes, from 1.
     `show_of_hands`: it is closed, and members who are ticked off have yet to raise their hands.
@@ -111,6 +110,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     rounds: list[list[RoundSummary]] = []
     rulings: list[RulingView] = []
     show_of_hands: bool = False
+    poll: PollFacts = PollFacts()
 
 
 class PresenceEvent(Presence, frozen=True):
@@ -183,14 +183,9 @@ async def _presence(connection: Connection, meeting: MeetingRow, changed_at: int
 
 async def _vote(services: Services, connection: Connection, row: queries.ElectionRow) -> VoteEvent:
     draft, keys = row.with_dates(await services.draft(connection, row)), await keys_of(connection, row)
-    tally = msgspec.json.decode(row.tally) if row.tally else None
     corrected_at = await corrections.newest(connection, row.election)
     withdrawn = await corrections.withdrawn(connection, row.election) if corrected_at else {}
-    corrected = (await corrections.of(connection, [row.election]))[row.election] if tally and corrected_at else []
-    standings = (await decided(connection, row.election)).questions(row.election) if row.tally else []
-    decisions = [standing.decision for standing in standings] or None
-    bases = await bases_of(connection, row, decisions)
-    return VoteEvent(
+    vote = VoteEvent(
         id=B64(row.election),
         title=draft.title,
         status=row.status.value,
@@ -201,16 +196,16 @@ async def _vote(services: Services, connection: Connection, row: queries.Electio
         corrected_at=corrected_at,
         withdrawn=sorted((question, option) for question, options in withdrawn.items() for option in options),
         keys_missing=keys.missing if keys else 0,
-        outcome=judged(outcomes_of(draft.questions, tally), bases) if tally else None,
-        counts=tally["questions"] if tally else None,
-        at_opening=await history.other_verdicts(connection, row) if tally else [],
-        decision=decisions,
-        basis=bases,
-        rounds=[standing.rounds for standing in standings],
-        rulings=await ruling_views(connection, row, decisions) if decisions else [],
-        notices=standing_notices(corrected),
+        outcome=None,
+        counts=None,
         show_of_hands=await is_show_of_hands(services, connection, row),
     )
+    if not row.tally:
+        return vote
+    record, _ = await load_result(connection, row, draft)
+    assert record.tally is not None
+    shared = {name: value for name, value in msgspec.structs.asdict(record).items() if name in vote.__struct_fields__}
+    return msgspec.structs.replace(vote, **shared, counts=record.tally["questions"])
 
 
 async def _proven(services: Services, index: int) -> ProvenEntry:

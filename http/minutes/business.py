@@ -24,7 +24,10 @@ class Business:
         invited = list(dict.fromkeys(self.current(b64(item.id)) for item in meeting.invited))
         unopposed = (b64(vote.id) for vote in meeting.view.votes if vote.unopposed or vote.vacancies)
         actual = self._in_order({*invited, *unopposed, *meeting.notes, *self.amends.values()})
-        self.agenda = number_items(invited, actual, {name for name in actual if self.items[name].is_vote}, parents)
+        further = {vote for vote, earlier in rounds.items() if parents.get(vote) == self.current(earlier)}
+        self.agenda = number_items(
+            invited, actual, {name for name in actual if self.items[name].is_vote}, parents, further
+        )
         self.numbers = {name: number for item in self.agenda for name, number in item.parts}
         self.numbers |= {attempt: self.numbers[name] for attempt, name in self.replaced_by.items()}
 
@@ -34,6 +37,11 @@ class Business:
     def attempts(self, name: str) -> list[str]:
         """The failed attempts at an item, and then the item itself."""
         return [*(attempt for attempt in self.items if self.replaced_by.get(attempt) == name), name]
+
+    def earlier_rounds(self, name: str) -> list[str]:
+        """The votes before this one that share its number."""
+        rounds = [vote for item in self.agenda for vote, number in item.parts if number == self.numbers[name]]
+        return rounds[: rounds.index(self.current(name))]
 
     def has_carried_amendment(self, name: str) -> bool:
         """Whether an amendment to this motion was carried before the vote on it."""

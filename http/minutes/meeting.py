@@ -1,7 +1,7 @@
 """The minutes of a meeting."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from itertools import chain, product
 
 from msgspec.structs import replace
@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from ...ledger.format.base64url import b64
 from ...reports.candidates import candidate_changes, own_questions
 from ...reports.catalogue import Catalogue
-from ...reports.decisions import unopposed_sentence
 from ...reports.document import (
     Block,
     Cell,
@@ -50,13 +49,13 @@ class MeetingSheet(MinutesSheet):
             self.labels[name] = words("minutes.attempt", title=self.labels[name])
 
     def is_amended(self, vote: VoteRecord, number: int) -> bool:
+        """A correction at the desk is no amendment. The minutes show both wordings anyway."""
         if super().is_amended(vote, number):
             return True
         first = vote.results.decision[number].rounds[0] if vote.results.decision else None
         if first and first.election != vote.id:
             return self.is_amended(self._held[first.election], first.question)
-        is_new = _wording(vote.results.questions[number]) not in map(_wording, self._as_moved(vote))
-        return (is_new and bool(self._earlier_wordings(vote))) or self._business.has_carried_amendment(vote.id)
+        return self._business.has_carried_amendment(vote.id)
 
     def document(self) -> MinutesDocument:
         words = self.words
@@ -71,7 +70,11 @@ class MeetingSheet(MinutesSheet):
         lines = [SignatureLine(words("minutes.chair"), chair), SignatureLine(words("minutes.taker"), minute_taker)]
         people = attendance_table(words, self._meeting, self.numbers, self.clock) if self._lists_people else ()
         attempts = self.section("minutes.annex.attempts", self._failed_attempts())
-        return self.assemble(body, lines, [*attempts, *self.section("minutes.annex.present", people)])
+        counted = [
+            (self.labels[name], self.participation(vote)) for name, vote in self._held.items() if vote.results.tally
+        ]
+        participation = self.section("minutes.annex.participation", [FactsBlock(counted)] if counted else [])
+        return self.assemble(body, lines, [*attempts, *participation, *self.section("minutes.annex.present", people)])
 
     def _failed_attempts(self) -> Iterator[Block]:
         for name, vote in self._held.items():
@@ -132,12 +135,16 @@ class MeetingSheet(MinutesSheet):
             ("minutes.attended.proxy", words.number(len(came - in_person)) if came - in_person else None),
             ("minutes.represented", self.share(float(present), weight) if came and weight != members else None),
             ("minutes.code_file", words("minutes.code_file.lost", time=self.dated(lost_at)) if lost_at else None),
+            *self.election_facts(),
             self.attachments(),
         )
 
     def _heading(self, name: str) -> str:
-        """A title such as "TOP 3 Fees" has its number already."""
+        """A title such as "TOP 3 Fees" has its number already. A further round may have no title of its own."""
         number, title = self.numbers[name], self._items[name].title
+        earlier = self._business.earlier_rounds(name)
+        if any(self._items[vote].title == title for vote in earlier):
+            title = f"{title} ({self.words('minutes.round', number=len(earlier) + 1)})"
         is_numbered = re.match(rf"(\w{{1,6}}\.? ?)?(?<!\d){re.escape(number)}(?![\d.,]\d)\b", title)
         return title if is_numbered else f"{number}{'' if '.' in number else '.'} {title}"
 
@@ -153,7 +160,7 @@ class MeetingSheet(MinutesSheet):
             if name in self._held:
                 yield from self._vote(self._held[name])
             elif settled := self.unopposed(name):
-                yield from (TextBlock(unopposed_sentence(self.words, seats), "decision") for seats in settled)
+                yield from (TextBlock(self.unopposed_verdict(seats), "decision") for seats in settled)
             elif self._items[name].is_vote:
                 yield TextBlock(self._why_not_held(name))
             elif self._items[name] not in self._details.items:
@@ -178,10 +185,6 @@ class MeetingSheet(MinutesSheet):
         attempts = (self._held[name] for name in self._business.attempts(vote.id) if name in self._held)
         return next((draft for attempt in attempts if (draft := attempt.as_moved) and draft.questions), None)
 
-    def _as_moved(self, vote: VoteRecord) -> Sequence[Question]:
-        """The questions before the meeting amended them."""
-        return draft.questions if (draft := self._first_draft(vote)) else vote.results.questions
-
     def _earlier_wordings(self, vote: VoteRecord) -> list[str]:
         first, voted_on = self._first_draft(vote), set(map(_wording, vote.results.questions))
         moved = own_questions(first, vote.as_opened or first) if first else []
@@ -198,8 +201,6 @@ class MeetingSheet(MinutesSheet):
 
     def _vote(self, vote: VoteRecord) -> Iterator[Block]:
         questions = vote.results.questions
-        if len(questions) > 1:
-            yield from self.circumstances(vote)
         yield from self._amendments(vote)
         for number, question in enumerate(questions):
             if len(questions) > 1:
@@ -207,8 +208,8 @@ class MeetingSheet(MinutesSheet):
             elif self._earlier_wordings(vote) or not vote.results.title.startswith(question.text):
                 yield TextBlock(question.text, "quote")
             yield from self.wording(vote, number)
-            yield from self.circumstances(vote) if len(questions) == 1 else ()
             yield from self.decision_and_count(vote, number)
+        yield from self.circumstances(vote)
         yield from self.corrections(own_corrections(vote))
 
 

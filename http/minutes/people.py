@@ -1,4 +1,4 @@
-"""The tables that name members: attendance, proxies, exclusions, and who voted how."""
+"""The tables that name members: attendance, proxies, and exclusions."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime
@@ -6,12 +6,12 @@ from itertools import groupby
 
 from ...ledger.format.base64url import b64
 from ...reports.catalogue import Catalogue
-from ...reports.decisions import option_names
 from ...reports.document import Cell, MemberCell, TableBlock, TableColumn, sorted_by_name
+from ...reports.wording import option_names
 from ...voting.counting import METHODS
 from ...voting.counting.conditions import blank_means_abstain
-from ...voting.counting.heads import is_by_heads
 from ...voting.counting.method import NO_NUMBER, Form
+from ...voting.counting.traits import traits_of
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.question import Question
 from ...voting.weight import Weight
@@ -20,17 +20,16 @@ from ..views.proxies import CommitteeProxyList
 from .record import MeetingRecord, MinutesRecord, VoteRecord
 
 
-def _table(words: Catalogue, columns: Mapping[str, Sequence[Cell]], caption: str = "") -> Iterator[TableBlock]:
+def named(words: Catalogue, cell: Cell) -> Cell:
+    return MemberCell(cell.id, words("named.unknown")) if isinstance(cell, MemberCell) and not cell.text else cell
+
+
+def _table(words: Catalogue, columns: Mapping[str, Sequence[Cell]]) -> Iterator[TableBlock]:
     """From the cells of each column, by its label's key. Empty columns are left out."""
-
-    def named(cell: Cell) -> Cell:
-        is_nameless = isinstance(cell, MemberCell) and not cell.text
-        return MemberCell(cell.id, words("named.unknown")) if is_nameless and isinstance(cell, MemberCell) else cell
-
-    filled = {key: list(map(named, cells)) for key, cells in columns.items() if any(cells)}
+    filled = {key: [named(words, cell) for cell in cells] for key, cells in columns.items() if any(cells)}
     if filled:
-        labels = [TableColumn(words(key), numeric=key == "charts.votes") for key in filled]
-        yield TableBlock(labels, sorted_by_name([list(row) for row in zip(*filled.values(), strict=True)]), [], caption)
+        labels = [TableColumn(words(key), numeric=key == "charts.shares") for key in filled]
+        yield TableBlock(labels, sorted_by_name([list(row) for row in zip(*filled.values(), strict=True)]))
 
 
 def attendance_table(
@@ -46,7 +45,7 @@ def attendance_table(
     is_weighted = any(set(held.values()) != {1} for held in weights if held is not None)
     columns: dict[str, Sequence[Cell]] = {
         "minutes.member": [meeting.members[b64(period.id)] for period in periods],
-        "charts.votes": [
+        "charts.shares": [
             _weights(words, held, numbers) if is_weighted and held is not None else "" for held in weights
         ],
         "minutes.holder": [meeting.members[b64(period.holder)] if period.holder else "" for period in periods],
@@ -108,36 +107,18 @@ def substitute_table(
 
 def exclusion_table(words: Catalogue, record: MinutesRecord, vote: VoteRecord) -> Iterator[TableBlock]:
     reasons = {member_cell(exclusion.member): exclusion.reason for exclusion in vote.exclusions}
-    if meeting := record.meeting:
-        reasons |= {meeting.members[member]: words("minutes.excluded.holder") for member in vote.barred_holders}
-    return _table(words, {"minutes.excluded": list(reasons), "minutes.reason": list(reasons.values())})
-
-
-def roll_call_table(words: Catalogue, record: MinutesRecord, vote: VoteRecord, number: int) -> Iterator[TableBlock]:
-    """Who voted how on one question, with the weight that each had then. The committee knows those anyway."""
-    question = vote.results.questions[number]
-    cast = [ballot for ballot in vote.public_votes if ballot.answers[number] is not None]
-    then = record.meeting.weights if record.meeting else {}
-    weights = [ballot.weight or then.get(ballot.member.id, {}).get(vote.id, 1) for ballot in cast]
-    is_weighted = set(weights) != {1} and not is_by_heads(question)
-    members = record.meeting.members if record.meeting else {}
-    holders = {member: members[holder] for member, holder in vote.offline_holders.items()}
-    by_hand = words("minutes.cast.hand" if vote.election.meeting else "minutes.cast.paper")
-    columns: dict[str, Sequence[Cell]] = {
-        "minutes.member": [ballot.member for ballot in cast],
-        "minutes.answer": [answer_text(words, question, ballot.answers[number] or ()) for ballot in cast],
-        "charts.votes": [words.number(weight) if is_weighted else "" for weight in weights],
-        "minutes.holder": [ballot.holder or holders.get(ballot.member.id) or "" for ballot in cast],
-        "minutes.cast.how": [by_hand if ballot.offline else "" for ballot in cast],
-    }
-    return _table(words, columns, words("named.list"))
+    yield from _table(words, {"minutes.excluded": list(reasons), "minutes.reason": list(reasons.values())})
+    if meeting := record.meeting:  # These members are still entitled, so they are not among the excluded.
+        yield from _table(
+            words, {"minutes.excluded.holder": [meeting.members[member] for member in vote.barred_holders]}
+        )
 
 
 def answer_text(words: Catalogue, question: Question, answer: Sequence[int | str]) -> str:
     names, form = option_names(words, question), METHODS[question.method].form
     if form is Form.LIST:
         marks = [mark if isinstance(mark, str) else names[mark] if mark >= 0 else "\N{EN DASH}" for mark in answer]
-        is_ranked = len(marks) > 1 and question.method != "approval"
+        is_ranked = len(marks) > 1 and not traits_of(question.method).ticks
         parts = [f"{rank}. {name}" for rank, name in enumerate(marks, 1)] if is_ranked else marks
     else:
         given = [(int(value), name) for value, name in zip(answer, names, strict=False) if value != NO_NUMBER]

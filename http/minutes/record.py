@@ -1,12 +1,14 @@
 """Reads everything that the minutes state. Names, notes and remarks are read only for the committee."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 
 from falcon.asgi import Request
 
 from ...ledger.format.base64url import b64, unb64
-from ...projections import agenda, decisions, franchises, meetings, paper, queries
+from ...projections import agenda, decisions, franchises, meetings, nominations, paper, queries
 from ...projections.branding import current_branding
 from ...projections.remarks import newest_remarks
 from ...projections.replacements import newest_ids
@@ -32,7 +34,7 @@ from ..views.meetings import MeetingView
 from ..views.members import member_cell, member_views
 from ..views.minutes import minutes_view, representations
 from ..views.proxies import CommitteeProxyList
-from ..views.results import ResultsView, results_of
+from ..views.results import ResultsView, results_of, time_of_entry
 
 
 @dataclass(frozen=True)
@@ -94,6 +96,7 @@ class MinutesRecord:
     """For a meeting, `election` is its list of members. `votes` are in the order in which they were held.
 
     `unasked`: so many were taken off the roll at the opening, because no question was for them.
+    `finished_at`: when the meeting ended, or the last round was counted. `shares`: those of an election's whole roll.
     """
 
     election: ElectionView
@@ -105,6 +108,9 @@ class MinutesRecord:
     proxies: CommitteeProxyList | None = None
     without_vote: Sequence[VoteRecord] = ()
     unasked: int = 0
+    finished_at: datetime | None = None
+    nominations: Counter[str] = field(default_factory=Counter)  # By their states.
+    shares: Weight = 0
 
 
 async def read_record(services: Services, req: Request, user: bytes, election: bytes) -> MinutesRecord:
@@ -123,6 +129,7 @@ async def read_record(services: Services, req: Request, user: bytes, election: b
     return replace(
         record,
         votes=[await _with_names(services, user, vote, record.meeting) for vote in record.votes],
+        nominations=Counter(nomination.state for nomination in await services.ask(nominations.of, bytes(shown.id))),
         remarks=(await services.ask(newest_remarks, services.private, bytes(shown.id)))[0],
         proxies=await committee_proxy_list(services, user, bytes(shown.id)) if has_proxies else None,
     )
@@ -145,7 +152,11 @@ async def _election(services: Services, user: bytes, election: bytes) -> Minutes
     if (first_round := votes and votes[0].id) and first_round != asked.id:
         return await _election(services, user, unb64(first_round))
     unasked = await services.ask(franchises.left_out, election)
-    return MinutesRecord(asked.election, votes or [asked], unasked=len(unasked))
+    votes = votes or [asked]
+    rows = [await services.ask(known_election, bytes(vote.election.id)) for vote in votes]
+    finished_at = await services.ask(time_of_entry, max(row.tally_at or 0 for row in rows))
+    _, roll = await services.ask(meetings.headcount, election)
+    return MinutesRecord(asked.election, votes, unasked=len(unasked), finished_at=finished_at, shares=roll.weight)
 
 
 async def _with_earlier_decisions(services: Services, vote: VoteRecord) -> VoteRecord:
@@ -194,7 +205,7 @@ async def _meeting(services: Services, req: Request, user: bytes, election: byte
     if view.member_list.seat is not None:
         votes = await _with_exclusions_and_holders(services, user, election, votes)
         meeting = await _with_attendance(services, user, meeting)
-    return MinutesRecord(view.member_list, votes, meeting)
+    return MinutesRecord(view.member_list, votes, meeting, finished_at=view.ended_at)
 
 
 def _encoded(ids: Mapping[bytes, bytes]) -> dict[str, str]:

@@ -1,11 +1,12 @@
 """Puts the minutes together: decisions first, then the business in order, the signatures, and the annexes."""
 
 from collections.abc import Iterable, Iterator, Mapping
-from itertools import chain, islice
+from itertools import chain
+
+from msgspec.structs import replace
 
 from ...ledger.format.base64url import b64
 from ...reports.catalogue import Catalogue
-from ...reports.decisions import unopposed_sentence
 from ...reports.document import (
     Block,
     Cell,
@@ -19,13 +20,17 @@ from ...reports.document import (
     TextBlock,
 )
 from ...reports.influence import Influence
-from ...reports.rounds import change_sentences
+from ...reports.statements import statements_of
+from ...reports.statements.decision import unopposed_statement
+from ...reports.statements.model import only
+from ...reports.wording import worded
 from ...voting.scheme import is_named_vote
 from ...voting.seating.unopposed import UnopposedResult
 from ..actions.scheme import actions_of
-from .counts import earlier_counts
+from .counts import other_counts, round_number
 from .people import proxy_table
 from .record import MinutesRecord, VoteRecord
+from .roll_calls import NamedQuestion, roll_call_tables
 from .votes import VoteWriter, first_rounds_in, note, own_corrections
 
 ONLY_KEY = {"e.mixnet": "minutes.trust.only_key"}
@@ -52,8 +57,12 @@ class MinutesSheet(VoteWriter):
         remarks = self.section("minutes.remarks", note(record.remarks.text))
         named = [SignatureLine(signatory.role, signatory.name) for signatory in record.remarks.signatories]
         signatures = SignatureBlock(words("minutes.place_and_date"), named or signatories)
-        counts = self.section("minutes.annex.counts", earlier_counts(words, record.votes))
-        annexes = [[*counts, *lists, *self.section("minutes.annex.proxies", proxies)], list(self._technical_annex())]
+        counts = self.section("minutes.annex.counts", other_counts(words, record.votes))
+        roll_calls = self.section("minutes.annex.named", roll_call_tables(words, record, list(self._roll_calls())))
+        annexes = [
+            [*roll_calls, *counts, *lists, *self.section("minutes.annex.proxies", proxies)],
+            list(self._technical_annex()),
+        ]
         title = words("minutes", title=self.title)
         blocks = [*body, *remarks, signatures]
         return MinutesDocument(
@@ -74,12 +83,12 @@ class MinutesSheet(VoteWriter):
         """A row for each question: its number, its subject, its vote, and its place on that ballot."""
         rows = list(undecided)
         for label, subject, vote, number in questions:
-            decided, *more = [*self.verdict(vote, number, with_figures=False), *self._caveats(vote, number)]
+            decided, *more = [*self.verdict(vote, number), *self._caveats(vote, number)]
             verdict = "\n".join(filter(None, [decided, " ".join(more)]))
             rows.append([label, "\n".join([subject, *self.notices(vote, number)]), verdict])
         for seats in self.unopposed():
             label = self.numbers.get(seats.decision.rounds[0].election, str(len(rows) + 1))
-            rows.append([label, seats.position, unopposed_sentence(self.words, seats)])
+            rows.append([label, seats.position, self.unopposed_verdict(seats)])
         if places := {label: place for place, label in enumerate(dict.fromkeys(self.numbers.values()))}:
             rows.sort(key=lambda row: places[str(row[0])])
         columns = [
@@ -88,13 +97,13 @@ class MinutesSheet(VoteWriter):
         ]
         return self.section("decision.title", [TableBlock(columns, rows)] if rows else [])
 
-    def unopposed(self, only: str = "") -> list[UnopposedResult]:
-        """The positions that needed no vote: all of them, or `only` those of this vote of a meeting."""
+    def unopposed(self, vote_id: str = "") -> list[UnopposedResult]:
+        """The positions that needed no vote: all of them, or those of one vote of a meeting."""
         held, found = {vote.election.id: vote for vote in (*self.record.votes, *self.record.without_vote)}, []
         for election in self.record.meeting.view.votes if self.record.meeting else [self.record.election]:
             is_annulled = any(correction.kind == "annulled" for correction in election.corrections)
             is_void = self.record.meeting and election.eid and (is_annulled or election.status == "cancelled")
-            if only in ("", b64(election.id)) and not is_void:
+            if vote_id in ("", b64(election.id)) and not is_void:
                 found += held[election.id].results.unopposed if election.id in held else []
         return found
 
@@ -103,14 +112,48 @@ class MinutesSheet(VoteWriter):
         rounds = vote.results.rounds[number] if vote.results.rounds else []
         last = next((held for held in self.record.votes if rounds and held.id == rounds[-1].election), None)
         yield from self.warnings(last, rounds[-1].question) if last else self.warnings(vote, number)
-        for ordinal, held in enumerate(rounds, 1):
-            yield from islice(change_sentences(self.words, ordinal, held.changes, bool(vote.election.meeting)), 1)
+        for change in only(statements_of(vote.results, number), "change"):
+            yield worded(self.words, replace(change, more=[]))
+
+    def unopposed_verdict(self, position: UnopposedResult) -> str:
+        return worded(self.words, unopposed_statement(position.decision))
+
+    def _roll_calls(self) -> Iterator[NamedQuestion]:
+        for vote in self.record.votes:
+            for number, decision in enumerate(vote.results.decision or () if vote.public_votes else ()):
+                label = [self.words("minutes.item", number=self.question_number(vote, number))]
+                if vote.results.annulled:
+                    label.append(self.words("charts.annulled"))
+                elif len(decision.rounds) > 1:
+                    label.append(self.words("minutes.round", number=round_number(vote, decision)))
+                yield NamedQuestion(" · ".join(label), vote, number)
+
+    def question_number(self, vote: VoteRecord, number: int) -> str:
+        """How the annex refers to a question: by its number in the list of decisions."""
+        first = vote.results.decision_of(number).rounds[0]
+        if self.record.meeting:
+            has_several = len(vote.results.questions) > 1
+            return (
+                f"{self.numbers[vote.id]} ({vote.results.questions[number].text})"
+                if has_several
+                else self.numbers[vote.id]
+            )
+        begun = [(held.id, at) for held in self.record.votes for at in first_rounds_in(held)]
+        return str(begun.index((first.election, first.question)) + 1)
+
+    def election_facts(self) -> Iterator[Fact]:
+        """The nominations, and the rule that spans the questions."""
+        if states := self.record.nominations:
+            counts = {state: states[state] for state in ("accepted", "rejected", "withdrawn")}
+            yield "minutes.nominations", self.words("minutes.nominations.states", **counts)
+        if any(vote.election.one_office for vote in self.record.votes):
+            yield "minutes.offices", self.words("rule.one_office")
 
     def rulings_on_unopposed(self, vote: VoteRecord) -> Iterator[Block]:
         for number, seats in enumerate(vote.results.unopposed, len(vote.results.questions)):
             rulings = list(self.rulings(vote, number))
             if rulings and not self.record.meeting:  # There they stand under their item of the agenda.
-                yield from (HeadingBlock(seats.position), TextBlock(unopposed_sentence(self.words, seats), "decision"))
+                yield from (HeadingBlock(seats.position), TextBlock(self.unopposed_verdict(seats), "decision"))
             yield from rulings
 
     def attachments(self) -> Fact:
@@ -211,8 +254,10 @@ class ElectionSheet(MinutesSheet):
             ("minutes.opened", self.dated(first.results.began)),
             ("minutes.closed", self.dated(first.results.ended)),
             ("minutes.cast.ballots" if has_groups else "minutes.cast", " ".join(turnout)),
+            ("minutes.shares", words.number(self.record.shares) if first.results.poll.has_shares else None),
             ("minutes.ballot", self.secrecy(first)),
             ("minutes.tellers", next(iter(first.tellers), None)),
+            *self.election_facts(),
             self.attachments(),
         )
         body = [
@@ -226,9 +271,9 @@ class ElectionSheet(MinutesSheet):
 
     def _corrections(self) -> Iterator[Block]:
         for vote in self.record.votes:
-            if made := own_corrections(vote):
+            if made := list(self.corrections(own_corrections(vote))):
                 yield from [HeadingBlock(self.number(vote), 2)] if len(self.record.votes) > 1 else []
-                yield from self.corrections(made)
+                yield from made
 
     def _question(self, label: str, text: str, first: VoteRecord, number: int) -> Iterator[Block]:
         votes = {vote.id: vote for vote in self.record.votes}

@@ -8,35 +8,25 @@ from msgspec.structs import replace
 
 from ...reports.basis import moved_up
 from ...reports.catalogue import Catalogue, fraction
-from ...reports.decisions import (
-    decision_sentences,
-    fills_vacancy,
-    for_subject,
-    last_recounts,
-    open_reason,
-    ruling_sentence,
-)
+from ...reports.decisions import last_recounts
 from ...reports.document import Block, TextBlock, paragraph
-from ...reports.rounds import change_sentences
+from ...reports.record import RulingView
+from ...reports.statements import statements_of
+from ...reports.statements.count import count_statements
+from ...reports.statements.decision import interim_statement, ruling_statement
+from ...reports.statements.model import only
+from ...reports.wording import lines_of, worded
 from ...voting.anonymity import Exposure
 from ...voting.counting.conditions import conditions_of
+from ...voting.counting.traits import traits_of
 from ...voting.definitions.moment import from_time, zone_of
 from ...voting.scheme import is_named_vote
-from ...voting.seating.decision_types import Ruling
 from ..views.corrections import CorrectionView
-from ..views.rulings import RulingView
-from .counts import count_report, round_number
-from .people import exclusion_table, roll_call_table
+from .counts import count_report, own_count, round_number, seating_recount
+from .people import exclusion_table
 from .record import MinutesRecord, VoteRecord
 
-WITH_TICKS = ("plurality", "approval")
-OTHER_VERDICTS = {"quorum": "opening", "majority": "opening", "no_majority": "open"}
-OFFLINE_CAVEATS = {
-    "on_paper": "minutes.paper.matter",
-    "on_slips": "minutes.paper.matter",
-    "by_hand": "minutes.hands.matter",
-    "slips_and_hands": "minutes.slips_and_hands.matter",
-}
+HAND_OVERS = ("handed_over", "passed_on")
 
 
 class VoteWriter:
@@ -111,14 +101,26 @@ class VoteWriter:
         return " ".join([words(key), *exceptions])
 
     def circumstances(self, vote: VoteRecord) -> Iterator[Block]:
-        """For a vote of a meeting, or a further round: when it was held, who was there, and who took part."""
-        words, results = self.words, vote.results
-        times = {"from": self.clock(results.began), "to": self.clock(results.ended)}
-        held = words("minutes.held" if results.ended else "minutes.held.unclosed", **times)
-        took_part = words("minutes.took_part", share=self.took_part(vote))
-        sentences = [held, self.secrecy(vote), *self._presence(vote), took_part, *self.turnout(vote)]
-        yield TextBlock(" ".join(sentences) if results.tally else held, "detail")
+        """For a vote of a meeting, or a further round. A meeting has the rest of `participation` in an annex."""
+        words = self.words
+        if not vote.results.tally:
+            sentences = [self._period(vote)]
+        elif self.record.meeting:
+            quorate = words("minutes.quorate") if vote.presence and vote.presence.has_quorum else ""
+            sentences = [self.secrecy(vote), words("minutes.took_part", share=self.took_part(vote)), quorate]
+        else:
+            sentences = [self.participation(vote), self.secrecy(vote)]
+        yield from paragraph(*sentences, style="detail")
         yield from exclusion_table(words, self.record, vote)
+
+    def participation(self, vote: VoteRecord) -> str:
+        """When a vote was held, who was there, and who took part."""
+        took_part = self.words("minutes.took_part", share=self.took_part(vote))
+        return " ".join([self._period(vote), *self._presence(vote), took_part, *self.turnout(vote)])
+
+    def _period(self, vote: VoteRecord) -> str:
+        times = {"from": self.clock(vote.results.began), "to": self.clock(vote.results.ended)}
+        return self.words("minutes.held" if vote.results.ended else "minutes.held.unclosed", **times)
 
     def _presence(self, vote: VoteRecord) -> Iterator[str]:
         words, presence = self.words, vote.presence
@@ -132,8 +134,6 @@ class VoteWriter:
         if is_weighted:
             share = self.share(presence.present_weight, presence.members_weight, presence.needed if by_weight else None)
             yield words("minutes.present.votes", share=share)
-        if presence.has_quorum:
-            yield words("minutes.quorate")
         if presence.needed is not None:
             yield words("minutes.quorum.votes" if by_weight else "minutes.quorum.members", count=presence.needed)
 
@@ -149,18 +149,14 @@ class VoteWriter:
             if self.record.remarks.notices.get(str(notice.index), number) == number:
                 yield self.words("decision.notice", text=notice.text)
 
-    def verdict(self, vote: VoteRecord, number: int, *, with_figures: bool = True) -> list[str]:
-        """The decision on a question, and whatever would be misleading to leave out."""
-        words, results = self.words, vote.results
-        if results.annulled:
-            return [words("charts.annulled"), words("charts.annulled.reason", reason=results.annulled)]
-        if results.decision is None:
-            return [words("minutes.vote.cancelled" if results.status == "cancelled" else "minutes.uncounted")]
-        decision = results.decision[number] if with_figures else replace(results.decision[number], recounts=[])
-        verdict, *reasons = decision_sentences(words, results.questions[number], decision)
-        if decision.verdict == "carried" and not decision.seats and self.is_amended(vote, number):
-            verdict = words("minutes.carried.amended")
-        return [verdict, *reasons]
+    def verdict(self, vote: VoteRecord, number: int) -> list[str]:
+        """The decision on a question, how it came about, and what happens next."""
+        statements = only(statements_of(vote.results, number), "decision", "next")
+        if not statements:
+            return [self.words("minutes.vote.cancelled" if vote.results.status == "cancelled" else "minutes.uncounted")]
+        if statements[0].key == "charts.verdict.carried" and self.is_amended(vote, number):
+            statements[0] = replace(statements[0], key="minutes.carried.amended")
+        return lines_of(self.words, statements)
 
     def is_amended(self, vote: VoteRecord, number: int) -> bool:
         """Whether the wording that was decided on is not the one that was first moved."""
@@ -173,47 +169,46 @@ class VoteWriter:
             return
         if not results.final:
             yield words("charts.disputed" if results.disputed else "charts.notyet")
-        if vote.presence and vote.presence.has_quorum is False:
-            yield words("minutes.inquorate")
-        if other := results.at_opening[number] if results.at_opening else None:
-            verdict = words(f"charts.{OTHER_VERDICTS.get(other.verdict, 'verdict')}.{other.verdict}")
-            yield words(f"charts.opening.{other.of}", voters=other.voters, verdict=verdict)
-        if results.accounting.silent and results.basis[number].unfinished == "possible":
-            yield words("decision.unfinished", count=results.accounting.silent)
+        statements = statements_of(results, number)
+        is_stated = any(statement.key == "charts.quorum.absent" for statement in statements)
+        if vote.presence and vote.presence.has_quorum is False and not is_stated:
+            yield words("charts.quorum.absent")
+        yield from lines_of(words, only(statements, "doubt"))
 
     def decision_and_count(self, vote: VoteRecord, number: int) -> Iterator[Block]:
         """A round that another followed states only its own count. The decision stands with the last one."""
-        words, results = self.words, vote.results
-        verdict = self.verdict(vote, number)
-        if results.tally is None or results.outcome is None or results.decision is None:
-            yield TextBlock(" ".join(verdict), "decision")
+        words = self.words
+        results = vote.results
+        verdict, *reasons = self.verdict(vote, number)
+        if results.tally is None:
+            yield from paragraph(verdict, *reasons, style="decision")
             return
-        decision, report = results.decision[number], count_report(words, vote, number)
-        ordinal = round_number(vote, decision)
-        winners = [seat.name for seat in decision.seats if seat.round == ordinal and not seat.replaces]
-        for held in results.rounds[number][ordinal - 1 : ordinal]:
-            yield from paragraph(*change_sentences(words, ordinal, held.changes, bool(vote.election.meeting)))
-        if results.annulled or ordinal == len(decision.rounds):
-            yield TextBlock(verdict[0], "decision")
-            yield from paragraph(*verdict[1:])
+        decision = results.decision_of(number)
+        count = own_count(vote, number, seating_recount(vote, number))
+        winners = [seat.name for seat in decision.seats if seat.round == count.round and not seat.replaces]
+        for change in only(statements_of(results, number), "change"):
+            if change.values["number"] == count.round:
+                yield TextBlock(worded(words, change))
+        if results.annulled or count.round == len(decision.rounds):
+            yield TextBlock(verdict, "decision")
+            yield from paragraph(*reasons)
         else:
-            reason = open_reason(words, report.question, report.outcome.verdict)
-            elected = words(for_subject("minutes.round.elected", report.question), names=words.join(winners))
-            yield from paragraph(elected if winners else "", reason, words("minutes.round.followed"))
-        paper, votes = report.outcome.paper, report.outcome.counted + report.outcome.blank
-        decisive = results.basis[number].paper == "possible" and paper and paper.votes < votes and not results.annulled
-        on_paper = [words(OFFLINE_CAVEATS[offline_form(vote)])]
-        moved = moved_up(decision, ordinal, report.question, results.tally["questions"][number])
-        yield from paragraph(words("minutes.moved_up", names=words.join(moved)) if moved else "", *report.sentences())
-        yield from paragraph(*self.warnings(vote, number), *(on_paper if decisive else []))
-        is_by_most = ordinal > 1 and report.question.method in WITH_TICKS and not conditions_of(report.question)
-        recount = last_recounts(decision).get(ordinal)
-        is_for_vacancy = recount is not None and fills_vacancy(decision, recount)
-        remarks = [words("minutes.vacancy")] if is_for_vacancy else report.below_quota(winners)
-        method = [report.method(), words("minutes.round.most") if is_by_most else "", *remarks]
-        yield from paragraph(*method, *report.limits(), *report.minor_lots(), style="detail")
+            yield TextBlock(worded(words, interim_statement(count, winners)))
+        statements = [] if results.annulled else count_statements(results, number, count)
+        moved = moved_up(decision, count.round, count.question, results.tally["questions"][number])
+        successors = words("minutes.moved_up", names=words.join(moved)) if moved and not results.annulled else ""
+        yield from paragraph(successors, worded(words, *only(statements, "reason")))
+        doubted = {statement.topic for statement in only(statements, "warning")}  # A warning comes with its figures.
+        yield from paragraph(*self.warnings(vote, number), worded(words, *only(statements, *doubted)))
+        report = count_report(words, vote, count)
+        method = [report.method()]
+        if count.round > 1 and traits_of(count.question.method).ticks and not conditions_of(count.question):
+            method.append(words("minutes.round.most"))
+        if seating_recount(vote, number) != last_recounts(decision).get(count.round):
+            method.append(words("minutes.vacancy"))
+        method += [*report.below_quota([] if results.annulled else winners), *report.limits()]
+        yield from paragraph(*method, worded(words, *only(statements, "method")), style="detail")
         yield from report.tables()
-        yield from roll_call_table(words, self.record, vote, number)
         yield from self.rulings(vote, number)
 
     def rulings(self, vote: VoteRecord, number: int) -> Iterator[Block]:
@@ -221,7 +216,7 @@ class VoteWriter:
         for ruling in vote.results.rulings:
             if ruling.question != number or self._round_before(vote, ruling) != vote.id:
                 continue
-            text = ruling_sentence(words, Ruling(number, ruling.kind, ruling.candidates, ruling.chosen), ruling.reason)
+            text = worded(words, ruling_statement(replace(ruling, taken_back=None)))
             yield TextBlock(words("minutes.ruling", time=self.clock(ruling.at), text=text))
             if back := ruling.taken_back:
                 yield TextBlock(words("minutes.ruling.taken_back", time=self.clock(back.at), reason=back.reason))
@@ -234,8 +229,14 @@ class VoteWriter:
         return ended.get(max((time for time in ended if time <= from_time(ruling.at)), default=0), vote.id)
 
     def corrections(self, corrections: list[CorrectionView]) -> Iterator[Block]:
-        """Each is worded by the message for its kind, as on the pages."""
+        """Each is worded by the message for its kind, as on the pages.
+
+        A later hand-over is left out, so that a reprint equals the signed copy.
+        """
+        finished = self.record.finished_at
         for made in corrections:
+            if made.kind in HAND_OVERS and finished and made.at and made.at > finished:
+                continue
             key = "corrected.notice.off" if made.kind == "notice" and not made.text else f"corrected.{made.kind}"
             times = {"from": self.dated(made.before), "to": self.dated(made.after)}
             text = self.words(key, text=made.text or "", count=made.count or 0, **times)
@@ -253,7 +254,7 @@ def slips_in(vote: VoteRecord) -> int:
 
 
 def offline_form(vote: VoteRecord) -> str:
-    """How those voted who did not vote online. It is a key of `OFFLINE_CAVEATS`."""
+    """How those voted who did not vote online. It is part of a message's key."""
     if not vote.election.meeting:
         return "on_paper"
     if not slips_in(vote):

@@ -4,7 +4,9 @@ from typing import Annotated
 
 import msgspec
 from falcon.asgi import Response
+from msgspec import UNSET, UnsetType
 
+from ...voting.definitions.language import Language
 from ..actions.ballot_files import BallotFormat, ballot_file
 from ..plumbing.describe import ELECTION, Media, route
 from ..plumbing.parse import OCTETS
@@ -16,14 +18,17 @@ from ..views.turnout import TurnoutCache, TurnoutView
 
 class Results(Routes):
     @route(f"GET {ELECTION}/results", "guest", etag=True, gzip=True, by_trustee_link=True)
-    async def results(self, user: bytes, election: bytes) -> ResultsView:
-        """The count, every round of it, and the accounting.
+    async def results(self, user: bytes, election: bytes, language: Language | UnsetType = UNSET) -> ResultsView:
+        """The count, every round of it, the accounting, and the result in words.
 
+        The statements are in the election's language, or in `language`.
         Without a token only where the election's audience is everyone.
         """
         async with self._reading() as connection:
             seen = await shown_election(connection, election, user)
-            return await results_of(self._services, connection, seen.election, for_committee=bool(seen.seat))
+            return await results_of(
+                self._services, connection, seen.election, for_committee=bool(seen.seat), language=language or ""
+            )
 
     @route(f"GET {ELECTION}/ballot-file", "guest", "NotPublished", answer=Media(OCTETS, "the file"), large=True)
     async def ballot_file(

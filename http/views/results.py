@@ -5,39 +5,38 @@ from datetime import datetime
 from typing import Annotated
 
 import msgspec
+from msgspec.structs import asdict
 
-from ...ledger.format.base64url import b64
 from ...ledger.format.frame import parse_frame, read_u64
-from ...projections import corrections, decisions, franchises, history, paper, queries
+from ...projections import franchises, paper, queries
 from ...projections.anonymity import sets_of
-from ...projections.result_notes import BallotNotice, bases_of, most_votes, silent_voters, standing_notices
+from ...projections.result_notes import most_votes, silent_voters
+from ...projections.results import load_result
 from ...projections.rows import Connection
 from ...replay.audit.report import CAVEAT
-from ...reports.basis import Basis, judged
+from ...reports.basis import Basis
+from ...reports.catalogue import Catalogue, catalogue
+from ...reports.record import ResultRecord
+from ...reports.statements import subjects_of
+from ...reports.statements.model import ResultStatement
+from ...reports.wording import worded
 from ...schemes.blind.projections import boards
 from ...voting.anonymity import exposed_in_batch, exposure
-from ...voting.counting.at_opening import OtherVerdict
-from ...voting.counting.outcome import QuestionOutcome, outcomes_of
 from ...voting.counting.result_types import CountDocument
 from ...voting.counting.seat_rules import SeatLimit
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import to_time
-from ...voting.definitions.question import Question
 from ...voting.franchise import Franchise
-from ...voting.further_rounds.standing import RoundSummary, corrected_decision
-from ...voting.leading_rounds import Family
+from ...voting.further_rounds.standing import corrected_decision
 from ...voting.life_cycle import PUBLISHED, TALLIED
 from ...voting.paper import decode_paper
-from ...voting.rulings import in_force
 from ...voting.scheme import is_named_vote
 from ...voting.seating.decision import Decision
-from ...voting.seating.unopposed import UnopposedResult, decide_unopposed
 from ...voting.tally import valid_ballots
 from ...voting.weight import as_number, joined
 from ..plumbing.parse import doc
 from ..services import Services
 from .elections import StatusWord
-from .rulings import RulingView, ruling_views
 from .secrecy import SecrecyWarning, warning_views
 
 
@@ -81,7 +80,16 @@ class PaperResult(msgspec.Struct, frozen=True):
     slips: Annotated[int, doc("In a meeting: how many of these members voted on a paper slip instead of by hand.")] = 0
 
 
-class ResultsView(msgspec.Struct, frozen=True):
+class StatementView(ResultStatement, frozen=True):
+    """One thing that is said about a result. `text` is the message `key` with its `values`, and any `more` sentences.
+
+    `round` is the round of voting whose count it describes, or 0 if it describes the decision as a whole.
+    """
+
+    text: str
+
+
+class ResultsView(ResultRecord, msgspec.Struct, frozen=True, kw_only=True):
     """`tally` is the count document with every round of every question, and `outcome` what it means for each. `final`:
     a majority of the nodes found the same. `disputed`: a node found something else. `board_attested`: the entries in
     which nodes confirm the published ballots. Voting `began` and `ended` at these times.
@@ -93,9 +101,6 @@ class ResultsView(msgspec.Struct, frozen=True):
 
     status: StatusWord
     title: str
-    questions: list[Question]
-    tally: CountDocument | None
-    outcome: list[QuestionOutcome] | None
     final: bool
     disputed: bool
     attestations: list[AttestationView]
@@ -103,20 +108,11 @@ class ResultsView(msgspec.Struct, frozen=True):
     accounting: Accounting
     began: datetime | None
     ended: datetime | None
-    at_opening: list[OtherVerdict | None] = []
     exposed: int = 0
     alone: int = 0
-    annulled: Annotated[str | None, doc("The reason, if this vote of a meeting was annulled.")] = None
     paper: PaperResult | None = None
     secrecy: list[SecrecyWarning] = []
-    decision: Annotated[list[Decision] | None, doc("What each question has come to, over all its rounds.")] = None
     decision_version: Annotated[int, doc("Changes with every ruling and further round. A ruling can name it.")] = 0
-    rulings: list[RulingView] = []
-    notices: Annotated[list[BallotNotice], doc("They may correct a question, so show them with its verdict.")] = []
-    in_meeting: Annotated[bool, doc("It is a vote of a meeting, whose roll has those who were present.")] = False
-    unopposed: Annotated[list[UnopposedResult], doc("Who is elected without a vote, after the rulings.")] = []
-    basis: Annotated[list[Basis], doc("By question: the counts that decided, and what could change them.")] = []
-    rounds: Annotated[list[list[RoundSummary]], doc("By question, if it had several. The last one decides.")] = []
     next_round: Annotated[list[int], doc("The questions that can get a further round now.")] = []
     in_open_round: Annotated[list[int], doc("Questions that take no ruling but `accepted` until a round ends.")] = []
     limits: Annotated[list[list[SeatLimit]], doc("By question, with the candidates of all its rounds.")] = []
@@ -124,6 +120,10 @@ class ResultsView(msgspec.Struct, frozen=True):
         list[Decision] | None,
         doc("For the committee of an election that keeps the seating rules of 0.4, if today's decide otherwise."),
     ] = None
+    statements: Annotated[
+        list[list[StatementView]],
+        doc("The result in words and in reading order: for each question, and then for each of `unopposed`."),
+    ] = []
 
 
 def accounting_of(
@@ -154,62 +154,52 @@ def accounting_of(
 
 
 async def results_of(
-    services: Services, connection: Connection, row: queries.ElectionRow, *, for_committee: bool = False
+    services: Services,
+    connection: Connection,
+    row: queries.ElectionRow,
+    *,
+    for_committee: bool = False,
+    language: str = "",
 ) -> ResultsView:
     found = await queries.attestations(connection, row.election)
     needed, board = await queries.majority_of_nodes(connection), await boards.attesting(connection, row.election)
     issued = await franchises.voted(connection, row.election, only_online=True)
     draft = await services.draft(connection, row)
-    tally: CountDocument | None = None if row.tally is None else msgspec.json.decode(row.tally)
+    record, family = await load_result(connection, row, draft)
+    tally = record.tally
     # Before the count is published, nobody can agree with it.
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]
     sets = [] if tally is None else await sets_of(connection, row, draft)
-    family = await decisions.decided(connection, row.election) if row.tally else Family()
     standings = family.questions(row.election)
-    decided = [own.decision for own in standings] or None
-    rulings = await decisions.rulings_of(connection, row.election) if draft.unopposed and row.rulings else []
-    unopposed = decide_unopposed(
-        b64(row.election),
-        len(draft.questions),
-        draft.unopposed or (),
-        [ruling for _, ruling in in_force(rulings)],
-        draft.vacancies or (),
-    )
-    ruled = [*(decided or ()), *(seats.decision for seats in unopposed)]
-    corrected = (await corrections.of(connection, [row.election]))[row.election]
-    bases = await bases_of(connection, row, decided)
     return ResultsView(
+        **asdict(record),
+        statements=statement_views(record, catalogue(language or draft.language)),
         status=row.status.value,
         title=draft.title,
-        questions=draft.questions,
-        tally=tally,
-        outcome=None if tally is None else judged(outcomes_of(draft.questions, tally), bases),
         final=sum(one.agrees for one in attested) >= needed,
         disputed=not all(one.agrees for one in attested),
         attestations=attested,
         board_attested=board,
-        accounting=accounting_of(row, tally, issued, bases),
-        basis=bases,
+        accounting=accounting_of(row, tally, issued, record.basis),
         began=await time_of_entry(connection, row.started_at or (row.opened_at if row.closed_at else None)),
         ended=await time_of_entry(connection, row.closed_at),
-        at_opening=await history.other_verdicts(connection, row),
         exposed=exposure(sets).exposed,
         alone=exposure(sets).alone,
         secrecy=warning_views(sets),
-        annulled=await corrections.annulment(connection, row.election) if row.meeting else None,
         paper=await _paper_result(connection, row) if tally and "paper" in tally else None,
-        decision=decided,
         decision_version=family.decision_version or row.ruled_at or 0,
-        rounds=[own.rounds for own in standings],
         next_round=family.next_round(row.election),
         in_open_round=family.in_open_round(row.election),
         limits=[own.limits for own in standings],
         corrected_decision=corrected_decision(standings) if for_committee else None,
-        rulings=await ruling_views(connection, row, ruled) if ruled else [],
-        notices=standing_notices(corrected),
-        in_meeting=bool(row.meeting),
-        unopposed=unopposed,
     )
+
+
+def statement_views(record: ResultRecord, words: Catalogue) -> list[list[StatementView]]:
+    return [
+        [StatementView(**asdict(statement), text=worded(words, statement)) for statement in statements]
+        for _, statements in subjects_of(record)
+    ]
 
 
 async def _paper_result(connection: Connection, row: queries.ElectionRow) -> PaperResult | None:

@@ -16,13 +16,14 @@ from ...mail.bounce import message_name
 from ...mail.languages import VoterLanguages
 from ...mail.letter import Addressee, Kind, Letter
 from ...mail.message import MailMessage, compose
-from ...mail.notices import Occasion, occasion_of
+from ...mail.notices import Occasion
 from ...mail.provider import Provider
 from ...mail.transport import Delivery
 from ...voting.definitions.draft import decode_draft
 from ...voting.election.addresses import NOBODY, ListedAddress
 from ...voting.election.mail import CANCELLATION, INVITATION, MailOrdered
-from .. import corrections, history, personal_links, queries
+from ...voting.life_cycle import OPEN
+from .. import corrections, personal_links, queries
 from ..agenda import announced
 from ..branding import current_branding
 from ..call_mail import CALL_KINDS, with_call
@@ -30,7 +31,7 @@ from ..contacts import current_contact
 from ..correction_notes import with_corrections
 from ..private import ROLLS_AT_ONCE, PrivateReader, addresses_in
 from ..reissues import allowed_proxies, had_voted
-from ..result_notes import with_result_notes
+from ..results import with_result
 from ..rows import Connection, column
 from ..trustee_links import trustee_links
 from ..trustees import sole_holder
@@ -116,10 +117,9 @@ class Writer:
         dated = row.with_dates(decode_draft(draft))
         private = PrivateReader(self._vault)
         dated = replace(dated, contact=await current_contact(connection, private, row, dated.contact))
-        tally = row.tally if due.kind in ("result", "decision") else None
-        at_opening = await history.other_verdicts(connection, row) if tally else []
-        occasion = occasion_of(self._post.site, b64(due.election), dated, due.status, tally, at_opening)
-        occasion = await with_result_notes(connection, row, occasion)
+        occasion = Occasion(self._post.site, b64(due.election), dated, is_open=due.status == OPEN)
+        if due.kind in ("result", "decision"):
+            occasion = await with_result(connection, row, occasion)
         if due.kind in CALL_KINDS:
             occasion = await with_call(connection, private, row, occasion)
         elif row.is_meeting:

@@ -15,15 +15,15 @@ from ...ledger.format.entry import Entry
 from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
 from ...mail.letter import Kind
-from ...mail.notices import letterhead, occasion_of
+from ...mail.notices import Occasion, letterhead
 from ...mail.outbox import Outbox
 from ...voting.definitions.draft import decode_draft
-from ...voting.life_cycle import DRAFT
+from ...voting.life_cycle import DRAFT, OPEN
 from ...voting.tables import ids_in
-from .. import history, queries
+from .. import queries
 from ..branding import current_branding
 from ..private import PrivateReader, address_in, named_in
-from ..result_notes import with_result_notes
+from ..results import with_result
 from ..rows import Connection, column
 from ..scheme import node_schemes
 from ..trustees import sole_holder
@@ -71,9 +71,8 @@ class Notifying:
             [entry] = await self._node.table.read_some([row.draft_at or 0])
             document = entry.private or b""
         draft = row.with_dates(decode_draft(document))
-        at_opening = await history.other_verdicts(connection, row)
-        occasion = occasion_of(self._site, b64(election), draft, row.status, row.tally, at_opening)
-        occasion = await with_result_notes(connection, row, occasion)
+        occasion = Occasion(self._site, b64(election), draft, is_open=row.status == OPEN)
+        occasion = await with_result(connection, row, occasion)
         values, head = occasion.values(kind, draft.language), letterhead(draft, await current_branding(connection))
         for user in dict.fromkeys([row.organiser, *ids_in(row.organisers or b"")]):
             account = await queries.account_by_user(connection, user)

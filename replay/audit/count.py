@@ -8,10 +8,8 @@ from dataclasses import replace
 from ...ledger.format.entry import Entry
 from ...voting import events as e
 from ...voting import tables as t
-from ...voting.counting.outcome import outcome_of
 from ...voting.counting.result_types import Result
 from ...voting.counting.withdrawal import Withdrawn
-from ...voting.counting.words import headline
 from ...voting.definitions import document
 from ...voting.definitions.definition import Definition
 from ...voting.paper import EnteredPaper
@@ -124,7 +122,6 @@ def _outcomes(definition: Definition, made: bytes) -> list[Outcome]:
             winners=result["winners"],
             names=[question.candidates[winner] for winner in result["winners"]],
             margin=as_number(joined(result["margin"], result.get("decimals"))),
-            headline=headline(question, outcome_of(question, result)),
         )
         for question, result in zip(definition.questions, results, strict=True)
     ]

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from msgspec import to_builtins
 
 from ...ledger.format.newer import NEWER
+from ...reports.record import ResultRecord
 from ...voting import events
 from ...voting.franchise import Franchise
 from ...voting.further_rounds.standing import RoundSummary
@@ -286,6 +287,7 @@ class ElectionReport:
     unopposed: Sequence[UnopposedResult] = ()
     rounds: Sequence[Sequence[RoundSummary]] = ()
     corrected_decision: Sequence[Decision] | None = None
+    result: ResultRecord | None = None  # What the statements are made from. It is not part of the JSON.
 
 
 @dataclass(frozen=True, slots=True)
@@ -358,9 +360,10 @@ class Report:
 
     def to_json(self) -> dict[str, Any]:
         """The report as values for JSON, without the series, which may be long: see `show.json_parts`."""
-        elections = [asdict(replace(election, series=())) for election in self.elections]
+        elections = [asdict(replace(election, series=(), result=None)) for election in self.elections]
         for election in elections:
             del election["series"], election["verified_steps"], election["named"], election["fingerprints"]
+            del election["result"]
             election["decision"] = to_builtins(election["decision"])
             for name in ("unopposed", "rounds", "corrected_decision"):
                 if any((value := election.pop(name)) or ()):

@@ -7,11 +7,13 @@ from dataclasses import asdict
 from ...ledger.format.base64url import b64
 from ...ledger.format.newer import NEWER
 from ...reports.catalogue import catalogue
-from ...reports.decisions import decision_sentences, verdict_sentence
-from ...reports.rounds import change_sentence, turnout_sentence
+from ...reports.statements import subjects_of
+from ...reports.statements.decision import verdict_statement
+from ...reports.statements.model import only
+from ...reports.wording import worded
 from ...voting.definitions.moment import to_time
 from ...voting.seating.decision import Decision
-from ..corrections import correction_words, other_verdict_words, period, written
+from ..corrections import correction_words, period, written
 from ..terminal import say
 from .report import CAVEAT, LEVELS, CorrectionReport, ElectionReport, Level, Minting, RejectedStep, Report, RulingReport
 from .series import COLUMNS
@@ -34,7 +36,7 @@ def show_report(report: Report, *, pinned: bool) -> None:
             numbers = ", ".join(str(meeting.votes.index(vote) + 1) for vote in meeting.unsigned) or "none"
             say(f"  NOTICE: the code file was declared lost. Votes that were opened or closed without it: {numbers}")
         for number, vote in enumerate(meeting.votes, 1):
-            title, *lines = election_lines(elections.pop(vote), counted=counted, in_meeting=True)
+            title, *lines = election_lines(elections.pop(vote), counted=counted)
             say("", f"  {number} of {len(meeting.votes)}: {title}", *(f"  {line}" for line in lines))
         say("")
     for election in elections.values():
@@ -72,10 +74,6 @@ def _changed_rounds(*elections: ElectionReport) -> str:
     return "; but the organiser CHANGED a further round (see CORRECTED)" if is_changed else ""
 
 
-def _worded(decision: Decision) -> str:
-    return " ".join(decision_sentences(catalogue("en"), None, decision))
-
-
 def _says_more(decision: Decision) -> bool:
     """Whether the count alone does not tell it."""
     return decision.differs or bool(decision.passed_over) or any(seat.term for seat in decision.seats)
@@ -89,7 +87,7 @@ def _ruling_line(ruling: RulingReport) -> str:
     return "  " + line.replace("\n", " ")
 
 
-def election_lines(election: ElectionReport, *, counted: bool = True, in_meeting: bool = False) -> list[str]:
+def election_lines(election: ElectionReport, *, counted: bool = True) -> list[str]:
     """Title, numbers and winners of one election. Not `counted`: nobody tried to count it."""
     numbers = asdict(election.accounting)
     lines = [f"{election.title or election.election} ({election.status}{', DISPUTED' if election.disputed else ''})"]
@@ -97,17 +95,7 @@ def election_lines(election: ElectionReport, *, counted: bool = True, in_meeting
     shown = ((name, "-" if number is None else number) for name, number in numbers.items())
     lines.append("  " + "  ".join(f"{name} {number}" for name, number in shown))
     lines += [_correction_line(one) for one in election.corrections if not one.on_list]
-    others = {one.question: one for one in election.at_opening}
-    for number, outcome in enumerate(election.outcomes):
-        count = f"{outcome.method}, rounds: {outcome.rounds}, margin: {outcome.margin}"
-        lines.append(f"  {outcome.text} {outcome.headline} ({count})")
-        if election.decision and _says_more(decision := election.decision[number]):
-            lines.append(f"    DECISION: {_worded(decision)}")
-        lines += _round_lines(election, number, in_meeting)
-        if other := others.get(number):
-            lines.append(f"    NOTICE: {other_verdict_words(other.verdict, other.of, other.voters)}")
-    for seats in election.unopposed if election.status == "tallied" else ():
-        lines.append(f"  {seats.position} (unopposed) {_worded(seats.decision)} This rests on the committee's word.")
+    lines += (line.replace("\n", " ") for line in _result_lines(election))
     lines += map(_ruling_line, election.rulings)
     lines += _paper_lines(election)
     lines += _code_lines(election)
@@ -134,14 +122,23 @@ def election_lines(election: ElectionReport, *, counted: bool = True, in_meeting
     return lines
 
 
-def _round_lines(election: ElectionReport, question: int, in_meeting: bool) -> Iterator[str]:
-    words, corrected = catalogue("en"), election.corrected_decision
-    for number, held in enumerate(election.rounds[question] if election.rounds else (), 1):
-        yield f"    {turnout_sentence(words, number, held)}"
-        for change in held.changes:
-            yield f"      CORRECTED: {change_sentence(words, change, in_meeting)}".replace("\n", " ")
-    if election.decision and corrected and corrected[question] != election.decision[question]:
-        yield f"    NOTICE: {words('rounds.earlier_rules')} {verdict_sentence(words, None, corrected[question])}"
+def _result_lines(election: ElectionReport) -> Iterator[str]:
+    words = catalogue("en")
+    corrected = election.corrected_decision
+    if (record := election.result) is None:
+        return
+    for number, (subject, statements) in enumerate(subjects_of(record)):
+        if number >= len(record.questions):
+            yield f"  {subject}: {worded(words, *statements)} This rests on the committee's word."
+            continue
+        outcome = election.outcomes[number]
+        yield f"  {subject} {outcome.headline} ({outcome.method}, rounds: {outcome.rounds}, margin: {outcome.margin})"
+        for statement in only(statements, "reason", "warning", "rounds", "heading", "votes"):
+            label = "CORRECTED: " if statement.topic == "change" else "NOTICE: "
+            yield f"    {label if statement.role == 'warning' else ''}{worded(words, statement)}"
+        if corrected and corrected[number] != record.decision_of(number):
+            verdict = verdict_statement(record.questions[number], corrected[number])
+            yield f"    NOTICE: {words('rounds.earlier_rules')} {worded(words, verdict)}"
 
 
 def _rejected_line(step: RejectedStep) -> str:

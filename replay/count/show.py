@@ -1,17 +1,21 @@
 """Prints a count for people, with a table of all rounds."""
 
 from collections.abc import Sequence
+from typing import cast
 
+from msgspec.structs import replace
 from rich.console import Console
 from rich.table import Table
 from rich.text import Text
 
 from ...reports.catalogue import catalogue
-from ...reports.decisions import explanations, verdict_sentence
-from ...voting.counting.conditions import MOTION
+from ...reports.record import record_of_count
+from ...reports.statements import statements_of
+from ...reports.statements.model import headline, only, without
+from ...reports.wording import lines_of
 from ...voting.counting.outcome import OptionLine, QuestionOutcome, RoundOutcome, outcome_of, with_point
-from ...voting.counting.result_types import Result
-from ...voting.counting.words import headline, remarks
+from ...voting.counting.result_types import CountDocument, Result
+from ...voting.counting.traits import traits_of
 from ...voting.definitions.question import Question
 from ...voting.harmless import plain
 from ...voting.seating.decision import Decision
@@ -28,11 +32,15 @@ def print_count(console: Console, question: Question, result: Result, decision: 
     if "grades" in result:
         console.print(_grades(names, question.grades, result))
     written = [f"written in: {one['name']} {one['votes']}" for one in result.get("write_ins", {}).get("listed", ())]
-    ending = [headline(question, outcome), _last_line(question, outcome)]
+    record = record_of_count([question], cast(CountDocument, {"questions": [result]}))
+    statements = statements_of(replace(record, decision=[decision] if decision else None), 0)
+    details = without(statements, "verdict", "lead", "votes", "heading")
+    details.sort(key=lambda statement: not statement.round)  # The count stands above, and the decision comes last.
     if decision:
-        words = catalogue("en")
-        ending = [*explanations(words, question, decision), verdict_sentence(words, question, decision)]
-    for line in (*written, *remarks(question, outcome), *ending):
+        lines = lines_of(catalogue("en"), [*details, *only(statements, "verdict")])
+    else:
+        lines = [*lines_of(catalogue("en"), [*details, headline(statements)]), _last_line(question, outcome)]
+    for line in (*written, *lines):
         console.print(_text(line), soft_wrap=True)
 
 
@@ -46,7 +54,7 @@ def _votes(votes: int | str | None, result: Result) -> str:
 
 
 def _last_line(question: Question, outcome: QuestionOutcome) -> str:
-    if question.method == MOTION:
+    if traits_of(question.method).is_motion:
         return f"verdict: {outcome.verdict}   margin: {outcome.margin}"
     winners = ", ".join(question.candidates[winner] for winner in outcome.winners) or "nobody"
     return f"elected: {winners}   margin: {outcome.margin}"

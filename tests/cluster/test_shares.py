@@ -45,8 +45,8 @@ def test_each_question_is_decided_by_the_shares_of_those_entitled(town: Town) ->
         assert [(one["roll"], one["needed"], one["reached"]) for one in quorums] == [(2.75, 2, 2.625), (2, 1, 1)]
         await town.counted(election)
         said = result_text(await town.attested(election))
-        assert "Carried: 2.5 yes, 0.125 no." in said and "Needed: 1.376 yes of 2.75" in said
-        assert "Ada wins with 0.125 votes of 0.125" in said and "For North: 1 of 2 voters took part." in said
+        assert "Carried." in said and "Yes: 2.5 shares (90.9 % of 2.75)" in said and "No: 0.125 shares" in said
+        assert "by 0.125 to 0 shares" in said and "Only for North: 1 of 2 took part." in said
         assert not (await town.audit()).findings
 
     town.run(story())

@@ -8,7 +8,8 @@ import msgspec
 import pytest
 
 from ballot.mail.letter import LANGUAGES, word
-from ballot.mail.notices import Occasion, occasion_of
+from ballot.mail.notices import Occasion
+from ballot.reports.record import record_of_count
 from ballot.voting.counting import count_election
 from ballot.voting.counting.at_opening import OtherVerdict, Verdict
 from ballot.voting.definitions.draft import DraftBody, DraftChange, amended, decode_draft, draft_of, encode_draft
@@ -23,7 +24,8 @@ def drafted(**fields):
 
 def text(draft, kind="invitation", language=None, status="open", tally=None) -> str:
     kept = decode_draft(encode_draft(draft))
-    return occasion_of("https://vote.example", "ID", kept, status, tally).letter(kind, language).text
+    result = record_of_count(kept.questions, json.loads(tally)) if tally else None
+    return Occasion("https://vote.example", "ID", kept, status == "open", result).letter(kind, language).text
 
 
 @pytest.mark.parametrize(
@@ -100,7 +102,7 @@ def test_the_result_is_told_once_it_is_final(votes, said) -> None:
     draft = drafted()
     tally = json.dumps({"questions": count_election(draft.questions, [[vote] for vote in votes])}).encode()
     assert said in text(draft, "result", status="tallied", tally=tally)
-    assert said not in text(draft, "result", status="published", tally=tally)
+    assert said not in text(draft, "result", status="published")
 
 
 @pytest.mark.parametrize("kind", ["counted", "result"])
@@ -119,8 +121,15 @@ def test_a_verdict_that_would_differ_with_the_roll_of_the_opening_says_so(kind, 
     tally = json.dumps({"questions": count_election(draft.questions, [[[0], [1]]])}).encode()
 
     def written(other):
-        return occasion_of("https://vote.example", "ID", draft, "tallied", tally, [other, None]).letter(kind, language)
+        result = msgspec.structs.replace(record_of_count(draft.questions, json.loads(tally)), at_opening=[other, None])
+        return Occasion("https://vote.example", "ID", draft, result=result).letter(kind, language)
 
-    texts = {written(OtherVerdict(one, of, 4711)).text for one in get_args(Verdict) for of in ("roll", "members")}
-    assert len(texts) == 2 * len(get_args(Verdict)) and "4711" not in written(None).text
-    assert all(one.index("Mira") < one.rindex("4711") < one.index("Who shall write?") for one in texts)
+    texts = {written(OtherVerdict(one, of, 471)).text for one in get_args(Verdict) for of in ("roll", "members")}
+    assert len(texts) == 2 * len(get_args(Verdict)) and "471" not in written(None).text
+    assert all(one.index("Mira") < one.rindex("471") < one.index("Who shall write?") for one in texts)
+
+
+def test_the_invitation_to_a_runoff_says_between_whom_it_is() -> None:
+    runoff = msgspec.structs.replace(drafted(), first_round="ab" * 16)
+    assert "between Mira and Joon." in Occasion("https://vote.example", "ID", runoff).letter("invitation").text
+    assert "between" not in text(drafted())

@@ -40,7 +40,7 @@ def test_removing_those_who_stayed_away_shows_beside_each_verdict_that_it_change
     assert others(election) == {0: "no_quorum", 1: "not_carried", 2: "no_quorum", 3: "no_majority"}
     lines = election_lines(election)
     verdict = next(at for at, line in enumerate(lines) if "Statutes? Carried" in line)
-    assert "at the opening (10 entitled), there would have been no quorum" in lines[verdict + 1]
+    assert "(entitled: 10), the result would read: “Not decided: there was no quorum.”" in lines[verdict + 1]
 
 
 def test_so_does_adding_voters():

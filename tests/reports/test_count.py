@@ -14,6 +14,7 @@ from ballot.voting.counting.outcome import PaperShare, outcome_of, outcomes_of
 from ballot.voting.definitions.question import Question
 from ballot.voting.seating.decision_types import Decision, Seat
 from tests.support.counts import ELECTING, decided, elections, tallied
+from tests.support.statements import record_of, sentences
 
 ENGLISH = catalogue("en")
 
@@ -39,7 +40,7 @@ def test_every_total_is_the_sum_of_its_column_and_every_ballot_is_in_a_table(met
     assert {figure(total) for total in tables[-1].total[1:] if total} == {sum(weight for _, weight in ballots)}
     for language in ("de", "fr"):
         translated = report(question, ballots, language)
-        assert "{" not in " ".join([translated.method(), *translated.sentences()]) + str(list(translated.tables()))
+        assert "{" not in translated.method() + str(list(translated.tables()))
 
 
 def test_a_winner_whom_the_table_does_not_explain_is_named():
@@ -58,7 +59,7 @@ def test_no_lot_is_said_to_have_decided_a_tie_with_none_of_these():
     rules = {"none_of_these": 3, "none_of_these_eliminated": True}
     question = Question("Who?", "irv", ["Ada", "Bo", "Cy", "None of these"], 4, rules)
     counted = report(question, [((0,), 4), ((1,), 3), ((2,), 1), ((3,), 1)])
-    assert list(counted.minor_lots()) == ["Tied: Cy and None of these."]
+    assert sentences(record_of(question, counted.result), "method") == ["Tied: Cy and None of these."]
 
 
 def test_a_spoilt_paper_is_not_also_blank():
@@ -75,14 +76,16 @@ def test_a_blank_answer_is_called_what_the_ballot_called_it(options, label):
     counted = report(Question("Agreed?", "motion", options, 1), [((0,), 3), ((1,), 1), ((), 2)])
     [table] = counted.tables()
     assert table.rows[-1] == [label, "2", ""]
-    assert ("75% voted Yes, leaving out abstentions." in next(counted.sentences())) == (label == "Abstain")
+    assert (
+        "75% voted Yes, leaving out abstentions."
+        in sentences(record_of(counted.question, counted.result), "threshold")[0]
+    ) == (label == "Abstain")
 
 
 def test_a_majority_of_those_present_is_given_in_heads():
     question = Question("Ändern?", "motion", ["Ja", "Nein"], 1, {"needs": ">=3/4", "of": "roll"})
     result = decided(question, "11 A 3 B", roll=16)
-    counted = CountReport(catalogue("de"), question, result, outcome_of(question, result), in_meeting=True)
-    assert list(counted.sentences()) == [
+    assert sentences(record_of(question, result, in_meeting=True), "threshold", language="de") == [
         "11 von 16 anwesenden Stimmen lauteten auf Ja, nötig waren 12 (mindestens 3/4)."
     ]
 

@@ -14,7 +14,6 @@ from msgspec.structs import replace
 from ballot.cli import main
 from ballot.reports.ballot_files import as_blt, as_csv, fits_blt
 from ballot.reports.catalogue import MESSAGES, catalogue
-from ballot.reports.decisions import decision_sentences
 from ballot.reports.document import MemberCell, MinutesDocument, TableBlock, TableColumn, sorted_by_name
 from ballot.reports.numbering import number_items
 from ballot.reports.text import as_text
@@ -32,6 +31,7 @@ from ballot.voting.seating.decision_types import (
     Unfilled,
 )
 from tests.support import node
+from tests.support.statements import decision_sentences
 
 NAMES = ["Ada", "Bo", "Émile, the younger"]
 
@@ -147,14 +147,16 @@ DECIDED = [
 ]
 SCRIPT = """
 import { readFileSync } from "node:fs";
-import { decidedSentence, explanations } from "./web/ui/charts/decision.mjs";
+import { explanations, verdictStatement } from "./web/lib/statements/decision.mjs";
 import { speak } from "./web/ui/i18n.mjs";
 
-globalThis.document = { getElementById: () => null, documentElement: {} };
+globalThis.document = { getElementById: () => null, createTreeWalker: () => null, documentElement: {} };
 globalThis.fetch = async (url) => new Response(readFileSync(url));
+const { textOf } = await import("./web/ui/charts/wording.mjs");
+const stated = DECIDED.map((decided) => [verdictStatement(...decided), ...explanations(...decided)]);
 for (const language of LANGUAGES) {
   await speak(language, ["charts"]);
-  console.log(JSON.stringify(DECIDED.map((decided) => [decidedSentence(...decided), ...explanations(...decided)])));
+  console.log(JSON.stringify(stated.map((statements) => statements.map((statement) => textOf(statement)))));
 }
 """
 

@@ -60,13 +60,16 @@ class Printed:
             at for at, block in enumerate(annex) if isinstance(block, FactsBlock) and ("Reference", eid) in block.facts
         ]
         self.facts, self.blocks, self.number = dict(annex[at].facts), minutes.body, "1"
+        self.attendance = ""
         if is_meeting:
             label = annex[at - 1].text
+            facts = (fact for block in minutes.annexes[0] if isinstance(block, FactsBlock) for fact in block.facts)
+            self.attendance = dict(facts).get(label, "")
             self.number = label.split()[0].rstrip(".")
             headings = (label, f"Vote on item {self.number}")
             start = max(at for at, it in enumerate(self.blocks) if isinstance(it, HeadingBlock) and it.text in headings)
             self.blocks = list(takewhile(lambda block: not isinstance(block, HeadingBlock), self.blocks[start + 1 :]))
-        self.text = " ".join(self.texts("plain", "detail"))
+        self.text = " ".join([*self.texts("plain", "detail"), self.attendance])
 
     def texts(self, *styles):
         return [block.text for block in self.blocks if isinstance(block, TextBlock) and block.style in styles]
@@ -86,7 +89,8 @@ async def the_minutes_say_what_happened(club: Club) -> int:
     repeated = {vote.notes.repeats for vote in held.values()}
     standing = {name: vote for name, vote in held.items() if name not in repeated}
     printed = {name: Printed(minutes, vote.last.vote["eid"], club.is_meeting) for name, vote in standing.items()}
-    assert len({part.number for part in printed.values()}) == len(printed), "two votes have one number"
+    numbers = [printed[name].number for name, vote in standing.items() if not vote.last.vote["first_round"]]
+    assert len(set(numbers)) == len(numbers), "two votes have one number"
     decided = [row[0] for row in minutes.body[1].rows]
     assert all(
         decided.count(printed[name].number) == 1 for name, it in standing.items() if not it.last.vote["first_round"]
@@ -149,8 +153,7 @@ def compare_verdict(vote: Held, printed: Printed, amendments: list[Held]):
     if tied or not most:
         assert not verdict.startswith("Carried")
     elif winner == "Yes":
-        is_reworded = "The original wording" in printed.text
-        assert verdict == "Carried as amended." if is_reworded else verdict.startswith("Carried")
-        assert verdict == "Carried." or is_reworded or amendments or vote.notes.repeats
+        assert verdict in ("Carried.", "Carried as amended.")
+        assert verdict == "Carried." or amendments or vote.notes.repeats
     else:
         assert verdict == ("Not carried." if winner == "No" else f"{winner} is elected.")

@@ -155,12 +155,12 @@ class Cooperative:
         minutes = " ".join(await console.printed(desk, "Print the minutes", self.stage.folder / "minutes.pdf"))
         await golden.compare_page("cooperative", desk)
         assert f"Minutes: {TITLE}" in minutes and f"Members who attended {HALL:,} of" in minutes
-        head, *parts = minutes.split(f"this vote: {len(MEMBERS):,}. Present: {HALL + PROXIES:,}.")
-        told = zip(MOTIONS, self.decided, [head, *parts[:-1]], parts, strict=True)
-        for number, (moved, figures, above, below) in enumerate(told, 1):
-            assert f"{number}. {moved.text}" in above and moved.verdict in below and figures in below
+        assert minutes.count(f"this vote: {len(MEMBERS):,}. Present: {HALL + PROXIES:,}.") == len(MOTIONS)
+        for number, (moved, figures) in enumerate(zip(MOTIONS, self.decided, strict=True), 1):
+            item = minutes.partition(f"{number}. {moved.text}")[2].partition("Took part")[0]
+            assert moved.verdict in item and figures in item
         for holder, member in zip(HOLDERS, ABSENT, strict=True):
-            assert f"{member.name} · {member.number} {holder.name} · {holder.number} Used" in parts[-1]
+            assert f"{member.name} · {member.number} {holder.name} · {holder.number} Used" in minutes
 
     async def the_whole_meeting_is_checked(self, desk: Page) -> None:
         await desk.get_by_role("link", name="Check the whole meeting").click()

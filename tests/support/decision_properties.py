@@ -15,7 +15,6 @@ import click
 import msgspec
 
 from ballot.reports.catalogue import catalogue
-from ballot.reports.decisions import decision_sentences
 from ballot.voting.count_file import CountSource, encode_count_file, recount
 from ballot.voting.counting import METHODS, QuestionBallots
 from ballot.voting.counting.conditions import CountScope, none_of
@@ -37,6 +36,7 @@ from ballot.voting.seating.workable import check_limits
 from tests.support import node, seating_reference
 from tests.support.decisions import ROLL, contest
 from tests.support.histories import nominees, random_history, withdrawn
+from tests.support.statements import decision_sentences
 
 PROPERTIES, COSTLY = [], set()
 

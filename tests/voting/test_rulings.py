@@ -47,7 +47,7 @@ def test_an_audit_derives_the_decision_from_the_rulings_in_force(log):
     assert (dues.verdict, dues.by_ruling, treasurer.by_ruling, board.by_ruling) == ("carried", True, True, False)
     assert (board.seats[1].name, board.seats[1].term, board.passed_over[0].detail) == ("Flo", "short", "Acme")
     lines = "\n".join(election_lines(election))
-    assert "DECISION: Cy is elected. Bo was passed over" in lines and "TAKEN BACK: A mistake." in lines
+    assert "Cy is elected." in lines and "Bo was passed over" in lines and "TAKEN BACK: A mistake." in lines
     assert "This result takes account of a ruling after the count." in lines
 
 
@@ -56,7 +56,7 @@ def test_an_unopposed_winner_declines_and_her_seat_stays_open():
     [auditors] = election.unopposed
     assert (auditors.names, auditors.decision.open_seats, auditors.decision.seats[0].accepted) == (["Jo"], 1, True)
     assert not any(decision.by_ruling for decision in election.decision)
-    assert "Auditors (unopposed) Jo is elected. 1 seat stays open." in "\n".join(election_lines(election))
+    assert "Auditors: Elected unopposed, without a vote: Jo." in "\n".join(election_lines(election))
 
 
 def test_an_audit_lists_the_vacancies_as_the_committees_word():

@@ -30,7 +30,10 @@ def test_a_weight_that_cannot_be_counted_is_refused(text):
         normal_weight(Decimal(text))
 
 
-@pytest.mark.parametrize(("yes", "verdict"), [("500", "Not carried: 500 yes"), ("500.001", "Carried: 500.001 yes")])
+@pytest.mark.parametrize(
+    ("yes", "verdict"),
+    [("500", "Not carried. Votes \N{EN DASH} Yes: 500 "), ("500.001", "Carried. Votes \N{EN DASH} Yes: 500.001")],
+)
 def test_a_thousandth_of_a_share_decides(yes, verdict):
     voters = {Franchise(Decimal(yes)): 1, Franchise(1000 - Decimal(yes), "absent"): 1}
     tally = Tally([ROOF], 3)

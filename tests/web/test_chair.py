@@ -133,7 +133,7 @@ async def end_and_print_the_minutes(page, tmp_path):
     margin = dict.fromkeys(("top", "right", "bottom", "left"), "1cm")
     await page.pdf(path=(pdf := tmp_path / "minutes.pdf"), format="A4", margin=margin)
     printed = await asyncio.to_thread(subprocess.check_output, ["pdftotext", pdf, "-"], text=True)
-    said = (f". {STATUTES}", "did not have its quorum", "(second round)", "Minute-taker", "A long debate")
+    said = (f". {STATUTES}", "did not make up a quorum", "(second round)", "Minute-taker", "A long debate")
     assert "Never asked?" not in printed, "it was dropped before the invitation"
     assert [text for text in said if text not in " ".join(printed.split())] == []
 

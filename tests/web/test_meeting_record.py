@@ -128,9 +128,9 @@ async def test_amendments_repeats_and_substitutes_stand_where_the_chair_recorded
         2 Buy a van? This item was taken off the agenda. The meeting
         1. Raise the fee? | An earlier vote on this was cancelled | 1.1 Make it £99 This is an amendment to item 1.
         Vote on item 1 The original wording: | £10. The wording that was put to the vote: | £99.
+        2. Buy a van? | taken off the agenda | Replaced by | Eva Gita | Annex: votes that were repeated | was cancelled
         this vote: 6. Present: 6. Of these, 5 in person and 1 represented. | needed for a quorum: 4.
         1 member voted by proxy.
-        2. Buy a van? | taken off the agenda | Replaced by | Eva Gita | Annex: votes that were repeated | was cancelled
         Annex: proxies | Finn Ann Used
         """,
     )
@@ -188,9 +188,9 @@ async def test_the_minutes_name_tellers_floor_candidates_and_the_votes_that_each
     in_order(
         await minutes_text(town.organiser, hall.id),
         """
-        Tellers: Tilda Thiel | 1. Discharge | Ann Board Finn Their proxy holder was excluded. | 2. Auditor
+        Tellers: Tilda Thiel | 1. Discharge | Ann Board | their proxy holder was excluded Finn | 2. Auditor
         The name Bo was changed to Bob. Added to the ballot in the meeting: Cy.
-        Finn Cy Ann by show of hands | 3. Open a window?
+        3. Open a window? | Annex: who voted how * by show of hands | Finn Cy* Ann
         For 3 and 1: This vote trusts | For 2: Whoever runs a server could read
         1. Discharge | ticked off by Tilda Thiel.
         """,

@@ -186,9 +186,10 @@ async def test_a_meeting_follows_its_invitation_with_the_weights_of_the_time(clu
             form,
             """
             Decisions | 2.1 Amendment | Not carried. | 2 Raise the fee? | Carried. | The hall | due notice
-            1. Welcome | 2. Raise the fee? | The treasurer explained. | 2.1 Amendment | The vote was by name.
-            Total 8 | Émile Yes 1 Spain No 6 Zoe Yes 1 | Vote on item 2 | Spain Yes 4 Zoe No 1 | Zoe objected.
-            3. Mend the roof? | No vote was held | Ute Kern | Annex: who was present | for 2.1: 6 | for 2: 4
+            1. Welcome | 2. Raise the fee? | The treasurer explained. | 2.1 Amendment | Total 8 | The vote was by name.
+            Vote on item 2 | Zoe objected. | 3. Mend the roof? | No vote was held | Ute Kern | Annex: who voted how
+            No. 2.1 No. 2 | Émile Yes | Spain No \N{EN DASH} 6 Spain \N{EN DASH} Yes 4 Zoe Yes No 1
+            Annex: who was present | for 2.1: 6 | for 2: 4
             """,
         )
     assert b64(roof) in (await office.ask("GET", f"{path}/remarks")).json()["invited"]
@@ -269,9 +270,10 @@ async def test_paper_slips_are_a_secret_ballot_and_the_tellers_are_named(town):
     in_order(
         await minutes_text(organiser, chair.meeting),
         """
-        Tellers | Tilda Thiel | 1. Motion A? | The ballot was secret. | Of these, 7 voted on paper slips.
-        2. Motion B? | secret, except for those who raised their hands. | 5 voted on paper slips and 2 by show of hands.
+        Tellers | Tilda Thiel | 1. Motion A? | The ballot was secret.
+        2. Motion B? | secret, except for those who raised their hands.
         3. Motion C? | Those who raised their hands voted openly. 1 ballot was not secret
+        Motion A? | Of these, 7 voted on paper slips. | Motion B? | 5 voted on paper slips and 2 by show of hands.
         """,
     )
     facts = (await town.organiser_account.api.ask("GET", f"/api/meetings/{b64(chair.meeting)}/minutes")).json()
@@ -316,8 +318,8 @@ async def test_they_follow_proxies_blanks_an_annulled_amendment_and_a_runoff_wit
     in_order(
         await minutes_text(organiser, chair.meeting),
         """
-        Decisions | Fees? Carried. | Ben Okafor is elected. | The meeting did not have its quorum.
-        Members who attended: 3 | Others represented by proxy: 1 | Vote on item 1 | 2 in person and 2 represented.
-        Carried. | Ada Yes | Bo Abstain
+        Decisions | Fees? Carried. | Ben Okafor is elected. | did not make up a quorum.
+        Members who attended: 3 | Others represented by proxy: 1 | Vote on item 1 | Carried.
+        Annex: who voted how | Ada \N{EN DASH} Yes | Bo Yes Abstain | 1. Fees? | 2 in person and 2 represented.
         """,
     )

@@ -171,11 +171,11 @@ async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_pa
         await town.counted(secret := unb64((await chair.show())["votes"][1]["id"]))
         await chair.end()
         await page.wait_for_selector("text=Print")
-        await expect(page.locator(".minutes")).to_contain_text("Who voted how")
+        await expect(page.locator(".minutes")).to_contain_text("who voted how")
         await look(page, "record")
         await page.pdf(path=tmp_path / "minutes.pdf", format="A4")
     minutes = printed(tmp_path / "minutes.pdf")
-    assert all(part in minutes for part in ("The vote was by name.", "Who voted how", "Bo Berg", "Ann Abel"))
+    assert all(part in minutes for part in ("The vote was by name.", "who voted how", "Bo Berg", "Ann Abel"))
     absent = Organiser(di.voter.account.api)
     assert {(line["weight"], line["member"]["id"]) for line in await absent.named_votes(roof)} == {(None, None)}
     assert await refusal(absent.named_votes(secret)) == "WrongElection"

@@ -124,7 +124,7 @@ async def test_the_chart_and_the_table_show_the_recount_that_decided(club, conso
         await expect(page.locator(".result .bar-name")).to_contain_text([ARABIC_NAME, "Di", "Cy"])
         assert "Bo" not in await page.locator(".result .bars").inner_text()
     minutes = await minutes_text(town.organiser, election)
-    in_order(minutes, "1. Council | counted again without Bo. | Di 4 | Annex: earlier counts | Bo 3 | Di 1")
+    in_order(minutes, "1. Council | counted again without Bo. | Di 4 | Annex: other counts | Bo 3 | Di 1")
     assert minutes.count("elected") == 2 and "Reserves" not in minutes
     in_order(await result_mail(town, election), f"Round 1 · Votes | {ARABIC_NAME}: 5 · Di: 4 · Cy: 2")
 
@@ -141,9 +141,9 @@ async def test_after_a_resignation_the_minutes_keep_the_count_that_seated_the_ot
         await minutes_text(town.organiser, election),
         """
         1. Council | Finn and Ines are elected. | Dan resigned. The ballots were counted again without Dan. Those who
-        already held a seat stay in office. Finn takes the place of Dan. | filled only what had fallen vacant.
-        Annex: earlier counts | This was the first count. | counted again without Finn and Hugo.
+        already held a seat stay in office. Finn takes the place of Dan. | The count below gave the seats.
         Elected without reaching the quota, because no rival was left: Ines. | left out of this count 5 Total 9
+        Annex: other counts | This was the first count. | counted again without Dan.
         Before the ruling on Dan, the seats had gone to Dan and Ines. Finn was passed over
         """,
     )

@@ -55,8 +55,8 @@ async def test_a_result_says_who_won_by_every_method_and_how_and_is_saved_as_a_p
             "Grace Hopper wins with the grade “Good”: more than half of the voters gave this grade or a better one.",
             "Annie Easley wins with 308 points, 1 more than Dorothy Vaughan.",
             "Ada Lovelace wins with 3 votes.",
-            "“olu? ade” has the most votes (3), but was only written in and cannot be elected. "
-            "Ada Lovelace wins with 1 vote, 1 more than Grace Hopper.",
+            "Ada Lovelace wins with 1 vote, 1 more than Grace Hopper. "
+            "“olu? ade” has the most votes (3), but was only written in and cannot be elected.",
             "Ada Lovelace, Grace Hopper and Katherine Johnson are elected.",
             "Annie Easley wins the final against Dorothy Vaughan, 64 to 29.",
             "Carried.",

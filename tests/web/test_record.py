@@ -91,7 +91,7 @@ async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(c
     assert results["at_opening"] == [{"verdict": "no_quorum", "of": "roll", "voters": 10}, None]
     stated = [OTHERWISE, *CORRECTED, "2 seats, by single transferable vote (STV), Scottish rules. Quota: 2."]
     assert missing(stated, await minutes_text(organiser, election)) == []
-    assert "(10 entitled), there would have been no quorum" in result_text(results)
+    assert "(entitled: 10), the result would read: “Not decided: there was no quorum.”" in result_text(results)
 
     async with club.at(f"/e/#{b64(election)}", "phone") as page:
         await page.wait_for_selector(".corrections")
@@ -141,7 +141,7 @@ async def test_a_meetings_minutes_have_shares_secrecy_cancellations_and_changes_
         await sue.page.wait_for_selector(".minutes >> text=Mend the roof?", state="attached")
         paper = await printed(sue.page, tmp_path, "meeting")
     listed = ["Voters taken off the list: 2.", "began (entitled: 8), the result would read: “Not carried.”"]
-    stated = [*listed, "Votes present: 4.5 of 7.5 (60", "The meeting was cancelled.", "This vote was cancelled"]
+    stated = [*listed, "Shares present: 4.5 of 7.5 (60", "The meeting was cancelled.", "This vote was cancelled"]
     for form in (paper, await minutes_text(organiser, chair.meeting)):
         assert missing([*stated, "ballot was not secret"], form) == []
     assert paper.count(listed[0]) == 1

@@ -6,12 +6,13 @@ import re
 
 import msgspec
 import pytest
+from msgspec.structs import replace
 
 from ballot.reports.basis import Basis, DecidingCount, deciding_counts
 from ballot.reports.catalogue import catalogue
 from ballot.reports.changed_rules import rules_in_words
-from ballot.reports.count import CountReport
-from ballot.reports.decisions import option_names
+from ballot.reports.record import PollFacts
+from ballot.reports.wording import option_names
 from ballot.voting.counting import METHODS
 from ballot.voting.counting.outcome import left_blank, outcome_of
 from ballot.voting.definitions.question import Question
@@ -19,6 +20,7 @@ from ballot.voting.seating.decision_types import Decision, RoundLink, Seat
 from tests.support import node
 from tests.support.counts import tallied
 from tests.support.decisions import contest, random_contest
+from tests.support.statements import page_sentences, record_of, sentences
 
 CASES = [
     ({}, (483, 517, 0), "48.3% voted Yes. More than half was needed."),
@@ -33,44 +35,41 @@ CASES = [
 ]
 SCRIPT = """
 import { readFileSync } from "node:fs";
-import { storyOf } from "./web/ui/charts/story.mjs";
-import { remarks } from "./web/ui/charts/words.mjs";
 import { speak } from "./web/ui/i18n.mjs";
 
 globalThis.document = { getElementById: () => null, documentElement: {} };
 globalThis.fetch = async (url) => new Response(readFileSync(url));
 await speak("en", ["charts"]);
-for (const counted of COUNTED) console.log(JSON.stringify(remarks(storyOf(...counted))));
+for (const counted of COUNTED) console.log(JSON.stringify(SHOWN));
 """
 
 
 def counted(rules, votes):
     question = Question("Mend the roof?", "motion", ["Yes", "No", "Abstain"], 1, rules)
     result = tallied(question, [((option,), weight) for option, weight in enumerate(votes) if weight])
-    return question, result, outcome_of(question, result)
+    return record_of(question, result)
 
 
 def test_pages_say_the_share_of_yes_and_what_was_needed():
-    stories = json.dumps(msgspec.to_builtins([counted(rules, votes) for rules, votes, _ in CASES]))
-    assert node.evaluate(SCRIPT.replace("COUNTED", stories)) == [[sentence] for *_, sentence in CASES]
+    assert page_sentences([counted(rules, votes) for rules, votes, _ in CASES], "threshold") == [
+        [sentence] for *_, sentence in CASES
+    ]
 
 
 def test_the_reason_for_an_annulment_does_not_run_into_the_next_sentence():
-    script = SCRIPT.replace("storyOf(...counted)", '{ ...storyOf(...counted), annulled: "Wrong year" }')
-    [said] = node.evaluate(script.replace("COUNTED", json.dumps(msgspec.to_builtins([counted({}, (2, 1, 0))]))))
-    assert "“Wrong year” 66.7%" in " ".join(said)
+    [stated] = page_sentences([replace(counted({}, (2, 1, 0)), annulled="Wrong year")], "reason", "total")
+    assert "“Wrong year” 3 votes" in " ".join(stated)
 
 
 @pytest.mark.parametrize(("rules", "votes", "sentence"), CASES)
 def test_the_minutes_say_the_same(rules, votes, sentence):
-    assert list(CountReport(catalogue("en"), *counted(rules, votes)).sentences()) == [sentence]
+    assert sentences(counted(rules, votes), "threshold") == [sentence]
 
 
 def test_in_a_meeting_a_majority_of_the_roll_is_one_of_those_present():
-    question, result, outcome = msgspec.to_builtins(counted({"needs": ">=3/4", "of": "took_part"}, (11, 5, 0)))
-    question["rules"]["of"] = "roll"
-    script = SCRIPT.replace("storyOf(...counted)", "{ ...storyOf(...counted), inMeeting: true }")
-    [said] = node.evaluate(script.replace("COUNTED", json.dumps([[question, result, outcome]])))
+    record = replace(counted({"needs": ">=3/4", "of": "took_part"}, (11, 5, 0)), in_meeting=True)
+    record.questions[0].rules["of"] = "roll"
+    [said] = page_sentences([record], "threshold")
     assert said == ["11 of the 16 votes present were Yes, and 12 were needed (at least 3/4)."]
 
 
@@ -88,7 +87,7 @@ def test_pages_and_minutes_put_the_changed_rules_of_a_round_into_the_same_words(
     import {{ speak }} from "./web/ui/i18n.mjs";
     globalThis.document = {{ getElementById: () => null, createTreeWalker: () => null, documentElement: {{}} }};
     globalThis.fetch = async (url) => new Response(readFileSync(url));
-    const {{ rulesInWords }} = await import("./web/ui/charts/rounds.mjs");
+    const {{ rulesInWords }} = await import("./web/ui/charts/changed-rules.mjs");
     await speak("en", ["charts", "election"]);
     for (const rules of {json.dumps(cases)}) console.log(JSON.stringify(rulesInWords(rules, false)));
     """
@@ -113,7 +112,7 @@ def test_every_rule_that_refers_to_the_roll_names_those_present_in_a_meeting_and
     import {{ speak }} from "./web/ui/i18n.mjs";
     globalThis.document = {{ getElementById: () => null, createTreeWalker: () => null, documentElement: {{}} }};
     globalThis.fetch = async (url) => new Response(readFileSync(url));
-    const {{ rulesInWords }} = await import("./web/ui/charts/rounds.mjs");
+    const {{ rulesInWords }} = await import("./web/ui/charts/changed-rules.mjs");
     const {{ conditions }} = await import("./web/ui/rules.mjs");
     await speak("en", ["charts", "election"]);
     const say = (sentence) => console.log(JSON.stringify(sentence));
@@ -132,7 +131,7 @@ def test_every_rule_that_refers_to_the_roll_names_those_present_in_a_meeting_and
 )
 def test_only_the_usual_english_answers_of_a_motion_are_translated(options, shown):
     question = Question("¿Subimos la cuota?", "motion", options, 1)
-    script = SCRIPT.replace("remarks(storyOf(...counted))", "worded(counted).options").replace('"en"', '"es"')
+    script = SCRIPT.replace("SHOWN", "worded(counted).options").replace('"en"', '"es"')
     script = script.replace("await speak", 'const { worded } = await import("./web/ui/rules.mjs");\nawait speak')
     assert node.evaluate(script.replace("COUNTED", json.dumps(msgspec.to_builtins([question])))) == [shown]
     assert option_names(catalogue("es"), question) == shown
@@ -147,12 +146,8 @@ def test_whoever_withdraws_no_vote_becomes_blank():
     assert sum(bool(outcome.withdrawn.votes) for outcome in outcomes[1]) > 10
     blank = [outcome.blank for outcome in outcomes[0]]
     assert [left_blank(own.question, outcome) for own, outcome in zip(after, outcomes[1], strict=True)] == blank
-    stories = [{"question": own.question, "outcome": it} for own, it in zip(after, outcomes[1], strict=True)]
-    script = SCRIPT.replace("{ remarks }", "{ countedSentence }").replace(
-        "remarks(storyOf(...counted))", "countedSentence(counted)"
-    )
-    sentences = node.evaluate(script.replace("COUNTED", json.dumps(msgspec.to_builtins(stories))))
-    assert [sum(map(int, re.findall(r"(\d+) votes? (?:was|were) blank", said))) for said in sentences] == blank
+    totals = page_sentences([record_of(own.question, own.result, poll=PollFacts()) for own in after], "total")
+    assert [sum(map(int, re.findall(r"(\d+) votes? (?:was|were) blank", said))) for [said] in totals] == blank
 
 
 def test_a_round_that_is_shown_by_itself_marks_nobody_who_won_a_later_one():
@@ -162,7 +157,7 @@ def test_a_round_that_is_shown_by_itself_marks_nobody_who_won_a_later_one():
     decision = Decision(verdict="elected", seats=[Seat("Ada", round=2)], rounds=[RoundLink(key, 0) for key in "ab"])
     results = {"questions": [question], "tally": {"questions": [result]}, "outcome": [first.outcome]}
     results |= {"decision": [decision], "basis": [Basis(deciding_counts(decision, {1: first}, 1))]}
-    script = SCRIPT.replace("remarks(storyOf(...counted))", "card.decidingCounts(card.storiesOf(counted)[0])")
+    script = SCRIPT.replace("SHOWN", "card.storiesOf(counted)[0].counts")
     script = script.replace("await speak", 'const card = await import("./web/ui/charts/card.mjs");\nawait speak')
     script = script.replace("documentElement", "createTreeWalker: () => null, documentElement")
     [[shown]] = node.evaluate(script.replace("COUNTED", json.dumps(msgspec.to_builtins([results]))))

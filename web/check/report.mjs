@@ -1,9 +1,7 @@
 // What an audit found, in words for people.
 
-import { outcomeOf } from "../lib/counting/outcome.mjs";
 import { hex, unbase64url } from "../lib/format/bytes.mjs";
 import { traitsOf } from "../schemes/index.mjs";
-import { lastRecounts } from "../ui/charts/decision.mjs";
 import { isolated } from "../ui/charts/words.mjs";
 import { earlierRulesNotice, questionResult, storiesOf } from "../ui/charts.mjs";
 import { asWritten, notice } from "../ui/components.mjs";
@@ -11,6 +9,7 @@ import { correctionList } from "../ui/corrections.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { unopposedView } from "../ui/unopposed.mjs";
+import { recordOf } from "./record.mjs";
 
 const LEVELS = ["structure", "chain", "signatures", "ballots", "count"];
 /** Which levels a step of the audit is about. */
@@ -58,7 +57,7 @@ export function passedNotice(elections) {
   const contests = elections.flatMap(({ audited }) => audited?.rounds ?? []);
   const changed = contests.flatMap((rounds) =>
     rounds.flatMap(({ changes }, at) =>
-      changes.length ? `${t("rounds.changed", { number: at + 1 })}: ${isolated(rounds[0].text)}` : [],
+      changes.length ? `${isolated(rounds[0].text)} – ${t("rounds.changed", { number: at + 1 })}` : [],
     ),
   );
   const title = [...new Set(changed)].join(" · ");
@@ -96,46 +95,18 @@ function meetingResults({ title, votes, corrections }, elections) {
 }
 
 /** A title that is its first question stands in that question's result. */
-const result = ({
-  title,
-  unheard,
-  questions,
-  unopposed,
-  tally,
-  outcome,
-  corrections,
-  at_opening,
-  decision,
-  meeting,
-  scheme,
-  trustees,
-  audited,
-}) => html`
+function result(election) {
+  const { title, unheard, questions, unopposed, tally, corrections, scheme, trustees, audited } = election;
+  const record = tally && recordOf(election);
+  return html`
   ${tally && title === questions[0].text ? nothing : html`<h3>${asWritten(title)}</h3>`}
-  ${tally ? storiesOf({ annulled: corrections.find(({ kind }) => kind === "annulled")?.text, questions, tally, outcome, at_opening, decision, rounds: audited.rounds, basis: basesOf(audited, questions, tally, decision), notices: standingNotices(corrections), in_meeting: Boolean(meeting) }).map((story) => questionResult(story, { title, brief: true })) : nothing}
+  ${tally ? storiesOf(record).map((story) => questionResult(story, { title, brief: true })) : nothing}
   ${tally ? earlierRulesNotice({ ...audited, questions }) : nothing}
-  ${tally ? unopposedView({ unopposed }, t("check.unopposed")) : nothing}
+  ${tally && !record.annulled ? unopposedView({ unopposed }, t("check.unopposed")) : nothing}
   ${tally ? proofs(traitsOf({ scheme }).trust, trustees, audited) : nothing}
   ${unheard.map((node) => html`<p class="soft">${t("check.unheard", { node })}</p>`)}
   ${correctionList(corrections)}
 `;
-
-/** The count that decided this round of each question, where it is a recount or one of several rounds. */
-const basesOf = ({ election }, questions, tally, decisions) =>
-  decisions?.map((decision, at) => {
-    const round = decision.rounds.findIndex((link) => link.election === election) + 1;
-    const recount = lastRecounts(decision).get(round)?.result;
-    const [question, signed] = [questions[at], tally.questions[at]];
-    const result = { ...signed, ...recount, withdrawn: signed.withdrawn };
-    const count = { round, question, result, outcome: outcomeOf(question, result), is_recount: Boolean(recount) };
-    return { counts: recount || decision.rounds.length > 1 ? [count] : [] };
-  });
-
-/** The notices that were not taken off the ballot again. */
-function standingNotices(corrections) {
-  const start = corrections.map(({ kind }) => kind).lastIndexOf("back_to_draft") + 1;
-  const notices = corrections.slice(start).filter(({ kind }) => kind === "notice");
-  return notices.filter(({ text }, at) => text && (at === notices.length - 1 || notices[at + 1].text));
 }
 
 /** What was checked beside the count, and which wrong steps the servers refused on the way. */

@@ -1,10 +1,12 @@
 // @ts-check
 // What a screen reader says in a meeting without being asked. Each topic keeps its place, so only what changed is read.
 
-import { storiesOf } from "../ui/charts/card.mjs";
-import { headline } from "../ui/charts/words.mjs";
+import { statementsOf } from "../lib/statements/index.mjs";
+import { headline } from "../lib/statements/model.mjs";
+import { textOf } from "../ui/charts/wording.mjs";
 import { t } from "../ui/i18n.mjs";
 import { isVoid, phaseOf, progressOf } from "./state.mjs";
+import { recordOf } from "./verdict.mjs";
 
 /** @import { Seat } from "./seat.mjs" */
 
@@ -17,8 +19,8 @@ export function voteAnnouncement(vote, questions) {
   if (!vote) return "";
   if (vote.status === "open") return `${vote.title}: ${t("meeting.open")}`;
   if (vote.status !== "tallied" || vote.annulled || !questions) return `${vote.title}: ${progressOf(vote, null)}`;
-  const stories = storiesOf({ ...vote, questions, tally: { questions: vote.counts } });
-  return stories.map((story) => [story.question.text, " ", headline(story), " "]);
+  const record = recordOf(questions, vote);
+  return questions.map(({ text }, number) => `${text} ${textOf(headline(statementsOf(record, number)))} `);
 }
 
 /** @param {{id?: string | null, title?: string} | undefined} debate */

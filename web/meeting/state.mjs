@@ -1,5 +1,7 @@
 // How far a meeting is, in the words that phones and the projector share.
 
+import { annulment } from "../lib/statements/index.mjs";
+import { textOf } from "../ui/charts/wording.mjs";
 import { notice } from "../ui/components.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { nothing } from "../ui/page.mjs";
@@ -19,7 +21,7 @@ export const isVoid = (vote) => Boolean(vote.annulled) || vote.status === "cance
 
 /** Of a vote that has no verdict. @param {any} vote Its event. @param {any} turnout */
 export function progressOf(vote, turnout) {
-  if (vote.annulled) return `${t("charts.annulled")} ${t("charts.annulled.reason", { reason: vote.annulled })}`;
+  if (vote.annulled) return textOf(...annulment(vote.annulled));
   if (vote.status === "cancelled") return t("vote.stopped.cancelled");
   if (vote.show_of_hands) return t("meeting.hands");
   if (vote.status !== "open") return t(vote.keys_missing ? "meeting.trustees" : "meeting.counting");

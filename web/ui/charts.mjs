@@ -1,24 +1,19 @@
 // Results in pictures. A page that uses them needs the messages "charts" and the style /ui/charts.css.
 
+import { traitsOf } from "../lib/counting/traits.mjs";
+import { verdictStatement } from "../lib/statements/decision.mjs";
+import { positionsOf } from "../lib/statements/index.mjs";
+import { only, without } from "../lib/statements/model.mjs";
+import { tamed } from "../lib/statements/names.mjs";
 import { votesPicture } from "./charts/bars.mjs";
-import { decidingCounts, resultCard, storiesOf, verdictOf, warnings } from "./charts/card.mjs";
-import { decidedSentence, explanations, rulingSentence } from "./charts/decision.mjs";
+import { resultCard, storiesOf, verdictOf } from "./charts/card.mjs";
 import { resultImage, savePicture } from "./charts/image.mjs";
+import { stageCaption } from "./charts/stages.mjs";
 import { contestedRounds, idle } from "./charts/story.mjs";
-import {
-  certainty,
-  countedSentence,
-  figure,
-  headline,
-  isolated,
-  paperSentence,
-  perCent,
-  roundSentences,
-  tamed,
-} from "./charts/words.mjs";
+import { textOf, viewOf } from "./charts/wording.mjs";
+import { certainty, figure, isolated, perCent } from "./charts/words.mjs";
 import { asWritten, button, notice, table } from "./components.mjs";
 import { t } from "./i18n.mjs";
-import { unopposedSentence } from "./unopposed.mjs";
 import { html, nothing } from "./vendor/lit-html.js";
 
 export { storiesOf };
@@ -28,9 +23,7 @@ const MAX_UNFOLDED = 5;
 
 /**
  * The result of every question, and whether it is final. Nothing before the count.
- * @param {{title: string, questions: any[], status: string, tally: any, outcome: any[], final: boolean, disputed: boolean,
- *   attestations: {node: number, agrees: boolean}[], unopposed?: import("./unopposed.mjs").Unopposed[], rulings?: any[]}} results
- *   What GET /api/elections/ID/results says.
+ * @param {import("#api").Schemas["ResultsView"]} results
  * @param {{servers?: number, actions?: unknown}} [options] `servers`: how many there are, so that it is known whether most
  *   have counted. `actions` follow the summary, or the only question.
  */
@@ -42,38 +35,38 @@ export function resultView(results, { servers, actions } = {}) {
   const status = notice({ kind: /** @type {"good"} */ (kind), text });
   if (stories.length === 1 && !results.unopposed?.length) return html`${status}${cards}${actions}`;
   const [folded, below] = stories.length > MAX_UNFOLDED ? [cards, []] : [[], cards];
-  return html`${status}${summary(stories, results.unopposed, results.rulings, folded)}${actions}${below}`;
+  return html`${status}${summary(stories, positionsOf(results), folded)}${actions}${below}`;
 }
 
 /**
  * Every decision in a row, with all that it would be misleading without.
- * @param {import("./charts/story.mjs").Story[]} stories @param {import("./unopposed.mjs").Unopposed[]} unopposed
- * @param {any[]} rulings Those on the unopposed are listed here, because they have no card.
+ * @param {import("./charts/story.mjs").Story[]} stories @param {ReturnType<typeof positionsOf>} unopposed
  * @param {unknown[]} cards For each story, what its row shows on request.
  */
-export function summary(stories, unopposed = [], rulings = [], cards = []) {
+export function summary(stories, unopposed = [], cards = []) {
   const line = (story, at) => {
-    const { question, decision, allRounds = [] } = story;
-    const details = [
-      ...(decision ? explanations(question, { ...decision, recounts: [] }) : []),
-      ...allRounds.flatMap(({ changes }, round) =>
-        changes.length ? `${t("rounds.changed", { number: round + 1 })}.` : [],
-      ),
-      ...warnings(story),
-    ];
+    const { question, statements } = story;
+    const details = only(without(statements, "verdict"), "decision", "next", "doubt");
+    const changes = only(statements, "change").map((statement) => ({ ...statement, more: [] }));
     const label = `${t("decision.figures")}: ${question.text}`;
     return html`<div data-verdict=${verdictOf(story)}>
       <dt>${asWritten(question.text)}</dt>
-      <dd><strong>${headline({ ...story, decided: decision && decidedSentence(question, decision) })}</strong> ${details.join(" ")}</dd>
+      <dd><strong>${viewOf(...only(statements, "verdict"))}</strong> ${viewOf(...details, ...changes)}</dd>
       ${cards[at] ? html`<dd class="on-request"><details><summary aria-label=${label}>${t("decision.figures")}</summary>${cards[at]}</details></dd>` : nothing}
     </div>`;
   };
-  const withoutVote = (seats, at) => html`<div data-verdict=${seats.decision?.verdict ?? "elected"}>
-    <dt>${asWritten(seats.position)}</dt>
-    <dd><strong>${unopposedSentence(seats)}</strong></dd>
-    ${rulings.filter(({ question }) => question === stories.length + at).map((ruling) => html`<dd class="soft">${rulingSentence(ruling)}</dd>`)}
+  const withoutVote = ({
+    position,
+    decision,
+    statements,
+  }) => html`<div data-verdict=${stories[0]?.annulled ? "annulled" : decision.verdict}>
+    <dt>${asWritten(position)}</dt>
+    <dd><strong>${viewOf(...only(statements, "verdict"))}</strong></dd>
+    ${without(statements, "verdict").map((statement) => html`<dd class="soft">${viewOf(statement)}</dd>`)}
   </div>`;
-  const notices = [...new Set(stories.flatMap((story) => story.notices ?? []))];
+  const notices = [
+    ...new Set(stories.flatMap(({ statements }) => only(statements, "notice")).map((statement) => textOf(statement))),
+  ];
   return html`<section class="decisions card">
     <h2>${t("decision.title")}</h2>
     <dl class=${cards.length ? "has-figures" : ""}>${stories.map(line)}${unopposed.map(withoutVote)}</dl>
@@ -88,8 +81,8 @@ export function summary(stories, unopposed = [], rulings = [], cards = []) {
  *   the verdict and the picture.
  */
 export function questionResult(story, { title, brief = false }) {
-  const last = { ...story, ...decidingCounts(story).at(-1) };
-  const note = `${countedSentence(last)} · ${t("site")}`;
+  const last = { ...story.counts.at(-1), statements: story.statements };
+  const note = t("site");
   if (brief) return resultCard(story);
   const save = (format, label, kind) =>
     button(t(label), { kind, onClick: () => savePicture(resultImage({ title, story: last, note }), title, format) });
@@ -111,7 +104,7 @@ function roundByRound(story) {
   const one = (round) => html`
     <li>
       <h4>${t("charts.round", { round: round.round })}</h4>
-      <p>${roundSentences(story, round).join(" ")}</p>
+      <p>${viewOf(...stageCaption(story.question, round))}</p>
       ${votesPicture(round)}
     </li>
   `;
@@ -119,13 +112,12 @@ function roundByRound(story) {
 }
 
 const figures = (story, drawing) =>
-  html`<details class="figures"><summary>${t("charts.figures")}</summary>${decidingCounts(story).map(figureTables)} ${supersededCount(story)}
-    ${story.outcome.paper ? html`<p class="soft small">${paperSentence(story)}</p>` : nothing} ${drawing}</details>`;
+  html`<details class="figures"><summary>${t("charts.figures")}</summary>${story.counts.map(figureTables)} ${supersededCount(story)}
+    ${only(story.statements, "trust").map((statement) => html`<p class="soft small">${viewOf(statement)}</p>`)} ${drawing}</details>`;
 
 /** The signed count of this election, if it is not among those that decided. */
 function supersededCount(story) {
-  const isSigned = (count) => count.basis === story.basis && !count.isRecount;
-  return decidingCounts(story).some(isSigned)
+  return story.counts.some(({ isSigned }) => isSigned)
     ? nothing
     : figureTables({ ...story, label: t("decision.earlier_count") });
 }
@@ -166,19 +158,19 @@ const byPair = ({ result, order, names }) => ({
 });
 
 /** @returns {Figures} */
-function byRound({ result, rounds }) {
+function byRound({ result, rounds, hasShares = false }) {
   const bar = ({ bars }, option) => bars.find((one) => one.option === option);
   const [first] = rounds;
   if (rounds.length === 1) {
     const cells = (option) => [show(bar(first, option).votes), perCent(bar(first, option).percent)];
-    return { labels: [t(`charts.${first.unit}`), "%"], cells };
+    return { labels: [t(hasShares && first.unit === "votes" ? "charts.shares" : `charts.${first.unit}`), "%"], cells };
   }
   const unused = result.rounds.map(idle);
   return {
     labels: rounds.map(({ round, unit }) => (unit === "points" ? t("charts.points") : t("charts.round", { round }))),
     cells: (option) => rounds.map((round) => show(bar(round, option)?.votes)),
     more: unused.some(Boolean)
-      ? [[t(result.method === "star" ? "charts.level" : "charts.none"), ...unused.map(show)]]
+      ? [[t(traitsOf(result.method).hasFinalists ? "charts.level" : "charts.none"), ...unused.map(show)]]
       : [],
   };
 }
@@ -197,7 +189,7 @@ export function earlierRulesNotice({ questions, decision, corrected_decision: co
   if (!corrected) return nothing;
   const others = corrected.flatMap((other, at) => {
     if (JSON.stringify(other) === JSON.stringify(decision?.[at])) return [];
-    return `${isolated(questions[at].text)} → ${decidedSentence(questions[at], /** @type {Required<typeof other>} */ (other))}`;
+    return `${isolated(questions[at].text)} → ${textOf(verdictStatement(questions[at], other))}`;
   });
   return notice({ kind: "warn", text: [t("rounds.earlier_rules"), ...others].join(" ") });
 }

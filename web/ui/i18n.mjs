@@ -70,7 +70,7 @@ export function speak(wanted, areas) {
 async function changeMessages(wanted, areas) {
   messages = Object.assign({}, ...(await askWords(wanted, areas)));
   language = wanted;
-  plurals = new Intl.PluralRules(wanted);
+  plurals = new Intl.PluralRules(wanted === "pt" ? "pt-PT" : wanted); // In Brazil, zero is singular.
   document.documentElement.lang = wanted;
   document.documentElement.dir = RIGHT_TO_LEFT.includes(wanted) ? "rtl" : "ltr";
 }

@@ -131,7 +131,10 @@ export function seatSentences({ method, rules = {}, oneOffice }, inMeeting = fal
     const majority = Object.keys(own).length > 0 && majoritySentence({ method, rules: own }, inMeeting);
     if (method === "motion") return [t("rule.round.motion"), majority && t("rule.round.majority", { majority })];
     const who = t(best ? "rule.round.best.number" : `rule.round.${field}`, { number: best });
-    return [t(at ? "rule.round.later" : "rule.round.next", { who }), majority];
+    return [
+      t(at ? "rule.round.later" : "rule.round.next", { who }),
+      majority || (traitsOf(method).ticks && t("rule.round.most")),
+    ];
   };
   const { listed, isRepeated } = distinctRounds(rounds);
   return [

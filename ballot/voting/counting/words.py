@@ -1,41 +1,15 @@
-"""An outcome in English sentences, for commands and their files. Pages have `web/ui/charts/words.mjs`."""
+"""A question's rules and plain figures in English, for commands. Results are worded in `reports/statements/`."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from decimal import Decimal
 
 from ..definitions.question import Question
-from ..weight import in_units
 from .borda import points_of
-from .conditions import MOTION, conditions_of, lists_conditions, read_share, rule_of
+from .conditions import conditions_of, lists_conditions, read_share, rule_of
 from .heads import is_by_both, is_by_heads
-from .motion import NO, YES
-from .outcome import OptionLine, QuestionOutcome, Tie, WrittenName, left_blank
 from .seat_rules import limits_of, read_rule, terms_of
+from .traits import traits_of
 
-BROKEN_BY = {
-    "lot": "by lot",
-    "earlier_round": "by the votes of an earlier round",
-    "majority_value": "by the grades nearest to the middle",
-    "preferences": "by how often each was preferred to the others",
-    "points": "by the points",
-    "top_marks": "by how often each got five points",
-}
-VERDICTS = {
-    "carried": "Carried",
-    "not_carried": "Not carried",
-    "no_quorum": "No quorum, so not decided",
-    "tied": "Tied, so a casting vote decides",
-    "undecided": "Too many abstentions, so not decided",
-}
-OPEN = {
-    "nobody": "no candidate has a vote",
-    "no_quorum": "there is no quorum",
-    "no_majority": "the majority needed was not reached",
-    "none_of_these": 'the voters chose "none of these"',
-    "tied": "a tie leaves the seat open",
-    "undecided": "too many abstained",
-}
-"""Why a seat is not filled."""
 WHOLES = {
     "yes_no": "the yes and no votes",
     "counted": "the votes counted",
@@ -43,32 +17,6 @@ WHOLES = {
     "roll": "the votes on the roll",
     "members": "the votes of all members",
 }
-
-
-def headline(question: Question, outcome: QuestionOutcome) -> str:
-    """The result in one line: who won, and whatever would be misleading to leave out."""
-    written = [_passed_over(name) for name in outcome.passed_over]
-    return " ".join([_verdict(question, outcome), *_open_seats(outcome), *written])
-
-
-def remarks(question: Question, outcome: QuestionOutcome) -> list[str]:
-    """Majority and quorum, every tie, and the votes that were counted."""
-    counted = f"{amount(outcome.counted, 'votes')} counted, {amount(left_blank(question, outcome), 'votes')} blank."
-    return [
-        *_withdrawals(question, outcome),
-        *_rules(question, outcome),
-        *(_tie(question, tie) for tie in outcome.ties),
-        counted,
-        *_paper(outcome),
-    ]
-
-
-def _paper(outcome: QuestionOutcome) -> Iterator[str]:
-    if paper := outcome.paper:
-        yield f"On paper or by hand, on the committee's word: {amount(paper.votes, 'votes')}."
-        yield "That could have changed the outcome." if paper.could_change else "That cannot have changed the outcome."
-        if paper.spoilt:
-            yield f"Spoilt ballots, which are counted as blank: {paper.spoilt}."
 
 
 def figure_of(number: float | Decimal | str) -> str:
@@ -108,7 +56,7 @@ def _further_rules(question: Question) -> Iterator[str]:
         yield f'An option must beat "{default}"{quorum}.'
     for name, ratio in read_rule(question, "ratios", dict[str, int | str], {}).items():
         yield f'"{name}" must do so by {ratio} to 1.'
-    if question.method == "borda":
+    if traits_of(question.method).points_by_rank:
         yield f"Points by rank: {', '.join(map(str, points_of(question)))}."
     for limit in limits_of(question):
         bounds = (("at least", limit.at_least), ("at most", limit.at_most))
@@ -148,79 +96,3 @@ def amount(number: float | str, unit: str) -> str:
     figure = figure_of(number)
     noun, _, rest = unit.partition("_")
     return f"{figure} {noun.removesuffix('s') if figure == '1' else noun} {rest}".strip()
-
-
-def _verdict(question: Question, outcome: QuestionOutcome) -> str:
-    if question.method == MOTION:
-        votes = [line.votes for line in outcome.deciding.standing]
-        abstaining = "".join(f", {count} abstaining" for count in votes[NO + 1 :])
-        return f"{VERDICTS[outcome.verdict]}: {votes[YES]} yes, {votes[NO]} no{abstaining}."
-    names = _names(question, outcome.winners)
-    if not names:
-        return f"Nobody is elected: {OPEN[outcome.verdict]}."
-    if len(outcome.winners) > 1:
-        return f"{names} are elected{', after a tie that the lot decided' if outcome.by_lot else ''}."
-    if outcome.by_lot:
-        return f"{names} wins by lot, after a tie."
-    deciding = outcome.deciding
-    if question.grades or deciding.unit == "options_beaten":
-        return f"{names} wins."
-    own = deciding.standing[0]
-    when = f" in round {outcome.round}" if outcome.round > 1 else ""
-    said = f"{names} wins{when} with {amount(own.votes, deciding.unit)} of {deciding.whole} ({own.percent} %)"
-    rivals = [line for line in deciding.standing if line.option == outcome.runner_up]
-    lead = sum(_whole(own, outcome.decimals) - _whole(line, outcome.decimals) for line in rivals)
-    if outcome.runner_up is None or lead <= 0:
-        return f"{said}."
-    return f"{said}, {figure_of(lead)} more than {question.candidates[outcome.runner_up]}."
-
-
-def _whole(line: OptionLine, decimals: int) -> Decimal:
-    """Without the fractions that a transfer leaves."""
-    return Decimal(in_units(Decimal(str(line.votes)), decimals)).scaleb(-decimals)
-
-
-def _rules(question: Question, outcome: QuestionOutcome) -> Iterator[str]:
-    for phrase, condition in zip(_majorities(question), outcome.conditions or (), strict=False):
-        votes = ", ".join(f"{question.candidates[int(option)]} {figure}" for option, figure in condition.votes.items())
-        met = f"Met by {_names(question, condition.met_by)}" if condition.met_by else "Not met"
-        yield f"Needed: {condition.needed} of {condition.whole} ({phrase}). {votes}. {met}."
-    if outcome.needed is not None and not outcome.conditions:
-        needed = f"{outcome.needed} yes" if question.method == MOTION else amount(outcome.needed, "votes")
-        yield f"Needed: {needed} of {outcome.deciding.whole} ({_majorities(question)[0]})."
-    yield from _counted_by(question)
-    if heads := outcome.heads:
-        yield f"By heads: {heads.yes} yes, {heads.no} no; needed: {heads.needed} yes."
-    if turnout := outcome.turnout:
-        yield f"For {', '.join(question.groups)}: {turnout.voters} of {amount(turnout.entitled, 'voters')} took part."
-    if quorum := outcome.quorum:
-        took_part = amount(quorum.reached, "voters" if quorum.by == "heads" else "votes")
-        yield f"Quorum: {quorum.needed} needed, {took_part} took part."
-
-
-def _withdrawals(question: Question, outcome: QuestionOutcome) -> Iterator[str]:
-    if withdrawn := outcome.withdrawn:
-        yield f"Withdrawn: {_names(question, withdrawn.options)}."
-        yield from [f"Votes for withdrawn candidates only: {withdrawn.votes}."] if withdrawn.votes else []
-
-
-def _open_seats(outcome: QuestionOutcome) -> list[str]:
-    why = f": {OPEN[outcome.verdict]}" if outcome.verdict in OPEN else ""
-    return [f"{amount(outcome.open_seats, 'seats')} not filled{why}."] if outcome.winners and outcome.open_seats else []
-
-
-def _passed_over(written: WrittenName) -> str:
-    has = f"has the most votes ({written.votes})" if written.most else f"has {amount(written.votes, 'votes')}"
-    return f'The written name "{written.name}" {has}, but cannot be elected: it is no candidate\'s.'
-
-
-def _tie(question: Question, tie: Tie) -> str:
-    fate = "left the count" if tie.leaves else "came first"
-    equal, chosen = _names(question, tie.options), _names(question, tie.chosen)
-    settled = f"{chosen} {fate} {BROKEN_BY[tie.broken_by]}" if chosen else "No lot is drawn"
-    return f"Round {tie.round}: {equal} were tied. {settled}."
-
-
-def _names(question: Question, options: Iterable[int]) -> str:
-    names = question.candidates
-    return ", ".join(names[option] for option in options)

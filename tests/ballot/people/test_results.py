@@ -35,10 +35,10 @@ def test_the_winner_comes_first_and_then_the_shares():
     assert result_text(results(asked, ballots)).splitlines() == [
         "9 of 12 have voted (75.0 %)",
         "",
-        "Who? Grace wins with 5 votes of 8 (62.5 %), 2 more than Ada.",
+        "Who? Grace wins with 5 votes, 2 more than Ada.",
         "  Grace: 5 votes (62.5 % of 8)",
         "  Ada: 3 votes (37.5 % of 8)",
-        "  8 votes counted, 1 vote blank.",
+        "  8 votes counted. 1 vote was blank.",
     ]
     assert "NOT FINAL" in result_text(results(asked, ballots, final=False))
 
@@ -46,7 +46,7 @@ def test_the_winner_comes_first_and_then_the_shares():
 def test_text_and_table_name_a_tie_and_its_lot():
     asked, ballots = Question("Shall the fee rise?", "plurality", ["Yes", "No"], 1), [((0,), 1), ((1,), 1)]
     for said in (result_text(results(asked, ballots)), rows(asked, ballots)[-1]["note"]):
-        assert "wins by lot" in said and "Yes, No were tied" in said
+        assert "wins by lot" in said and "Yes and No were tied" in said
 
 
 def test_the_table_has_blanks_and_written_names_and_runs_no_formula():
@@ -59,7 +59,7 @@ def test_the_table_has_blanks_and_written_names_and_runs_no_formula():
         ("", "12", "", ""),
         ("x;'=2+2", "5", "", ""),
     ]
-    assert "has the most votes (5), but cannot be elected" in found[-1]["note"]
+    assert "has the most votes (5), but was only written in and cannot be elected" in found[-1]["note"]
 
 
 def test_nobody_is_elected_before_the_round_of_the_election():
@@ -83,7 +83,7 @@ def test_text_and_table_name_those_who_hold_the_seats_and_not_those_whom_the_cou
     assert table[-2]["note"].startswith("A and C are elected. B was passed over")
     for text in (table[-2]["note"], result_text(shown)):
         assert "count alone" not in text and " wins" not in text
-    assert "  Auditor: Elected unopposed, without a vote: Jo." in result_text(shown).splitlines()
+    assert "Auditor: Elected unopposed, without a vote: Jo." in result_text(shown).splitlines()
 
 
 @pytest.mark.parametrize("method", ["plurality", "irv", "stv", "schulze"])
@@ -93,6 +93,6 @@ def test_figures_that_favour_somebody_without_a_seat_are_labelled(method):
     signed = DecidingCount(1, counted.question, counted.result, outcome_of(counted.question, counted.result))
     more = {"decision": [decision], "basis": [Basis(deciding_counts(decision, {1: signed}, 1))]}
     text = result_text(results(counted.question, counted.ballots.items(), **msgspec.to_builtins(more)))
-    decided, first_count = text.split("The figures before rules, rulings and further rounds:")
-    assert "A: " in first_count and "A: " not in decided and "B is elected." in decided
+    decided, _, first_count = text.partition("The figures before rules, rulings and further rounds:")
+    assert ("A: " in first_count) != bool(decision.recounts) and "A: " not in decided and "B is elected." in decided
     assert ("The recount that decided:" in decided) == bool(decision.recounts)

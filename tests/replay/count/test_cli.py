@@ -54,7 +54,7 @@ def test_ties_are_named_and_the_lot_can_be_that_of_an_election(tmp_path: Path) -
         for n in range(8)
     }
     assert drawn == {0, 1}
-    assert "Round 1: Ada, Bo were tied. " in run(file, "--method", "plurality").output
+    assert "Ada and Bo were tied. " in run(file, "--method", "plurality").output
 
 
 DROP = ("--rule", "drop_in_round_1=UWI")
@@ -75,8 +75,8 @@ DROP = ("--rule", "drop_in_round_1=UWI")
         ("08-same-name.blt", "irv", "two options have the same name"),
         ("09-semicolons.csv", "irv", "elected: Joon   margin: 2"),
         ("10-more-ranks-than-candidates.csv", "irv", "elected: Joon   margin: 1"),
-        ("11-three-equal-at-the-end.csv", "irv", "Round 2: Joon, Mira, Petra were tied. Petra left the count by lot"),
-        ("12-last-two-equal.csv", "irv", "Joon, Mira were tied. Joon left the count by the votes of an earlier round"),
+        ("11-three-equal-at-the-end.csv", "irv", "Joon, Mira and Petra were tied. By lot Petra leaves the count"),
+        ("12-last-two-equal.csv", "irv", "Joon and Mira were tied. Joon had fewer votes in an earlier round"),
         ("13-one-ballot-three-seats.blt", "stv", "elected: Mira, Petra, Joon   margin: 0"),
         ("13b-one-ballot-one-mark.blt", "stv", "elected: Mira, Petra   margin: 0"),
         ("14-only-withdrawn-ranked.blt", "irv", "elected: Mira   margin: 2"),
@@ -87,7 +87,7 @@ DROP = ("--rule", "drop_in_round_1=UWI")
         ("18b-utf16.csv", "irv", "elected: M\u00fcller   margin: 1"),
         ("19-bom-crlf-unicode.blt", "stv", "elected: \u0141ucja, \u0398\u03ac\u03bb\u03b5\u03b9\u03b1   margin: 1"),
         ("20-no-final-zero.blt", "irv", "line 2: a ballot is a count, preferences, and 0"),
-        ("21-decimal-weight.blt", "irv", "1.5 votes"),
+        ("21-decimal-weight.blt", "irv", "1.5 to 1 shares"),
         ("22-option-lines.blt", "irv", "line 2: lines in brackets are not taken: delete them, and write a candidate"),
         ("23-all-blank.blt", "stv", "elected: nobody   margin: 0"),
         ("23b-no-ballots.blt", "stv", "elected: nobody   margin: 0"),

@@ -20,7 +20,7 @@ def counted(path, text):
     ],
 )
 def test_counts_with_decimals_are_added_exactly(tmp_path, name, text):
-    assert "Ada wins with 0.3 votes of 0.599 (50.1 %), 0.001 more than Bo." in counted(tmp_path / name, text)
+    assert "Ada wins against Bo, by 0.3 to 0.299 shares." in counted(tmp_path / name, text)
 
 
 def test_a_count_that_may_be_thousands_is_not_guessed(tmp_path):

@@ -11,8 +11,6 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from ballot.reports.catalogue import catalogue
-from ballot.reports.count import CountReport
 from ballot.voting.counting import NO_SEED, Tally, count_question
 from ballot.voting.counting.at_opening import verdicts_at_opening
 from ballot.voting.counting.conditions import can_pass_outvoted, check_each_matters, conditions_of, electorates
@@ -28,7 +26,7 @@ from ballot.voting.franchise import Franchise
 from ballot.voting.merging import merges
 from ballot.voting.seating.contest import Contest
 from ballot.voting.seating.decision import Ruling, decide_election
-from tests.support import node
+from tests.support import node, statements
 
 YES, NO = [0], [1]
 OWNERS = [{"needs": ">1/2", "of": "roll", "by": "heads"}, {"needs": ">=2/3", "of": "roll", "by": "weight"}]
@@ -58,7 +56,7 @@ def count(question, voters, withdrawn=(), decimals=0):
 
 
 def minutes(question, result):
-    return list(CountReport(catalogue("en"), question, result, outcome_of(question, result)).sentences())
+    return statements.sentences(statements.record_of(question, result), "threshold", "count")
 
 
 def owners(*in_favour):
@@ -79,9 +77,9 @@ def test_each_condition_is_read_back_and_has_its_figures_in_the_minutes():
         "Needed: at least 2/3 of the votes on the roll, by weight.",
     ]
     assert minutes(question, count(question, owners(0, 2, 3))) == [
-        "Condition: more than half of all eligible votes (by heads). Yes 3 · No 2 · Abstain 0. Needed: 3 of 5. Met.",
         "Condition: at least 2/3 of all eligible votes (by shares). Yes 550 · No 450 · Abstain 0. "
         "Needed: 667 of 1,000. Not met.",
+        "Condition: more than half of all eligible votes (by heads). Yes 3 · No 2 · Abstain 0. Needed: 3 of 5. Met.",
     ]
 
 
@@ -110,7 +108,7 @@ def test_more_votes_do_not_seat_somebody_who_misses_a_condition(replacement):
 def test_a_majority_and_yes_from_eight_per_cent_of_the_members(rules, yes, no, verdict):
     result = count(motion(**rules), [(answer, 1, "") for answer in [YES] * yes + [NO] * no + [None] * (50 - yes - no)])
     assert result["verdict"] == verdict
-    assert "at least 8% of all" in minutes(motion(**rules), result)[1]
+    assert "at least 8% of all" in minutes(motion(**rules), result)[1 if yes >= 4 else 0]
 
 
 def test_a_motion_that_could_pass_with_more_no_than_yes_is_recognised():

@@ -47,8 +47,8 @@ def test_the_verdict_of_a_file(case, tmp_path):
 def test_the_command_says_the_verdict_with_its_rule(tmp_path):
     rules = ("--rule", "needs=>=2/3", "--rule", "quorum=1/4")
     said = count_file(tmp_path, "count,choice\n10,No\n21,YES\n2,abstain\n", *rules, "--roll", 60).output
-    assert "Carried: 21 yes, 10 no, 2 abstaining." in said and "Quorum: 15 needed, 33 voters took part." in said
-    assert "Needed: 21 yes of 31 (at least 2/3 of the yes and no votes)." in said and "elected" not in said
+    assert "Carried." in said and "Quorum reached: 33 voted (needed: 15)." in said
+    assert "67.7% voted Yes, leaving out abstentions. At least 2/3 was needed." in said and "elected" not in said
 
 
 @pytest.mark.parametrize(

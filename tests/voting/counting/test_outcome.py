@@ -24,7 +24,7 @@ def test_a_tie_that_an_earlier_round_broke_is_no_lot():
     asked = Question("Chair?", "irv", ["Mira", "Joon", "Petra"], 3)
     outcome, said = told(asked, papers("3 M 2 J 1 PJ", "MJP", letters))
     assert not outcome.by_lot and "lot" not in said
-    assert said.startswith("Mira wins in round 2 with 3 votes of 6 (50.0 %). Round 2: Mira, Joon were tied. Joon left")
+    assert said.startswith("Mira wins with 3 votes. Mira and Joon were tied. Joon had fewer votes in an earlier round")
 
 
 @pytest.mark.parametrize("method", ["plurality", "approval", "irv", "stv", "schulze", "majority_judgement", "score"])
@@ -32,36 +32,36 @@ def test_a_lot_that_decides_is_in_the_headline(method):
     asked = question(method, 2)
     is_list = method in ("plurality", "approval", "irv", "stv")
     outcome, said = told(asked, [((0,), 1), ((1,), 1)] if is_list else [((1, 2), 1), ((2, 1), 1)])
-    assert outcome.by_lot and "wins by lot, after a tie." in said
+    assert outcome.by_lot and "wins by lot" in said
 
 
 def test_a_lot_among_losers_is_named_but_elects_nobody():
     outcome, said = told(question("irv", 4), papers("4 A 3 B 1 CA 1 DA", "ABCD", letters))
-    assert not outcome.by_lot and "wins in round 2 with 5 votes" in said and "left the count by lot" in said
+    assert not outcome.by_lot and "wins in round 2 with 5 votes" in said and "By lot option 3 leaves" in said
 
 
 def test_blanks_are_votes_and_no_part_of_the_whole():
     outcome, said = told(question("plurality", 2), [((), 12), ((0,), 2), ((1,), 1)])
     assert [line.percent for line in outcome.deciding.standing] == [66.7, 33.3]
-    assert said.endswith("3 votes counted, 12 votes blank.")
+    assert said.endswith("3 votes counted. 12 votes were blank.")
 
 
 @pytest.mark.parametrize("method", ["plurality", "irv", "stv"])
 def test_a_written_name_with_the_most_votes_is_in_the_headline(method):
     outcome, said = told(msgspec.structs.replace(TREASURER, method=method), [(["olu ade"], 3), ([0], 1)])
     assert (outcome.winners, outcome.passed_over) == ([0], [WrittenName("olu ade", 3, most=True)])
-    assert '"olu ade" has the most votes (3), but cannot be elected' in said
+    assert "“olu ade” has the most votes (3), but was only written in and cannot be elected" in said
 
 
 def test_written_names_are_passed_over_only_if_they_could_have_won():
     assert told(TREASURER, [(["a"], 2), (["b"], 2), ([0], 3)])[0].passed_over == []
     assert told(TREASURER, [(["a"], 3), ([0], 3)])[0].passed_over == [WrittenName("a", 3, most=False)]
     outcome, said = told(TREASURER, [(["a"], 1)])
-    assert (outcome.verdict, outcome.open_seats) == ("nobody", 1) and '"a" has the most votes' in said
+    assert (outcome.verdict, outcome.open_seats) == ("nobody", 1) and "“a” has the most votes" in said
 
 
 def test_a_seat_without_anybody_is_said():
-    assert "1 seat not filled." in told(question("approval", 3, seats=2), [((0,), 2)])[1]
+    assert "1 seat stays open." in told(question("approval", 3, seats=2), [((0,), 2)])[1]
 
 
 def test_only_votes_are_called_votes():

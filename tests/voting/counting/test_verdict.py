@@ -76,10 +76,10 @@ def test_a_runoff_ends_as_soon_as_the_winner_has_the_majority():
 def test_the_words_say_why_a_seat_stays_open():
     asked = question("approval", 3, ties="open", seats=2, quorum=5)
     outcome = outcome_of(asked, decided(asked, "5 A 3 B 3 C"))
-    assert headline(asked, outcome).endswith("2 more than option 1. 1 seat not filled: a tie leaves the seat open.")
+    assert headline(asked, outcome).endswith("is elected. 1 seat stays open. There was a tie.")
     assert remarks(asked, outcome)[:2] == [
-        "Quorum: 5 needed, 11 voters took part.",
-        "Round 1: option 1, option 2 were tied. No lot is drawn.",
+        "Quorum reached: 11 voted (needed: 5).",
+        "Tied: option 1 and option 2.",
     ]
 
 
@@ -100,8 +100,8 @@ def test_a_file_is_counted_by_these_rules(tmp_path):
     (tmp_path / "chair.csv").write_text("count,choice\n4,Ada\n1,Bo\n6,Nobody\n")
     rules = [f"--rule={rule}" for rule in ("needs=>1/2", "ties=open", "none_of_these=Nobody", "quorum=1/2")]
     said = auditing.run("count", tmp_path / "chair.csv", "--method", "plurality", *rules, "--roll", 20).output
-    assert 'Nobody is elected: the voters chose "none of these".' in said
-    assert "Needed: 6 votes of 11" in said and "Quorum: 10 needed, 11 voters took part." in said
+    assert "Nobody is elected. No eligible candidate did better than “Nobody”." in said
+    assert "needed to be elected: 6 of 11" in said and "Quorum reached: 11 voted (needed: 10)." in said
 
 
 WRONG = [

@@ -30,8 +30,8 @@ def test_votes_for_a_withdrawn_candidate_help_nobody_to_a_majority():
     assert (result["verdict"], result["whole"], result["blank"]) == ("no_majority", 100, 7)
     assert second_round([question], {"questions": [result]})[0].options == ["Ada", "Cy"]
     assert remarks(question, outcome_of(question, result))[:2] == [
-        "Withdrawn: Bo.",
-        "Votes for withdrawn candidates only: 40.",
+        "Votes needed to be elected: 51 of 100 (more than half).",
+        "Withdrawn: Bo. Votes for withdrawn candidates only: 40.",
     ]
 
 

@@ -3,7 +3,8 @@
 import pytest
 
 from ballot.reports.catalogue import catalogue
-from ballot.reports.decisions import decision_sentences, unopposed_sentence
+from ballot.reports.statements.decision import unopposed_statement
+from ballot.reports.wording import worded
 from ballot.voting.contests.model import DraftCandidate, DraftContest, NominationTerms
 from ballot.voting.definitions.decision_rules import has_rules_of_version_6
 from ballot.voting.definitions.definition import check_questions
@@ -16,6 +17,7 @@ from ballot.voting.seating.unopposed import decide_unopposed
 from tests.support.decision_properties import compare_with_browser
 from tests.support.decisions import contest, lettered, ruling
 from tests.support.histories import History
+from tests.support.statements import decision_sentences
 from tests.voting.test_contests import EMPTY, called, drafted, nominee, saved
 
 OFFICES = ["Representative", "Deputy"]
@@ -37,7 +39,7 @@ def in_words(history):
 
 def without_vote(draft, *rulings):
     positions = decide_unopposed("", 0, draft.unopposed or (), rulings, draft.vacancies or ())
-    return [unopposed_sentence(catalogue("en"), position) for position in positions]
+    return [worded(catalogue("en"), unopposed_statement(position.decision)) for position in positions]
 
 
 @pytest.mark.parametrize("kind", ["declined", "resigned", "ineligible"])

@@ -1,11 +1,14 @@
 // What an organiser takes along: the result for a spreadsheet, the election as a file for the next time.
 
 import { blankMeansAbstain } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
+import { leftBlank } from "../../lib/statements/count.mjs";
+import { positionsOf } from "../../lib/statements/index.mjs";
+import { headline, without } from "../../lib/statements/model.mjs";
 import { idle } from "../../ui/charts/story.mjs";
-import { countedSentence, headline, paperSentence, remarks } from "../../ui/charts/words.mjs";
+import { textOf } from "../../ui/charts/wording.mjs";
 import { storiesOf } from "../../ui/charts.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { unopposedSentence } from "../../ui/unopposed.mjs";
 import { bodyOf, draftOf } from "../draft/draft.mjs";
 import { sheet } from "./sheet.mjs";
 
@@ -38,43 +41,48 @@ export function resultSheet(results) {
   const rows = storiesOf(results).flatMap((story) =>
     rowsOf(story).map((row) => ({ question: story.question.text, ...row })),
   );
-  for (const seats of results.unopposed ?? []) {
-    const shared = { question: seats.position, elected: t("yes"), note: withoutMarks(unopposedSentence(seats)) };
-    rows.push(...seats.names.map((option) => ({ ...shared, option })));
-    if (!seats.names.length) rows.push({ ...shared, elected: "" });
+  for (const { position, names, statements } of positionsOf(results)) {
+    const shared = { question: position, note: noteOf(statements) };
+    if (results.annulled || !names.length) rows.push(shared);
+    else rows.push(...names.map((option) => ({ ...shared, option, elected: t("yes") })));
   }
   return sheet([COLUMNS.map(heading), ...rows.map((row) => COLUMNS.map((name) => row[name]))]);
 }
 
-/** Without the marks that isolate a name from the direction of its sentence. @param {string} text */
-const withoutMarks = (text) => text.replace(/[\u2068\u2069]/g, "");
+/** The result in words, without the marks that isolate a name from the direction of its sentence. */
+function noteOf(statements) {
+  const details = without(statements, "verdict", "lead", "votes", "paper", "turnout");
+  return textOf(headline(statements), ...details).replace(/[\u2068\u2069]/g, "");
+}
 
 /** Where the decision differs from the count, those who hold the seats come first, and only they are elected. */
 function rowsOf(story) {
   const { outcome, result, decision } = story;
   const seats = decision?.differs ? decision.seats : [];
   const written = ({ name, votes }) => ({ option: name, votes, note: t("sheet.written") });
-  const paper = outcome.paper ? [paperSentence(story)] : [];
-  const notes = [...(story.notices ?? []), headline(story), ...remarks(story), countedSentence(story), ...paper];
+  const blank = leftBlank(story);
   return [
     ...seats.map(({ name, term }) => ({ option: name, elected: t("yes"), note: term })),
     ...outcome.rounds.flatMap((round) => roundRows(story, round)),
-    { votes: outcome.blank, note: t(blankMeansAbstain(story.question) ? "charts.abstain" : "sheet.blank") },
+    { votes: blank, note: t(blankMeansAbstain(story.question) ? "charts.abstain" : "sheet.blank") },
+    ...(blank === outcome.blank ? [] : [{ votes: outcome.withdrawn.votes, note: t("minutes.withdrawn") }]),
     ...(result.write_ins?.listed ?? []).map(written),
-    { note: withoutMarks(notes.join(" ")) },
+    { note: noteOf(story.statements) },
   ];
 }
 
-function roundRows({ question, result, names, decision }, { round, unit, whole, standing }) {
+function roundRows({ question, result, names, decision, annulled }, { round, unit, whole, standing }) {
   const grade = result.grades ? t("sheet.grade", { grade: question.grades[round - 1] }) : "";
   const line = ({ option, votes, percent, fate }) => ({
     ...{ round, option: names[option], [unit]: votes, percent: percent?.toFixed(1), of: percent === null ? "" : whole },
-    elected: fate === "elected" && !decision?.differs ? t("yes") : "",
+    elected: fate === "elected" && !decision?.differs && !annulled ? t("yes") : "",
     note: fate === "out" ? t("charts.bar.out") : grade,
   });
   const unused = idle(result.rounds[round - 1]);
   return [
     ...standing.map(line),
-    ...(unused ? [{ round, votes: unused, note: t(result.method === "star" ? "charts.level" : "charts.idle") }] : []),
+    ...(unused
+      ? [{ round, votes: unused, note: t(traitsOf(result.method).hasFinalists ? "charts.level" : "charts.idle") }]
+      : []),
   ];
 }

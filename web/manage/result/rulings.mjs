@@ -1,8 +1,9 @@
 // @ts-check
 // Rulings after the count: a tie is decided, or a candidate accepts or leaves. The organiser first sees what would change.
 
+import { verdictStatement } from "../../lib/statements/decision.mjs";
 import { api } from "../../ui/api.mjs";
-import { decidedSentence } from "../../ui/charts/decision.mjs";
+import { textOf } from "../../ui/charts/wording.mjs";
 import { asWritten, button, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -225,5 +226,5 @@ function skipped({ seats: held = [] }, { seats = [], passed_over: passedOver = [
 function inWords(contest) {
   const { text, decision } = contest;
   const runoff = decision.verdict === "no_majority" ? (decision.runoff ?? []).join(", ") : "";
-  return `${text} → ${decidedSentence(contest, decision)} ${runoff && t("rulings.preview.runoff", { names: runoff })}`.trim();
+  return `${text} → ${textOf(verdictStatement(contest, decision))} ${runoff && t("rulings.preview.runoff", { names: runoff })}`.trim();
 }

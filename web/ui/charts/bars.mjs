@@ -55,13 +55,13 @@ export function votesPicture({ bars, threshold, exhausted, whole: most, digits, 
 }
 
 /** What grades everybody was given, the best first, and the middle of the voters. */
-export function gradesPicture({ question, result: { grades, majority, winners }, order, names, decision }) {
+export function gradesPicture({ question, result: { grades, majority, winners }, order, names, decision, annulled }) {
   const most = grades[order[0]].reduce((total, votes) => total + votes, 0);
   const bar = (number) => {
     const parts = grades[number].map((votes, grade) => [votes, `grade ${tone(question, grade)}`]);
     const own = { name: names[number], figures: question.grades[majority[number]?.grade] ?? "–" };
     const isElected = decision ? decision.seats.some(({ name }) => name === names[number]) : winners.includes(number);
-    const kind = isElected ? "elected" : "";
+    const kind = isElected && !annulled ? "elected" : "";
     return line({ ...own, note: kind && t("charts.bar.elected"), parts, most, goal: most / 2, kind });
   };
   const key = (name, grade) =>

@@ -1,38 +1,48 @@
 // The verdict of a question and its picture: all of a result that a meeting shows.
 
 import { listsConditions } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
+import { countsShares } from "../../lib/statements/count.mjs";
+import { statementsOf } from "../../lib/statements/index.mjs";
+import { headline, only, without } from "../../lib/statements/model.mjs";
+import { percentBeside } from "../../lib/statements/numbers.mjs";
+import { decidingCounts, signedCount } from "../../lib/statements/record.mjs";
 import { asWritten, notice } from "../components.mjs";
 import { t } from "../i18n.mjs";
 import { worded } from "../rules.mjs";
 import { html, nothing, svg } from "../vendor/lit-html.js";
 import { duelsPicture, gradesPicture, votesPicture } from "./bars.mjs";
-import { decidedSentence, explanations, rulingSentence } from "./decision.mjs";
-import { roundsView } from "./rounds.mjs";
+import { changeLines } from "./rounds.mjs";
 import { contestedRounds, isRunoff, neededShare, storyOf } from "./story.mjs";
-import { countedSentence, decisionRemarks, headline, openingSentence, remarks } from "./words.mjs";
+import { textOf, viewOf } from "./wording.mjs";
 
 /**
- * What there is to tell of each question.
- * @param {{questions: any[], tally: any, outcome: any, at_opening?: any[], annulled?: string | null, decision?: any,
- *   basis?: any[], rounds?: any[], rulings?: any[], notices?: {text: string}[], accounting?: any, in_meeting?: boolean}} results
+ * The statements of each question, with the figures for its charts.
+ * @param {import("../../lib/statements/record.mjs").ResultRecord} record
  * @returns {import("./story.mjs").Story[]}
  */
-export function storiesOf(results) {
-  const { questions, tally, outcome, annulled, at_opening: others = [], decision, rulings = [], accounting } = results;
-  return questions.map((question, at) => {
-    const story = {
-      ...storyOf(worded(question), tally.questions[at], outcome[at], t("charts.other")),
-      atOpening: others[at],
-      annulled,
-      inMeeting: results.in_meeting,
-      notices: results.notices?.map(({ text }) => t("decision.notice", { text })),
-      allRounds: results.rounds?.[at],
-      basis: results.basis?.[at],
-      unfinished: results.basis?.[at]?.unfinished === "possible" ? accounting?.silent : 0,
+export function storiesOf(record) {
+  const { annulled, in_meeting: inMeeting } = record;
+  return record.questions.map((_, number) => {
+    const statements = statementsOf(record, number);
+    const decision = record.decision?.[number];
+    const signed = signedCount(record, number);
+    const chartOf = ({ question, result, outcome, round, is_own: isOwn = false, is_recount: isRecount = false }) => {
+      const own = statements.filter((statement) => statement.round === round);
+      const story = {
+        ...storyOf(worded(question), result, outcome, t("charts.other")),
+        statements: own,
+        label: textOf(...only(own, "heading")),
+        isSigned: isOwn && !isRecount,
+        hasShares: countsShares(record, question),
+        inMeeting,
+        annulled,
+      };
+      if (annulled) return { ...marked(story, []), isChanged: true };
+      return decision ? beside(story, decision, round) : story;
     };
-    if (annulled) return { ...marked(story, []), isChanged: true };
-    const ruled = rulings.filter((ruling) => ruling.question === at);
-    return decision?.[at] ? withDecision(story, decision[at], ruled) : story;
+    const counts = annulled ? [signed] : decidingCounts(record, number);
+    return { ...chartOf(signed), statements, counts: counts.map(chartOf) };
   });
 }
 
@@ -51,7 +61,7 @@ function marked(story, holders) {
 }
 
 /** One count beside the decision. Whoever won a seat only after this `round` is not marked in it. */
-function beside(story, decision, round = Infinity) {
+function beside(story, decision, round) {
   const { outcome, names } = story;
   const holders = decision.seats.flatMap((seat) => (seat.round > round ? [] : [seat.name]));
   const hasSameWinners =
@@ -59,70 +69,52 @@ function beside(story, decision, round = Infinity) {
   return { ...marked(story, holders), decision, isChanged: !hasSameWinners || decision.verdict !== outcome.verdict };
 }
 
-/** The count's own verdict stays the headline as long as it says the same, because it has the winner's votes too. */
-function withDecision(signed, decision, rulings) {
-  const { question, basis, inMeeting } = signed;
-  const story = beside(signed, decision);
-  const hasReasons = decision.open_seats && signed.outcome.counted;
-  const isRetold = story.isChanged || basis?.counts.length || hasReasons || decision.seats.some(({ term }) => term);
-  const decided = isRetold ? decidedSentence(question, decision) : "";
-  const explained = explanations(question, {
-    ...decision,
-    rounds: signed.allRounds ? [] : decision.rounds,
-    by_lot: decision.by_lot && isRetold,
-  });
-  const ruled = rulings
-    .filter(({ kind, reason, taken_back }) => kind === "tie" || reason || taken_back)
-    .map(rulingSentence);
-  const counts = (basis?.counts ?? []).map((count) => ({
-    ...beside(storyOf(worded(count.question), count.result, count.outcome, t("charts.other")), decision, count.round),
-    label: decision.rounds.length > 1 ? t("decision.round", { number: count.round }) : "",
-    isRecount: count.is_recount,
-    basis: count.is_own ? basis : undefined,
-    decided,
-    inMeeting,
-  }));
-  return {
-    ...story,
-    decided,
-    counts,
-    explained: [...explained.filter((text) => !ruled.some((sentence) => sentence.startsWith(text))), ...ruled],
-  };
-}
-
-/** The counts that decided. @param {import("./story.mjs").Story} story @returns {import("./story.mjs").Story[]} */
-export const decidingCounts = (story) => (story.counts?.length ? story.counts : [story]);
-
-/** The caveats that could change the decision. @param {import("./story.mjs").Story} story */
-export const warnings = (story) => [
-  ...(story.atOpening ? [openingSentence(story)] : []),
-  ...(story.unfinished ? [t("decision.unfinished", { count: story.unfinished })] : []),
-];
-
 /** @param {import("./story.mjs").Story} story */
 export const verdictOf = ({ annulled, decision, outcome }) => (annulled ? "annulled" : (decision ?? outcome).verdict);
 
 /** @param {import("./story.mjs").Story} story @param {unknown} more What stands below. */
 export function resultCard(story, more = nothing) {
+  const { statements } = story;
   return html`
     <section class="result card" data-verdict=${verdictOf(story)}>
       <p class="asked">${asWritten(story.question.text)}</p>
-      ${story.notices?.map((text) => html`<p class="corrects lines">${text}</p>`)}
-      <h2 class="winner">${headline(story)}</h2>
-      ${warnings(story).map((text) => notice({ kind: "warn", text }))}
-      ${decisionRemarks(story).map(remark)} ${roundsView(story)} ${decidingCounts(story).map(countView)}
+      ${only(statements, "notice").map((statement) => html`<p class="corrects lines">${viewOf(statement)}</p>`)}
+      <h2 class="winner"><span>${viewOf(headline(statements))}</span></h2>
+      ${aboutDecision(statements).map(remark)} ${story.counts.map(countView)}
       ${more}
     </section>
   `;
 }
 
-const remark = (text) => html`<p class="remark">${text}</p>`;
+/** Without what the headline, a ruling with its reason, or the list of rounds says anyway. */
+function aboutDecision(statements) {
+  const rulings = only(statements, "history").map((statement) => textOf(statement));
+  const isRepeated = (statement) =>
+    (statement.key === "decision.by_lot" && headline(statements).key.endsWith(".lot")) ||
+    (statement.key === "decision.rounds" && only(statements, "rounds").length > 0) ||
+    (statement.topic === "decision" && rulings.some((text) => text.startsWith(textOf(statement))));
+  return without(statements, "verdict", "lead", "notice", "turnout").filter(
+    (statement) => !statement.round && !isRepeated(statement),
+  );
+}
 
-const countView = (count) => html`
-  ${count.label ? html`<h3>${count.label}</h3>` : nothing}
-  ${remarks({ ...count, annulled: null, explained: [], atOpening: null }).map(remark)} ${picture(count)}
-  <p class="soft small">${stageOf(count)} ${countedSentence(count)} ${onPaper(count)} ${wholeSentence(count)}</p>
-`;
+function remark(statement) {
+  if (statement.topic === "change")
+    return notice({ kind: "warn", title: textOf({ ...statement, more: [] }), text: changeLines(statement.more) });
+  if (statement.role === "warning") return notice({ kind: "warn", text: viewOf(statement) });
+  return html`<p class="remark" data-topic=${statement.topic}>${viewOf(statement)}</p>`;
+}
+
+function countView(count) {
+  const footnotes = only(count.statements, "total", "paper");
+  // A room has seen its hands, so it needs no warning about them.
+  const shown = count.inMeeting ? without(footnotes, "warning") : footnotes;
+  return html`
+    ${count.label ? html`<h3>${count.label}</h3>` : nothing}
+    ${without(count.statements, "heading", "votes", "total", "paper", "trust").map(remark)} ${picture(count)}
+    <p class="soft small">${stageOf(count)} ${viewOf(...shown)} ${wholeSentence(count)}</p>
+  `;
+}
 
 /** A winner's bar may be short of the line, if the picture is not of the last stage of the count. */
 function stageOf(story) {
@@ -130,26 +122,41 @@ function stageOf(story) {
   return isRunoff(story.question) && round < contestedRounds(story).length ? `${t("charts.round", { round })}.` : "";
 }
 
-/** Where every vote was a hand or a paper, it goes without saying that they decided. A room has seen its hands. */
-function onPaper({ outcome: { paper, counted, blank }, inMeeting = false, basis = undefined }) {
-  if (!paper) return "";
-  const mayMatter = !inMeeting && basis?.paper === "possible" && paper.votes < counted + blank;
-  return `${t("decision.paper", { votes: paper.votes })} ${mayMatter ? t("charts.paper.could") : ""}`;
-}
-
 function picture(story) {
   const { question, result, outcome, deciding } = story;
   if (!outcome.counted) return nothing;
   if (result.grades) return gradesPicture(story);
   if (result.pairwise) return duelsPicture(story);
-  const round = { ...deciding, threshold: lineAt(question, deciding), isMotion: question.method === "motion" };
-  return [votesPicture(round), goal(question, deciding)];
+  const { isMotion } = traitsOf(question.method);
+  const missed = isMotion && missedCondition(outcome);
+  if (missed) return conditionPicture(story, missed);
+  return [votesPicture({ ...deciding, threshold: lineAt(question, deciding), isMotion }), goal(question, deciding)];
+}
+
+/** The first condition that defeated a motion, if the votes of the main count do not show it. */
+function missedCondition({ verdict, conditions = [], heads = null, needed, rounds: [{ standing }] }) {
+  if (verdict !== "not_carried") return null;
+  if (heads && standing[0].votes >= needed) return { by: "heads", votes: [heads.yes, heads.no], needed: heads.needed };
+  return conditions.find((condition) => !condition.met_by.length);
+}
+
+function conditionPicture(
+  { question, result, deciding, hasShares },
+  { by, group = "", votes, needed, whole = result.heads.whole },
+) {
+  const bars = deciding.bars.slice(0, 2).map((bar) => {
+    const own = votes[bar.option];
+    return { ...bar, votes: own, had: own, percent: percentBeside(own, whole, [[needed, whole]]) };
+  });
+  const round = { ...deciding, bars, whole, threshold: needed, isMotion: true };
+  const scope = [group, hasShares && t(`condition.by.${by}`)].filter(Boolean).join(", ");
+  return [votesPicture(round), goal(question, round, scope)];
 }
 
 /** A motion's line stands at the share that its rule names. The votes that it takes can be far more: two of two. */
 function lineAt(question, { threshold, whole }) {
-  const needed = question.method === "motion" && !listsConditions(question) && neededShare(question);
-  return needed && threshold ? (whole * needed.part) / needed.whole : threshold;
+  const needed = traitsOf(question.method).isMotion && !listsConditions(question) && neededShare(question);
+  return needed && threshold ? Math.max((whole * needed.part) / needed.whole, question.rules?.min_yes ?? 0) : threshold;
 }
 
 /** What the bars are shares of, where that is not votes. */
@@ -158,13 +165,15 @@ const wholeSentence = ({ deciding: { unit, whole } }) =>
 
 /** What the line across the bars is. In a runoff it is not of the same whole as they are. */
 function goalKey({ method, rules }) {
-  if (method === "motion" || (rules?.things && method !== "irv")) return "charts.motion.needed";
+  const { isMotion, transfers, quota } = traitsOf(method);
+  const needsHalf = transfers && !quota;
+  if (isMotion || (rules?.things && !needsHalf)) return "charts.motion.needed";
   if (rules?.needs || rules?.conditions) return "charts.needed";
-  return method === "irv" ? "charts.half" : "charts.quota";
+  return needsHalf ? "charts.half" : "charts.quota";
 }
 
-function goal(question, { threshold, active }) {
+function goal(question, { threshold, active }, scope = "") {
   if (!threshold) return nothing;
   const mark = svg`<svg class="goal-key" aria-hidden="true"><line x1="50%" x2="50%" y1="0" y2="100%" class="goal" /></svg>`;
-  return html`<p class="hint">${mark}${t(goalKey(question), { count: threshold, active })}</p>`;
+  return html`<p class="hint">${mark}${t(goalKey(question), { count: threshold, active })}${scope && ` (${scope})`}</p>`;
 }

@@ -1,9 +1,11 @@
 // A result as one picture to share: an SVG that stands alone, and the same as PNG.
 
+import { headline, only } from "../../lib/statements/model.mjs";
 import { branding } from "../branding.mjs";
 import { saveFile } from "../files.mjs";
 import { html, render, svg } from "../vendor/lit-html.js";
-import { figure, headline, perCent, remarks } from "./words.mjs";
+import { textOf } from "./wording.mjs";
+import { figure, perCent } from "./words.mjs";
 
 const WIDTH = 1200;
 const MARGIN = 64;
@@ -17,10 +19,13 @@ const COLOURS = { ink: "#17212e", soft: "#45535f", accent: "#1d3a6e", other: "#8
  * @param {{title: string, story: import("./story.mjs").Story, note: string}} what `note` stands at its foot.
  */
 export function resultImage({ title, story, note }) {
-  const heading = wrapped(headline(story), 44, 700);
+  const heading = wrapped(textOf(headline(story.statements)), 44, 700);
   const asked = wrapped(`${title} · ${story.question.text}`, 26, 400);
   const bars = lastBars(story);
-  const foot = [...(story.notices ?? []), ...remarks(story), note].flatMap((said) => wrapped(said, 22, 400));
+  const remarks = only(story.statements, "reason", "warning", "heading", "total", "paper").map((statement) =>
+    textOf(statement),
+  );
+  const foot = [...remarks, note].flatMap((remark) => wrapped(remark, 22, 400));
   const top = MARGIN + 40 * asked.length + 58 * heading.length + 30;
   const height = top + 76 * bars.length + 40 + 30 * foot.length;
   return standing(
@@ -36,7 +41,15 @@ export function resultImage({ title, story, note }) {
 }
 
 /** The round that decided; with grades, everybody's votes for their majority grade or a better one. */
-function lastBars({ question, result: { majority, grades, winners }, order, names, deciding, decision = null }) {
+function lastBars({
+  question,
+  result: { majority, grades, winners },
+  order,
+  names,
+  deciding,
+  decision = null,
+  annulled = null,
+}) {
   const graded = (option) => {
     const { grade, above } = majority[option];
     return { option, votes: above + grades[option][grade], label: question.grades[grade] };
@@ -49,7 +62,9 @@ function lastBars({ question, result: { majority, grades, winners }, order, name
       ? decision.seats.some(({ name }) => name === names[option])
       : winners.includes(option);
   const bars = majority?.length ? order.map(graded) : deciding.bars.map(counted);
-  return bars.slice(0, MOST_BARS).map((bar) => ({ ...bar, name: names[bar.option], won: hasWon(bar.option) }));
+  return bars
+    .slice(0, MOST_BARS)
+    .map((bar) => ({ ...bar, name: names[bar.option], won: !annulled && hasWon(bar.option) }));
 }
 
 function barLine({ name, votes, label, won }, y, most) {

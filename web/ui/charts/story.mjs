@@ -1,6 +1,8 @@
 // An outcome as a story: what moved in each round. Numbers and names alone, no words, no page.
 
 import { conditionsOf, isOnMainCount, readShare } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
+import { percentBeside } from "../../lib/statements/numbers.mjs";
 
 /**
  * @typedef {{option: number, name: string, votes: number, had: number, percent: number | null, fate: string}} Bar
@@ -25,10 +27,8 @@ import { conditionsOf, isOnMainCount, readShare } from "../../lib/counting/condi
  * @property {any} tie As in the outcome.
  */
 
-const RUNOFFS = ["irv", "stv", "meek"];
-
 /** Whether its rounds take somebody out and move votes on. */
-export const isRunoff = ({ method }) => RUNOFFS.includes(method);
+export const isRunoff = ({ method }) => traitsOf(method).transfers;
 
 /**
  * All that is shown of one question. `deciding` is the round that decided, with the winners marked.
@@ -80,19 +80,14 @@ function withPoint(result) {
 /**
  * @typedef {object} Circumstances What a story has beside the count.
  * @property {string | null} [annulled] The reason.
- * @property {{verdict: string, of: string, voters: number}} [atOpening] The verdict with the roll of the opening.
+ * @property {import("../../lib/statements/model.mjs").Statement[]} statements
  * @property {boolean} [inMeeting]
- * @property {string[]} [notices] What the organiser put on the ballot.
- * @property {number} [unfinished] Votes that were begun and not finished, if they could have changed the result.
+ * @property {boolean} [hasShares]
+ * @property {boolean} [isSigned] It is this election's own count, and no recount.
  * @property {any} [decision] As the API has it.
- * @property {any} [basis] As the API has it.
- * @property {any[]} [allRounds] The rounds of voting, as the API has them.
- * @property {boolean} [isRecount]
- * @property {any[]} [counts] The stories of the counts that decided. By default that is this one.
+ * @property {any[]} [counts] The stories of the counts that decided.
  * @property {string} [label] Which count this is, if the decision has several.
  * @property {boolean} [isChanged] The decision is not what this count alone says.
- * @property {string} [decided] The decision in words, where the count's own verdict does not say it all.
- * @property {string[]} [explained] How the decision came about.
  * @typedef {ReturnType<typeof storyOf> & Circumstances} Story
  */
 
@@ -115,7 +110,7 @@ function roundOf(question, names, entries, outcome, at) {
     bars: standing.map(bar),
     threshold: Number(entry.threshold),
     active: sum(Object.values(entry.votes).map(Number)),
-    exhausted: question.method === "irv" ? idle(entry) : 0,
+    exhausted: isRunoff(question) && !traitsOf(question.method).quota ? idle(entry) : 0,
     elected: called(entry.elected),
     out: called(entry.eliminated),
     spared: called(sparedIn(question, entry)).join(),
@@ -136,29 +131,6 @@ function sparedIn({ rules }, { votes, eliminated }) {
 /** The share of a round's whole that it takes to win; null where no rule names one. */
 export const neededShare = (question) =>
   readShare(conditionsOf(question).find((condition) => isOnMainCount(question, condition))?.needs);
-
-/** A number of votes as a whole number of billionths. */
-const exact = (votes) =>
-  BigInt(votes.toLocaleString("en", { useGrouping: false, minimumFractionDigits: 9 }).replace(".", ""));
-
-/** Whether two fractions, each as [part, whole], are equal. @param {number[]} first @param {number[]} second */
-export const isSameShare = ([a, b], [c, d]) => exact(a) * exact(d) === exact(c) * exact(b);
-
-/**
- * A percentage to one decimal, or to as many as it takes to tell it from none, half, all, and each of the `limits`:
- * 49.97 % must not read as 50 % beside "Not carried".
- * @param {number} votes @param {number} whole @param {number[][]} [limits] Fractions, each as [part, whole].
- */
-export function percentBeside(votes, whole, limits = []) {
-  if (!whole) return 0;
-  const share = [votes, whole];
-  const others = [[0, 1], [1, 2], [1, 1], ...limits].filter((limit) => !isSameShare(limit, share));
-  let scale = 10n;
-  /** @param {number[]} fraction */
-  const rounded = ([part, all]) => (200n * scale * exact(part) + exact(all)) / (2n * exact(all));
-  while (others.some((limit) => rounded(limit) === rounded(share))) scale *= 10n;
-  return Number(rounded(share)) / Number(scale);
-}
 
 /** Of a vote: less than what is shown. */
 const LEAST = 0.005;

@@ -1,0 +1,123 @@
+"""The record of a result: every fact that is stated about it, wherever it is shown.
+
+A node loads it in `projections/results.py`, a command reads it from the API, and the audit builds its own.
+"""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Annotated
+
+import msgspec
+from msgspec import Meta
+
+from ..voting.counting.at_opening import OtherVerdict
+from ..voting.counting.outcome import QuestionOutcome, outcomes_of
+from ..voting.counting.result_types import CountDocument
+from ..voting.definitions.question import Question
+from ..voting.further_rounds.standing import RoundSummary
+from ..voting.seating.decision_types import Decision, RulingKind, Seat
+from ..voting.seating.unopposed import UnopposedResult
+from .basis import Basis, DecidingCount
+
+
+class BallotNotice(msgspec.Struct, frozen=True):
+    """A notice that the organiser put on the ballot in entry `index`."""
+
+    index: int
+    text: str
+
+
+class TakenBack(msgspec.Struct, frozen=True):
+    reason: str
+    by: str
+    at: datetime | None
+
+
+class RulingView(msgspec.Struct, frozen=True):
+    """It has this `number` in the round `election`. `question` is the number in the election that is shown.
+
+    For a tie, `candidates` were tied and those `chosen` come first. Otherwise it names one candidate. With `new_vote`,
+    the seat that fell vacant waits for a further round.
+    """
+
+    election: str
+    number: int
+    question: int
+    kind: RulingKind
+    candidates: list[str]
+    chosen: list[str]
+    new_vote: bool
+    reason: str
+    by: str
+    at: datetime | None
+    taken_back: TakenBack | None
+
+
+class PollFacts(msgspec.Struct, frozen=True):
+    """Of those `entitled`, so many `voted`, online or otherwise. The `unfinished` votes were begun but never cast.
+
+    `has_shares`: not every ballot is one vote. `is_named`: members see who voted how.
+    """
+
+    entitled: int = 0
+    voted: int = 0
+    unfinished: int = 0
+    has_shares: bool = False
+    is_named: bool = False
+
+
+class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
+    """Before the count there is no `tally`, and the lists that go by question are empty."""
+
+    questions: list[Question]
+    tally: CountDocument | None
+    outcome: list[QuestionOutcome] | None
+    poll: PollFacts = PollFacts()
+    at_opening: list[OtherVerdict | None] = []
+    annulled: Annotated[str | None, Meta(description="The reason, if this vote of a meeting was annulled.")] = None
+    decision: Annotated[list[Decision] | None, Meta(description="What each question has come to, over all rounds.")] = (
+        None
+    )
+    rulings: list[RulingView] = []
+    notices: Annotated[list[BallotNotice], Meta(description="They may correct a question, so show them with it.")] = []
+    in_meeting: Annotated[bool, Meta(description="It is a vote of a meeting, whose roll has those present.")] = False
+    unopposed: Annotated[list[UnopposedResult], Meta(description="Who is elected without a vote, after rulings.")] = []
+    basis: Annotated[
+        list[Basis], Meta(description="By question: the deciding counts, and what could change them.")
+    ] = []
+    rounds: Annotated[list[list[RoundSummary]], Meta(description="By question, if it had several rounds.")] = []
+
+    def signed_count(self, number: int) -> DecidingCount:
+        """This election's own count of a question."""
+        assert self.tally is not None and self.outcome is not None, "it is not counted"
+        ordinal = len(self.decision[number].rounds) if self.decision else 1
+        return DecidingCount(
+            ordinal or 1, self.questions[number], self.tally["questions"][number], self.outcome[number]
+        )
+
+    def basis_of(self, number: int) -> Basis:
+        """Without a stated basis, nothing is known about the influence of paper ballots."""
+        return self.basis[number] if self.basis else Basis(paper="unknown")
+
+    def deciding_counts(self, number: int) -> list[DecidingCount]:
+        return self.basis_of(number).counts or [self.signed_count(number)]
+
+    def decision_of(self, number: int) -> Decision:
+        """Without a stated decision, the count decides alone."""
+        if self.decision:
+            return self.decision[number]
+        outcome = self.signed_count(number).outcome
+        seats = [Seat(self.questions[number].candidates[winner]) for winner in outcome.winners]
+        return Decision(verdict=outcome.verdict, seats=seats, open_seats=outcome.open_seats, by_lot=outcome.by_lot)
+
+
+def record_of_count(questions: Sequence[Question], tally: CountDocument) -> ResultRecord:
+    """The record of a count about which nothing else is known."""
+    poll = PollFacts(has_shares=has_shares(tally))
+    return ResultRecord(questions=list(questions), tally=tally, outcome=outcomes_of(questions, tally), poll=poll)
+
+
+def has_shares(tally: CountDocument) -> bool:
+    has_heavy_ballots = any(ballots and weight != "1" for weight, ballots in tally.get("weights", {}).items())
+    has_heavy_papers = "paper" in tally and tally["paper"]["votes"] != tally["paper"]["ballots"]
+    return has_heavy_ballots or has_heavy_papers or any(result.get("decimals") for result in tally["questions"])

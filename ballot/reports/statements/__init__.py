@@ -1,0 +1,83 @@
+"""Turns the record of a result into statements. Every output selects from these, and words no result itself.
+
+Each module has a port of the same name in `web/lib/statements/`, because the check page must not trust a server.
+
+| Module | What it states |
+| --- | --- |
+| `decision` | The verdict, how the seats were filled, rulings, and what happens next |
+| `thresholds` | Majorities, quorums and other conditions |
+| `count` | Ties, withdrawals, written names and figures |
+| `lead` | By how much a sole winner won |
+| `rounds` | The turnout of each round, and what the organiser changed in it |
+"""
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from ..record import ResultRecord
+from .count import count_statements, written_winners
+from .decision import explanations, next_steps, ruling_statements, unopposed_statement, verdict_statement
+from .lead import lead_of
+from .model import ResultStatement, in_round, only, phrase, state
+from .rounds import round_statements, turnout_statements
+
+OTHER_VERDICTS = {"quorum": "opening", "majority": "opening", "no_majority": "open"}
+
+
+def statements_of(record: ResultRecord, number: int) -> list[ResultStatement]:
+    """All that there is to say about one question, in reading order.
+
+    There is exactly one verdict, unless the vote is neither counted nor annulled. A threshold that was missed precedes
+    those that were met.
+    """
+    notices = [state("warning", "notice", phrase("decision.notice", text=notice.text)) for notice in record.notices]
+    if record.annulled:
+        counted = count_statements(record, number, record.signed_count(number)) if record.tally else []
+        return [*notices, *annulment(record.annulled), *only(counted, "votes", "total")]
+    return [*notices, *_decided(record, number)] if record.tally else notices
+
+
+def subjects_of(record: ResultRecord) -> Iterator[tuple[str, list[ResultStatement]]]:
+    """The text and the statements of each question, and then of each position that needed no vote."""
+    for number, question in enumerate(record.questions):
+        yield question.text, statements_of(record, number)
+    for number, position in enumerate(record.unopposed, len(record.questions)):
+        statements = [unopposed_statement(position.decision), *ruling_statements(record.rulings, number)]
+        yield position.position, annulment(record.annulled) if record.annulled else statements
+
+
+def annulment(reason: str) -> list[ResultStatement]:
+    return [
+        state("verdict", "decision", phrase("charts.annulled")),
+        state("reason", "decision", phrase("charts.annulled.reason", reason=reason)),
+    ]
+
+
+def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
+    question = record.questions[number]
+    decision = record.decision_of(number)
+    counts = record.deciding_counts(number)
+    written = written_winners(counts[-1])
+    verdict = verdict_statement(question, decision)
+    yield replace(verdict, more=[*verdict.more, *written])
+    if lead := lead_of(record, number):
+        yield state("figure", "lead", lead, *written)
+    yield from explanations(question, decision)
+    yield from ruling_statements(record.rulings, number)
+    yield from next_steps(counts[-1], decision)
+    yield from _doubts(record, number)
+    yield from round_statements(record, number)
+    for count in counts:
+        if len(decision.rounds) > 1:
+            yield from in_round(count.round, [state("figure", "heading", phrase("decision.round", number=count.round))])
+        yield from count_statements(record, number, count)
+    yield from turnout_statements(record, number)
+
+
+def _doubts(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
+    if record.at_opening and (other := record.at_opening[number]):
+        verdict = phrase(f"charts.{OTHER_VERDICTS.get(other.verdict, 'verdict')}.{other.verdict}")
+        yield state("warning", "doubt", phrase(f"charts.opening.{other.of}", voters=other.voters, verdict=verdict))
+    if record.poll.unfinished and record.basis_of(number).unfinished == "possible":
+        yield state("warning", "doubt", phrase("decision.unfinished", count=record.poll.unfinished))

@@ -1,0 +1,149 @@
+"""One count of a question: its thresholds, ties, withdrawals, written names and figures."""
+
+from collections.abc import Iterator
+from decimal import Decimal
+
+from ...voting.counting.conditions import blank_means_abstain, none_of, rule_of
+from ...voting.counting.heads import is_by_heads
+from ...voting.counting.outcome import RoundOutcome, Tie, left_blank
+from ...voting.counting.traits import traits_of
+from ...voting.definitions.question import Question
+from ...voting.harmless import plain
+from ..basis import DecidingCount
+from ..record import ResultRecord
+from .model import Phrase, ResultStatement, Value, in_round, listed, phrase, state
+from .names import option_list, option_name, shortened, votes_of
+from .thresholds import threshold_statements
+
+MOST_FIGURES = 12
+TIE_BREAKS = {"majority_value": "grades", "earlier_round": "earlier"}
+
+
+def count_statements(record: ResultRecord, number: int, count: DecidingCount) -> list[ResultStatement]:
+    decision = record.decision_of(number)
+    has_shares = counts_shares(record, count.question)
+    is_last = count.round >= len(decision.rounds)
+    lacks_quorum = is_last and decision.verdict == "no_quorum" and count.outcome.verdict != "no_quorum"
+    statements = [
+        *threshold_statements(count, in_meeting=record.in_meeting, has_shares=has_shares, lacks_quorum=lacks_quorum),
+        *(state("reason", "count", remark) for remark in _remarks(count)),
+        *_withdrawals(count),
+        *_ties(count, has_decision=bool(record.decision)),
+        *(state("figure", "votes", stage) for stage in _votes(count, has_shares)),
+        state("figure", "total", *_totals(count, has_shares)),
+        *_paper(record, number, count),
+    ]
+    return in_round(count.round, statements)
+
+
+def counts_shares(record: ResultRecord, question: Question) -> bool:
+    return record.poll.has_shares and not is_by_heads(question)
+
+
+def written_winners(count: DecidingCount) -> list[Phrase]:
+    """A written name that has the most votes belongs to the verdict, which would mislead without it."""
+    names = (written for written in count.outcome.passed_over if written.most)
+    return [phrase("charts.written.most", name=plain(written.name), count=written.votes) for written in names]
+
+
+def _remarks(count: DecidingCount) -> Iterator[Phrase]:
+    if (count_by := rule_of(count.question, "count_by")) != "weight":
+        yield phrase(f"motion.count_by.{count_by}")
+    if turnout := count.outcome.turnout:
+        groups = listed(count.question.groups)
+        yield phrase("charts.groups", groups=groups, voters=turnout.voters, entitled=turnout.entitled)
+    for written in count.outcome.passed_over:
+        if not written.most:
+            yield phrase("charts.written.many", name=plain(written.name), count=written.votes)
+
+
+def _withdrawals(count: DecidingCount) -> Iterator[ResultStatement]:
+    question = count.question
+    if not ((withdrawn := count.outcome.withdrawn) and withdrawn.options):
+        return
+    phrases = [phrase("charts.withdrawn", names=option_list(question, withdrawn.options))]
+    # Papers with several ticks are entered as totals, which do not tell what else a paper marked.
+    has_several_ticks = traits_of(question.method).marking == "some"
+    if withdrawn.votes and not count.is_recount and not has_several_ticks:
+        phrases.append(phrase("charts.withdrawn.votes", votes=withdrawn.votes))
+    yield state("reason", "count", *phrases)
+
+
+def _ties(count: DecidingCount, *, has_decision: bool) -> Iterator[ResultStatement]:
+    """A decision states the ties that the count left to a ruling."""
+    for tie in count.outcome.ties:
+        if tie.broken_by in ("open", "ruling") and has_decision:
+            continue
+        if tie.decisive or tie.broken_by == "open":
+            yield state("reason", "count", _tie(count.question, tie))
+        elif tie.broken_by == "lot":
+            yield state("figure", "method", _tie(count.question, tie))
+
+
+def _tie(question: Question, tie: Tie) -> Phrase:
+    """How a tie was settled. The option "none of these" wins one by rule, so no lot decided that."""
+    names = option_list(question, tie.options)
+    is_by_rule = tie.broken_by == "lot" and none_of(question) in (tie.chosen if len(tie.options) > 2 else tie.options)
+    if is_by_rule or tie.broken_by in ("open", "ruling"):
+        return phrase("decision.tied", names=names)
+    rule = TIE_BREAKS.get(tie.broken_by, tie.broken_by)
+    key = f"charts.tie.{rule}.leaves" if tie.leaves and rule in ("lot", "earlier") else f"charts.tie.{rule}"
+    return phrase(key, names=names, chosen=option_list(question, tie.chosen))
+
+
+def _votes(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
+    """Grades, comparisons and the transfers between several seats need a table instead."""
+    traits = traits_of(count.question.method)
+    deciding = count.outcome.deciding
+    if deciding.unit == "options_beaten" or count.question.grades:
+        return
+    unit = phrase("charts.shares" if has_shares and deciding.unit == "votes" else f"charts.{deciding.unit}")
+    if traits.transfers:  # In a recount, those who are left out have passed their votes on.
+        yield _stage(count, count.outcome.rounds[0], unit if count.is_recount else phrase("charts.first_preferences"))
+    if not traits.transfers or (deciding.round > 1 and count.question.seats == 1):
+        yield _stage(count, deciding, unit)
+
+
+def _stage(count: DecidingCount, stage: RoundOutcome, label: Value) -> Phrase:
+    if stage.round > 1 or (count.is_recount and traits_of(count.question.method).transfers):
+        label = listed([phrase("charts.round", round=stage.round), label], " · ")
+    digits = max(3, count.outcome.decimals)
+    figures: list[Value] = [
+        listed([option_name(count.question, line.option), shortened(line.votes, digits)], ": ")
+        for line in stage.standing[:MOST_FIGURES]
+    ]
+    if len(stage.standing) > MOST_FIGURES:
+        figures.append("…")
+    return phrase("charts.standing", label=label, figures=listed(figures, " · "))
+
+
+def _totals(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
+    """The count has spoilt papers among the blank votes, and knows their number but not their weight."""
+    paper = count.outcome.paper
+    spoilt = paper.spoilt if paper else 0
+    is_separable = not (paper and spoilt and paper.votes != paper.ballots)
+    blank = Decimal(str(left_blank(count.question, count.outcome))) - (spoilt if is_separable else 0)
+    yield phrase("charts.counted.shares" if has_shares else "charts.counted", count=count.outcome.counted)
+    if blank and is_separable and blank_means_abstain(count.question):
+        yield phrase("charts.abstained", votes=votes_of(blank))
+    elif blank:
+        yield phrase("charts.blank.shares" if has_shares else "charts.blank", count=votes_of(blank))
+    if spoilt:
+        yield phrase("charts.spoilt" if is_separable else "charts.paper.spoilt", count=spoilt)
+
+
+def _paper(record: ResultRecord, number: int, count: DecidingCount) -> Iterator[ResultStatement]:
+    outcome = count.outcome
+    if not (paper := outcome.paper):
+        return
+    influence = record.basis_of(number).paper if count.is_own else "unknown"
+    votes: Value = paper.votes
+    if counts_shares(record, count.question):
+        votes = phrase("charts.with_shares", ballots=paper.ballots, shares=paper.votes)
+    yield state("figure", "paper", phrase("decision.paper", votes=votes))
+    # If all voted on paper, it goes without saying that the papers decided. In a named vote, members can check them.
+    is_part = paper.votes < votes_of(count.result["ballots"], outcome.decimals)
+    if influence == "possible" and is_part and not record.poll.is_named:
+        yield state("warning", "paper", phrase("charts.paper.could"))
+    effect = {"possible": [phrase("charts.paper.could")], "none": [phrase("charts.paper.cannot")], "unknown": []}
+    yield state("figure", "trust", phrase("charts.paper", votes=votes), *effect[influence])

@@ -1,0 +1,218 @@
+"""A decision: who holds the office or whether the motion stands, how that came about, and what happens next.
+
+Without the `question`, candidates are taken to be people, and no reserves are listed.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+
+from ...voting.counting.seat_rules import is_recounted
+from ...voting.definitions.question import Question
+from ...voting.seating.decision_types import Decision, FurtherCount, OpenTie, PassedOver
+from ...voting.seating.finishing_order import VOID
+from ..basis import DecidingCount
+from ..decisions import departed, fills_vacancy, last_recounts, listed_reserves
+from ..record import RulingView
+from .model import Enumeration, Phrase, ResultStatement, listed, phrase, state
+from .names import bracketed, for_subject, none_label, shortened, votes_of
+
+
+def verdict_statement(question: Question | None, decision: Decision) -> ResultStatement:
+    return state("verdict", "decision", *_verdict(question, decision))
+
+
+def _verdict(question: Question | None, decision: Decision) -> Iterator[Phrase]:
+    verdict = decision.verdict
+    awaits_ruling = verdict == "tied" and bool(decision.tie and decision.tie.decidable)
+    if verdict == "not_carried" and decision.order:  # A vote of Yes and No on one candidate.
+        yield phrase("charts.not_elected", name=decision.order[0][0])
+        return
+    if decision.seats:
+        yield phrase(for_subject("charts.elected", question), names=_holders(decision), count=len(decision.seats))
+    elif not decision.open_seats or verdict in VOID or awaits_ruling:
+        yield phrase(f"charts.verdict.{verdict}")
+        return
+    else:
+        yield phrase(for_subject("charts.unelected", question))
+    gaps = [(gap.seats, str(gap.reason), gap.detail) for gap in decision.unfilled]
+    if decision.open_seats and not gaps:  # Under the seating rules of version 0.4, the verdict is the only reason.
+        gaps = [(decision.open_seats, verdict, "")]
+    if named := _open_seat_names(decision) if decision.seats else []:
+        yield phrase("charts.seats.open.named", names=listed(named))
+    for count, reason, detail in gaps:
+        if not named and (decision.seats or len(gaps) > 1):
+            yield phrase(for_subject("charts.seats.open", question), count=count)
+        if awaits_ruling and reason == "tied":
+            yield phrase("charts.verdict.tied")
+        else:
+            yield from _why_open(question, reason, detail)
+
+
+def _why_open(question: Question | None, reason: str, detail: str = "") -> list[Phrase]:
+    """Why a seat is open. Nothing for a verdict that gives no reason."""
+    if reason in ("elected", "nobody", "carried", "not_carried"):
+        return []
+    area = "verdict" if reason in VOID else "open"
+    return [phrase(f"charts.{area}.{reason}", name=none_label(question), detail=detail)]
+
+
+def interim_statement(count: DecidingCount, winners: list[str]) -> ResultStatement:
+    """What came of a round that another followed. Only minutes tell each round by itself, so it has no port."""
+    phrases = [phrase(for_subject("minutes.round.elected", count.question), names=listed(winners))] if winners else []
+    reasons = _why_open(count.question, count.outcome.verdict)
+    return state("reason", "decision", *phrases, *reasons, phrase("minutes.round.followed"))
+
+
+def _holders(decision: Decision) -> Enumeration:
+    return listed(bracketed(seat.name, seat.term) for seat in decision.seats)
+
+
+def _open_seat_names(decision: Decision) -> list[str]:
+    """Empty while it is not settled which of the named seats are held."""
+    held = Counter(seat.term or "" for seat in decision.seats)
+    return [] if "" in held else list((Counter(decision.seat_names) - held).elements())
+
+
+def explanations(question: Question | None, decision: Decision) -> list[ResultStatement]:
+    """How the decision came about, where the count alone does not show it."""
+    phrases = [*_ties(decision), *_seating(decision), *_acceptances(decision)]
+    if question:
+        phrases += _reserves(question, decision)
+    if len(decision.rounds) > 1:
+        phrases.insert(0, phrase("decision.rounds", count=len(decision.rounds)))
+    return [state("reason", "decision", sentence) for sentence in phrases]
+
+
+def _is_motion(decision: Decision) -> bool:
+    return not (decision.seats or decision.open_seats)
+
+
+def _ties(decision: Decision) -> Iterator[Phrase]:
+    if decision.by_lot:
+        yield phrase("decision.by_lot")
+    for tie in decision.ties or filter(None, [decision.tie]):
+        if tie.about != "reserves" and not _is_motion(decision):
+            yield _tie(tie, decision)
+    if decision.untried_ties:
+        yield phrase("decision.untried_ties")
+
+
+def _tie(tie: OpenTie, decision: Decision) -> Phrase:
+    """The names are sorted, because they come in the order of the lot, which would suggest a ranking."""
+    about = "seat_names" if decision.seat_names and tie.about == "terms" else tie.about
+    return phrase(
+        "decision.tied" if about == "seats" else f"decision.tied.{about}", names=listed(sorted(tie.candidates))
+    )
+
+
+def _seating(decision: Decision) -> Iterator[Phrase]:
+    """What preceded a departure comes first."""
+    yield from (phrase("decision.released", detail=limit) for limit in decision.released)
+    leavers = departed(decision)
+    passed = [candidate for candidate in decision.passed_over if not _lost_anyway(candidate, decision)]
+    before = [candidate.name for candidate in passed].index(leavers[0]) if leavers else len(passed)
+    recounts = [recount for recount in last_recounts(decision).values() if recount.without]
+    later = [recount for recount in recounts if set(leavers).intersection(recount.without)]
+    yield from map(_passed_over, passed[:before])
+    yield from _recounts(recount for recount in recounts if recount not in later)
+    if decision.by_ruling:
+        if _is_motion(decision) and not leavers:  # Only a casting vote changes a motion.
+            yield phrase("charts.open.tied")
+        yield phrase("decision.by_ruling")
+    yield from map(_passed_over, passed[before:])
+    yield from _recounts(later)
+    if any(fills_vacancy(decision, recount) for recount in recounts):
+        yield phrase("decision.kept")
+    for seat in decision.seats:
+        if seat.replaces and not decision.seat_names:  # With named seats, it is the next holder who takes that place.
+            yield phrase("decision.replaces", name=seat.name, other=seat.replaces)
+
+
+def _lost_anyway(candidate: PassedOver, decision: Decision) -> bool:
+    """Whether the holder of another office finished behind everybody who was elected to this one."""
+    if candidate.reason != "other_office" or decision.open_seats or decision.recounts or len(decision.rounds) > 1:
+        return False
+    place = next((place for place, names in enumerate(decision.order) if candidate.name in names), 0)
+    ahead = {name for names in decision.order[:place] for name in names}
+    return all(seat.name in ahead for seat in decision.seats)
+
+
+def _passed_over(candidate: PassedOver) -> Phrase:
+    return phrase(f"decision.passed.{candidate.reason}", name=candidate.name, detail=candidate.detail)
+
+
+def _recounts(recounts: Iterable[FurtherCount]) -> Iterator[Phrase]:
+    """A recount has its figures here only if there is no result to show in a table."""
+    for recount in recounts:
+        yield phrase("decision.recount", names=listed(recount.without))
+        if not recount.result:
+            votes = [votes_of(figure, recount.decimals) for figure in recount.votes]
+            final = sorted(zip(recount.candidates, votes, strict=True), key=lambda line: -line[1])
+            figures = (bracketed(name, shortened(figure, max(2, recount.decimals))) for name, figure in final if figure)
+            yield phrase("decision.recount.votes", votes=listed(figures, ", "))
+
+
+def _acceptances(decision: Decision) -> Iterator[Phrase]:
+    if accepted := [seat.name for seat in decision.seats if seat.accepted]:
+        yield phrase("decision.accepted", names=listed(accepted))
+
+
+def _reserves(question: Question, decision: Decision) -> Iterator[Phrase]:
+    """Those who are tied share a place."""
+    if not (reserves := listed_reserves(question, decision)):
+        return
+    ties = [tie for tie in decision.ties if tie.about == "reserves" and not set(reserves).isdisjoint(tie.candidates)]
+    shared = {name: " = ".join(sorted(tie.candidates)) for tie in ties for name in tie.candidates}
+    yield phrase("decision.reserves", names=listed(dict.fromkeys(shared.get(name, name) for name in reserves), ", "))
+    if question.rules.get("limits"):
+        yield phrase("decision.reserves.limits")
+    if is_recounted(question):
+        yield phrase("decision.reserves.recount")
+    yield from (_tie(tie, decision) for tie in ties)
+
+
+def next_steps(last: DecidingCount, decision: Decision) -> Iterator[ResultStatement]:
+    """What it takes to settle whatever is still open after the `last` count."""
+    steps = {gap.next_step for gap in decision.unfilled}
+    is_latest = last.round >= len(decision.rounds)
+    if decision.tie and decision.tie.decidable:
+        yield state("reason", "next", phrase("decision.next.ruling"))
+    elif "further_round" in steps and len(decision.runoff) > 1:
+        yield state("reason", "next", phrase("decision.next.runoff", names=listed(sorted(decision.runoff))))
+    elif "further_round" in steps and decision.verdict != "new_vote":
+        yield state("reason", "next", phrase("charts.open.new_vote"))
+    elif decision.verdict == "not_carried" and is_latest and "further_rounds" in last.question.rules:
+        yield state("reason", "next", phrase("decision.next.repeat"))
+
+
+def ruling_statements(rulings: Iterable[RulingView], number: int) -> Iterator[ResultStatement]:
+    """The rulings on a question that add something to what its decision says."""
+    for ruling in rulings:
+        if ruling.question == number and (ruling.kind == "tie" or ruling.reason or ruling.taken_back):
+            yield ruling_statement(ruling)
+
+
+def ruling_statement(ruling: RulingView) -> ResultStatement:
+    names = listed(sorted(ruling.candidates))
+    key = {"tie": "ruling.tie", "accepted": "decision.accepted"}.get(ruling.kind, f"decision.passed.{ruling.kind}")
+    phrases = [phrase(key, name=names, names=names, chosen=listed(ruling.chosen)), *_because(ruling.reason)]
+    if ruling.taken_back:
+        phrases += [phrase("ruling.taken_back"), *_because(ruling.taken_back.reason)]
+    return state("reason", "ruling" if ruling.kind == "tie" and not ruling.taken_back else "history", *phrases)
+
+
+def _because(reason: str) -> list[Phrase]:
+    return [phrase("charts.annulled.reason", reason=reason)] if reason else []
+
+
+def unopposed_statement(decision: Decision) -> ResultStatement:
+    """The verdict on a position that needed no vote."""
+    phrases = [phrase("decision.unopposed", names=_holders(decision))] if decision.seats else []
+    phrases += [*_acceptances(decision), *map(_passed_over, decision.passed_over)]
+    if named := _open_seat_names(decision):
+        phrases.append(phrase("charts.seats.open.named", names=listed(named)))
+    elif decision.open_seats:
+        phrases.append(phrase("charts.seats.open", count=decision.open_seats))
+    if decision.open_seats > len(decision.passed_over):
+        phrases.append(phrase("decision.vacant"))
+    return state("verdict", "decision", *phrases)

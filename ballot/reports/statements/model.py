@@ -1,0 +1,109 @@
+"""What a statement is made of. It belongs to no language until `..wording` renders it."""
+
+from collections.abc import Iterable
+from typing import Literal
+
+import msgspec
+from msgspec.structs import replace
+
+StatementRole = Literal["verdict", "reason", "warning", "figure"]
+StatementTopic = Literal[
+    "decision",  # The verdict, and how the seats came to be filled.
+    "ruling",  # How the committee settled a tie.
+    "history",  # Its other rulings with their reasons, and those that it took back.
+    "next",  # What has to happen next.
+    "notice",  # What the organiser put on the ballot.
+    "doubt",  # What could have changed the decision.
+    "rounds",  # The turnout of each round of voting.
+    "change",  # How the organiser changed a further round.
+    "turnout",  # How many voted.
+    "heading",  # Which round the following count belongs to.
+    "threshold",  # A majority, quorum or other condition, and whether it was met.
+    "count",  # Ties, withdrawals and written names.
+    "method",  # What happened in the count without affecting who won.
+    "lead",  # The verdict again, with the winner's lead.
+    "votes",  # The votes of each option, for where there is no chart or table.
+    "total",  # The votes counted, blank and spoilt.
+    "paper",  # The votes on paper or by hand.
+    "trust",  # That those rest on the committee's word.
+]
+
+
+class Phrase(msgspec.Struct, frozen=True, tag="phrase"):
+    """A message with its values. A value that is a string was written by a user, and must not be translated."""
+
+    key: str
+    values: "dict[str, Value]" = {}
+
+
+class Enumeration(msgspec.Struct, frozen=True, tag="list"):
+    """Without a `separator`, the items are joined as in "Ada, Bo and Cy"."""
+
+    items: "list[Value]"
+    separator: str = ""
+
+
+class Percentage(msgspec.Struct, frozen=True, tag="percent"):
+    """It is already rounded, to as many decimals as it takes to tell it from the majority needed."""
+
+    percent: float
+
+
+class RequiredShare(msgspec.Struct, frozen=True, tag="share"):
+    """A share as the rules state it, such as ">=2/3"."""
+
+    rule: str
+
+
+class RuleList(msgspec.Struct, frozen=True, tag="rules"):
+    """Rules of a question, each as "name: value"."""
+
+    rules: list[str]
+    in_meeting: bool
+
+
+Value = str | int | float | Phrase | Enumeration | Percentage | RequiredShare | RuleList
+
+
+class ResultStatement(msgspec.Struct, frozen=True):
+    """One thing that is said about a result: the message `key` with its `values`, and perhaps `more` sentences.
+
+    `round` is the round of voting whose count it describes, or 0 if it describes the decision as a whole.
+    """
+
+    role: StatementRole
+    topic: StatementTopic
+    key: str
+    values: dict[str, Value]
+    more: list[Phrase]
+    round: int
+
+
+def phrase(key: str, /, **values: Value) -> Phrase:
+    return Phrase(key, values)
+
+
+def listed(items: Iterable[Value], separator: str = "") -> Enumeration:
+    return Enumeration(list(items), separator)
+
+
+def state(role: StatementRole, topic: StatementTopic, first: Phrase, *more: Phrase) -> ResultStatement:
+    return ResultStatement(role, topic, first.key, first.values, list(more), 0)
+
+
+def in_round(number: int, statements: Iterable[ResultStatement]) -> list[ResultStatement]:
+    return [replace(statement, round=number) for statement in statements]
+
+
+def only(statements: Iterable[ResultStatement], *kinds: StatementRole | StatementTopic) -> list[ResultStatement]:
+    """Those with any of these roles or topics."""
+    return [statement for statement in statements if statement.role in kinds or statement.topic in kinds]
+
+
+def without(statements: Iterable[ResultStatement], *kinds: StatementRole | StatementTopic) -> list[ResultStatement]:
+    return [statement for statement in statements if statement.role not in kinds and statement.topic not in kinds]
+
+
+def headline(statements: list[ResultStatement]) -> ResultStatement:
+    """The verdict, in the form that gives the winner's lead if there is one."""
+    return (only(statements, "lead") or only(statements, "verdict"))[0]

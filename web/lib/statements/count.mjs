@@ -1,0 +1,156 @@
+// @ts-check
+// One count of a question: its thresholds, ties, withdrawals, written names and figures.
+
+import { blankMeansAbstain, isByHeads } from "../counting/conditions.mjs";
+import { traitsOf } from "../counting/traits.mjs";
+import { listed, phrase, state } from "./model.mjs";
+import { optionList, optionName, tamed } from "./names.mjs";
+import { difference, shortened, votesOf } from "./numbers.mjs";
+import { decisionOf, roundsHeld } from "./record.mjs";
+import { thresholdStatements } from "./thresholds.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @import { Value } from "./model.mjs"
+ * @import { Count, Question, ResultRecord } from "./record.mjs"
+ */
+
+const MOST_FIGURES = 12;
+/** @type {Record<string, string>} */
+const TIE_BREAKS = { majority_value: "grades", earlier_round: "earlier" };
+
+/** @param {ResultRecord} record @param {number} number @param {Count} count */
+export function countStatements(record, number, count) {
+  const decision = decisionOf(record, number);
+  const hasShares = countsShares(record, count.question);
+  const isLast = count.round >= roundsHeld(decision);
+  const lacksQuorum = isLast && decision.verdict === "no_quorum" && count.outcome.verdict !== "no_quorum";
+  const statements = [
+    ...thresholdStatements(count, { inMeeting: Boolean(record.in_meeting), hasShares, lacksQuorum }),
+    ...Array.from(remarks(count), (remark) => state("reason", "count", remark)),
+    ...withdrawals(count),
+    ...ties(count, Boolean(record.decision)),
+    ...Array.from(stages(count, hasShares), (figures) => state("figure", "votes", figures)),
+    state("figure", "total", ...totals(count, hasShares)),
+    ...onPaper(record, number, count),
+  ];
+  return statements.map((statement) => ({ ...statement, round: count.round }));
+}
+
+/** @param {ResultRecord} record @param {Question} question */
+export const countsShares = ({ poll }, question) => Boolean(poll?.has_shares) && !isByHeads(question);
+
+/** A written name that has the most votes belongs to the verdict, which would mislead without it. @param {Count} count */
+export const writtenWinners = ({ outcome }) =>
+  outcome.passed_over
+    .filter(({ most }) => most)
+    .map(({ name, votes }) => phrase("charts.written.most", { name: tamed(name), count: votes }));
+
+/** @param {Count} count */
+function* remarks({ question: { rules, groups = [] }, outcome }) {
+  const countBy = rules?.count_by ?? "weight";
+  if (countBy !== "weight") yield phrase(`motion.count_by.${countBy}`);
+  if (outcome.turnout) yield phrase("charts.groups", { groups: listed(groups), ...outcome.turnout });
+  for (const { name, votes, most } of outcome.passed_over)
+    if (!most) yield phrase("charts.written.many", { name: tamed(name), count: votes });
+}
+
+/** @param {Count} count */
+function* withdrawals({ question, outcome: { withdrawn }, is_recount: isRecount }) {
+  if (!withdrawn?.options.length) return;
+  const phrases = [phrase("charts.withdrawn", { names: optionList(question, withdrawn.options) })];
+  // Papers with several ticks are entered as totals, which do not tell what else a paper marked.
+  const hasSeveralTicks = traitsOf(question.method).marking === "some";
+  if (withdrawn.votes && !isRecount && !hasSeveralTicks)
+    phrases.push(phrase("charts.withdrawn.votes", { votes: withdrawn.votes }));
+  yield state("reason", "count", ...phrases);
+}
+
+/** A decision states the ties that the count left to a ruling. @param {Count} count @param {boolean} hasDecision */
+function* ties({ question, outcome }, hasDecision) {
+  for (const tie of outcome.ties) {
+    if (["open", "ruling"].includes(tie.broken_by) && hasDecision) continue;
+    if (tie.decisive || tie.broken_by === "open") yield state("reason", "count", tiePhrase(question, tie));
+    else if (tie.broken_by === "lot") yield state("figure", "method", tiePhrase(question, tie));
+  }
+}
+
+/**
+ * How a tie was settled. The option "none of these" wins one by rule, so no lot decided that.
+ * @param {Question} question @param {Schemas["Tie"]} tie
+ */
+export function tiePhrase(question, { options, chosen, broken_by: by, leaves }) {
+  const names = optionList(question, options);
+  const isByRule =
+    by === "lot" && (options.length > 2 ? chosen : options).includes(Number(question.rules?.none_of_these));
+  if (isByRule || by === "open" || by === "ruling") return phrase("decision.tied", { names });
+  const rule = TIE_BREAKS[by] ?? by;
+  const key = leaves && ["lot", "earlier"].includes(rule) ? `charts.tie.${rule}.leaves` : `charts.tie.${rule}`;
+  return phrase(key, { names, chosen: optionList(question, chosen) });
+}
+
+/**
+ * Grades, comparisons and the transfers between several seats need a table instead.
+ * @param {Count} count @param {boolean} hasShares
+ */
+function* stages(count, hasShares) {
+  const { question, outcome } = count;
+  const { transfers } = traitsOf(question.method);
+  const deciding = outcome.rounds[outcome.round - 1];
+  if (deciding.unit === "options_beaten" || question.grades?.length) return;
+  const unit = phrase(hasShares && deciding.unit === "votes" ? "charts.shares" : `charts.${deciding.unit}`);
+  // In a recount, those who are left out have passed their votes on.
+  if (transfers) yield stage(count, outcome.rounds[0], count.is_recount ? unit : phrase("charts.first_preferences"));
+  if (!transfers || (deciding.round > 1 && (question.rules?.seats ?? 1) === 1)) yield stage(count, deciding, unit);
+}
+
+/** @param {Count} count @param {Schemas["RoundOutcome"]} stage @param {Value} unit */
+function stage({ question, outcome, is_recount: isRecount }, { round, standing }, unit) {
+  const isNumbered = round > 1 || (isRecount && traitsOf(question.method).transfers);
+  const label = isNumbered ? listed([phrase("charts.round", { round }), unit], " · ") : unit;
+  const digits = Math.max(3, outcome.decimals ?? 0);
+  /** @type {Value[]} */
+  const figures = standing
+    .slice(0, MOST_FIGURES)
+    .map(({ option, votes }) => listed([optionName(question, option), shortened(votes, digits)], ": "));
+  if (standing.length > MOST_FIGURES) figures.push("…");
+  return phrase("charts.standing", { label, figures: listed(figures, " · ") });
+}
+
+/**
+ * The blank votes, without those that name only candidates who are not in the count.
+ * @param {Pick<Count, "question" | "outcome">} count
+ */
+export const leftBlank = ({ question, outcome: { blank, withdrawn } }) =>
+  withdrawn && !traitsOf(question.method).keepsLostVotes ? difference(blank, withdrawn.votes) : blank;
+
+/**
+ * The count has spoilt papers among the blank votes, and knows their number but not their weight.
+ * @param {Count} count @param {boolean} hasShares
+ */
+function* totals(count, hasShares) {
+  const { paper, counted } = count.outcome;
+  const spoilt = paper?.spoilt ?? 0;
+  const isSeparable = !spoilt || paper?.votes === paper?.ballots;
+  const blank = difference(leftBlank(count), isSeparable ? spoilt : 0);
+  yield phrase(hasShares ? "charts.counted.shares" : "charts.counted", { count: counted });
+  if (blank && isSeparable && blankMeansAbstain(count.question)) yield phrase("charts.abstained", { votes: blank });
+  else if (blank) yield phrase(hasShares ? "charts.blank.shares" : "charts.blank", { count: blank });
+  if (spoilt) yield phrase(isSeparable ? "charts.spoilt" : "charts.paper.spoilt", { count: spoilt });
+}
+
+/** @param {ResultRecord} record @param {number} number @param {Count} count */
+function* onPaper(record, number, { question, result, outcome: { paper, decimals }, is_own: isOwn }) {
+  if (!paper) return;
+  const influence = (isOwn && record.basis?.[number]?.paper) || "unknown";
+  const votes = countsShares(record, question)
+    ? phrase("charts.with_shares", { ballots: paper.ballots, shares: paper.votes })
+    : paper.votes;
+  yield state("figure", "paper", phrase("decision.paper", { votes }));
+  // If all voted on paper, it goes without saying that the papers decided. In a named vote, members can check them.
+  const isPart = paper.votes < votesOf(result.ballots, decimals);
+  if (influence === "possible" && isPart && !record.poll?.is_named)
+    yield state("warning", "paper", phrase("charts.paper.could"));
+  const effect = { possible: [phrase("charts.paper.could")], none: [phrase("charts.paper.cannot")], unknown: [] };
+  yield state("figure", "trust", phrase("charts.paper", { votes }), ...effect[influence]);
+}

@@ -1,0 +1,230 @@
+// @ts-check
+// A decision: who holds the office or whether the motion stands, how that came about, and what happens next.
+
+import { isRecounted } from "../counting/conditions.mjs";
+import { listed, phrase, state } from "./model.mjs";
+import { bracketed, forSubject, noneLabel } from "./names.mjs";
+import { shortened, votesOf } from "./numbers.mjs";
+import { roundsHeld } from "./record.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @import { Count, Decision, Question } from "./record.mjs"
+ */
+
+const MOST_RESERVES = 10;
+const DEPARTURES = ["declined", "ineligible", "resigned"];
+export const VOID = ["no_quorum", "undecided"];
+
+/** @param {Partial<Question>} question @param {Decision} decision */
+export const verdictStatement = (question, decision) => state("verdict", "decision", ...verdictOn(question, decision));
+
+/** @param {Partial<Question>} question @param {Decision} decision */
+function* verdictOn(question, decision) {
+  const { verdict, seats = [], open_seats: open = 0, unfilled = [], order = [] } = decision;
+  const awaitsRuling = verdict === "tied" && decision.tie?.decidable;
+  if (verdict === "not_carried" && order.length) {
+    // A vote of Yes and No on one candidate.
+    yield phrase("charts.not_elected", { name: order[0][0] });
+    return;
+  }
+  if (seats.length) {
+    yield phrase(forSubject("charts.elected", question), { names: holders(decision), count: seats.length });
+  } else if (!open || VOID.includes(verdict) || awaitsRuling) {
+    yield phrase(`charts.verdict.${verdict}`);
+    return;
+  } else {
+    yield phrase(forSubject("charts.unelected", question));
+  }
+  // Under the seating rules of version 0.4, the verdict is the only reason.
+  const gaps = unfilled.length || !open ? unfilled : [{ seats: open, reason: verdict, detail: "" }];
+  const named = seats.length ? openSeatNames(decision) : [];
+  if (named.length) yield phrase("charts.seats.open.named", { names: listed(named) });
+  for (const { seats: count, reason, detail = "" } of gaps) {
+    if (!named.length && (seats.length || gaps.length > 1))
+      yield phrase(forSubject("charts.seats.open", question), { count });
+    if (awaitsRuling && reason === "tied") yield phrase("charts.verdict.tied");
+    else if (!["elected", "nobody"].includes(reason))
+      yield phrase(`charts.${VOID.includes(reason) ? "verdict" : "open"}.${reason}`, {
+        name: noneLabel(question),
+        detail,
+      });
+  }
+}
+
+/** @param {Partial<Decision>} decision */
+const holders = ({ seats = [] }) => listed(seats.map(({ name, term }) => bracketed(name, term)));
+
+/** Empty while it is not settled which of the named seats are held. @param {Partial<Decision>} decision */
+function openSeatNames({ seats = [], seat_names: names = [] }) {
+  const open = [...names].sort((first, second) => names.indexOf(first) - names.indexOf(second));
+  for (const { term } of seats) {
+    if (!term || !open.includes(term)) return [];
+    open.splice(open.indexOf(term), 1);
+  }
+  return open;
+}
+
+/**
+ * How the decision came about, where the count alone does not show it.
+ * @param {Question} question @param {Decision} decision
+ */
+export function explanations(question, decision) {
+  const phrases = [
+    ...openTies(decision),
+    ...seating(decision),
+    ...acceptances(decision),
+    ...reserves(question, decision),
+  ];
+  if (roundsHeld(decision) > 1) phrases.unshift(phrase("decision.rounds", { count: roundsHeld(decision) }));
+  return phrases.map((sentence) => state("reason", "decision", sentence));
+}
+
+/** @param {Decision} decision */
+const isMotion = ({ seats = [], open_seats: open }) => !(seats.length || open);
+
+/** Tied names come in the order of the lot, which would suggest a ranking. @param {string[]} names */
+const sorted = (names) => [...names].sort();
+
+/** @param {Decision} decision */
+function* openTies(decision) {
+  const { tie: first, ties = [] } = decision;
+  if (decision.by_lot) yield phrase("decision.by_lot");
+  for (const tie of first && !ties.length ? [first] : ties)
+    if (tie.about !== "reserves" && !isMotion(decision)) yield openTie(tie, decision);
+  if (decision.untried_ties) yield phrase("decision.untried_ties");
+}
+
+/** @param {Schemas["OpenTie"]} tie @param {Decision} decision */
+function openTie({ about = "seats", candidates }, { seat_names: seatNames = [] }) {
+  const subject = about === "terms" && seatNames.length ? "seat_names" : about;
+  return phrase(subject === "seats" ? "decision.tied" : `decision.tied.${subject}`, {
+    names: listed(sorted(candidates)),
+  });
+}
+
+/** What preceded a departure comes first. @param {Decision} decision */
+function* seating(decision) {
+  const { seats = [], released = [], passed_over: all = [], seat_names: seatNames = [] } = decision;
+  yield* released.map((detail) => phrase("decision.released", { detail }));
+  const passed = all.filter((candidate) => !lostAnyway(candidate, decision));
+  const leavers = passed.filter(({ reason }) => DEPARTURES.includes(reason));
+  const before = leavers.length ? passed.indexOf(leavers[0]) : passed.length;
+  const recounts = [...lastRecounts(decision).values()].filter(({ without }) => without.length);
+  const later = recounts.filter(({ without }) => leavers.some(({ name }) => without.includes(name)));
+  yield* passed.slice(0, before).map(passedOver);
+  yield* recounts.filter((recount) => !later.includes(recount)).flatMap(recounted);
+  if (decision.by_ruling) {
+    if (isMotion(decision) && !leavers.length) yield phrase("charts.open.tied"); // Only a casting vote changes a motion.
+    yield phrase("decision.by_ruling");
+  }
+  yield* passed.slice(before).map(passedOver);
+  yield* later.flatMap(recounted);
+  if (seats.some(({ replaces }) => !replaces) && later.some(({ result }) => result)) yield phrase("decision.kept");
+  // With named seats, it is the next holder who takes that place.
+  for (const { name, replaces: other } of seats)
+    if (other && !seatNames.length) yield phrase("decision.replaces", { name, other });
+}
+
+/**
+ * Whether the holder of another office finished behind everybody who was elected to this one.
+ * @param {Schemas["PassedOver"]} candidate @param {Decision} decision
+ */
+function lostAnyway({ name, reason }, { open_seats: open, recounts = [], rounds = [], order = [], seats = [] }) {
+  if (reason !== "other_office" || open || recounts.length || rounds.length > 1) return false;
+  const place = order.findIndex((names) => names.includes(name));
+  const ahead = order.slice(0, Math.max(0, place)).flat();
+  return seats.every((seat) => ahead.includes(seat.name));
+}
+
+/** @param {Schemas["PassedOver"]} candidate */
+const passedOver = ({ name, reason, detail = "" }) => phrase(`decision.passed.${reason}`, { name, detail });
+
+/** The one that decided in each round that was counted again, by the round's number. @param {Decision} decision */
+export const lastRecounts = ({ recounts = [] }) => new Map(recounts.map((recount) => [recount.round ?? 1, recount]));
+
+/** A recount has its figures here only if there is no result to show in a chart. @param {Schemas["FurtherCount"]} recount */
+function recounted({ without, candidates, votes, decimals = 0, result }) {
+  const sentence = phrase("decision.recount", { names: listed(without) });
+  if (result) return [sentence];
+  const figures = candidates
+    .map((name, at) => ({ name, figure: votesOf(votes[at], decimals) }))
+    .filter(({ figure }) => figure)
+    .sort((first, second) => second.figure - first.figure)
+    .map(({ name, figure }) => bracketed(name, shortened(figure, Math.max(2, decimals))));
+  return [sentence, phrase("decision.recount.votes", { votes: listed(figures, ", ") })];
+}
+
+/** @param {Partial<Decision>} decision */
+function* acceptances({ seats = [] }) {
+  const names = seats.filter(({ accepted }) => accepted).map(({ name }) => name);
+  if (names.length) yield phrase("decision.accepted", { names: listed(names) });
+}
+
+/**
+ * Only if the organiser asked for reserves. Those who are tied share a place.
+ * @param {Question} question @param {Decision} decision
+ */
+function* reserves({ method, rules = {} }, decision) {
+  const wanted = Number(rules.reserves ?? (rules.replacement === "next" ? MOST_RESERVES : 0));
+  const names = (decision.reserves ?? []).slice(0, wanted);
+  if (decision.open_seats || !names.length) return;
+  const ties = (decision.ties ?? []).filter(
+    ({ about, candidates }) => about === "reserves" && names.some((name) => candidates.includes(name)),
+  );
+  const shared = new Map(
+    ties.flatMap(({ candidates }) => candidates.map((name) => [name, sorted(candidates).join(" = ")])),
+  );
+  yield phrase("decision.reserves", {
+    names: listed([...new Set(names.map((name) => shared.get(name) ?? name))], ", "),
+  });
+  if (Array.isArray(rules.limits) && rules.limits.length) yield phrase("decision.reserves.limits");
+  if (isRecounted({ method, rules })) yield phrase("decision.reserves.recount");
+  yield* ties.map((tie) => openTie(tie, decision));
+}
+
+/** What it takes to settle whatever is still open after the `last` count. @param {Count} last @param {Decision} decision */
+export function* nextSteps(last, decision) {
+  const { verdict, tie, unfilled = [], runoff = [] } = decision;
+  const needsRound = unfilled.some((gap) => gap.next_step === "further_round");
+  const isLatest = last.round >= roundsHeld(decision);
+  if (tie?.decidable) yield state("reason", "next", phrase("decision.next.ruling"));
+  else if (needsRound && runoff.length > 1)
+    yield state("reason", "next", phrase("decision.next.runoff", { names: listed(sorted(runoff)) }));
+  else if (needsRound && verdict !== "new_vote") yield state("reason", "next", phrase("charts.open.new_vote"));
+  else if (verdict === "not_carried" && isLatest && last.question.rules?.further_rounds)
+    yield state("reason", "next", phrase("decision.next.repeat"));
+}
+
+/**
+ * The rulings on a question that add something to what its decision says.
+ * @param {Schemas["RulingView"][]} rulings @param {number} number
+ */
+export const rulingStatements = (rulings, number) =>
+  rulings
+    .filter((ruling) => ruling.question === number && (ruling.kind === "tie" || ruling.reason || ruling.taken_back))
+    .map(rulingStatement);
+
+/** @param {Schemas["RulingView"]} ruling */
+function rulingStatement({ kind, candidates, chosen, reason, taken_back: takenBack }) {
+  const names = listed(sorted(candidates));
+  const key = { tie: "ruling.tie", accepted: "decision.accepted" }[String(kind)] ?? `decision.passed.${kind}`;
+  const phrases = [phrase(key, { name: names, names, chosen: listed(chosen) }), ...because(reason)];
+  if (takenBack) phrases.push(phrase("ruling.taken_back"), ...because(takenBack.reason));
+  return state("reason", kind === "tie" && !takenBack ? "ruling" : "history", ...phrases);
+}
+
+/** @param {string} reason */
+const because = (reason) => (reason ? [phrase("charts.annulled.reason", { reason })] : []);
+
+/** The verdict on a position that needed no vote. @param {Partial<Decision>} decision */
+export function unopposedStatement(decision) {
+  const { seats = [], passed_over: gone = [], open_seats: count = 0 } = decision;
+  const named = openSeatNames(decision);
+  const phrases = seats.length ? [phrase("decision.unopposed", { names: holders(decision) })] : [];
+  phrases.push(...acceptances(decision), ...gone.map(passedOver));
+  if (named.length) phrases.push(phrase("charts.seats.open.named", { names: listed(named) }));
+  else if (count) phrases.push(phrase("charts.seats.open", { count }));
+  if (count > gone.length) phrases.push(phrase("decision.vacant"));
+  return state("verdict", "decision", ...phrases);
+}

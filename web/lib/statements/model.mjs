@@ -1,0 +1,42 @@
+// @ts-check
+// What a statement is made of. `ballot/reports/statements/model.py` explains the roles, topics and values.
+
+/**
+ * @import { Schemas } from "#api"
+ * @typedef {{type: "phrase", key: string, values: Values}} Phrase
+ * @typedef {{type: "list", items: Value[], separator: string}} Enumeration
+ * @typedef {string | number | Phrase | Enumeration | Schemas["Percentage"] | Schemas["RequiredShare"] | Schemas["RuleList"]} Value
+ * @typedef {{[name: string]: Value}} Values
+ * @typedef {Schemas["StatementView"]["role"]} Role
+ * @typedef {Schemas["StatementView"]["topic"]} Topic
+ * @typedef {{role: Role, topic: Topic, key: string, values: Values, more: Phrase[], round: number}} Statement
+ */
+
+/** @param {string} key @param {Values} values @returns {Phrase} */
+export const phrase = (key, values = {}) => ({ type: "phrase", key, values });
+
+/** @param {Value[]} items @returns {Enumeration} */
+export const listed = (items, separator = "") => ({ type: "list", items, separator });
+
+/** @param {number} percent @returns {Value} */
+export const percentage = (percent) => ({ type: "percent", percent });
+
+/** @param {string} rule @returns {Value} */
+export const requiredShare = (rule) => ({ type: "share", rule });
+
+/** @param {Role} role @param {Topic} topic @param {Phrase[]} phrases @returns {Statement} */
+export function state(role, topic, ...phrases) {
+  const [{ key, values }, ...more] = phrases;
+  return { role, topic, key, values, more, round: 0 };
+}
+
+/** Those with any of these roles or topics. @param {Statement[]} statements @param {(Role | Topic)[]} kinds */
+export const only = (statements, ...kinds) =>
+  statements.filter(({ role, topic }) => kinds.includes(role) || kinds.includes(topic));
+
+/** @param {Statement[]} statements @param {(Role | Topic)[]} kinds */
+export const without = (statements, ...kinds) =>
+  statements.filter(({ role, topic }) => !kinds.includes(role) && !kinds.includes(topic));
+
+/** The verdict, in the form that gives the winner's lead if there is one. @param {Statement[]} statements */
+export const headline = (statements) => only(statements, "lead")[0] ?? only(statements, "verdict")[0];

@@ -1,0 +1,52 @@
+// @ts-check
+// The record of a result, as in `ballot/reports/record.py`. The API's results are one, and the check page builds its own.
+
+import { candidatesOf } from "./names.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @typedef {Schemas["Question"]} Question
+ * @typedef {Schemas["Decision"]} Decision
+ * @typedef {Schemas["DecidingCount"]} Count
+ * @typedef {Pick<Schemas["CountDocument"], "questions"> & Partial<Schemas["CountDocument"]>} Tally
+ * @typedef {Partial<Omit<Schemas["ResultsView"], "tally">> & {questions: Question[], tally: Tally | null}} ResultRecord
+ */
+
+/** This election's own count of a question. @param {ResultRecord} record @param {number} number @returns {Count} */
+export function signedCount({ questions, tally, outcome, decision }, number) {
+  if (!tally || !outcome) throw new Error("it is not counted");
+  const round = decision?.[number].rounds?.length || 1;
+  return {
+    round,
+    question: questions[number],
+    result: tally.questions[number],
+    outcome: outcome[number],
+    is_own: true,
+  };
+}
+
+/** @param {ResultRecord} record @param {number} number */
+export function decidingCounts(record, number) {
+  const counts = record.basis?.[number]?.counts;
+  return counts?.length ? counts : [signedCount(record, number)];
+}
+
+/**
+ * Without a stated decision, the count decides alone.
+ * @param {ResultRecord} record @param {number} number @returns {Decision}
+ */
+export function decisionOf(record, number) {
+  if (record.decision) return record.decision[number];
+  const { question, outcome } = signedCount(record, number);
+  const seats = outcome.winners.map((winner) => ({ name: candidatesOf(question)[winner] }));
+  return { verdict: outcome.verdict, seats, open_seats: outcome.open_seats, by_lot: outcome.by_lot };
+}
+
+/** @param {Decision} decision */
+export const roundsHeld = ({ rounds = [] }) => rounds.length;
+
+/** @param {Tally} tally */
+export function hasShares({ weights = {}, paper, questions }) {
+  const hasHeavyBallots = Object.entries(weights).some(([weight, ballots]) => ballots && weight !== "1");
+  return hasHeavyBallots || paper?.votes !== paper?.ballots || questions.some(({ decimals }) => decimals);
+}
