@@ -71,9 +71,11 @@ class MeetingSheet(MinutesSheet):
         people = attendance_table(words, self._meeting, self.numbers, self.clock) if self._lists_people else ()
         attempts = self.section("minutes.annex.attempts", self._failed_attempts())
         counted = [
-            (self.labels[name], self.participation(vote)) for name, vote in self._held.items() if vote.results.tally
+            TextBlock(f"{self.labels[name]}\n{self.participation(vote)}", "detail")
+            for name, vote in self._held.items()
+            if vote.results.tally
         ]
-        participation = self.section("minutes.annex.participation", [FactsBlock(counted)] if counted else [])
+        participation = self.section("minutes.annex.participation", counted)
         return self.assemble(body, lines, [*attempts, *participation, *self.section("minutes.annex.present", people)])
 
     def _failed_attempts(self) -> Iterator[Block]:

@@ -113,6 +113,18 @@ CORRECTIONS = [
         r"body\.acts",
     ),
     Correction("0.4.0", "A second draft of a round was refused.", "^two drafts.*/second-round #2", "status|refusal"),
+    Correction(
+        "0.4.0 0.5.0",
+        "The minutes share the pages' sentences, call shares shares, and have roll calls and attendance in the annex.",
+        "/elections/{}/minutes",
+        r"body\.(body|annexes).*",
+    ),
+    Correction(
+        "0.4.0 0.5.0",
+        "A result's mail omitted its annulment, majority, quorum and next step.",
+        "counted.*/mail/preview",
+        r"body\.(text|html)",
+    ),
 ]
 
 

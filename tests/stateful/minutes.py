@@ -63,8 +63,8 @@ class Printed:
         self.attendance = ""
         if is_meeting:
             label = annex[at - 1].text
-            facts = (fact for block in minutes.annexes[0] if isinstance(block, FactsBlock) for fact in block.facts)
-            self.attendance = dict(facts).get(label, "")
+            texts = (block.text for block in minutes.annexes[0] if isinstance(block, TextBlock))
+            self.attendance = next((text for text in texts if text.startswith(f"{label}\n")), "")
             self.number = label.split()[0].rstrip(".")
             headings = (label, f"Vote on item {self.number}")
             start = max(at for at, it in enumerate(self.blocks) if isinstance(it, HeadingBlock) and it.text in headings)
