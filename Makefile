@@ -151,8 +151,8 @@ sim: $(STAMP) ## simulate whole clusters under faults (SEEDS=1000 STEPS=2000 FIR
 	$(BIN)/python -m tests.sim $(if $(SEEDS),--seeds $(SEEDS)) $(if $(STEPS),--steps $(STEPS)) \
 		$(if $(FIRST),--first $(FIRST)) $(if $(JOBS),--jobs $(JOBS))
 
-chaos: $(STAMP) ## hurt a real cluster while clients cast (SECONDS=600 SEED=1; as root also its links and a disk)
-	$(BIN)/python -m tests.chaos $(if $(SECONDS),--seconds $(SECONDS)) $(if $(SEED),--seed $(SEED))
+chaos: $(STAMP) ## hurt a real cluster while clients cast (SECONDS=600 SEED=1 ONLY=Redis; as root also its links and a disk)
+	$(BIN)/python -m tests.chaos $(if $(SECONDS),--seconds $(SECONDS)) $(if $(SEED),--seed $(SEED)) $(if $(ONLY),--only "$(ONLY)")
 
 load: $(STAMP) ## ask three times what a real cluster can take (SECONDS=600) and see what becomes of every ballot
 	$(BIN)/python -m tests.load $(if $(SECONDS),--seconds $(SECONDS))

@@ -1,6 +1,5 @@
 """Makes every Redis client. None waits without a limit, and none repeats a command, which may have been carried out."""
 
-import socket
 from typing import Any
 
 import redis
@@ -9,6 +8,8 @@ from redis.asyncio.connection import AbstractConnection, RedisSSLContext, SSLCon
 from redis.asyncio.retry import Retry
 from redis.backoff import NoBackoff
 from redis.retry import Retry as BlockingRetry
+
+from .keepalives import tcp_options
 
 REDIS_TIMEOUT_S = 0.3
 """For callers that can go on without Redis."""
@@ -29,9 +30,7 @@ def _options(url: str, timeout_s: float) -> dict[str, Any]:
     options = {"socket_timeout": timeout_s, "socket_connect_timeout": timeout_s, "max_connections": MOST_CONNECTIONS}
     if url.startswith("unix:"):
         return options
-    # Keepalives find an idle connection that a firewall has forgotten, before a request does.
-    keepalives = {socket.TCP_KEEPIDLE: 4, socket.TCP_KEEPINTVL: 2, socket.TCP_KEEPCNT: 3}
-    return options | {"socket_keepalive": True, "socket_keepalive_options": keepalives}
+    return options | {"socket_keepalive": True, "socket_keepalive_options": tcp_options()}
 
 
 class _CheckedConnection(AbstractConnection):

@@ -16,6 +16,7 @@ from ..ledger.store.vault import Vault
 from ..mail.limits import MailLimits
 from ..mail.transport import Mailer
 from .plumbing.limits import Limit
+from .plumbing.pool import BoundedConnection, CheckedPool
 from .plumbing.proxies import Network
 from .signin.provider import OpenIdProvider
 from .signin.tokens import TokenKey
@@ -123,9 +124,9 @@ class Deps:
 
 def make_pool(dsn: str, size: int = 8) -> Pool:
     """Connections to this node's database. Each statement is its own transaction. The app opens the pool."""
-    return AsyncConnectionPool(
+    return CheckedPool(
         dsn,
-        connection_class=AsyncConnection[Any],
+        connection_class=BoundedConnection,
         min_size=1,
         max_size=size,
         timeout=5.0,

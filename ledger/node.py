@@ -40,6 +40,7 @@ from .signing.cosign import Cosigner
 from .signing.signed_heads import SignedHeads
 from .store.applier import Applier
 from .store.notes import Notes
+from .store.outages import NothingSent, is_connection_lost
 from .store.statefile import StateFile
 from .store.table import LogTable, open_held, place
 
@@ -48,6 +49,7 @@ log = logging.getLogger("ballot.node")
 IDLE_CHECKPOINT_S = 1.0
 ANNOUNCE_S = 1.0
 SLOW_WRITE_S = 0.5
+WRITE_TIMEOUT_S = 60.0
 STOP_S = 2.0
 MAX_LEAD_US = 300_000_000  # How far ahead of this machine's clock an entry may be dated.
 
@@ -187,7 +189,13 @@ class Node:
     def _on_task_done(self, task: asyncio.Task[None]) -> None:
         self._tasks.discard(task)
         if not task.cancelled() and (error := task.exception()) is not None and not self.failed.done():
-            log.critical("a part of the node failed", exc_info=error)
+            if not is_connection_lost(error):
+                log.critical("a part of the node failed", exc_info=error)
+            self.failed.set_exception(error)
+
+    def notice_error(self, error: Exception) -> None:
+        """Stops the node if an answer failed for a lost connection to its database, which only a new start replaces."""
+        if is_connection_lost(error) and not self.failed.done():
             self.failed.set_exception(error)
 
     # -- what the core asks for
@@ -228,12 +236,15 @@ class Node:
             if write.truncate_from:
                 self.state_file.lower(write.truncate_from - 1)
             with self.metrics.writes.time():
-                await self.table.write(write)
+                async with asyncio.timeout(WRITE_TIMEOUT_S):
+                    await self.table.write(write)
             # If the write only removed entries, the file has been lowered already.
             last = place(write.entries) if write.entries else self.state_file.last
             self.state_file.record(write.hard.term, write.hard.vote, *last)
+        except NothingSent:
+            raise
         except Exception as error:
-            die(f"the outcome of a write is unknown: {error}")
+            die(f"the outcome of a write is unknown: {str(error) or type(error).__name__}")
         if (took := time.monotonic() - begun) > SLOW_WRITE_S:
             log.warning("a write took very long: is the disk slow?", extra={"seconds": round(took, 2)})
         if write.entries:
@@ -378,7 +389,11 @@ class Node:
     async def on_ask(self, peer: int, topic: str, body: Any) -> Any:
         if topic not in self.answers:
             raise ValueError(f"unknown topic {topic}")
-        return await self.answers[topic](body)
+        try:
+            return await self.answers[topic](body)
+        except Exception as error:
+            self.notice_error(error)
+            raise
 
     def on_tell(self, peer: int, topic: str, body: Any) -> None:
         # Only the leader may ask: others could make it sign so much that the leader is too late.

@@ -93,6 +93,7 @@ class RpcServer:
         try:
             link.send([number, True, await self._methods[method](argument)])
         except Exception as error:
+            self._node.notice_error(error)
             link.send([number, False, _reason(method, error)])
 
     # -- methods
@@ -110,6 +111,7 @@ class RpcServer:
             try:
                 answers.append(astuple(await self._answer_to(result, note)))
             except Exception as error:
+                node.notice_error(error)
                 answers.append(_reason("submit", error))
         return answers
 

@@ -10,6 +10,7 @@ from email.utils import parseaddr
 from typing import Literal
 from urllib.parse import parse_qsl, unquote, urlsplit
 
+from ..keepalives import keep_alive
 from .message import MailMessage
 from .oauth import MailTokens, is_protected
 from .refusal import Step, read_refusal
@@ -84,6 +85,8 @@ class SmtpMailer:
         smtp = None
         try:
             smtp = self._dial()
+            assert smtp.sock is not None
+            keep_alive(smtp.sock)
             if self.tls == "starttls":
                 smtp.starttls(context=self._context)
             smtp.ehlo_or_helo_if_needed()

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
+from typing import Any, TypeVar
 from urllib.parse import quote, urlsplit, urlunsplit
 
 import click
@@ -17,6 +17,7 @@ from psycopg.conninfo import conninfo_to_dict, make_conninfo
 
 from ..http.plumbing.proxies import Network, read_networks
 from ..http.signin.provider import OpenIdProvider, read_domains, read_issuer
+from ..keepalives import POSTGRES_OPTIONS
 from ..keys.make import load_genesis
 from ..keys.pem import private_pems
 from ..ledger.format import rsa
@@ -161,14 +162,16 @@ def _password(folders: tuple[Path, ...], name: str) -> str:
 
 
 def _dsn(text: str, password: str) -> str:
-    """The connection string with the password, if it does not have one already."""
+    """The connection string with the password, and over TCP with keepalives, unless it has its own."""
     try:
-        if not password or "password" in conninfo_to_dict(text):
-            return text
+        given = conninfo_to_dict(text)
     except psycopg.ProgrammingError:
         # Do not quote the string: it may contain a password.
         raise ConfigError("BALLOT_DSN is not a PostgreSQL connection string") from None
-    return make_conninfo(text, password=password)
+    defaults: dict[str, Any] = {"password": password} if password else {}
+    if not str(given.get("host")).startswith("/"):
+        defaults |= POSTGRES_OPTIONS
+    return make_conninfo(text, **{name: value for name, value in defaults.items() if name not in given})
 
 
 def _url(text: str, password: str) -> str:

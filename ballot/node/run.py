@@ -2,9 +2,7 @@
 
 import asyncio
 import logging
-import os
 import signal
-import sys
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any, Protocol
@@ -16,6 +14,7 @@ from ..ledger.raft.core import LEADER
 from ..ledger.raft.messages import ConfRefused, NotLeader
 from ..ledger.rpc import RpcServer
 from ..ledger.store.migrate import migrate, require_migrated
+from ..ledger.store.outages import is_connection_lost
 from ..ledger.store.purge import Purger
 from ..ledger.store.table import install_genesis
 from ..loop_watch import LoopWatch
@@ -35,6 +34,7 @@ from ..voting.tables import TABLES
 from .collector import collect_often, relax_collector
 from .config import Settings
 from .mail_sender import make_post
+from .restart import DatabaseLost, await_lost_database, reconnect, start_again
 
 log = logging.getLogger("ballot.node.run")
 
@@ -47,6 +47,7 @@ class _Job(Protocol):
 
 def prepare_database(settings: Settings) -> None:
     """Updates or checks the database's schema, and writes the genesis."""
+    await_lost_database(settings.dsn)
     (migrate if settings.migrate else require_migrated)(settings.dsn)
     install_genesis(settings.dsn, settings.genesis())
 
@@ -55,14 +56,16 @@ def run_node(settings: Settings) -> None:
     """Runs until SIGTERM or SIGINT. Raises the error if the node fails."""
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         runner.run(prepare_tables(settings.dsn, settings.vault()))
-        starts_again = runner.run(_run(settings))
+        try:
+            starts_again = runner.run(_run(settings))
+        except DatabaseLost as lost:
+            reconnect(lost)  # At once: an orderly end might wait for the database.
     if starts_again:
-        logging.shutdown()
-        os.execv(sys.executable, sys.orig_argv)
+        start_again()
 
 
 async def _run(settings: Settings) -> bool:
-    """Returns whether the process is to start again."""
+    """Returns whether the process is to start again. Raises DatabaseLost."""
     loop = asyncio.get_running_loop()
     asked_to_end, asked_to_restart = asyncio.Event(), asyncio.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
@@ -95,8 +98,10 @@ async def _run(settings: Settings) -> bool:
     endings = [asyncio.ensure_future(asked.wait()) for asked in (asked_to_end, asked_to_restart)]
     waited: set[asyncio.Future[Any]] = {*endings, node.failed}
     await asyncio.wait(waited, return_when=asyncio.FIRST_COMPLETED)
-    if node.failed.done():
-        node.failed.result()
+    if node.failed.done() and (error := node.failed.exception()):
+        if is_connection_lost(error) and not asked_to_end.is_set():
+            raise DatabaseLost(node.table.epoch) from error
+        raise error
     await asyncio.gather(mailing.stop(), notifying.stop())
     await _hand_over(node)
     await saved_usage.synchronise()

@@ -14,6 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Protocol
 
+from ...keepalives import keep_alive
 from ..clock import Clock, measure
 from ..format.entry import EntryError
 from ..raft.belief import Lie
@@ -33,6 +34,8 @@ RECONNECT_S = 0.1
 CONNECT_TIMEOUT_S = 2.0
 # If the connection is lost sooner than this, the other side refused it. Wait before the next try.
 REFUSED_S = 1.0
+SILENT_S = 10.0
+"""Every node announces its version each second, so one that says nothing for this long hangs or is cut off."""
 
 
 class PeerLost(Exception):
@@ -72,6 +75,7 @@ class Transport:
         self.node, self._listen, self._peers = node, listen, peers
         self._tls, self._clock, self._handler = tls, clock, handler
         self._links: dict[int, FrameProtocol] = {}
+        self._heard: set[int] = set()
         self._stamps: dict[int, tuple[int, int]] = {}
         self._asked: dict[int, tuple[int, asyncio.Future[Any]]] = {}
         self._next_ask = 0
@@ -159,7 +163,9 @@ class Transport:
             ssl=context,
             server_hostname=f"node-{peer}",
         )
-        _, link = await asyncio.wait_for(connecting, CONNECT_TIMEOUT_S)
+        transport, link = await asyncio.wait_for(connecting, CONNECT_TIMEOUT_S)
+        if link.is_open and (connection := transport.get_extra_info("socket")):
+            keep_alive(connection)
         return link, lost
 
     def _on_reply(self, peer: int, link: FrameProtocol, frame: Any) -> None:
@@ -179,12 +185,22 @@ class Transport:
                 link, lost = await self._connect(peer, address, context)
                 self._links[peer], since = link, loop.time()
                 log.info("peer connected", extra={"peer": peer})
-                await lost.wait()
+                await self._until_lost(peer, link, lost)
                 log.info("peer lost", extra={"peer": peer})
                 self._drop(peer)
                 if loop.time() - since < REFUSED_S:
                     wait_s = REFUSED_S
             await asyncio.sleep(wait_s)
+
+    async def _until_lost(self, peer: int, link: FrameProtocol, lost: asyncio.Event) -> None:
+        while not lost.is_set():
+            self._heard.discard(peer)
+            try:
+                async with asyncio.timeout(SILENT_S):
+                    await lost.wait()
+            except TimeoutError:
+                if peer not in self._heard:
+                    link.abort()
 
     def _drop(self, peer: int) -> None:
         self._links.pop(peer, None)
@@ -233,6 +249,7 @@ class Transport:
     # -- incoming
 
     def _on_frame(self, peer: int, link: FrameProtocol, frame: Any) -> None:
+        self._heard.add(peer)
         try:
             self._dispatch(peer, frame, link.frame_bytes)
         except (CodecError, EntryError, Lie) as error:

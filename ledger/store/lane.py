@@ -15,6 +15,8 @@ from psycopg.conninfo import conninfo_to_dict, make_conninfo
 from psycopg.pq import ConnStatus, ExecStatus
 from psycopg.pq.abc import PGresult
 
+from .outages import NothingSent
+
 Value = int | str | bytes | None
 Statement = tuple[str, Sequence[Value]]
 """SQL with $1, $2, …, and the values for them. An int is sent as bigint, a bool as boolean."""
@@ -98,6 +100,8 @@ class Lane:
         """Sends the statements at once, and waits for the end of their transaction. After psycopg.Error the lane cannot
         be used any more.
         """
+        if self._pg.status != ConnStatus.OK:
+            raise NothingSent("the connection to PostgreSQL is lost")
         if not self._names:
             self._pg.enter_pipeline_mode()
             self._loop.add_reader(self._socket, self._read)

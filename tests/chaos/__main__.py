@@ -17,10 +17,11 @@ def main() -> int:
     parser.add_argument("--seconds", type=float, default=60, help="how long things go wrong")
     parser.add_argument("--seed", type=int, default=1, help="draws what goes wrong and who casts when")
     parser.add_argument("--voters", type=int, default=0, help="how many; by default one a second, at least 60")
+    parser.add_argument("--only", default="", help="only the faults with this in their names, such as connections")
     arguments = parser.parse_args()
     # As after Ctrl-C, everything is taken down in order.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
-    outcome = run_chaos(arguments.seconds, arguments.seed, arguments.voters)
+    outcome = run_chaos(arguments.seconds, arguments.seed, arguments.voters, only=arguments.only)
     print(outcome)
     return 1 if outcome.violations else 0
 

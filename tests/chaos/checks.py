@@ -21,7 +21,7 @@ from .machines import HurtCluster, HurtNode
 CLOCK_BOUND_US = 2_000_000
 # Why a ledger process may end itself (rule R3); any other reason it gives means damage.
 EXPECTED_END = "the outcome of a write is unknown"
-LOST_DATABASE = re.compile(r"^psycopg\.[\w.]+: ", re.MULTILINE)
+FULL_DISK = "psycopg.errors.DiskFull"
 DAMAGE = re.compile(r"ballot\.[\w.]*(Halt|Amnesia|UnsafeDatabase)\b")  # how a traceback ends
 
 
@@ -81,4 +81,4 @@ def _ended_itself(line: str) -> str:
     except ValueError:
         return ""
     reason = str(fields.get("reason") or fields.get("error") or fields["event"])
-    return "" if reason.startswith(EXPECTED_END) or LOST_DATABASE.search(reason) else reason
+    return "" if reason.startswith(EXPECTED_END) or FULL_DISK in reason else reason

@@ -4,8 +4,9 @@ import os
 import shutil
 import signal
 import subprocess
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +16,7 @@ from ballot.local.programs import EmbeddedError, postgres_account
 from ballot.node.serve import node_command
 
 from .network import Network
+from .wires import Wires
 
 DISK = "768m"
 FREE_WHEN_FULL = 64 << 10
@@ -65,6 +67,7 @@ def _stat(pid: int) -> tuple[str, str]:
 class HurtNode(ClusterNode):
     network: Network | None = None
     disk: Path | None = None
+    _inside_wires: Mapping[str, str] = {}
     offset_us = 0
     """By so much its clock is wrong from its next start on."""
 
@@ -79,10 +82,17 @@ class HurtNode(ClusterNode):
         number, equals, address = entry.rpartition("=")
         return f"{number}{equals}{Network.address(int(number or self.number))}:{address.rpartition(':')[2]}"
 
+    def wire(self, wires: Wires) -> None:
+        """Its processes shall reach all servers through relays, the ledger process through some in its own network."""
+        if self.network is not None:
+            self._inside_wires = wires.lay(self.environment, partial(self.network.enter, self.number))
+        self.environment |= wires.lay(self.environment)
+
     def start_ledger(self) -> None:
         self.environment["BALLOT_CLOCK_OFFSET_US"] = str(self.offset_us)
         inside = self.network.inside(self.number) if self.network is not None else []
-        self._ledger = self._spawn([*inside, *node_command()])
+        variables = [f"{name}={value}" for name, value in self._inside_wires.items()]
+        self._ledger = self._spawn([*inside, "env", *variables, *node_command()])
 
     @property
     def postgres_pid(self) -> int:
@@ -121,6 +131,7 @@ class HurtCluster(Cluster):
         """To be called before `start`."""
         self.network, self._small_disk = network, small_disk
         self._disk: Path | None = None
+        self.wires = Wires(self.mailbox)
 
     def start(self) -> None:
         if self.network is not None:
@@ -139,6 +150,7 @@ class HurtCluster(Cluster):
         assert isinstance(node, HurtNode)
         if self.network is not None:
             node.join(self.network)
+        node.wire(self.wires)
         if number == self._size:
             node.disk = self._disk
         return node
@@ -152,6 +164,7 @@ class HurtCluster(Cluster):
         try:
             super().stop()
         finally:
+            self.wires.close()
             if self._disk is not None:
                 if self.keep:
                     shutil.copytree(self._disk, self.folder / "small-disk", symlinks=True)

@@ -1,14 +1,19 @@
-"""What goes wrong, drawn from a seed: kills, stops, restarts, clock jumps, cut links, a full disk."""
+"""What goes wrong, drawn from a seed: kills, stops, restarts, clock jumps, broken connections, a full disk."""
 
 import asyncio
 import random
+import time
 from collections import Counter
 from collections.abc import Awaitable, Callable
 from functools import partial
 from signal import SIGCONT, SIGKILL, SIGSTOP
 
+from ballot.keepalives import GIVE_UP_MS, PROBE_EVERY_S
+from tests.support.tcp_relay import TcpRelay
+
 from .machines import HurtCluster, HurtNode, pid_of, send, with_descendants
 from .network import Network
+from .wires import SERVERS
 
 BETWEEN_S = (0.3, 2.0)
 STOPPED_S = (0.2, 3.0)
@@ -34,10 +39,10 @@ def postgres(node: HurtNode) -> list[int]:
 
 
 class Nemesis:
-    """`done` counts faults by kind. Faults of a kind in `without` never happen."""
+    """`done` counts faults by kind."""
 
-    def __init__(self, cluster: HurtCluster, seed: int, leader: Callable[[], Awaitable[int]]) -> None:
-        """`leader` gives the number of the node that leads, 0 for none."""
+    def __init__(self, cluster: HurtCluster, seed: int, leader: Callable[[], Awaitable[int]], only: str = "") -> None:
+        """`leader` gives the number of the node that leads, 0 for none. All faults have `only` in their names."""
 
         def redis(_: HurtNode) -> list[int]:
             return [pid_of(cluster.redis)]
@@ -45,6 +50,7 @@ class Nemesis:
         self._cluster, self._leader = cluster, leader
         self._rng = random.Random(seed)
         self.done: Counter[str] = Counter()
+        self.unnoticed_until = 0.0  # So long a node may look ready although its connections went silent.
         self._links, self._rolling = asyncio.Lock(), asyncio.Lock()
         self._faults: list[tuple[str, int, Fault]] = [
             ("kill -9 ledger", 4, partial(self._kill, ledger)),
@@ -63,6 +69,12 @@ class Nemesis:
             ("rolling restart", 1, self._rolling_restart),
             ("clock jump", 2, self._jump),
         ]
+        for server in SERVERS:
+            self._faults += [
+                (f"connections to {server}: reset", 1, partial(self._reset, server)),
+                (f"connections to {server}: silent drop", 1, partial(self._drop, server)),
+                (f"connections to {server}: restart", 1, partial(self._restart, server)),
+            ]
         if cluster.network is not None:
             self._faults += [
                 ("cut: one node alone", 2, partial(self._cut_off, "isolate")),
@@ -73,6 +85,7 @@ class Nemesis:
             ]
         if any(node.disk for node in cluster.hurt_nodes):
             self._faults.append(("full disk", 1, self._full_disk))
+        self._faults = [fault for fault in self._faults if only in fault[0]]
 
     async def run(self, seconds: float, at_least: int = 0) -> None:
         """Returns when the time is over and so many faults are done; no longer is then anything stopped, cut or filled.
@@ -156,6 +169,30 @@ class Nemesis:
             if node.offset_us:
                 node.offset_us = 0
                 await asyncio.to_thread(node.end_ledger)
+
+    # -- connections
+
+    async def _relays_to(self, server: str) -> list[TcpRelay]:
+        return self._cluster.wires.relays[(await self._pick()).number, server]
+
+    async def _reset(self, server: str) -> None:
+        for relay in await self._relays_to(server):
+            relay.reset()
+
+    async def _drop(self, server: str) -> None:
+        for relay in await self._relays_to(server):
+            relay.drop()
+        self.unnoticed_until = time.monotonic() + GIVE_UP_MS / 1000 + PROBE_EVERY_S
+
+    async def _restart(self, server: str) -> None:
+        """The connections are closed, and for a while new ones are too."""
+        relays = await self._relays_to(server)
+        for relay in relays:
+            relay.is_refusing = True
+            relay.close()
+        await asyncio.sleep(self._rng.uniform(*STOPPED_S))
+        for relay in relays:
+            relay.is_refusing = False
 
     # -- links and disk
 

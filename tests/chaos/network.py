@@ -4,6 +4,7 @@ Only peers talk over it: HTTP servers, PostgreSQL and clients reach a ledger pro
 `ip` and `tc` (Debian: iproute2). Nothing outside these namespaces changes, and deleting them takes everything away.
 """
 
+import ctypes
 import os
 import shutil
 import subprocess
@@ -77,6 +78,12 @@ class Network:
     def inside(self, node: int) -> list[str]:
         """What to put before a command that shall run in this node's namespace."""
         return ["ip", "netns", "exec", self._space(node)]
+
+    def enter(self, node: int) -> None:
+        """Takes the calling thread into this node's namespace."""
+        with open(f"/run/netns/{self._space(node)}") as space:
+            if ctypes.CDLL(None, use_errno=True).setns(space.fileno(), 0):
+                raise NetworkError(os.strerror(ctypes.get_errno()))
 
     def mute(self, node: int) -> None:
         """Nobody hears this node; it hears everybody."""

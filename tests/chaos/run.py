@@ -11,6 +11,7 @@ import msgspec
 
 from ballot.client.api import Connections, NoAnswer, Refused
 from ballot.client.trust import Untrusted
+from ballot.demo.crowd import NoMail
 from tests.support.shortcuts import shortcuts
 from tests.support.town import Town
 from tests.support.waiting import until
@@ -21,6 +22,7 @@ from .checks import check_nodes, check_votes
 from .machines import HurtCluster
 from .nemesis import Nemesis
 from .supervisor import Supervisor
+from .visitors import Visitors
 
 NODES = 3
 TRY_S = 4.0
@@ -35,11 +37,13 @@ class Outcome:
     seed: int
     seconds: float
     voters: int
+    only: str
     casts: Counter[str] = field(default_factory=Counter)
     faults: Counter[str] = field(default_factory=Counter)
     restarts: int = 0
     leader_changes: int = 0
     longest_gap_s: float = 0.0
+    longest_wait_s: float = 0.0
     healed_in_s: float = 0.0
     left_out: str = ""
     violations: list[str] = field(default_factory=list)
@@ -49,13 +53,13 @@ class Outcome:
         return msgspec.json.format(msgspec.json.encode(self)).decode()
 
 
-def run_chaos(seconds: float, seed: int, voters: int = 0, faults: int = 0) -> Outcome:
-    """Goes on for longer where so many faults take longer.
+def run_chaos(seconds: float, seed: int, voters: int = 0, faults: int = 0, only: str = "") -> Outcome:
+    """Goes on for longer where so many faults take longer. All faults have `only` in their names.
 
     Raises ClusterError, EmbeddedError when there was nothing to hurt in the first place.
     """
     voters = voters or max(VOTERS_AT_LEAST, int(VOTERS_A_SECOND * seconds))
-    outcome = Outcome(seed, seconds, voters, left_out=network.is_possible())
+    outcome = Outcome(seed, seconds, voters, only, left_out=network.is_possible())
     # A long run has thousands of people, who sign in from this one address before they are on a roll.
     cluster = HurtCluster.temporary(nodes=NODES, settings=shortcuts() | {"BALLOT_AUTH_PER_CLIENT": "0"})
     can_all = not outcome.left_out
@@ -84,25 +88,30 @@ class _Run:
         supervisor = Supervisor(self._cluster, random.Random(outcome.seed + 1))
         async with Connections(town.line.urls, timeout_s=TRY_S) as line:
             casters = Casters(line, election, papers, outcome.seed + 2)
+            visitors = Visitors(town, casters)
             supervisor.start()
             try:
-                await asyncio.gather(casters.run(outcome.seconds), self._hurt())
+                await asyncio.gather(casters.run(outcome.seconds), visitors.run(outcome.seconds), self._hurt())
+                outcome.violations += visitors.violations
+                await visitors.sign_in_everywhere()
                 outcome.violations += await check_votes(town, election, casters)
                 outcome.violations += await check_nodes(town, self._cluster, begun_us)
                 terms = [entry.index for entry in await town.entries() if entry.kind == "TermOpened"]
                 outcome.leader_changes = sum(index > before for index in terms)
-            except (NoAnswer, Refused, Untrusted, TimeoutError) as error:
+            except (NoAnswer, NoMail, Refused, Untrusted, TimeoutError) as error:
                 outcome.violations += [*casters.violations, f"not checked to the end: {error!r}"]
             finally:
                 await supervisor.stop()
         outcome.casts, outcome.restarts = casters.counts, supervisor.restarts
+        outcome.longest_wait_s = round(visitors.longest_wait_s, 2)
         outcome.longest_gap_s = round(casters.longest_gap_s, 2)
 
     async def _hurt(self) -> None:
-        nemesis = Nemesis(self._cluster, self._outcome.seed, self._leading)
+        nemesis = Nemesis(self._cluster, self._outcome.seed, self._leading, self._outcome.only)
         self._outcome.faults = nemesis.done
         await nemesis.run(self._outcome.seconds, self._faults)
         healed = time.monotonic()
+        await asyncio.sleep(nemesis.unnoticed_until - healed)
         await until(self._are_ready, HEALED_S)
         self._outcome.healed_in_s = round(time.monotonic() - healed, 2)
 

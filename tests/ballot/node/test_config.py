@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from psycopg.conninfo import conninfo_to_dict
 
+from ballot.keepalives import POSTGRES_OPTIONS
 from ballot.keys.certificates import pem
 from ballot.keys.make import dump_genesis
 from ballot.ledger.format import rsa
@@ -13,6 +14,7 @@ from ballot.node.config import ConfigError, Settings, read_settings
 from tests.world.keys import long_key, node_key
 from tests.world.log import genesis
 
+KEEPALIVES = {name: str(value) for name, value in POSTGRES_OPTIONS.items()}
 COMPLETE = {
     "BALLOT_NODE": "2",
     "BALLOT_DSN": "host=db password=dsn-secret",
@@ -136,14 +138,15 @@ def test_a_password_that_is_not_in_the_environment_comes_from_its_secret(passwor
     found = in_folders(
         passwords, DSN="host=db user=ballot", REDIS_URL="redis://cache:6379/0", SMTP_URL="smtp://user@mail:587"
     )
-    assert conninfo_to_dict(found.dsn) == {"host": "db", "user": "ballot", "password": "p'w \\1"}
+    assert conninfo_to_dict(found.dsn) == KEEPALIVES | {"host": "db", "user": "ballot", "password": "p'w \\1"}
     assert found.redis_url == "redis://:r%3Aw%2F1@cache:6379/0"
     assert (found.smtp_url, found.smtp_password) == ("smtp://user@mail:587", "s@w")
 
 
 def test_a_password_in_the_environment_goes_before_the_secret(passwords: Path) -> None:
     found = in_folders(passwords)
-    assert (found.dsn, found.redis_url) == (COMPLETE["BALLOT_DSN"], COMPLETE["BALLOT_REDIS_URL"])
+    assert conninfo_to_dict(found.dsn) == KEEPALIVES | conninfo_to_dict(COMPLETE["BALLOT_DSN"])
+    assert found.redis_url == COMPLETE["BALLOT_REDIS_URL"]
     assert found.smtp_url == COMPLETE["BALLOT_SMTP_URL"]
     nobody = "smtp+plain://mail:25"
     assert in_folders(passwords, SMTP_URL=nobody).smtp_url == nobody

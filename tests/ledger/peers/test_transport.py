@@ -18,6 +18,7 @@ from ballot.ledger.peers.transport import ANSWER, ASK, RAFT, TELL, PeerLost
 from ballot.ledger.peers.wire import MAX_FRAME_BYTES, pack
 from ballot.ledger.raft.messages import Heartbeat, TimeoutNow, Vote, VoteReply
 from tests.support.peers import CLIENT, DAY, SERVER, Authority, Caller, Listening, insecure, listening
+from tests.support.tcp_relay import TcpRelay
 from tests.support.waiting import PATIENCE_S, until
 
 VOTE = [RAFT, encode(Vote(2, 1, 7, 9, 6)), []]
@@ -353,3 +354,13 @@ async def test_what_a_peer_sends_down_the_connection_that_was_made_to_it_is_not_
         await until(lambda: node.transport.connected() == [])
         assert node.heard.nothing()
     server.close()
+
+
+async def test_a_peer_that_has_gone_silent_is_dialled_again(authority: Authority, monkeypatch) -> None:
+    monkeypatch.setattr(transport, "SILENT_S", 0.1)
+    async with listening(authority.issue("node-1")) as first:
+        with TcpRelay(first.address) as relay:
+            async with listening(authority.issue("node-2"), 2, {1: ("127.0.0.1", relay.port)}) as second:
+                await until(second.transport.connected)
+                relay.swallow()
+                await until(lambda: second.transport.tell(1, "note", b"") and first.heard.told)
