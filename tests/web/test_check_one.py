@@ -1,5 +1,6 @@
 """A check of one election reads the whole log, and leaves the keys and ballots of the others alone."""
 
+import gzip
 from pathlib import Path
 
 import pytest
@@ -57,3 +58,27 @@ def test_the_published_handlers_still_apply_events():
         console.log(JSON.stringify([state.findings.sorted().map(({ name }) => name), election.length, board]));
     """
     assert node.evaluate(code) == [[["DraftedTwice"], 16, []]]
+
+
+IN_BATCHES = """
+import {{ readFileSync }} from "node:fs";
+import {{ inBatches, piecesOf }} from "./web/lib/audit/batches.mjs";
+import {{ auditAll }} from "./web/lib/audit/run.mjs";
+import {{ readExport }} from "./web/lib/format/export.mjs";
+const whole = new Uint8Array(readFileSync("{path}"));
+for (const [data, only] of [[whole, ""], [whole, "00"], [whole.subarray(0, -900), "00"]]) {{
+  const audit = (records) => auditAll(records, "", undefined, undefined, [], only);
+  const {{ report, state }} = await audit(inBatches(piecesOf(new Blob([data])), 0, 1));
+  const ballots = [...state.elections.values()].flatMap((election) => election.scheme?.ballots(election) ?? []);
+  console.log(JSON.stringify([report, (await audit(readExport(data))).report, ballots.some(({{ length }}) => length)]));
+}}
+"""
+
+
+@pytest.mark.parametrize("name", ["cluster", "mixnet"])
+def test_a_log_that_is_read_in_batches_gets_the_same_report_and_others_ballots_are_forgotten(name, tmp_path):
+    (tmp_path / "log").write_bytes(gzip.decompress((node.ROOT / f"tests/data/golden/{name}.ballots.gz").read_bytes()))
+    in_batches, at_once, has_ballots = zip(*node.evaluate(IN_BATCHES.format(path=tmp_path / "log")), strict=True)
+    assert in_batches == at_once
+    assert [report["passed"] for report in at_once] == [True, True, False]
+    assert has_ballots[:2] == (True, False)

@@ -1,13 +1,14 @@
 // The whole audit, off the page: it may take minutes, and the page goes on answering.
 
+import { inBatches, piecesOf } from "../lib/audit/batches.mjs";
 import { isUnsigned } from "../lib/audit/election/lost-code-file.mjs";
 import { findBallot, NoReceipt, readReceiptFile } from "../lib/audit/lookup.mjs";
 import { unheard } from "../lib/audit/recount.mjs";
 import { auditAll } from "../lib/audit/run.mjs";
 import { send, timeLimit } from "../lib/client/nodes.mjs";
 import { outcomesOf } from "../lib/counting/outcome.mjs";
-import { concat, fromUtf8 } from "../lib/format/bytes.mjs";
-import { ExportError, readExport } from "../lib/format/export.mjs";
+import { fromUtf8 } from "../lib/format/bytes.mjs";
+import { ExportError } from "../lib/format/export.mjs";
 import { workerPool } from "../lib/parallel/worker-pool.mjs";
 import { poolSize, runOnAll } from "./pool.mjs";
 import { start } from "./start.mjs";
@@ -37,7 +38,7 @@ const TASKS = {
   /** Downloads the record from the first node that gives it, and audits it. */
   nodes: async ({ nodes, token, only }) => check(await download(nodes, token), only),
   /** Audits a record that the reader has. */
-  record: async ({ file, only }) => check(new Uint8Array(await file.arrayBuffer()), only),
+  record: ({ file, only }) => check(file, only),
   /** Looks for the ballot of a receipt in the record that was audited. */
   receipt: async (file) => {
     const ballot = await findBallot(state, readReceiptFile(await file.text()));
@@ -48,29 +49,29 @@ const TASKS = {
 async function download(nodes, token) {
   const headers = token ? { Authorization: `Bearer ${token}` } : {};
   const response = await send(nodes, "/api/ledger/export", { headers, signal: timeLimit(PATIENCE_MS) });
-  const chunks = [];
-  let size = 0;
   const reader = response.body.getReader();
+  const parts = [];
+  let size = 0;
   for (let read = await reader.read(); !read.done; read = await reader.read()) {
-    chunks.push(read.value);
+    parts.push(new Blob([read.value])); // The browser may move it to the disk.
     size += read.value.length;
     tell("download", size, Infinity);
   }
-  return concat(...chunks);
+  return new Blob(parts);
 }
 
 /** `only`: the id in hex of the one election or meeting that the reader came for. */
-async function check(data, only = "", related = null) {
+async function check(file, only = "", related = null) {
   const started = performance.now();
-  const records = counted(readExport(data), data.length);
+  const records = inBatches(piecesOf(file, (done, total) => tell("read", done, total)));
   const { report, state: read } = await auditAll(records, "", tell, runOnAll, [], related ?? only, workFor);
   for (const pool of Object.values(pools)) pool.close();
   // A decision may rest on another round, which was skipped.
   const isIncomplete = report.elections.some(
     ({ status, recounted, decision }) => status === "tallied" && recounted && !decision,
   );
-  if (only && !report.newer && !read.elections.has(only)) return check(data);
-  if (only && isIncomplete && !related) return check(data, only, [...read.unreadable.related(only)]);
+  if (only && !report.newer && !read.elections.has(only)) return check(file);
+  if (only && isIncomplete && !related) return check(file, only, [...read.unreadable.related(only)]);
   state = read;
   return {
     report,
@@ -82,16 +83,6 @@ async function check(data, only = "", related = null) {
     meetings: report.meetings.map((meeting) => ({ ...meeting, corrections: meeting.corrections.map(shownCorrection) })),
     seconds: (performance.now() - started) / 1000,
   };
-}
-
-/** Passes the records on and tells how much of the file they were. */
-function* counted(records, total) {
-  let done = 0;
-  for (const record of records) {
-    yield record;
-    done += (record.header?.length ?? 0) + (record.public?.length ?? 0) + (record.note?.length ?? 0);
-    tell("read", Math.min(done, total), total);
-  }
 }
 
 /** What the page shows of an election: its questions, and the count that was made again and is the published one. */

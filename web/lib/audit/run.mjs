@@ -17,6 +17,7 @@ import { namedElection } from "./unreadable.mjs";
 /**
  * @import { Run } from "./checks.mjs"
  * @typedef {(step: "check" | "count", done: number, total: number) => void} Tell
+ * @typedef {AsyncIterable<{records: Iterable<any>}>} Batches
  */
 
 /**
@@ -31,7 +32,7 @@ export const audit = async (records, pinned, tell, organisers) =>
 
 /**
  * The same, with `state`, all that was read of the log.
- * @param {Iterable<any>} records
+ * @param {Iterable<any> | Batches} records Batches need less memory: see `inBatches`.
  * @param {string} [pinned]
  * @param {Tell} [tell]
  * @param {Run} [run] Does the jobs that take most of the time.
@@ -53,7 +54,7 @@ export async function auditAll(
   const state = new AuditState(only);
   state.workFor = workFor;
   const chain = new ChainCheck(state, pinned);
-  await readAll(records, state, chain);
+  await readAll(records, state, chain, run);
   await state.settle(run, (done, total) => tell("check", done, total));
   for (const { level, name, index, detail } of state.tooNew) state.find(level, name, index, detail);
   for (const id of state.elections.keys()) if (state.unreadable.affecting(id).length) state.elections.delete(id);
@@ -79,14 +80,18 @@ export async function auditAll(
   return { report: summary(state, chain.checkpoints, elections), state };
 }
 
-/** @param {Iterable<any>} records @param {AuditState} state @param {ChainCheck} chain */
-async function readAll(records, state, chain) {
+/** @param {Iterable<any> | Batches} records @param {AuditState} state @param {ChainCheck} chain @param {Run} run */
+async function readAll(records, state, chain, run) {
   let end = null;
   let isExport = true;
   try {
-    await readRecords(records, state, chain, (record) => {
-      end = record;
-    });
+    for await (const batch of Symbol.asyncIterator in records ? records : [{ records }]) {
+      if (state.waiting.length) await state.settle(run);
+      state.forgetOthersBallots();
+      await readRecords(batch.records, state, chain, (record) => {
+        end = record;
+      });
+    }
   } catch (error) {
     if (!(error instanceof ExportError)) throw error;
     state.find("structure", "MalformedExport", state.tree.size + 1, error.message);

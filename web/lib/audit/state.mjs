@@ -5,8 +5,9 @@ import { hex } from "../format/bytes.mjs";
 import { keyHash } from "../format/frame.mjs";
 import { Tree } from "../format/merkle.mjs";
 import { NEWER } from "../format/newer.mjs";
+import { FINISHED } from "./life-cycle.mjs";
 import { Lookahead } from "./lookahead.mjs";
-import { NO_BYTES } from "./tables.mjs";
+import { NO_BYTES, noLeaves } from "./tables.mjs";
 import { Unreadable } from "./unreadable.mjs";
 
 /**
@@ -107,6 +108,15 @@ export class AuditState {
   covers({ id, meeting }) {
     const { only } = this;
     return !only.length || only.includes(hex(id)) || (meeting !== null && only.includes(hex(meeting.list.id)));
+  }
+
+  /** Frees most of the memory of the elections that are over and not covered. What a later rule may read stays. */
+  forgetOthersBallots() {
+    for (const election of this.elections.values()) {
+      if (this.covers(election) || !FINISHED.includes(election.status)) continue;
+      election.listing.listed = noLeaves();
+      election.scheme?.forgetBallots?.(election);
+    }
   }
 
   /** The entries of a newer version that prevent a verdict. */

@@ -1,7 +1,7 @@
 // The Merkle tree of RFC 6962: roots of any size, and proofs as RFC 9162 verifies them.
 
 import { sha256 } from "../cryptography/sha256.mjs";
-import { equal } from "./bytes.mjs";
+import { concat, equal } from "./bytes.mjs";
 
 const LEAF = Uint8Array.of(0);
 const NODE = Uint8Array.of(1);
@@ -10,10 +10,28 @@ const EMPTY_ROOT = sha256(new Uint8Array());
 export const leafHash = (data) => sha256(LEAF, data);
 export const nodeHash = (left, right) => sha256(NODE, left, right);
 
-/** Keeps the root of every complete subtree: `rows[h][i]` is that of the leaves from i * 2^h on. */
+const HASH_BYTES = 32;
+
+/** A list of hashes in one buffer. An array for each would take several times the memory. */
+class Hashes {
+  #bytes = new Uint8Array(HASH_BYTES);
+  length = 0;
+
+  push(hash) {
+    if (this.#bytes.length === this.length * HASH_BYTES) this.#bytes = concat(this.#bytes, this.#bytes);
+    this.#bytes.set(hash, this.length * HASH_BYTES);
+    this.length += 1;
+  }
+
+  get(index) {
+    return this.#bytes.slice(index * HASH_BYTES, (index + 1) * HASH_BYTES);
+  }
+}
+
+/** Keeps the root of every complete subtree: hash i of `rows[h]` is that of the leaves from i * 2^h on. */
 export class Tree {
   constructor() {
-    this.rows = [[]];
+    this.rows = [new Hashes()];
   }
 
   get size() {
@@ -23,11 +41,11 @@ export class Tree {
   append(data) {
     let value = leafHash(data);
     for (let height = 0; ; height++) {
-      this.rows[height] ??= [];
+      this.rows[height] ??= new Hashes();
       const row = this.rows[height];
       row.push(value);
       if (row.length % 2) return;
-      value = nodeHash(row.at(-2), value);
+      value = nodeHash(row.get(row.length - 2), value);
     }
   }
 
@@ -39,7 +57,7 @@ export class Tree {
     for (let height = this.rows.length - 1; height >= 0; height--) {
       const width = 2 ** height;
       if (Number(size) - at < width) continue;
-      peaks.push(this.rows[height][at / width]);
+      peaks.push(this.rows[height].get(at / width));
       at += width;
     }
     for (const peak of peaks.reverse()) root = root === null ? peak : nodeHash(peak, root);

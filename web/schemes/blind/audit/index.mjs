@@ -8,7 +8,7 @@ import { CASTING } from "./casting.mjs";
 import { COUNT, requireUncountable } from "./count.mjs";
 import { KEYS } from "./keys.mjs";
 import { recount } from "./recount.mjs";
-import { rowsOf } from "./tables.mjs";
+import { forgetBallots, rowsOf } from "./tables.mjs";
 
 /** @import { SchemeAudit } from "../../interface.mjs" */
 
@@ -17,6 +17,7 @@ export const AUDIT = {
   topics: [KEYS, CASTING, BOARD, COUNT],
   jobs: { signature: isBlindSignature, ballot: ballotFlaws, open: openBallot },
   ballots: (election) => rowsOf(election).board.ballots,
+  forgetBallots,
   recount,
   requireUncountable,
   unused: (election) => rowsOf(election).credentials.claimed.size,

@@ -81,3 +81,9 @@ export const keysOf = table(ClusterRows);
 
 /** For the states after the opening. @param {Election} election */
 export const definitionOf = (election) => /** @type {BlindDefinition} */ (election.definition);
+
+/** Later rules still count the ballots and the seeds. @param {Election} election */
+export function forgetBallots(election) {
+  const { board, seeds } = rowsOf(election);
+  for (const list of [board.ballots, board.names, seeds.all]) list.fill(NO_BYTES);
+}

@@ -6,7 +6,7 @@ import { CEREMONY } from "./ceremony.mjs";
 import { OPENING, requireUncountable } from "./opening.mjs";
 import { recount, rejectedSteps } from "./recount.mjs";
 import { STEPS } from "./steps.mjs";
-import { openingOf } from "./tables.mjs";
+import { forgetBallots, openingOf } from "./tables.mjs";
 
 /** @import { SchemeAudit } from "../../interface.mjs" */
 
@@ -15,6 +15,7 @@ export const AUDIT = {
   topics: [CEREMONY, OPENING, CASTING, STEPS],
   jobs: {},
   ballots: (election) => (election.publishedAt ? openingOf(election).casts.map(({ ballot }) => ballot) : []),
+  forgetBallots,
   recount,
   requireUncountable,
   rejectedSteps,

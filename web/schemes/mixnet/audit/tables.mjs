@@ -57,6 +57,8 @@ export class Opening {
   pending = new Map();
   /** @type {(Pending & Decision)[]} */
   decided = [];
+  /** What remains of `count` after `forgetBallots`. */
+  wasDecrypted = false;
 
   /** @param {number} index @param {ElectionKeys} keys @param {Uint8Array} input */
   constructor(index, keys, input) {
@@ -72,7 +74,7 @@ export class Opening {
 
   /** Whether the shares of k trustees are accepted. */
   get isDecrypted() {
-    return this.count?.phase === null;
+    return this.wasDecrypted || this.count?.phase === null;
   }
 }
 
@@ -104,4 +106,16 @@ export const countOf = (election) => /** @type {Count} */ (openingOf(election).c
 export function currentCeremony(scope) {
   const { ceremony } = scopeOf(scope);
   return ceremony && ceremony.startedAt > scope.trustees.changedAt ? ceremony : null;
+}
+
+/** Each step of the count has all ballots once more. Later rules only ask how far it came. @param {Election} election */
+export function forgetBallots(election) {
+  const opening = openingOf(election);
+  opening.wasDecrypted = opening.isDecrypted;
+  opening.casts = [];
+  opening.casters = [];
+  opening.decided = [];
+  opening.unfinished.clear();
+  opening.pending.clear();
+  opening.count = null;
 }

@@ -2,6 +2,7 @@
 // The log as a trustee sees it: audited from its first entry on, and followed as it grows. It is read as it
 // arrives, and other elections are forgotten when they are over.
 
+import { BATCH_BYTES, inBatches } from "../../../lib/audit/batches.mjs";
 import { ChainCheck } from "../../../lib/audit/chain.mjs";
 import { runHere } from "../../../lib/audit/checks.mjs";
 import { leftASeatOpen } from "../../../lib/audit/election/opening.mjs";
@@ -12,7 +13,7 @@ import { namedElection } from "../../../lib/audit/unreadable.mjs";
 import { NoAnswer } from "../../../lib/client/nodes.mjs";
 import { demand } from "../../../lib/client/reader.mjs";
 import { hex, unbase64url } from "../../../lib/format/bytes.mjs";
-import { ExportError, ExportReader } from "../../../lib/format/export.mjs";
+import { ExportError } from "../../../lib/format/export.mjs";
 import { UpdateNeeded } from "../../../lib/format/newer.mjs";
 
 /**
@@ -24,8 +25,6 @@ import { UpdateNeeded } from "../../../lib/format/newer.mjs";
  */
 
 const SILENCE_MS = 20_000;
-/** Ballots are checked faster the more there are at once. */
-const BATCH_BYTES = 2 << 20;
 
 /** A void entry must not stop a count, so it is only a warning. Findings about other elections are ignored. */
 class TrusteeState extends AuditState {
@@ -69,6 +68,8 @@ export class AuditedLog {
   #batchBytes;
   /** @type {Promise<unknown>} */
   #reading = Promise.resolve();
+  /** @type {Set<(fraction: number) => void>} Whoever waits behind an earlier read hears how far that is. */
+  #waiting = new Set();
   /** @type {Uint8Array | null} The newest checkpoint, until it is known to continue what this browser saw before. */
   #unproven = null;
 
@@ -84,19 +85,20 @@ export class AuditedLog {
 
   /** Reads what is new. Throws Untrusted, UpdateNeeded, Refused, NoAnswer. @param {(fraction: number) => void} [onProgress] */
   catchUp(onProgress = () => {}) {
-    const read = () => this.#read(onProgress);
+    this.#waiting.add(onProgress);
+    const read = () => this.#read().finally(() => this.#waiting.delete(onProgress));
     this.#reading = this.#reading.then(read, read);
     return this.#reading;
   }
 
-  /** @param {(fraction: number) => void} onProgress */
-  async #read(onProgress) {
+  async #read() {
     const { state } = this;
     const before = state.tree.size;
     demand(!state.fault, state.fault);
     for await (const { batch, last } of this.#download(before)) {
       await this.#audit(batch);
-      onProgress(Math.min(1, (state.tree.size - before) / Math.max(1, last - before)));
+      const fraction = Math.min(1, (state.tree.size - before) / Math.max(1, last - before));
+      for (const onProgress of this.#waiting) onProgress(fraction);
       if (state.fault) break;
     }
     demand(!state.fault, state.fault);
@@ -138,22 +140,13 @@ export class AuditedLog {
       const path = `/api/ledger/export?from=${before + 1}`;
       const response = await watched(this.#account.ask("GET", path, undefined, {}, { signal: stalled.signal }));
       const last = Number(response.headers.get("Ledger-Index"));
-      const [body, reader] = [
-        /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader(),
-        new ExportReader(before),
-      ];
-      let [batch, bytes] = [/** @type {ExportRecord[]} */ ([]), 0];
-      for (let read = await watched(body.read()); !read.done; read = await watched(body.read())) {
-        for (const record of reader.read(read.value)) {
-          batch.push(copied(record));
-          if (record.type === "entry") bytes += record.header.length + record.public.length;
-          if (record.type !== "checkpoint" || bytes < this.#batchBytes) continue;
-          yield { batch, last };
-          [batch, bytes] = [[], 0];
-        }
+      const body = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader();
+      const pieces = async function* () {
+        for (let read = await watched(body.read()); !read.done; read = await watched(body.read())) yield read.value;
+      };
+      for await (const { records, isBroken } of inBatches(pieces(), before, this.#batchBytes)) {
+        if (!isBroken) yield { batch: records, last };
       }
-      reader.end();
-      yield { batch, last };
     } catch (/** @type {any} */ error) {
       const isCutOff = error instanceof ExportError || error instanceof TypeError || error.name === "AbortError";
       throw isCutOff || error.refusal === "BadRange" ? new NoAnswer(error.message) : error;
@@ -162,10 +155,3 @@ export class AuditedLog {
     }
   }
 }
-
-/**
- * Whatever the audit keeps of a view would keep the whole piece of the download in memory.
- * @param {ExportRecord} record
- */
-const copied = (record) =>
-  record.type === "entry" ? { ...record, header: record.header.slice(), public: record.public.slice() } : record;
