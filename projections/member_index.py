@@ -7,12 +7,12 @@ leader looks here before it decides on a change of a roll. An HTTP worker looks 
 from collections import deque
 from collections.abc import Iterable, Sequence
 from itertools import filterfalse
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ..ledger.format.entry import Entry
 from ..ledger.store.vault import Vault
 from ..ledger.turns import take_turn
-from ..lists.likeness import Lookalikes, name_key, shorter_keys, stored_keys, unpadded, wanted_keys
+from ..lists.likeness import Lookalikes, contained_keys, name_key, stored_keys, unpadded, wanted_keys
 from ..voting.election.addresses import AddressTag, ListedAddress, PrivateAddresses
 from ..voting.election.lookalikes import Matches
 from ..voting.election.messages import read_private
@@ -36,15 +36,21 @@ _CONDITIONS = {
 }
 _CANDIDATES = " union all ".join(_BY.format(asked=asked, condition=sql) for asked, sql in _CONDITIONS.items())
 _SHORT_TAG = 6
+_KEYS_OF_SEVEN_WORDS = 64
+_LIKENESS = f"substring(likeness_tags from place for {_SHORT_TAG})"
+# Namesakes with different numbers are different people.
+_COMPARABLE = "election = %(election)b and address_at is not null and (%(lacks_number)b or number_tag is null)"
 # This reads the whole roll. An index would slow down every upload, for the few voters who come late.
 # `is true` makes PostgreSQL hash the wanted tags. As a join, it would compare every pair: the leader has no hash joins.
+# Only the first eight words of a name have keys, so such a long name is always compared.
 _NAMESAKES = f"""
-select voter, tag, address_at from roll_tags
-where election = %(election)b and address_at is not null and name_tag = any(%(names)b::bytea[])
-union
-select voter, tag, address_at from roll_tags, generate_series(1, length(likeness_tags), {_SHORT_TAG}) as place
-where election = %(election)b and address_at is not null
-  and (substring(likeness_tags from place for {_SHORT_TAG}) in (select unnest(%(likenesses)b::bytea[]))) is true"""
+select voter, tag, address_at, null::bytea, null::bytea from roll_tags
+where {_COMPARABLE}
+  and (name_tag = any(%(names)b::bytea[]) or length(likeness_tags) > {_KEYS_OF_SEVEN_WORDS * _SHORT_TAG})
+union all
+select voter, tag, address_at, {_LIKENESS}, likeness_tags
+from roll_tags, generate_series(1, length(likeness_tags), {_SHORT_TAG}) as place
+where {_COMPARABLE} and ({_LIKENESS} in (select unnest(%(likenesses)b::bytea[]))) is true"""
 _SET_TAGS = """
 update roll_tags
 set number_tag = new.number, name_tag = new.name, unpadded_tag = new.unpadded, likeness_tags = new.likenesses
@@ -199,12 +205,7 @@ class MemberIndex:
         values = {name: BytesArray(list(tags)) for name, tags in self._tags(voters).items()}
         rows = await select(connection, _CANDIDATES, {"election": self._election, **values})
         if self._has_begun:
-            keys = {key for new in voters if new.name for key in (name_key(new.name), *shorter_keys(new.name))}
-            names = [_name_tag(self._address_tag, self._election, key) for key in keys]
-            keys = {key for new in voters if new.name for key in wanted_keys(new.name)}
-            likenesses = _short_tags(self._address_tag, self._election, keys)
-            asked = {"election": self._election, "names": BytesArray(names), "likenesses": BytesArray(likenesses)}
-            rows += await select(connection, _NAMESAKES, asked) if names else []
+            rows += await self._namesakes(connection, voters)
         # Mostly a list is sent again as it was, and no private part needs to be opened.
         by_tag = {new.tag: new for new in voters}
         self.add(RollRecord.of(voter, by_tag[tag]) for voter, tag, _ in rows if tag in by_tag)
@@ -212,6 +213,30 @@ class MemberIndex:
         opened = await self._private.members(connection, wanted)
         self.add(RollRecord.of(voter, details) for voter, details in opened.items())
         return len(opened) == len(wanted)
+
+    async def _namesakes(self, connection: Connection, voters: Sequence[NewVoter]) -> list[tuple[Any, ...]]:
+        """(voter, tag, entry) of those whose names may be like one of these. Decrypting and comparing is slow, and
+        ballots wait meanwhile, so the tags sort out as many as they can.
+        """
+        names = {new.name for new in voters if new.name}
+        if not names:
+            return []
+        groups: dict[bytes, set[tuple[bytes, ...]]] = {}
+        for keys in {tuple(keys) for name in names for keys in wanted_keys(name)}:
+            first, *others = _short_tags(self._address_tag, self._election, keys)
+            groups.setdefault(first, set()).add(tuple(others))
+        contained = {key for name in names for key in contained_keys(name)}
+        asked = {
+            "election": self._election,
+            "lacks_number": not all(unpadded(new.number) for new in voters),
+            "names": BytesArray([_name_tag(self._address_tag, self._election, key) for key in contained]),
+            "likenesses": BytesArray(list(groups)),
+        }
+        return [
+            (voter, tag, index)
+            for voter, tag, index, found, stored in await select(connection, _NAMESAKES, asked)
+            if found is None or any(all(other in stored for other in others) for others in groups[found])
+        ]
 
     def _tags(self, voters: Sequence[NewVoter]) -> dict[str, set[bytes]]:
         """What to ask for, by the names of the `_CONDITIONS`."""

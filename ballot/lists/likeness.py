@@ -72,10 +72,10 @@ def _parts(name: str) -> list[str]:
 
 
 def stored_keys(name: str) -> list[str]:
-    """If `Lookalikes.sharing` finds a name by another, one of these is among the other's `wanted_keys`, or the names
-    have the same key or a shorter one. Nodes store tags made of them.
+    """If `Lookalikes.sharing` finds a name by another, these include one whole group of the other's `wanted_keys`, or
+    its `name_key` is among the other's `contained_keys`. Nodes store tags made of them.
 
-    >>> [not set(stored_keys("Eva Lund")).isdisjoint(wanted_keys(name)) for name in ("E. Lund", "Erik Lund")]
+    >>> [any(map(set(stored_keys("Eva Lund")).issuperset, wanted_keys(name))) for name in ("E. Lund", "Erik Lund")]
     [True, False]
     """
     if _DIGIT.search(name):
@@ -84,14 +84,32 @@ def stored_keys(name: str) -> list[str]:
     return [*_common_keys(words), *(f"{word} {other[0]}." for word, other in permutations(words, 2) if len(word) > 1)]
 
 
-def wanted_keys(name: str) -> list[str]:
-    """Two names without initials must have two whole words in common, so that few others are found."""
+def contained_keys(name: str) -> set[str]:
+    """The keys of the name, and of all names that have only some of its words."""
+    words = name_key(name).split()
+    sizes = range(2, len(words)) if _is_written_out(words) else ()
+    return {name_key(name), *shorter_keys(name), *(" ".join(some) for n in sizes for some in combinations(words, n))}
+
+
+def wanted_keys(name: str) -> list[list[str]]:
+    """Groups of keys. Where surnames are few, thousands have two words in common. So a name that is written out finds
+    only those that have all its words or letters, an initial, or one of its words twice.
+    """
     if _DIGIT.search(name):
-        return [name_key(name)]
+        return [[name_key(name)]]
     words = name_key(name).split()[:8]
     pairs = [(word, other) for word, other in permutations(words, 2) if len(word) > 1]
-    shortened = (" ".join(sorted((word, other[0]))) for word, other in pairs)
-    return [*_common_keys(words), *shortened, *(f"{word} {other}." for word, other in pairs if len(other) == 1)]
+    letters, *word_pairs = _common_keys(words)
+    single = [letters, *(" ".join(sorted((word, other[0]))) for word, other in pairs)]
+    if _is_written_out(words):
+        single += (f"{word} {word}" for word in words)
+        return [word_pairs, *([key] for key in single)]
+    single += (f"{word} {other}." for word, other in pairs if len(other) == 1)
+    return [[key] for key in (*single, *word_pairs)]
+
+
+def _is_written_out(words: list[str]) -> bool:
+    return 2 < len(set(words)) == len(words) < 8 and all(len(word) > 1 for word in words)
 
 
 def _common_keys(words: list[str]) -> list[str]:

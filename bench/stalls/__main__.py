@@ -12,15 +12,17 @@ from bench.stalls.actions import Action
 from bench.stalls.ballots import Cost, beside_ballots
 from bench.stalls.rows import MISSING, explaining_node
 from bench.stalls.scenarios import FEWEST_MEMBERS, run_all
+from bench.stalls.variations import draft_earlier_elections
 
 NOISE_S = 0.2
 """Less processor time than this cannot be told apart from that of the ballots."""
 
 
-def costs_at(members: int) -> dict[Action, Cost]:
+def costs_at(members: int, earlier: int) -> dict[Action, Cost]:
     nodes = Nodes()
     try:
         nodes.start()
+        nodes.town.run(draft_earlier_elections(nodes.town, earlier))
         meter = nodes.town.run(beside_ballots(nodes.town, nodes.open(), members))
     finally:
         nodes.stop()
@@ -37,10 +39,11 @@ def show_worst(title: str, figures: Iterable[tuple[float, Action]], top: int) ->
     return worst[0][0]
 
 
-def measure(sizes: Iterable[int], top: int) -> dict[str, float]:
+def measure(sizes: Iterable[int], earlier: int, top: int) -> dict[str, float]:
+    click.echo(f"\nAfter {earlier:,} earlier elections\n")
     costs, waits, new_leaders = {}, [], 0.0
     for members in sizes:
-        costs[members] = of_size = costs_at(members)
+        costs[members] = of_size = costs_at(members, earlier)
         added = ((cost.wait_s, action) for action, cost in of_size.items())
         waits.append(show_worst(f"Added wait of a ballot, s, {members:,} members", added, top))
         show_worst(
@@ -71,10 +74,11 @@ def show_rows(members: int, top: int) -> None:
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.option("--sizes", default="2000,20000", show_default=True, callback=numbers, help="The numbers of members.")
+@click.option("--earlier", default="10,100", show_default=True, callback=numbers, help="Numbers of earlier elections.")
 @click.option("--rows", is_flag=True, help="Count the rows that queries touch on one node, instead of timing.")
 @click.option("--top", default=10, show_default=True, type=click.IntRange(1), help="How many lines each list has.")
 @goals.option
-def main(sizes: list[int], rows: bool, top: int, check: bool) -> None:
+def main(sizes: list[int], earlier: list[int], rows: bool, top: int, check: bool) -> None:
     """Find actions that hold up voting on three nodes, or that grow faster than the roll."""
     if min(sizes, default=0) < FEWEST_MEMBERS:
         raise click.UsageError(f"each size must be at least {FEWEST_MEMBERS}")
@@ -84,9 +88,9 @@ def main(sizes: list[int], rows: bool, top: int, check: bool) -> None:
         for members in sizes:
             show_rows(members, top)
         return
-    figures = measure(sizes, top)
+    runs = [measure(sizes, count, top) for count in earlier or [0]]
     if check:
-        goals.compare(figures)
+        goals.compare({goal: max(run[goal] for run in runs) for goal in runs[0]})
 
 
 if __name__ == "__main__":

@@ -15,6 +15,7 @@ from bench.audit.voters import Booth, make_voters
 from bench.processes import cpu_s
 from bench.stalls.actions import Action
 from bench.stalls.scenarios import run_all
+from bench.stalls.variations import add_namesakes_late
 from tests.support.town import Town
 from tests.support.waiting import beside
 
@@ -97,5 +98,6 @@ async def beside_ballots(town: Town, booth: Booth, members: int) -> BallotMeter:
         meter = BallotMeter(town, booth, database)
         async with beside(meter.cast_steadily()):
             await meter.calibrate()
+            await add_namesakes_late(town, members, meter)
             await run_all(town, members, meter)
     return meter

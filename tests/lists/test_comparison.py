@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from ballot.lists.comparison import DETAILS, RollEntry, compare
-from ballot.lists.likeness import Lookalikes, name_key, shorter_keys, stored_keys, wanted_keys
+from ballot.lists.likeness import Lookalikes, contained_keys, name_key, stored_keys, wanted_keys
 from ballot.lists.members import RollMember
 from ballot.lists.roll import read_roll
 from ballot.voting.identity import Identity, IdentityIndex, is_same
@@ -237,9 +237,21 @@ def test_the_index_and_the_page_find_exactly_who_is_the_same() -> None:
 def test_the_keys_that_nodes_store_find_every_name_that_a_comparison_finds() -> None:
     words = "Eva", "E.", "Maria", "M.", "Evamaria", "Lund", "Dr.", "Jr.", "12"
     names = [" ".join(chosen) for size in (1, 2, 3, 4) for chosen in itertools.combinations(words, size)]
+    names += [
+        " ".join(chosen) for chosen in itertools.combinations_with_replacement(("Eva", "Maria", "Lund", "Berg"), 4)
+    ]
+    names += ["Eva Eva Lund", "Eva Berg", "E. Berg"]
     for known in names:
         index = Lookalikes[str]()
         index.add(RollMember(name=known), known)
         for new in (name for name in names if any(index.sharing(RollMember(name=name)))):
-            is_namesake = name_key(known) in (name_key(new), *shorter_keys(new))
-            assert is_namesake or set(stored_keys(known)) & set(wanted_keys(new)), (known, new)
+            assert is_found_by_keys(known, new), (known, new)
+
+
+def is_found_by_keys(known: str, new: str) -> bool:
+    return name_key(known) in contained_keys(new) or any(map(set(stored_keys(known)).issuperset, wanted_keys(new)))
+
+
+def test_the_keys_leave_out_the_many_who_share_only_a_surname_and_a_middle_name() -> None:
+    known = ["Nguyen Van An", "Nguyen An", "Nguyen Van Minh An", "Nguyen Van Binh", "Tran Van An", "Nguyen Thi An"]
+    assert [name for name in known if is_found_by_keys(name, "Nguyễn Văn An")] == known[:3]
