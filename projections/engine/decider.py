@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from ...ledger.decision import Decision, Known, Refusal
 from ...ledger.format.entry import Entry
 from ...ledger.store.lane import Lane
+from ...ledger.store.outages import is_connection_lost
 from ...ledger.store.vault import Vault
 from ...ledger.turns import take_turn
 from ...voting import commands as c
@@ -83,7 +84,9 @@ class CommandDecider:
                 places += await self._load(reader, lane, prepared)
             except CommandError:
                 log.error("a command cannot be read")
-            except Exception:
+            except Exception as error:
+                if is_connection_lost(error):
+                    raise  # The command is not at fault, and will be sent again.
                 # `decide` will refuse this command alone. An error here would end this leader, and then the next one.
                 log.exception("it is not known which rows a command needs")
         self.view.trim()

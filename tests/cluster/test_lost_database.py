@@ -57,11 +57,17 @@ def test_the_ledger_process_reconnects_unless_a_newer_one_has_taken_over():
 async def losing_connections(town, node):
     pid = node.ledger_pid
     with psycopg.connect(node.postgres.dsn, autocommit=True) as connection:
-        await until(lambda: connection.execute(END_JOBS).fetchall())
+
+        async def end_sessions_until(holds):
+            async with asyncio.timeout(PATIENCE_S):
+                while not holds():
+                    connection.execute(END_JOBS)
+                    await asyncio.sleep(0.1)
+
+        await end_sessions_until(lambda: "starting again" in node.log.read_text())
         await until(lambda: node.log.read_text().count("node is up") == 2)
         await town.account()
         assert node.ledger_pid == pid
         connection.execute("update ledger_state set epoch = epoch + 1")
-        await until(lambda: not node.ledger_pid or connection.execute(END_JOBS).fetchall())
-    await until(lambda: not node.ledger_pid)
+        await end_sessions_until(lambda: not node.ledger_pid)
     assert node.log.read_text().count("node is up") == 2
