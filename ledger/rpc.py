@@ -64,7 +64,12 @@ class RpcServer:
             "accept_clock": lambda _: node.accept_clock(),
         }
         # Other nodes may ask for these too.
-        node.answers |= {"status": self._status, "drill": self._drill, "public_keys": self._public_keys}
+        node.answers |= {
+            "status": self._status,
+            "drill": self._drill,
+            "public_keys": self._public_keys,
+            "peers": self._peers,
+        }
 
     async def start(self) -> None:
         path = self._node.settings.socket
@@ -179,6 +184,7 @@ class RpcServer:
             "checkpoint": node.notes.newest_size,
             "voters": list(core.log.conf.voters),
             "learners": list(core.log.conf.learners),
+            "highest_node": node.members.current.highest_id,
             "version": VERSION,
             "cluster_version": node.version.current,
             "versions": {str(member): version for member, version in node.version.members().items()},
@@ -199,6 +205,11 @@ class RpcServer:
         """Ed25519 and RSA, for the node that is about to add this one."""
         keys = self._node.settings.keys
         return [keys.ed25519.public_key().public_bytes_raw(), modulus(keys.rsa)]
+
+    async def _peers(self, _: Any) -> dict[str, Any]:
+        """Whom this node dials, and whose certificates it accepts. A node that joins must be known to all."""
+        authorities = await asyncio.to_thread(self._node.settings.tls.authority.read_bytes)
+        return {"names": self._node.transport.names, "authorities": authorities}
 
     async def _at(self, argument: Any) -> Any:
         """Asks any node one of its `answers`: for example its status, or its part in a drill."""

@@ -27,6 +27,7 @@ FILE_BYTES = 16_384
 TITLES = {
     "site": "the site is down",
     "servers": "a part of the server keeps stopping",
+    "hosts": "a host of the cluster is missing",
     "node": "the server did not start properly",
     "database": "the database needs attention",
     "disk": "the disk is nearly full",

@@ -176,10 +176,10 @@ def install(folder: HostFolder, new_password: bool, user: str, unit: Path, **opt
     if status.ready:
         copies = f"are copied to {config.copy_to}" if config.copy_to else "stay on this machine until you use --copy-to"
         say(f"ready: {config.site}", f"Its admin is {config.admin}. Its backups {copies}.")
-    elif config.is_first:
+    elif not folder.is_joining(config):
         raise click.ClickException("not ready: the service goes on trying, and `ballot host doctor` says how it is")
     else:
-        say(f"This host serves as soon as {config.cluster[0].name} has added it.")
+        say("This host serves as soon as `ballot host grow` has added it.")
 
 
 @host.command()
@@ -401,24 +401,20 @@ def restore(file: BinaryIO, folder: HostFolder, yes: bool) -> None:
 @click.argument("names", nargs=2)
 @data_option
 def grow(names: tuple[str, str], folder: HostFolder) -> None:
-    """Add two more hosts with these NAMES, so that the loss of one stops no vote.
+    """Add two more hosts, so that the loss of one stops no vote, or replace a lost host.
 
-    This server starts again, and writes a file for each. It waits until both run, and then gives them the log. The
-    hosts must reach each other at the ports 7100 and 7101. If this command is interrupted, run it again.
+    NAMES are the two other hosts that the cluster is to have. This server starts again, writes a file for each that is
+    missing, waits until they run, and gives them the log. The hosts must reach each other at the ports 7100 and 7101.
+
+    To replace a host, run this on both remaining ones. The new host may have the name of the lost one. If this command
+    is interrupted, run it again.
     """
-    from .grow import admit, invitation_of, invite
-    from .servers import node_settings
+    from .grow import Growth
     from .setting_up import host_name
 
     with in_one_line(OSError):
         folder.become_owner()
-        node_settings(folder, config := folder.config())
-        config = invite(folder, config, [host_name(name) for name in names])
-        for new in config.hosts[1:]:
-            if (file := invitation_of(folder, new)).exists():
-                say(f"Copy {file} to {new.name} with scp: it has secrets.")
-        say("There, run `ballot host join FILE` and `ballot host install`. Waiting for both ...")
-        admit(folder, config, say)
+        Growth(folder, say).run([host_name(name) for name in names])
     say("The cluster has three hosts.")
 
 
@@ -430,9 +426,9 @@ def join(file: Path, folder: HostFolder) -> None:
 
     The keys move from the file into the folder. Afterwards, start the server with `ballot host install`.
     """
-    from . import grow as growing
+    from . import join_file
 
     with in_one_line(OSError):
-        config = growing.join(folder, file.read_bytes())
+        config = join_file.join(folder, file.read_bytes())
         file.unlink()
     say(f"This is {config.name}, node {config.node}. Run `ballot host install`.")

@@ -37,7 +37,7 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
     """`ballot host run --help` describes most of these.
 
     `backup_key` is the public half. `hosts` are all hosts of the cluster, the first one first, and empty as long as
-    this one is alone.
+    this one is alone. Those that are `replaced` may come back until their nodes are removed.
     """
 
     name: str
@@ -69,6 +69,7 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
     redis_of: int = 1
     node: int = 1
     hosts: tuple[ClusterHost, ...] = ()
+    replaced: tuple[ClusterHost, ...] = ()
 
     @property
     def site(self) -> str:
@@ -82,6 +83,11 @@ class HostConfig(msgspec.Struct, frozen=True, kw_only=True):
         """All hosts, also if this is the only one."""
         own = ClusterHost(self.node, self.name, self.site)
         return tuple(own if host.node == self.node else host for host in self.hosts) or (own,)
+
+    @property
+    def known_hosts(self) -> tuple[ClusterHost, ...]:
+        """Those that the node talks to, unless its log says that they were removed."""
+        return (*self.replaced, *self.hosts) if self.hosts else ()
 
     @property
     def is_first(self) -> bool:
@@ -136,6 +142,11 @@ class HostFolder:
         return self.path / "keys"
 
     @property
+    def authorities(self) -> Path:
+        """The certificates of those who may certify a node."""
+        return self.keys / "shared" / "ca_certificate"
+
+    @property
     def smtp_password(self) -> Path:
         return self.keys / "shared" / "smtp_password"
 
@@ -184,6 +195,10 @@ class HostFolder:
     @property
     def has_keys(self) -> bool:
         return (self.keys / GENESIS_FILE).exists()
+
+    def is_joining(self, config: HostConfig) -> bool:
+        """Whether this host waits to be added to a cluster."""
+        return bool(config.hosts) and not self.version.exists()
 
     def node(self, config: HostConfig) -> Path:
         return self.path / f"node{config.node}"

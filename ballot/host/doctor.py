@@ -18,6 +18,7 @@ from . import caddy, checks, health, mail_account, offsite, public_site
 from .admins import holders_of
 from .backup import checked_hash, own_records, server_time
 from .config import HostConfig, HostError, HostFolder
+from .peers import PeerStatus, check_hosts
 from .servers import is_running, node_settings
 from .upgrade import is_upgrading
 
@@ -52,6 +53,13 @@ def _server(folder: HostFolder, config: HostConfig) -> str:
             f"it has no admin: run `. {folder.node(config)}/environment`, and `ballot operator grant ADDRESS admin`"
         )
     return "it runs, and answers"
+
+
+def _hosts(folder: HostFolder, config: HostConfig) -> str:
+    if is_running(folder):
+        with suppress(*health.NO_ANSWER):
+            return check_hosts(config, PeerStatus.of(health.ledger_status(node_settings(folder, config))))
+    raise checks.Advice("they can be checked only while the server runs")
 
 
 def _site(config: HostConfig) -> str:
@@ -143,6 +151,8 @@ def examine(folder: HostFolder, *, test_mail: bool = False) -> Iterator[tuple[st
         "backup": lambda: _backup(folder, config, now),
         "copy": lambda: _copy(folder, config, now),
     }
+    if config.hosts:
+        every["hosts"] = lambda: _hosts(folder, config)
     for what, check in every.items():
         try:
             yield what, "ok", check()

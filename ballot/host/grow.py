@@ -1,123 +1,147 @@
-"""From one host to three, with the same log. The first makes a file for each new one, and adds it when it answers.
+"""Gives a cluster its three hosts, with the same log: two more for a single one, or a new one for one that was lost.
 
-A new host makes the keys with which it signs and opens ballots itself. The file has only the shared secrets, and the
-certificate by which the first host knows it when it asks for the public keys.
+The operator of each running host names the two others, because no host may change a cluster of three alone. The oldest
+running host invites those that are missing, and the other takes their numbers from it. Every step can be repeated.
 """
 
 import asyncio
-import socket
+import itertools
 import time
 from collections.abc import Callable, Sequence
 from contextlib import closing, suppress
-from pathlib import Path
+from functools import cache, partial
+from typing import Any, TypeVar
 
-import msgspec
-
-from ..keys.make import (
-    GENESIS_FILE,
-    RECORD_FILE,
-    authority_in,
-    load_record,
-    make_node_certificate,
-    make_own_secrets,
-    node_record,
-    origin_of,
-    write_record,
-)
+from ..keys.make import RECORD_FILE, node_record, origin_of, write_record
 from ..ledger.client import LedgerClient
 from ..ledger.errors import Unavailable
 from ..ledger.format.members import NodeRecord
-from ..node.config import Settings
-from ..node.operator import add_node
-from .config import Belongings, ClusterHost, HostConfig, HostError, HostFolder, replace_file
+from ..node.operator import OperatorError, add_node, remove_node
+from .config import ClusterHost, HostConfig, HostError, HostFolder, replace_file
+from .join_file import invitation_of, write_invitation
+from .peers import PeerStatus, staying_nodes, with_hosts
 from .servers import node_settings
+
+T = TypeVar("T")
 
 POLL_S = 0.5
 CATCH_UP_S = 3600.0
+MISSING_POLLS = 6
+"""A host counts as lost once it was missing so many times in a row. A node that has just started misses everybody."""
+NO_MAJORITY = "Waiting for a majority of the hosts. If two are gone for good, see `ballot host restore --help`."
 
 
-def invitation_of(folder: HostFolder, host: ClusterHost) -> Path:
-    return folder.path / f"{host.name}.join"
+class Growth:
+    def __init__(self, folder: HostFolder, say: Callable[[str], None]) -> None:
+        """Raises HostError unless the server runs."""
+        self._folder = folder
+        self._config = folder.config()
+        self._say_once = cache(say)
+        self._settings = node_settings(folder, self._config)  # The node's socket stays the same when it starts again.
 
+    def run(self, names: Sequence[str]) -> None:
+        """Returns when the cluster consists of this host and those with these names. Raises HostError."""
+        if len({self._config.name, *names}) <= len(names):
+            raise HostError("name the two other hosts: each of the three needs a name of its own")
+        status = self._settled_status()
+        dialled = self._persist(partial(self._ask, status.node, "peers"))["names"]
+        staying = staying_nodes(names, status, dialled)
+        missing = [name for name in names if name not in staying]
+        if status.node == min(status.present):
+            config = self._invite(staying, missing, status)
+        else:
+            config = self._follow(staying, missing, status)
+        self._folder.save(config)
+        self._change_members(config, status)
+        for invitation in self._folder.path.glob("*.join"):
+            invitation.unlink()
 
-def invite(folder: HostFolder, config: HostConfig, names: Sequence[str]) -> HostConfig:
-    """Makes certificates and files for the new hosts, once, and has this one listen for them. Raises HostError."""
-    if config.hosts:
-        if config.is_first and {host.name for host in config.hosts[1:]} == set(names):
-            return config
-        raise HostError(f"this cluster has its hosts already: {', '.join(host.name for host in config.hosts)}")
-    if len({config.name, *names}) <= len(names):
-        raise HostError("each of the three hosts needs a name of its own")
-    # The folders of earlier nodes stay, because a number is never used again.
-    last = max(int(own.name.removeprefix("node")) for own in folder.keys.glob("node[0-9]*"))
-    new = [
-        ClusterHost(number, name, msgspec.structs.replace(config, name=name).site)
-        for number, name in enumerate(names, last + 1)
-    ]
-    config = msgspec.structs.replace(config, hosts=(*config.cluster, *new), redis_of=config.node)
-    for host in new:
-        make_node_certificate(folder.keys, authority_in(folder.keys), host.node)
-        replace_file(invitation_of(folder, host), msgspec.json.encode(_belongings(folder, config, host)))
-        for secret in (folder.keys / f"node{host.node}").iterdir():
-            secret.unlink()
-    folder.save(config)
-    return config
-
-
-async def _record_of(folder: HostFolder, settings: Settings, host: ClusterHost) -> NodeRecord:
-    """The public keys of a new host, which its node is asked for once. Raises Unavailable."""
-    own = folder.keys / f"node{host.node}"
-    if not (own / RECORD_FILE).exists():
-        with closing(LedgerClient(settings.socket)) as client:
-            ed25519, modulus = await client.ask(host.node, "public_keys")
-        write_record(own, node_record(host.node, origin_of(folder.keys), ed25519, modulus))
-    return load_record(own / RECORD_FILE)
-
-
-def _belongings(folder: HostFolder, config: HostConfig, host: ClusterHost) -> Belongings:
-    keys, wanted = Belongings.of(config, folder.keys).keys, (GENESIS_FILE, "shared", f"node{host.node}")
-    theirs = msgspec.structs.replace(config, name=host.name, node=host.node, address="", backups="", copy_to="")
-    return Belongings(theirs, {name: data for name, data in keys.items() if name.partition("/")[0] in wanted})
-
-
-def admit(folder: HostFolder, config: HostConfig, say: Callable[[str], None]) -> None:
-    """Waits until all new hosts answer, and only then adds them: of two nodes, neither may fail. Can be repeated.
-
-    Raises HostError, OperatorError.
-    """
-    for host in config.hosts:
-        while not _answers(config.own_address if host.node == config.node else host.name, config.peer_port):
-            time.sleep(POLL_S)
-    for host in config.hosts[1:]:
-        address = f"{host.name}:{config.peer_port}"
+    def _settled_status(self) -> PeerStatus:
+        polls = 0
         while True:
-            with suppress(Unavailable):  # This node may still be starting.
-                settings = node_settings(folder, config)
-                record = asyncio.run(_record_of(folder, settings, host))
-                asyncio.run(add_node(settings, record, address, CATCH_UP_S, say))
-                break
+            status = PeerStatus.of(self._persist(partial(self._ask, self._config.node, "status")))
+            if 2 * len(status.present & status.voters) <= len(status.voters):
+                self._say_once(NO_MAJORITY)
+                polls = 0
+            elif status.present == status.members or polls == MISSING_POLLS:
+                return status
+            polls += 1
             time.sleep(POLL_S)
-        invitation_of(folder, host).unlink(missing_ok=True)
 
+    def _invite(self, staying: dict[str, int], missing: list[str], status: PeerStatus) -> HostConfig:
+        """Writes a file for each missing host that has none yet."""
+        folder = self._folder
+        invited = {
+            host.name: host.node
+            for host in self._config.hosts
+            if host.node > status.highest_node and invitation_of(folder, host).exists()
+        }
+        # The folders of earlier nodes stay, because a number is never used again.
+        used = (int(own.name.removeprefix("node")) for own in folder.keys.glob("node[0-9]*"))
+        unused = itertools.count(max(status.highest_node, *used) + 1)
+        # A file lists all hosts, so one that was written for other names is of no use.
+        are_invited = invited.keys() >= set(missing)
+        new = {name: invited[name] if are_invited else next(unused) for name in missing}
+        config = with_hosts(self._config, staying | new, status)
+        for host in (host for host in config.hosts if host.name in new):
+            if not are_invited:
+                write_invitation(folder, config, host)
+            self._say_once(f"Copy {invitation_of(folder, host)} to {host.name} with scp: it has secrets.")
+        if missing:
+            self._say_once("There, run `ballot host join FILE` and `ballot host install`.")
+            for name in staying:
+                self._say_once(f"On {name}, run `ballot host grow {config.name} {missing[0]}`.")
+        return config
 
-def _answers(name: str, port: int) -> bool:
-    try:
-        socket.create_connection((name, port), timeout=5).close()
-    except OSError:
-        return False
-    return True
+    def _follow(self, staying: dict[str, int], missing: list[str], status: PeerStatus) -> HostConfig:
+        """Waits until the oldest host has invited the missing ones, and trusts the certificates that it trusts."""
+        oldest = min(staying, key=staying.__getitem__)
+        lost = {host.node for host in self._config.known_hosts if host.node <= status.highest_node}
+        while True:
+            peers = self._persist(partial(self._ask, staying[oldest], "peers"))
+            new = {name: node for node, name in peers["names"].items() if name in missing and node not in lost}
+            if len(new) == len(missing):
+                replace_file(self._folder.authorities, peers["authorities"])
+                return with_hosts(self._config, staying | new, status)
+            self._say_once(f"On {oldest}, run `ballot host grow {self._config.name} {missing[0]}`. Waiting ...")
+            time.sleep(POLL_S)
 
+    def _change_members(self, config: HostConfig, status: PeerStatus) -> None:
+        """Nothing changes until all new hosts answer: of two nodes, neither may fail."""
+        new = sorted((host for host in config.hosts if host.node not in status.voters), key=lambda host: host.node)
+        records = [self._persist(partial(self._record_of, host)) for host in new]
+        for node in sorted(status.members - {host.node for host in config.hosts}):
+            self._persist(partial(self._remove, node))
+        for host, record in zip(new, records, strict=True):
+            self._persist(partial(self._add, record, f"{host.name}:{config.peer_port}"))
 
-def join(folder: HostFolder, invitation: bytes) -> HostConfig:
-    """Fills an empty folder from the file that `invite` made. Raises HostError."""
-    try:
-        belongings = msgspec.json.decode(invitation, type=Belongings)
-    except (msgspec.MsgspecError, UnicodeDecodeError) as error:
-        raise HostError(f"this is not a file of `ballot host grow` ({error}): copy it again") from error
-    folder.require_empty()
-    folder.make()
-    belongings.write_keys(folder)
-    if f"node{belongings.config.node}/rsa_private" not in belongings.keys:  # The files of version 0.2.0 bring it.
-        make_own_secrets(folder.keys, belongings.config.node, origin_of(folder.keys))
-    folder.save(belongings.config)
-    return belongings.config
+    def _record_of(self, host: ClusterHost) -> NodeRecord:
+        self._say_once(f"Waiting for {host.name} ...")
+        record = node_record(host.node, origin_of(self._folder.keys), *self._ask(host.node, "public_keys"))
+        own = self._folder.keys / f"node{host.node}"
+        (own / RECORD_FILE).unlink(missing_ok=True)
+        write_record(own, record)
+        return record
+
+    def _remove(self, node: int) -> None:
+        self._say_once(f"node {node} is removed, entry {asyncio.run(remove_node(self._settings, node))}")
+
+    def _add(self, record: NodeRecord, address: str) -> None:
+        asyncio.run(add_node(self._settings, record, address, CATCH_UP_S, self._say_once))
+
+    def _ask(self, node: int, topic: str) -> Any:
+        async def ask() -> Any:
+            with closing(LedgerClient(self._settings.socket)) as client:
+                return await client.ask(node, topic)
+
+        return asyncio.run(ask())
+
+    def _persist(self, step: Callable[[], T]) -> T:
+        """Repeats the step while a server starts with its new settings, or the other operator has yet to agree."""
+        while True:
+            try:
+                with suppress(Unavailable):
+                    return step()
+            except OperatorError as error:
+                self._say_once(f"Waiting for the other host ({error}) ...")
+            time.sleep(POLL_S)

@@ -44,7 +44,7 @@ class HostServers:
             "BALLOT_DSN": self.postgres.dsn,
             "BALLOT_REDIS_URL": self._redis_url(),
             "BALLOT_LOGINS_REDIS_URL": self.logins.url if self.logins else "",
-            "BALLOT_PEERS": ",".join(f"{host.node}={host.name}:{config.peer_port}" for host in config.hosts),
+            "BALLOT_PEERS": ",".join(f"{host.node}={host.name}:{config.peer_port}" for host in config.known_hosts),
             "BALLOT_LISTEN": f"{everywhere}:{config.peer_port}"
             if config.hosts
             else f"{HOST}:{self._ports.take('peers')}",
@@ -92,7 +92,7 @@ class HostServers:
         tls = {
             "ssl_certfile": self._own_keys / "tls_certificate",
             "ssl_keyfile": self._own_keys / "tls_key",
-            "ssl_ca_certs": self._shared_keys / "ca_certificate",
+            "ssl_ca_certs": self._folder.authorities,
             "ssl_check_hostname": "false",  # A node's certificate names its number, not its host.
         }
         return f"rediss://default@{owner.name}:{config.redis_port}?{urlencode(tls)}"
@@ -108,7 +108,7 @@ class HostServers:
             "tls-auth-clients": "yes",
             "tls-cert-file": self._own_keys / "tls_certificate",
             "tls-key-file": self._own_keys / "tls_key",
-            "tls-ca-cert-file": self._shared_keys / "ca_certificate",
+            "tls-ca-cert-file": self._folder.authorities,
         }
         return [word for name, value in options.items() for word in (f"--{name}", str(value))]
 

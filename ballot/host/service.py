@@ -245,7 +245,7 @@ def await_status(folder: HostFolder, config: HostConfig, is_active: Callable[[],
         if status is not None and status.ready:
             return _after_first_copy(folder, status)
         if status is not None and (
-            not config.is_first or (not status.certificate_until and _has(status, "certificate"))
+            folder.is_joining(config) or (not status.certificate_until and _has(status, "certificate"))
         ):
             return status
         time.sleep(POLL_S)

@@ -76,8 +76,8 @@ class Supervisor:
     def watch(self, watchdog: Watchdog) -> None:
         """Returns when the settings have changed. Chores run beside it, so that none delays a restart or another."""
         self._servers.start()
-        if not self._config.is_first:
-            self._say(f"this host serves as soon as {self._config.cluster[0].name} has added it")
+        if self._folder.is_joining(self._config):
+            self._say("this host serves as soon as `ballot host grow` has added it")
         upkeep = self._upkeep
 
         def look() -> None:

@@ -28,6 +28,7 @@ from . import backup, caddy, checks, health, mail_account, offsite, public_site
 from .admins import holders_of
 from .alarms import Alarms, send
 from .config import HostConfig, HostError, HostFolder, replace_file
+from .peers import PeerStatus, check_hosts
 from .retention import BackupRecord, is_due, records_in
 from .servers import HostServers
 from .upgrade import is_upgrading
@@ -176,6 +177,7 @@ class Upkeep:
                 self._begin()
         if self.has_served or (self._has_settled and self._folder.version.exists()):
             self._mind_processes()
+            self._mind_hosts()
         self._mind_machine()
         self.backups.check_for_stall()
         if not (self._is_clock_ahead and self.is_ready):  # It would only seem to have ended.
@@ -227,6 +229,12 @@ class Upkeep:
         if answered["PostgreSQL"] and self.has_served:
             with suppress(*FAILURES):
                 self._alarms.remember(asyncio.run(asyncio.wait_for(holders_of(settings, "admin"), health.TIMEOUT_S)))
+
+    def _mind_hosts(self) -> None:
+        with suppress(*health.NO_ANSWER):
+            status = health.ledger_status(self._servers.node.settings)
+            with self.findings.minding("hosts"):
+                check_hosts(self._config, PeerStatus.of(status))
 
     def _mind_certificate(self) -> None:
         if self._config.behind_proxy:

@@ -4,6 +4,7 @@ import asyncio
 import logging
 import sys
 from time import monotonic
+from typing import Any
 
 from falcon.asgi import Request, Response
 
@@ -35,6 +36,7 @@ class Position:
         self.index = 0
         self.member = True
         self._damage = ""
+        self._status: dict[str, Any] = {}
         self.is_ledger_gone = False
 
     async def process_request(self, req: Request, resp: Response) -> None:
@@ -68,10 +70,16 @@ class Position:
                 status = await self._ledger.status()
             self.note(status["applied"])
             self.member, self.is_ledger_gone = status["member"], False
+            self._status = status
             self._damage = status.get("damage", "")
         except (Unavailable, TimeoutError) as error:
             self.is_ledger_gone = isinstance(error, Unavailable)
             log.debug("no status from the ledger process", extra={"reason": str(error)})
+
+    def was_removed(self, node: int) -> bool:
+        """Numbers only rise, so a lower one that no member has was removed."""
+        status = self._status
+        return node <= status.get("highest_node", -1) and node not in (*status["voters"], *status["learners"])
 
     def require_member(self) -> None:
         """Raises Refused(NotAMember) if this node was removed: its data is old. Raises Unavailable if it is wrong."""

@@ -141,10 +141,13 @@ class Diagnosis(Routes):
     async def monitor(self) -> Health:
         """For an uptime monitor: whether people can sign in and vote, and mail leaves.
 
-        It also fails if a host could not mail an alarm to its admins. A gateway must ask for readiness instead, because
-        ballots can still be cast while mail or Redis is down.
+        It also fails if another node is missing, or a host could not mail an alarm to its admins. A gateway must ask
+        for readiness instead, because ballots can still be cast while mail or Redis is down.
         """
         health, deps = await self.ready(), self._services.deps
+        status = await self._status()
+        if missing := set(status["voters"]) - {status["node"], *status["connected"]}:
+            raise Refused("Unavailable", f"node {min(missing)} does not answer")
         if (file := self._settings.status_file) and (trouble := await asyncio.to_thread(host_trouble, file)):
             raise Refused("Unavailable", trouble)
         try:

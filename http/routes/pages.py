@@ -37,7 +37,8 @@ class Nodes(Routes):
     @route("GET /api/nodes", "anyone", current=False, etag=True)
     async def nodes(self) -> NodeList:
         """Where the nodes can be asked."""
-        nodes = [NodeAddress(number, url) for number, url in sorted(self._settings.public_urls.items())]
+        urls = sorted(self._settings.public_urls.items())
+        nodes = [NodeAddress(number, url) for number, url in urls if not self._services.position.was_removed(number)]
         return NodeList(nodes, self._settings.casts_url or None, self._settings.members_only)
 
     @route("GET /api/pages", "anyone", etag=True)

@@ -12,8 +12,8 @@ METRICS_CLOSED = "the metrics are closed until this host has seen that its proxy
 
 
 class HostProblem(msgspec.Struct, frozen=True):
-    """`what`: alarm, backup, certificate, clock, copy, disk, mail, node, servers, settings, site or upgrade. `detail`
-    has the remedy.
+    """`what`: alarm, backup, certificate, clock, copy, disk, hosts, mail, node, servers, settings, site or upgrade.
+    `detail` has the remedy.
     """
 
     what: str
@@ -56,4 +56,6 @@ def host_trouble(file: Path) -> str | None:
     problems = {problem.what for problem in status.problems} if status else set()
     if "site" in problems:
         return "people cannot sign in or vote: `ballot host doctor` says why"
+    if "hosts" in problems:
+        return "a host of the cluster is missing: `ballot host doctor` says which"
     return "the admins cannot be reached by email" if problems & {"alarm", "mail"} else None

@@ -116,6 +116,11 @@ class Transport:
     def peers(self) -> tuple[int, ...]:
         return tuple(self._peers)
 
+    @property
+    def names(self) -> dict[int, str]:
+        """The host of each peer."""
+        return {peer: host for peer, (host, _) in self._peers.items()}
+
     def follow(self, peers: dict[int, Address], was_removed: Callable[[int], bool] | None = None) -> None:
         """The members changed: connects to new ones, and closes the connections of removed ones."""
         self._was_removed = was_removed or self._was_removed

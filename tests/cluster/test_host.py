@@ -1,4 +1,4 @@
-"""A real server's life, as its operator types it: set up, killed, updated, lost and restored; and grown to three."""
+"""A real server's life, as its operator types it: set up, killed, updated, lost and restored."""
 
 import asyncio
 import os
@@ -6,23 +6,19 @@ import re
 import shlex
 import shutil
 import signal
-import socket
 import subprocess
 import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from pathlib import Path
 
 import pytest
 
 from ballot.client.api import Api, Public
 from ballot.client.trust import UnconfirmedRecovery
-from ballot.client.waiting import same_entry
 from ballot.client.wallet import MemoryStore
 from ballot.host.retention import records_in
 from ballot.ledger.format.base64url import unb64
-from ballot.local.ports import hold_port
 from tests.chaos.machines import send, with_descendants
 from tests.support.club import VOTERS, Club, sitting
 from tests.support.hosting import (
@@ -38,7 +34,6 @@ from tests.support.hosting import (
     wait_until,
 )
 from tests.support.town import refusal
-from tests.support.waiting import PATIENCE_S
 
 ROOT = Path(__file__).parents[2]
 ADA, BOB, CY = VOTERS
@@ -228,50 +223,3 @@ async def says_in_public_what_is_missing(club: Club, observer: MemoryStore, prin
         await log.checkpoint(recovery.index)
     log.trust.accept_recovery(bytes.fromhex(recovery.hash))
     assert (await log.entry(recovery.index)).kind == "ClusterRecovered"
-
-
-def two_free_ports(outside: Outside) -> int:
-    """The first of two that follow each other."""
-    while True:
-        try:
-            hold_port((port := outside.port()) + 1).close()
-        except OSError:
-            continue
-        return port
-
-
-def test_one_host_grows_to_three_during_a_vote_and_then_may_lose_one(outside: Outside) -> None:
-    outside.take_shortcuts()
-    asyncio.run(growing(outside, *map(outside.machine, ("one", "two", "three"))))
-
-
-async def growing(outside: Outside, first: Machine, *others: Machine) -> None:
-    """Each host has an address of its own on loopback."""
-    names, ports = ["127.0.0.2", "127.0.0.3"], [str(outside.port()) for _ in range(3)]
-    own = ["--behind-proxy", ports[0], "--address", "127.0.0.1", "--peer-port", str(two_free_ports(outside))]
-    first.run("localhost", *own, *outside.options)
-    async with sitting(outside, first) as club:
-        election = await club.open("Before")
-        await club.vote(ADA, election)
-    with ThreadPoolExecutor(1) as terminal:
-        waiting = terminal.submit(first.ballot_host, "grow", *names)
-        wait_until(lambda: waiting.done() or first.folder.config().hosts)
-        for machine, name, port in zip(others, names, ports[1:], strict=True):
-            machine.ballot_host("join", shutil.copy(first.folder.path / f"{name}.join", outside.folder))
-            machine.start("--behind-proxy", port, "--address", name)
-        assert "The cluster has three hosts." in waiting.result()
-    assert [file.name for file in first.folder.keys.glob("node[23]/*")] == ["record"] * 2
-    assert not list(outside.folder.rglob("*.join")) and not (others[0].folder.keys / "authority").exists()
-    with socket.create_connection(("127.0.0.1", first.folder.config().redis_port), PATIENCE_S) as stranger:
-        stranger.sendall(b"PING\r\n")
-        with suppress(ConnectionResetError):
-            assert b"PONG" not in stranger.recv(100)
-    for machine in others:
-        machine.wait_ready()
-    async with sitting(outside, first, *(f"http://127.0.0.1:{port}" for port in ports)) as club:
-        await club.vote(BOB, election, node=2)
-        assert len(set((await same_entry(club.line))[1])) == 1
-        others[1].kill()
-        await club.vote(CY, election, node=1)
-        assert await club.count(election) == len(VOTERS)
-        await club.audit()

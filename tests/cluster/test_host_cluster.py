@@ -1,0 +1,154 @@
+"""One host grows to three during a vote, loses one, and replaces it, as the operators type it."""
+
+import asyncio
+import shutil
+import socket
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+
+import pytest
+
+from ballot.client.api import Public
+from ballot.client.waiting import same_entry
+from ballot.local.ports import hold_port
+from tests.cluster.test_host_monitoring import ask
+from tests.support.club import VOTERS, sitting
+from tests.support.hosting import ADMIN, Machine, Outside, needs_partners, outside_world, wait_until
+from tests.support.waiting import PATIENCE_S
+
+ADA, BOB, CY = VOTERS
+FIRST, SECOND, THIRD = "localhost", "127.0.0.2", "127.0.0.3"
+
+pytestmark = [pytest.mark.cluster, needs_partners]
+
+
+def two_free_ports(outside: Outside) -> int:
+    """The first of two that follow each other."""
+    while True:
+        try:
+            hold_port((port := outside.port()) + 1).close()
+        except OSError:
+            continue
+        return port
+
+
+class Hosts:
+    """The running machines by name. Each has an address of its own on loopback."""
+
+    def __init__(self, outside: Outside) -> None:
+        self.outside = outside
+        self.running: dict[str, Machine] = {FIRST: outside.machine("first")}
+        self._ports: dict[str, int] = {}
+        peer_port = str(two_free_ports(outside))
+        self.running[FIRST].run(FIRST, *self._options(FIRST), "--peer-port", peer_port, *outside.options)
+
+    def _options(self, name: str) -> list[str]:
+        port = self._ports.setdefault(name, self.outside.port())
+        return ["--behind-proxy", str(port), "--address", socket.gethostbyname(name)]
+
+    def url(self, name: str) -> str:
+        return f"http://127.0.0.1:{self._ports[name]}"
+
+    def sitting(self):
+        return sitting(self.outside, next(iter(self.running.values())), *map(self.url, self.running))
+
+    def grow(self, *new: str) -> None:
+        oldest = next(iter(self.running.values()))
+        names = [*self.running, *new]
+        with ThreadPoolExecutor() as terminals:
+            commands = [
+                terminals.submit(machine.ballot_host, "grow", *(name for name in names if name != own))
+                for own, machine in self.running.items()
+            ]
+            for name in new:
+                wait_until((file := oldest.folder.path / f"{name}.join").exists)
+                machine = self.running[name] = self.outside.machine(name)
+                machine.ballot_host("join", shutil.copy(file, self.outside.folder))
+                machine.start(*self._options(name))
+            assert all("The cluster has three hosts." in command.result() for command in commands)
+        for machine in self.running.values():
+            machine.wait_ready()
+        assert not list(self.outside.folder.rglob("*.join"))
+
+    def wait_for_mail(self, subject: str) -> None:
+        wait_until(lambda: any(subject in mail["Subject"] for mail in self.outside.mails(ADMIN)))
+
+
+@pytest.fixture
+def hosts() -> Iterator[Hosts]:
+    with outside_world() as outside:
+        outside.take_shortcuts()
+        yield Hosts(outside)
+
+
+def keeps_its_secrets(first: Machine, second: Machine) -> None:
+    assert [file.name for file in first.folder.keys.glob("node[23]/*")] == ["record"] * 2
+    assert not (second.folder.keys / "authority").exists()
+    with socket.create_connection(("127.0.0.1", first.folder.config().redis_port), PATIENCE_S) as stranger:
+        stranger.sendall(b"PING\r\n")
+        with suppress(ConnectionResetError):
+            assert b"PONG" not in stranger.recv(100)
+
+
+def is_missed(hosts: Hosts, lost: str) -> None:
+    wait_until(lambda: ask(f"{hosts.url(SECOND)}/api/_diag/monitor")[0] == 503)
+    assert f"WRONG hosts       there is no answer from {lost}" in hosts.running[SECOND].ballot_host("doctor", status=1)
+    hosts.wait_for_mail("a host of the cluster is missing")
+
+
+def test_one_host_grows_to_three_during_a_vote_and_replaces_the_third_under_a_new_name(hosts: Hosts) -> None:
+    asyncio.run(growing_during_a_vote(hosts))
+
+
+async def growing_during_a_vote(hosts: Hosts) -> None:
+    async with hosts.sitting() as club:
+        election = await club.open("Before")
+        await club.vote(ADA, election)
+    hosts.grow(SECOND, THIRD)
+    keeps_its_secrets(hosts.running[FIRST], hosts.running[SECOND])
+    async with hosts.sitting() as club:
+        await club.vote(BOB, election, node=2)
+        assert len(set((await same_entry(club.line))[1])) == 1
+        hosts.running.pop(THIRD).kill()
+        await club.vote(CY, election, node=1)
+    is_missed(hosts, THIRD)
+    hosts.grow("127.0.0.4")
+    await counts_without(hosts, SECOND, election)
+
+
+async def counts_without(hosts: Hosts, lost: str, election: bytes) -> None:
+    """The new host is then needed for a majority."""
+    for name in hosts.running:
+        wait_until(lambda name=name: ask(f"{hosts.url(name)}/api/_diag/monitor")[0] == 200)
+    nodes = sorted(machine.folder.config().node for machine in hosts.running.values())
+    hosts.running.pop(lost).kill()
+    async with hosts.sitting() as club:
+        assert [node["number"] for node in (await Public(club.line).get("/api/nodes")).json()["nodes"]] == nodes
+        assert await club.count(election) == len(VOTERS)
+        assert not (await club.audit()).recoveries
+
+
+@pytest.mark.long
+def test_the_first_host_is_replaced_during_a_vote_with_its_site_and_redis(hosts: Hosts) -> None:
+    asyncio.run(losing_the_first(hosts))
+
+
+async def losing_the_first(hosts: Hosts) -> None:
+    site = hosts.running[FIRST].folder.config().site
+    hosts.grow(SECOND, THIRD)
+    async with hosts.sitting() as club:
+        election = await club.open("Meanwhile")
+        await club.vote(ADA, election)
+    hosts.running.pop(FIRST).kill()
+    is_missed(hosts, FIRST)
+    hosts.grow(FIRST)
+    assert {machine.folder.config().cluster[0].site for machine in hosts.running.values()} == {site}
+    async with sitting(hosts.outside, hosts.running[FIRST], site) as club:
+        await club.vote(BOB, election)
+    async with hosts.sitting() as club:
+        await club.vote(CY, election, node=1)
+        assert await club.count(election) == len(VOTERS)
+        assert not (await club.audit()).recoveries
+    hosts.wait_for_mail("is well again: hosts")
+    assert sum("is ready" in mail["Subject"] for mail in hosts.outside.mails(ADMIN)) == 1
