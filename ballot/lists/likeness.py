@@ -56,6 +56,7 @@ def shorter_keys(name: str) -> list[str]:
     return [" ".join(words[:at] + words[at + 1 :]) for at in places]
 
 
+@lru_cache(4096)
 def _joined(name: str) -> list[str]:
     """The name without spaces, beginning at each of its words. So "Lund, Annemarie" meets "Anne-Marie Lund"."""
     words = _without_titles(_words(name))
@@ -126,6 +127,7 @@ def first_name(name: str) -> str:
     return next(iter(_words(next((word for word in written if not word.isupper()), " ".join(written)))), "")
 
 
+@lru_cache(16384)
 def are_alike(name: str, other: str) -> bool:
     """Whether one name has all words of the other, or their initials, or only other spaces. Both must be of one
     generation.

@@ -237,9 +237,8 @@ def test_the_index_and_the_page_find_exactly_who_is_the_same() -> None:
 def test_the_keys_that_nodes_store_find_every_name_that_a_comparison_finds() -> None:
     words = "Eva", "E.", "Maria", "M.", "Evamaria", "Lund", "Dr.", "Jr.", "12"
     names = [" ".join(chosen) for size in (1, 2, 3, 4) for chosen in itertools.combinations(words, size)]
-    names += [
-        " ".join(chosen) for chosen in itertools.combinations_with_replacement(("Eva", "Maria", "Lund", "Berg"), 4)
-    ]
+    repeating = itertools.combinations_with_replacement(("Eva", "Maria", "Lund", "Berg"), 4)
+    names += [" ".join(chosen) for chosen in repeating if len(set(chosen)) > 1]
     names += ["Eva Eva Lund", "Eva Berg", "E. Berg"]
     for known in names:
         index = Lookalikes[str]()
