@@ -15,7 +15,14 @@ from ..voting.contests.checks import Checked, are_current, check_command, draft_
 from ..voting.contests.model import Nominee
 from ..voting.contests.sources import BallotSources, StoredDraft
 from ..voting.contests.words import ballot_words
-from ..voting.definitions.draft import ElectionDraft, decode_draft, is_derived, with_contests, without_contests
+from ..voting.definitions.draft import (
+    ElectionDraft,
+    decode_draft,
+    is_derived,
+    with_contests,
+    with_people_recognised,
+    without_contests,
+)
 from ..voting.election.book import Denied
 from ..voting.election.nominations import ACCEPTED
 from ..voting.election.vote_opening import OpenMeetingVote
@@ -24,7 +31,7 @@ from ..voting.life_cycle import CANCELLED, DRAFT
 from ..voting.nominations import CallText, OpenPosition, Profile, Reason
 from ..voting.rulings import ruling_of
 from ..voting.state import Place, View
-from . import nominations, queries
+from . import corrections, nominations, queries
 from .decisions import rulings_of
 from .private import PrivateReader
 from .queries import ElectionRow
@@ -71,7 +78,11 @@ async def _stored(connection: Connection, private: PrivateReader, row: ElectionR
         earlier = await _draft_at(connection, private, source)
         if earlier.contests and not (is_erased and earlier.takes_nominations and row.status is DRAFT and not fixed):
             draft = with_contests(draft, earlier.contests)
-    return StoredDraft(draft, row.draft_changes, row.status, source, printed, fixed, rulings, row.ruled_at or 0)
+    is_closed_vote = bool(row.meeting and row.closed_at)
+    is_annulled = is_closed_vote and await corrections.annulment(connection, row.election) is not None
+    return StoredDraft(
+        draft, row.draft_changes, row.status, source, printed, fixed, rulings, row.ruled_at or 0, is_annulled
+    )
 
 
 async def _nominees(connection: Connection, private: PrivateReader, host: bytes) -> list[tuple[n.Nomination, Nominee]]:
@@ -105,6 +116,8 @@ async def with_ballot(
     """
     if row.eid is None and row.status is CANCELLED:
         return replace(draft, unopposed=UNSET, vacancies=UNSET) if row.meeting and not draft.derived_from else draft
+    if row.status is DRAFT and not (row.rulings or draft.derived_from):
+        draft = with_people_recognised(draft)
     if (
         row.eid
         or row.rulings

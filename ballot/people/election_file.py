@@ -52,7 +52,7 @@ class ElectionFile(DraftBody, frozen=True, forbid_unknown_fields=True, kw_only=T
     def changes(self) -> dict[str, Any]:
         """The same for a draft that exists. What `codes make` and `proxies allow` gave it is not taken away."""
         nothing = ("way", "mail"), ("organiser_key", ""), ("proxies", 0)
-        return {name: value for name, value in self.draft.items() if (name, value) not in nothing}
+        return {name: value for name, value in self.draft.items() if (name, value) not in nothing and name != "call"}
 
 
 def read_election(path: Path, encoding: str = "") -> ElectionFile:

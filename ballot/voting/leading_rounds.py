@@ -16,6 +16,7 @@ from ..ledger.format.base64url import b64
 from ..ledger.format.frame import frame_hash
 from . import tables as t
 from .commands import Command
+from .counting.seat_rules import candidates_of, is_about_things
 from .decide import decide, reads
 from .definitions.definition import Definition
 from .definitions.one_office import nominee_stands_twice
@@ -27,7 +28,7 @@ from .election.rounds import RulesFixed
 from .election.rulings import RulingMade, RulingTakenBack
 from .further_rounds.rounds import FixedRules, matched_by_text
 from .further_rounds.standing import ContestStanding
-from .rounds import OpenedRound, being_voted_on, require_due, require_electable
+from .rounds import OpenedRound, being_voted_on, require_due, require_electable, require_recognisable
 from .rulings import fixed_rules_of, misfit
 from .seating.decision_types import Decision, RoundLink, Ruling
 from .seating.editions import editions_can_differ
@@ -213,10 +214,17 @@ def _require_round_due(family: Family, view: View, event: ElectionOpened, fixed:
         return  # It is a first round, or a rule refuses it.
     organised_by(view, family.first_round(named), event.actor or election_of(view, event.election).organiser)
     continued = fixed.continues if fixed else _matched(definition, election_of(view, named), earlier)
+    offices = []
     for at, (question, number) in enumerate(zip(definition.questions, continued, strict=False)):
         if number is not None and number < len(earlier):
             require_due(earlier[number], family.voted_on())
-            require_electable(earlier[number], question, partial((fixed or FixedRules()).former_name, at))
+            former_name = partial((fixed or FixedRules()).former_name, at)
+            require_electable(earlier[number], question, former_name)
+            people = [name for name in candidates_of(question).values() if name != question.rules.get("default_option")]
+            if not is_about_things(question):
+                offices.append((earlier[number], list(map(former_name, people))))
+    first = definition_of(election_of(view, family.first_round(named)).definition)
+    require_recognisable(first.one_office or False, offices)
 
 
 def _matched(definition: Definition, named: t.Election, earlier: Sequence[ContestStanding]) -> list[int | None]:

@@ -2,11 +2,14 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
+from itertools import permutations
 
 import msgspec
 
 from . import tables as t
+from .contests.names import same_key
 from .counting.seat_rules import candidates_of, limits_of
+from .definitions.one_office import OneOffice, person_of
 from .definitions.question import Question
 from .election.book import Denied, definition_of, election_of
 from .further_rounds.next_round import seats_at_stake
@@ -94,6 +97,25 @@ def require_due(standing: ContestStanding, voted_on: set[RoundLink]) -> None:
     raise Denied("NoSecondRound", "it is decided, and its rules announce no further round", cause="round_not_due")
 
 
+def require_recognisable(one_office: OneOffice, offices: Sequence[tuple[ContestStanding, Sequence[str]]]) -> None:
+    """Raises Denied if somebody new stands twice in a further round, and the count would take her for two people."""
+    for (standing, names), (_, others) in permutations(offices if one_office else (), 2):
+        able = {*standing.decision.eligible, *standing.decision.runoff}
+        newcomers = {same_key(name): name for name in names if name not in able}
+        for other in others:
+            if (name := newcomers.get(same_key(other))) and not _is_one_person(one_office, name, other):
+                detail = (
+                    f"the count could not keep {name!r} and {other!r} to one office: use one spelling, or fill the "
+                    "offices in separate rounds"
+                )
+                raise Denied("BadDefinition", detail, cause="two_spellings", values={"name": name, "other": other})
+
+
+def _is_one_person(one_office: OneOffice, name: str, other: str) -> bool:
+    person = person_of(one_office, name)
+    return person is not None and person == person_of(one_office, other)
+
+
 def require_electable(standing: ContestStanding, question: Question, former_name: Callable[[str], str] = str) -> None:
     """Raises Denied if somebody on the ballot of a further round could not win it."""
     holders, open_seats = {seat.name for seat in standing.decision.seats}, seats_at_stake(standing.decision)
@@ -112,8 +134,11 @@ def require_electable(standing: ContestStanding, question: Question, former_name
         if name != question.rules.get("default_option")
     }
     together = max if any(len(own & reserved.keys()) > 1 for own in lists.values()) else sum
+    barred = set(map(same_key, standing.barred))
+    able = {*standing.decision.eligible, *standing.decision.runoff}
     for name, own in lists.items():
-        if former_name(name) in standing.barred or (open_seats and own & full):
+        is_barred = former_name(name) not in able and same_key(former_name(name)) in barred
+        if is_barred or (open_seats and own & full):
             detail = f"{name} could not take the seat, having withdrawn, left or been elected, or because of a limit"
             raise Denied("BadDefinition", detail, cause="candidate_barred", values={"name": name})
         if reserved and own.isdisjoint(reserved) and together(reserved.values()) >= open_seats > 0:

@@ -4,7 +4,7 @@ The later vote's id ends in a digest of the earlier one's. So the link is record
 erasure of personal data can take it away.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import Literal
 
 from ..ledger.format.frame import frame_hash
@@ -32,6 +32,18 @@ def links_among(votes: Collection[bytes], link: Link) -> dict[bytes, bytes]:
     if link == "repeats":
         links |= {repeat: vote for vote in votes if (repeat := repeat_of(vote)) in votes}
     return links
+
+
+def amendments_among(votes: Sequence[bytes]) -> dict[bytes, bytes]:
+    """For each amendment and each repeat of one, the newest repeat of its motion. `votes` are in order."""
+    repeats = links_among(votes, "repeats")
+    repeated_by = {repeats[vote]: vote for vote in votes if vote in repeats}
+
+    def attempts(vote: bytes) -> list[bytes]:
+        return [vote, *attempts(repeated_by[vote])] if vote in repeated_by else [vote]
+
+    amendments = links_among(votes, "amends").items()
+    return {attempt: attempts(motion)[-1] for amendment, motion in amendments for attempt in attempts(amendment)}
 
 
 def _digest(link: Link, vote: bytes) -> bytes:

@@ -15,12 +15,12 @@ from ...projections import nominations
 from ...projections.ballot_sources import read_sources
 from ...voting import commands as c
 from ...voting.contests.checks import confirmed
-from ...voting.contests.model import MAX_DETAIL, DraftContest, UnopposedRule
+from ...voting.contests.model import MAX_DETAIL, MAX_SUPPORTERS, DraftContest, UnopposedRule
 from ...voting.contests.positions import find_contests, with_new_ids, with_new_positions, with_positions, with_removed
 from ...voting.contests.sources import BallotSources, with_position
 from ...voting.definitions.calling import VoteBody
 from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_NAME
-from ...voting.definitions.draft import ElectionDraft, Time, with_contests, without_contests
+from ...voting.definitions.draft import ElectionDraft, PlannedCall, Time, with_contests, without_contests
 from ...voting.definitions.looks import check_apart
 from ...voting.definitions.moment import from_time
 from ...voting.definitions.one_office import nominee_stands_twice
@@ -32,7 +32,7 @@ from ..services import Services, derive_id
 from ..signin.permissions import own_election
 from .amending import Version, amendment_of, as_the_leader_would, on_newest_draft
 from .meetings import add_to_agenda
-from .nominating import MAX_SUPPORTERS, limited
+from .nominating import limited
 
 
 class CallBody(Input, frozen=True):
@@ -89,6 +89,26 @@ def _tidied(position: OpenPosition) -> OpenPosition:
 def _is_removed(sources: BallotSources, position: OpenPosition) -> bool:
     """A program may send the positions back as it has read them."""
     return not position.title and position.link(sources.host) in sources.links
+
+
+async def prepare_call(
+    services: Services, req: Request, user: bytes, election: bytes, draft: ElectionDraft, call: PlannedCall | UnsetType
+) -> None:
+    """Gives a new draft its call for nominations, which has no dates yet."""
+    links = [ContestLink(election, contest.id) for contest in draft.contests or () if contest.nominations]
+    if call and links:
+        command = CallForNominations(
+            command=derive_id(req, user, "call"),
+            election=election,
+            organiser=user,
+            opens_us=0,
+            closes_us=0,
+            positions=len(links),
+            supporters=call.supporters,
+            text=CallText([], call.unopposed, call.instructions, links).encode(),
+            version=0,
+        )
+        await services.record(command)
 
 
 async def call_for_nominations(services: Services, req: Request, user: bytes, election: bytes, body: CallBody) -> None:

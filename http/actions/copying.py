@@ -1,21 +1,27 @@
 """Makes a new draft from an election, with its voters and its trustees: a copy, or a second round."""
 
+import asyncio
+from functools import partial
+
 from falcon.asgi import Request
-from msgspec import UNSET
+from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
-from ...projections import code_keys, corrections, queries
-from ...projections.ballot_sources import read_sources
-from ...projections.contacts import current_contact
-from ...projections.statements import late_statements, with_statements
+from ...projections import code_keys, queries
 from ...projections.trustees import sole_holder
 from ...voting import commands as c
-from ...voting.contests.copies import next_years
-from ...voting.definitions.draft import DraftChange, ElectionDraft, amended, without_contests
-from ...voting.definitions.one_office import among
-from ...voting.election.nominations import CallForNominations
-from ...voting.nominations import ContestLink
+from ...voting.contests.copies import Original, as_stored, new_draft
+from ...voting.definitions.draft import (
+    DraftBody,
+    DraftChange,
+    ElectionDraft,
+    PlannedCall,
+    amended,
+    body_of,
+    contests_of,
+    with_contests,
+)
 from ...voting.scheme import DEFAULT_SCHEME, has_trustees
 from ...voting.tables import ids_in
 from ..plumbing.problems import Refused
@@ -24,8 +30,10 @@ from ..signin.permissions import known_election, own_election
 from . import trustees
 from .amending import encoded, refuse_other_draft
 from .attachments import copy_attachments
+from .calls import prepare_call
 from .new_voters import refuse_names
 from .opening import refuse_past
+from .originals import in_readable_form, read_original
 from .roll_copy import copy_roll
 from .scheme import actions_of
 
@@ -39,32 +47,40 @@ class CopyBody(DraftChange, frozen=True, forbid_unknown_fields=True):
 async def copy_election(services: Services, req: Request, user: bytes, election: bytes, body: CopyBody) -> bytes:
     """Returns the id of the copy. Raises Refused, DefinitionError."""
     row = await services.ask(own_election, election, user)
-    source = await source_draft(services, row)
-    withdrawn = await services.ask(corrections.withdrawn, election)
-    sources = await services.ask(read_sources, services.private, row)
-    source = replace(
-        source, own_scheme=UNSET, named_votes=UNSET, first_round=UNSET, across_meeting=UNSET, needs_quorum=UNSET
-    )
-    source = next_years(source, sources, election, withdrawn)
-    draft = amended(source if body.questions is UNSET else without_contests(source), body)
-    if body.one_office is UNSET and not draft.contests:
-        draft = replace(draft, one_office=among(draft.one_office or False, draft.questions) or UNSET)
-    copy = await draft_copy(services, req, user, row, draft, voters=body.voters)
-    links = [ContestLink(copy, contest.id) for contest in draft.contests or () if contest.nominations]
-    if sources.call and links:
-        call = CallForNominations(
-            command=derive_id(req, user, "call"),
-            election=copy,
-            organiser=user,
-            opens_us=0,
-            closes_us=0,
-            positions=len(links),
-            supporters=sources.call.supporters,
-            text=replace(sources.text, positions=[], contests=links).encode(),
-            version=0,
-        )
-        await services.record(call)
+    original = await read_original(services, row)
+    if body.questions is UNSET or body.contests is not UNSET:
+        draft = await asyncio.to_thread(new_draft, original, "copy", body)
+        draft = as_stored(draft, original, body)
+    else:
+        draft = await asyncio.to_thread(_with_other_questions, original, body)
+    copy = await in_readable_form(draft, partial(draft_copy, services, req, user, row, voters=body.voters))
+    await prepare_call(services, req, user, copy, draft, _call_of(original))
     return copy
+
+
+def _with_other_questions(original: Original, body: CopyBody) -> ElectionDraft:
+    """These are the whole ballot, so the positions that have no question are left behind."""
+    draft = new_draft(original, "copy")
+    asked = {ids.contest for ids in draft.question_ids or ()}
+    draft = with_contests(draft, [contest for contest in contests_of(draft) if contest.id in asked])
+    return as_stored(amended(draft, body), original, body)
+
+
+def _call_of(original: Original) -> PlannedCall | UnsetType:
+    sources = (original.first or original).sources
+    if sources.call is None or not original.positions():
+        return UNSET
+    return PlannedCall(sources.text.unopposed, sources.call.supporters, sources.text.instructions)
+
+
+async def election_file(services: Services, user: bytes, election: bytes) -> DraftBody:
+    """The request that drafts a copy of this election. Raises Refused, DefinitionError."""
+    row = await services.ask(own_election, election, user)
+    original = await read_original(services, row)
+    body = body_of(await asyncio.to_thread(new_draft, original, "copy"))
+    if row.eid:
+        body = replace(body, opens_at=None, closes_at=None, counts_at=None)
+    return replace(body, call=_call_of(original))
 
 
 async def _carry_over(services: Services, req: Request, user: bytes, first: queries.ElectionRow, second: bytes) -> None:
@@ -79,17 +95,6 @@ async def _carry_over(services: Services, req: Request, user: bytes, first: quer
         await services.record(c.Appoint(derive_id(req, user, member.hex()), second, by, member, first.seat_of(member)))
     if first.kept_until_us > system_time_us():
         await services.record(c.KeepRecords(derive_id(req, user, "retention"), second, user, first.kept_until_us))
-
-
-async def source_draft(services: Services, row: queries.ElectionRow) -> ElectionDraft:
-    """Its draft, with those of the dates in force that have not passed. A later deadline passes the count's time."""
-    draft, now_us = row.with_dates(await services.ask(services.draft, row)), system_time_us()
-    opens_us, closes_us = (moment if moment > now_us else 0 for moment in (draft.opens_us, draft.closes_us))
-    counts_us = draft.counts_us and (draft.counts_us if draft.counts_us >= max(now_us, closes_us) else 0)
-    contact = await services.ask(current_contact, services.private, row, draft.contact)
-    corrected = (await services.ask(corrections.of, [row.election]))[row.election]
-    draft = replace(draft, questions=with_statements(draft.questions, await services.ask(late_statements, corrected)))
-    return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us)
 
 
 async def draft_copy(

@@ -16,10 +16,13 @@ from ...projections.rows import Connection
 from ...voting import commands as c
 from ...voting.contests.checks import position_has_nominations
 from ...voting.contests.model import NO_NOMINATIONS, Nominations
+from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_QUESTIONS
 from ...voting.definitions.draft import (
+    BALLOT_FIELDS,
     DraftBody,
     DraftChange,
     ElectionDraft,
+    PlannedCall,
     amended,
     amended_meeting,
     amended_vote,
@@ -29,14 +32,15 @@ from ...voting.definitions.draft import (
 from ...voting.election.mail import CANCELLATION
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
+from ..signin.api_keys import current_key
 from ..signin.permissions import known_election, own_election
 from .amending import Version, at_least_version, encoded, on_newest_draft, refuse_other_draft
 from .attachments import removal_of_all
-from .calls import announce_new_positions
+from .calls import announce_new_positions, prepare_call
 from .mailing import notify_voters
 from .meeting_sync import follow_scheme, pass_on
 from .new_voters import refuse_names
-from .nominating import erase_copies
+from .nominating import erase_copies, limited
 from .nominations import erase_nominations
 from .opening import refuse_past
 
@@ -54,9 +58,26 @@ async def create_draft(services: Services, req: Request, user: bytes, body: Draf
     """Returns the id of the new election. Raises Refused, DefinitionError."""
     refuse_past(drafted := draft_of(body))
     draft = await encoded(drafted, unfinished=unfinished)
+    call = body.call and _checked_call(body.call, drafted)
     election = derive_id(req, user)
     refuse_other_draft(await services.record(c.DraftElection(election, user, draft)), draft)
+    await prepare_call(services, req, user, election, drafted, call)
     return election
+
+
+def _checked_call(call: PlannedCall, draft: ElectionDraft) -> PlannedCall:
+    if _has_limited_key():
+        raise Refused("OutOfScope", "an API key with the scope limited cannot call for nominations")
+    if not 1 <= len(_positions(draft)) <= MAX_QUESTIONS:
+        raise Refused(
+            "BadDefinition", f"a call needs 1 to {MAX_QUESTIONS} contests that take nominations", field="/call"
+        )
+    return replace(call, instructions=limited(call.instructions, "the instructions", MAX_DESCRIPTION, lines=True))
+
+
+def _has_limited_key() -> bool:
+    key = current_key.get()
+    return key is not None and key.access == "limited"
 
 
 async def amend_draft(services: Services, req: Request, user: bytes, election: bytes, body: AmendBody) -> None:
@@ -110,6 +131,8 @@ async def _amend(
             if not contest.nominations and nominated.accepted(contest):
                 raise position_has_nominations(contest.title)
     after = await _changed(services, row, before, body, nominated)
+    if _has_limited_key():
+        _require_in_scope(row, before, after, has_call=call is not None)
     roll_version = await services.ask(_check_names, election, before, after)
     proxy_settings = await services.ask(_proxy_settings, election, before, after)
     if after.closes_us != before.closes_us:
@@ -122,6 +145,25 @@ async def _amend(
     if call and after.takes_nominations:
         is_added = recorded.new and not _positions(after) <= _positions(before)
         await announce_new_positions(services, user, call.election, always=is_added)
+
+
+def _require_in_scope(row: ElectionRow, before: ElectionDraft, after: ElectionDraft, *, has_call: bool) -> None:
+    """A limited key cannot change what an earlier vote or the nominations have settled.
+
+    The leader takes the amendment only for the version of the draft that is compared here.
+    """
+    changes_ballot = any(getattr(before, name) != getattr(after, name) for name in BALLOT_FIELDS)
+    old, new = ([contest for contest in draft.contests or () if contest.nominations] for draft in (before, after))
+    changes_positions = old != new or bool(before.one_office) != bool(after.one_office)
+    if before.first_round:
+        subject = "a further round"
+    elif row.replaces and changes_ballot:
+        subject = "the ballot of an election that replaces another"
+    elif has_call and (changes_positions if old or new else changes_ballot):
+        subject = "a contest that takes nominations"
+    else:
+        return
+    raise Refused("OutOfScope", f"an API key with the scope limited cannot change {subject}")
 
 
 def _positions(draft: ElectionDraft) -> set[str]:

@@ -1,14 +1,15 @@
 """What a chair decides about one vote of a meeting: who may not take part, and that it is annulled or repeated."""
 
+import dataclasses
 import secrets
+from functools import partial
 
 from falcon.asgi import Request
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ...projections import agenda, corrections, queries, replacements
+from ...projections import agenda, queries, replacements
 from ...voting import commands as c
-from ...voting.contests.copies import without_withdrawn
 from ...voting.definitions.calling import VoteBody
 from ...voting.definitions.draft import DraftChange, ElectionDraft
 from ...voting.election.annulment import repeat_of
@@ -21,6 +22,8 @@ from .agenda import put_next
 from .amending import encoded
 from .meeting_sync import follow, in_meeting
 from .meetings import add_to_agenda
+from .originals import in_readable_form, read_original
+from .reissuing import corrected_draft
 from .texts import tidy_text
 
 
@@ -54,14 +57,19 @@ async def annul_and_repeat(
         raise Refused("NotClosed", "this vote was not held: amend it or drop it")
     reason, listed = _reason(reason), await services.ask(own_election, meeting, user)
     words = await _words_of_repeat(services, vote, wording)
-    draft = await encoded(in_meeting(await services.ask(services.draft, listed), words))
+    draft = in_meeting(await services.ask(services.draft, listed), words)
+    await encoded(draft)
     if vote.status is OPEN:
         if words.way is not UNSET and order:
             raise Refused("NotClosed", "with voting codes an open vote is cancelled first, by an order of its own")
         await services.record(c.CancelElection(election, user))
     await services.record(c.AnnulVote(election, user, meeting, reason, order))
     repeat = repeat_of(election)
-    await services.record(c.DraftElection(repeat, listed.organiser, draft))
+
+    async def record(readable: ElectionDraft) -> None:
+        await services.record(c.DraftElection(repeat, listed.organiser, await encoded(readable)))
+
+    await in_readable_form(draft, record)
     await _copy_to_agenda(services, user, listed, election, repeat)
     await _drop_second_round(services, user, meeting, election)
     return repeat
@@ -73,7 +81,8 @@ async def repeat_cancelled(services: Services, req: Request, user: bytes, electi
     if vote.status is not Status.CANCELLED:
         raise Refused("BadAgenda", "this vote was not cancelled: annul it to repeat it")
     repeat = linked_id(derive_id(req, user), "repeats", election)
-    await add_to_agenda(services, req, user, meeting, await _words_of_repeat(services, vote, None), repeat)
+    words = await _words_of_repeat(services, vote, None)
+    await in_readable_form(words, partial(add_to_agenda, services, req, user, meeting, vote=repeat))
     await copy_exclusions(services, user, meeting, election, repeat)
     await put_next(services, user, meeting, [repeat], None)
     return repeat
@@ -81,14 +90,20 @@ async def repeat_cancelled(services: Services, req: Request, user: bytes, electi
 
 async def _words_of_repeat(services: Services, vote: queries.ElectionRow, wording: VoteBody | None) -> ElectionDraft:
     """Candidates who withdrew are left out, also of a new wording."""
-    held, change = replace(await services.ask(services.draft, vote), closes_us=0), DraftChange()
+    original = await read_original(services, vote)
+    held = replace(original.held, closes_us=0)
+    change = DraftChange()
     if wording:
         new = wording.draft
-        change = DraftChange(new.title, new.questions, description=new.description, one_office=new.one_office or False)
+        change = DraftChange(new.title, description=new.description, one_office=wording.one_office)
+        if wording.contests:
+            change = replace(change, contests=wording.contests)
+        else:
+            change = replace(change, questions=wording.questions)
         if new.own_scheme is not UNSET:
             held = replace(held, scheme=new.scheme, own_scheme=new.own_scheme)
-    words = without_withdrawn(held, change, await services.ask(corrections.withdrawn, vote.election))
-    if not words.questions:
+    words = await corrected_draft(dataclasses.replace(original, held=held), change)
+    if not (words.questions or words.unopposed):
         raise Refused("BadDefinition", "all candidates have withdrawn: add a new vote instead")
     return words
 

@@ -38,7 +38,6 @@ from .texts import tidy_line, tidy_text
 
 STEPS = Limit(200, 3600)
 """By one member, so that nobody fills the log."""
-MAX_SUPPORTERS = 1000
 
 PositionNumber = Annotated[int, Meta(ge=0, lt=1000)]
 

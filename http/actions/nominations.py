@@ -7,6 +7,7 @@ from falcon.asgi import Request
 from msgspec import Meta, field
 
 from ...projections import nominations
+from ...voting.contests.model import MAX_SUPPORTERS
 from ...voting.election.nominations import EraseNominations
 from ...voting.life_cycle import DRAFT
 from ...voting.nominations import Reason
@@ -18,7 +19,6 @@ from .amending import Version, amendment_of, on_newest_draft
 from .calls import own_sources
 from .member_lookup import members_named
 from .nominating import (
-    MAX_SUPPORTERS,
     Actor,
     ProfileBody,
     checked_details,

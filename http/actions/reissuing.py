@@ -1,28 +1,36 @@
 """Corrects an election and sends it again: a corrected copy takes its place, and voters get one mail about it."""
 
+import asyncio
 from contextlib import suppress
+from functools import partial
+from hashlib import sha256
 from typing import Annotated
 
 from falcon.asgi import Request, Response
-from msgspec import Meta
+from msgspec import Meta, Struct, json
+from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
-from ...projections import corrections, mail_views, queries, rolls, trustees
+from ...ledger.cluster_version import UPGRADE_NEEDED
+from ...projections import corrections, mail_views, nominations, queries, rolls, trustees
 from ...voting import commands as c
-from ...voting.contests.copies import without_withdrawn
-from ...voting.definitions.draft import DraftChange, ElectionDraft
+from ...voting.contests.copies import Original, as_stored, new_draft
+from ...voting.contests.model import DraftContest
+from ...voting.definitions.draft import DraftChange, ElectionDraft, contests_of
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.mail import CANCELLATION, INVITATION, ScheduleResultMail
-from ...voting.election.reissuing import ReissueElection
+from ...voting.election.reissuing import ReissueElection, ReviewedCandidate
 from ...voting.life_cycle import CANCELLED, RUNNING
+from ...voting.seating.workable import check_workable
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import known_election, own_election
 from .amending import encoded
 from .attachments import removal_of_all
-from .copying import draft_copy, source_draft
+from .copying import draft_copy
 from .mailing import allow_news, notify_voters
 from .opening import open_election
+from .originals import in_readable_form, read_original
 from .texts import tidy_text
 
 
@@ -30,11 +38,56 @@ class ReissueBody(DraftChange, frozen=True, forbid_unknown_fields=True):
     """What is corrected. `reason` is for the voters' mail. Without `send`, the corrected election stays a draft.
 
     Without `mail`, neither voters nor trustees are told: that is for a program that opens it and invites by itself.
+    `basis`: that of the correction from which the `contests` were made.
     """
 
     reason: Annotated[str, Meta(max_length=MOST_LETTERS)] = ""
     send: bool = True
     mail: bool = True
+    basis: Annotated[str, Meta(max_length=64)] = ""
+
+
+class CorrectionDraft(Struct, frozen=True):
+    """What a correction starts from. Nominees are listed like other candidates, and those who withdrew are not.
+
+    `basis` stands for the roll, the withdrawals and the late statements. `converted`: the nominations were erased, so
+    the contests were read from the ballot, which lacks the rules that restricted nobody.
+    """
+
+    contests: list[DraftContest]
+    one_office: bool
+    basis: str
+    converted: bool
+    roll_size: int
+
+
+async def correction_draft(services: Services, user: bytes, election: bytes) -> CorrectionDraft:
+    """Raises Refused, DefinitionError."""
+    roll_version = await services.ask(rolls.version, election)
+    row = await services.ask(own_election, election, user)
+    _require_replaceable(row)
+    original = await read_original(services, row)
+    draft = await asyncio.to_thread(new_draft, original, "correction")
+    call = await services.ask(nominations.call, election)
+    return CorrectionDraft(
+        contests=contests_of(draft),
+        one_office=bool(draft.one_office),
+        basis=_basis(original, roll_version),
+        converted=bool(call and call.is_erased and original.has_only_ballot),
+        roll_size=row.roll_size,
+    )
+
+
+def _candidates(original: Original) -> tuple[ReviewedCandidate, ...]:
+    return tuple(
+        ReviewedCandidate(number, option, option in original.withdrawn.get(number, ()))
+        for number, question in enumerate(original.held.questions)
+        for option in range(len(question.candidates))
+    )
+
+
+def _basis(original: Original, roll_version: int) -> str:
+    return sha256(json.encode([roll_version, _candidates(original), original.held.questions])).hexdigest()
 
 
 async def reissue_election(
@@ -51,10 +104,21 @@ async def reissue_election(
     reason = tidy_text(body.reason, "the reason")
     if row.replaced_by != replacement:
         _require_replaceable(row)
-        draft = await corrected_draft(services, row, body)
+        roll_version = await services.ask(rolls.version, election)
+        original = await read_original(services, row)
+        if body.basis not in ("", _basis(original, roll_version)):
+            raise Refused("OriginalChanged", "its voters or candidates have changed: read the correction again")
+        draft = await corrected_draft(original, body)
         await encoded(draft)  # Unlike a copy, it must be complete.
+        if body.send:
+            _require_worth_sending(draft)
         await allow_news(services, resp, election)
-        await _replace(services, req, user, row, draft, order, mail=body.mail)
+        await in_readable_form(
+            draft, partial(draft_copy, services, req, user, row, voters=True, second=replacement, mail=body.mail)
+        )
+        key = derive_id(req, user, "reissue")
+        command = ReissueElection(key, election, user, replacement, roll_version, order, _candidates(original))
+        await _replace(services, req, command, is_reviewed=bool(body.basis))
     await _keep_plans(services, req, user, election, replacement)
     opens = body.send and await _can_open(services, replacement)
     if opens and (await services.ask(known_election, replacement)).eid is None:
@@ -78,32 +142,38 @@ def _require_replaceable(row: queries.ElectionRow) -> None:
         raise Refused("TooLate", f"the election is {row.status}: copy it instead")
 
 
-async def corrected_draft(services: Services, row: queries.ElectionRow, change: DraftChange) -> ElectionDraft:
-    source = await source_draft(services, row)
-    withdrawn = await services.ask(corrections.withdrawn, row.election)
-    return without_withdrawn(source, change, withdrawn)
+def _require_worth_sending(draft: ElectionDraft) -> None:
+    """The original must not be cancelled for a ballot that cannot open."""
+    if not (draft.questions or draft.unopposed):
+        raise Refused("BadDefinition", "all candidates have withdrawn: add one, or cancel the election")
+    check_workable(draft.questions, is_further_round=bool(draft.first_round))
 
 
-async def _replace(
-    services: Services,
-    req: Request,
-    user: bytes,
-    row: queries.ElectionRow,
-    draft: ElectionDraft,
-    order: bytes | None,
-    *,
-    mail: bool,
-) -> None:
-    """The original is cancelled only once the copy is complete. If that is refused, the copy is deleted."""
-    replacement, version = derive_id(req, user), await services.ask(rolls.version, row.election)
-    await draft_copy(services, req, user, row, draft, voters=True, second=replacement, mail=mail)
+async def corrected_draft(original: Original, change: DraftChange) -> ElectionDraft:
+    return as_stored(await asyncio.to_thread(new_draft, original, "correction", change), original, change)
+
+
+async def _replace(services: Services, req: Request, command: ReissueElection, *, is_reviewed: bool) -> None:
+    """Cancels the original, now that its copy is complete. If that is refused, the copy is deleted."""
+    user = command.organiser
     try:
-        command = derive_id(req, user, "reissue")
-        await services.record(ReissueElection(command, row.election, user, replacement, version, order))
-    except Refused:
-        amendment, files = await removal_of_all(services, user, replacement)
-        await services.record(c.DeleteDraft(derive_id(req, user, "drop"), replacement, user, amendment, files))
+        await _record(services, command)
+    except Refused as refused:
+        amendment, files = await removal_of_all(services, user, command.replacement)
+        await services.record(c.DeleteDraft(derive_id(req, user, "drop"), command.replacement, user, amendment, files))
+        if is_reviewed and refused.refusal == "RollChanged":
+            raise Refused("OriginalChanged", "its voters have changed: read the correction again") from refused
         raise
+
+
+async def _record(services: Services, command: ReissueElection) -> None:
+    """While some node runs version 0.5, the leader compares only the roll."""
+    try:
+        await services.record(command)
+    except Refused as refused:
+        if refused.refusal != UPGRADE_NEEDED:
+            raise
+        await services.record(replace(command, candidates=()))
 
 
 async def _keep_plans(services: Services, req: Request, user: bytes, original: bytes, replacement: bytes) -> None:
@@ -119,7 +189,7 @@ async def _keep_plans(services: Services, req: Request, user: bytes, original: b
 
 
 async def _can_open(services: Services, election: bytes) -> bool:
-    """Not if it needs new keys of its trustees, or the signature of its code file."""
+    """Not if everybody is unopposed, or if it needs new keys of its trustees, or the signature of its code file."""
     draft = await services.ask(services.draft, await services.ask(known_election, election))
     invited = (await services.ask(trustees.of, [election]))[election]
-    return not draft.way and all(trustee.node for trustee in invited)
+    return bool(draft.questions) and not draft.way and all(trustee.node for trustee in invited)

@@ -8,7 +8,7 @@ from msgspec import UNSET, Meta, Struct
 from msgspec.structs import replace
 
 from ...ledger.cluster_version import UPGRADE_NEEDED
-from ...ledger.format.base64url import b64
+from ...ledger.format.base64url import b64, unb64
 from ...projections import decisions, queries
 from ...projections.rounds import later_rounds
 from ...voting.counting.conditions import MOTION
@@ -30,16 +30,19 @@ from ...voting.further_rounds.next_round import seats_at_stake
 from ...voting.further_rounds.rounds import Chain
 from ...voting.further_rounds.second_round import next_question, second_title, with_field
 from ...voting.further_rounds.standing import ContestStanding
-from ...voting.life_cycle import DRAFT
+from ...voting.leading_rounds import Family
+from ...voting.life_cycle import DRAFT, TALLIED
 from ...voting.rounds import require_due, require_electable
+from ...voting.seating.contest import Contest
 from ...voting.seating.editions import CURRENT
 from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.permissions import own_election
+from ..signin.permissions import known_election, own_election
 from .amending import as_the_leader_would
-from .copying import draft_copy, source_draft
+from .copying import draft_copy
 from .meetings import add_to_agenda
 from .motions import copy_exclusions
+from .originals import source_draft
 
 MOST_DRAFTS = 20
 
@@ -55,7 +58,8 @@ class Nomination(Struct, frozen=True, forbid_unknown_fields=True):
 class SecondRoundBody(DraftChange, frozen=True, forbid_unknown_fields=True):
     """What the second round has otherwise. `field`: who goes on. With "best", so many as `best` says; by default
     two for each open seat. `needs` and `of`, or `conditions`: its majority; without them, the most votes win. If none
-    of these is given, it follows the rule `further_rounds`, as a motion always does. `nominated`: new candidates.
+    of these is given, it follows the rule `further_rounds`, as a motion always does. Without `of`, each question keeps
+    the base of its own majority. `nominated`: new candidates.
     """
 
     best: Annotated[int, Meta(ge=2, le=MAX_OPTIONS)] | None = None
@@ -76,7 +80,10 @@ async def draft_second_round(
 ) -> bytes:
     """Returns its id. The same request again goes on with the same draft. Raises Refused, DefinitionError."""
     row = await services.ask(own_election, election, user)
-    draft = await _drafted(services, row, body)
+    family = await services.ask(decisions.decided, election)
+    draft = await _drafted(services, row, family, body)
+    election = bytes.fromhex(draft.first_round or "")
+    row = await _latest_with_voters(services, family, election, draft)
     tried = set[bytes]()
     while len(tried) < MOST_DRAFTS:
         rounds, next_id = await services.ask(later_rounds, election)
@@ -96,6 +103,21 @@ async def draft_second_round(
     raise Refused("SecondRoundExists", f"it has {MOST_DRAFTS} drafts already: go on with one of them, or delete some")
 
 
+async def _latest_with_voters(
+    services: Services, family: Family, follows: bytes, draft: ElectionDraft
+) -> queries.ElectionRow:
+    """The latest round in which all voters of this draft were asked. Its roll has every correction so far."""
+    named = await services.ask(known_election, follows)
+    groups = {group for question in draft.questions for group in question.groups or [""]}
+    for later in reversed(() if named.meeting else family.rounds):
+        if later.row.status is TALLIED and later.row.opened_at > (named.opened_at or 0):
+            row = await services.ask(known_election, later.row.election)
+            asked = (await services.ask(services.draft, row)).questions
+            if all(any(question.is_for(group) for question in asked) for group in groups):
+                return row
+    return named
+
+
 async def _record(
     services: Services, req: Request, user: bytes, row: queries.ElectionRow, draft: ElectionDraft, second: bytes
 ) -> None:
@@ -106,11 +128,12 @@ async def _record(
         await copy_exclusions(services, user, row.meeting, row.election, second)
 
 
-async def _drafted(services: Services, row: queries.ElectionRow, body: SecondRoundBody) -> ElectionDraft:
-    family = await services.ask(decisions.decided, row.election)
+async def _drafted(
+    services: Services, row: queries.ElectionRow, family: Family, body: SecondRoundBody
+) -> ElectionDraft:
     if not (standings := family.questions(row.election)):
         raise Refused("NoSecondRound", f"there is no result yet: the election is {row.status}")
-    first, chain = await source_draft(services, row), await services.ask(decisions.inputs_of, row)
+    chain = await services.ask(decisions.inputs_of, row)
     asked = _questions(chain, b64(row.election), standings, body)
     voted_on = family.voted_on()
     free = {at: question for at, question in asked.items() if voted_on.isdisjoint(standings[at].decision.rounds)}
@@ -124,11 +147,17 @@ async def _drafted(services: Services, row: queries.ElectionRow, body: SecondRou
         raise Refused(
             "NoSecondRound", "no candidate is left for the open seats: nominate one", cause="round_needs_nominees"
         )
+    ordinal = 1 + max(len(standings[number].decision.rounds) for number in free)
+    latest = {standings[number].decision.rounds[-1]: question for number, question in free.items()}
+    if len(elections := {link.election for link in latest}) == 1:
+        row = await services.ask(known_election, unb64(elections.pop()))
+        free = {link.question: question for link, question in latest.items()}
+    first = await source_draft(services, row)
     questions = [_with_statements(question, first.questions[number]) for number, question in free.items()]
     nominees = [first.nominees[number] for number in free] if first.nominees else []
     draft = replace(
         without_contests(first),
-        title=second_title(first.title, first.language, 1 + max(len(standings[at].decision.rounds) for at in free)),
+        title=second_title(first.title, first.language, ordinal),
         questions=questions,
         first_round=row.election.hex(),
         continues=list(free),
@@ -155,9 +184,17 @@ def _questions(
         if chain.edition != CURRENT:
             decision = with_field(counts, decision, [own.decision for own in standings[:number]], chain.one_office)
         nominated = {own.name: own.limits for own in body.nominated or () if own.question == number}
-        if question := next_question(counts, decision, body.plan, nominated):
+        if question := next_question(counts, decision, _plan_for(counts, body.plan), nominated):
             asked[number] = as_defined(question)
     return asked
+
+
+def _plan_for(counts: Sequence[Contest], plan: FurtherRound | None) -> FurtherRound | None:
+    """A majority that names no base has that of the contest's last majority."""
+    if plan is None or plan.of or not plan.needs:
+        return plan
+    earlier = [count.question.rules for count in counts if "needs" in count.question.rules]
+    return replace(plan, of=earlier[-1].get("of", UNSET)) if earlier else plan
 
 
 def _check_nomination(nomination: Nomination, standings: Sequence[ContestStanding]) -> None:

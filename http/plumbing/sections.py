@@ -18,7 +18,7 @@ TOPICS = {
     "Accounts": "auth",
     "Other ways to sign in": "provider voting-code personal-link trustee-link",
     "Roles and API keys": "roles users api-keys",
-    "Elections": "elections",
+    "Elections": "elections review",
     "The roll": "roll codes registrars",
     "Mail": "mail result-mail reminders",
     "The committee": "committee tellers acts retention hand-over unfinished-elections",

@@ -1,10 +1,11 @@
-"""/api/elections/{id}/copy, /second-round and /reissue: a new election with the voters and trustees of another."""
+"""/api/elections/{id}/copy, /file, /second-round and /reissue: a new election that is made from another."""
 
 from falcon.asgi import Request, Response
 from msgspec import UNSET
 
-from ..actions.copying import CopyBody, copy_election
-from ..actions.reissuing import ReissueBody, reissue_election
+from ...voting.definitions.draft import DraftBody
+from ..actions.copying import CopyBody, copy_election, election_file
+from ..actions.reissuing import CorrectionDraft, ReissueBody, correction_draft, reissue_election
 from ..actions.rounds import SecondRoundBody, draft_second_round
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.order_parameter import OrderParameter, order_in
@@ -31,6 +32,15 @@ class Copies(Routes):
         copy = await copy_election(self._services, req, user, election, body)
         return await election_view(self._services, copy, user)
 
+    @route(f"GET {ELECTION}/file", "organiser", "BadDefinition")
+    async def election_file(self, user: bytes, election: bytes) -> DraftBody:
+        """The election as a file, for the next time.
+
+        Drafting an election from it gives the same contests, rules and settings as a copy. It has no voters, trustees,
+        attachments or code file, and only a draft keeps its dates.
+        """
+        return await election_file(self._services, user, election)
+
     @route(
         f"POST {ELECTION}/second-round",
         "organiser",
@@ -51,11 +61,19 @@ class Copies(Routes):
         second = await draft_second_round(self._services, req, user, election, body)
         return await election_view(self._services, second, user)
 
+    @route(f"GET {ELECTION}/reissue", "organiser", "CannotReissue InAMeeting TooLate BadDefinition")
+    async def correction_draft(self, user: bytes, election: bytes) -> CorrectionDraft:
+        """Begin a correction.
+
+        Change its `contests`, and send them with its `basis`. Until then nothing is recorded, and the election runs on.
+        """
+        return await correction_draft(self._services, user, election)
+
     @route(
         f"POST {ELECTION}/reissue",
         "organiser",
         "RoleMissing CannotReissue InAMeeting TooLate RollChanged BadDefinition IdempotencyKeyReused NotADraft NoNames "
-        "RollEmpty KeysNotReady NodeKeysMissing AlreadyOpened TrusteeMissing CodesMissing",
+        "RollEmpty KeysNotReady NodeKeysMissing AlreadyOpened TrusteeMissing CodesMissing OriginalChanged",
         status=201,
         appends=True,
         limited=True,

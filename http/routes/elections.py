@@ -6,8 +6,10 @@ import msgspec
 from falcon.asgi import Request
 from msgspec import UNSET, UnsetType
 
+from ...voting.contests.review import Review
 from ...voting.definitions.draft import DraftBody
 from ..actions.drafts import AmendBody, amend_draft, create_draft, delete_draft
+from ..actions.reviewing import ReviewBody, UnsavedBallot, review_draft, review_unsaved
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.parse import Cursor
 from ..services import Routes
@@ -90,6 +92,26 @@ class Elections(Routes):
     async def contests(self, user: bytes, election: bytes) -> ContestList:
         """The contests, with the ids of their candidates."""
         return await contest_list(self._services, user, election)
+
+    @route(f"POST {ELECTION}/review", "organiser", "BadDefinition", long_body=True, example={}, by_limited_key=True)
+    async def review_draft(self, user: bytes, election: bytes, body: ReviewBody) -> Review:
+        """See what the rules will do.
+
+        It records nothing. For an election that was opened, it shows what a correction would do.
+        """
+        return await review_draft(self._services, user, election, body)
+
+    @route(
+        "POST /api/review",
+        "user",
+        "RoleMissing BadDefinition",
+        long_body=True,
+        example={"contests": []},
+        by_limited_key=True,
+    )
+    async def review_contests(self, req: Request, body: UnsavedBallot) -> Review:
+        """See what the rules will do, before there is a draft."""
+        return await review_unsaved(req, body)
 
     @route(
         f"PATCH {ELECTION}",

@@ -14,7 +14,7 @@ from ...projections.rows import Connection
 from ...voting.agenda import Agenda
 from ...voting.definitions.question import Question
 from ...voting.life_cycle import DRAFT
-from ...voting.vote_links import links_among
+from ...voting.vote_links import amendments_among, links_among
 from ..plumbing.parse import B64, doc
 from ..services import Services
 from ..signin.permissions import meeting_row, own_meeting
@@ -74,9 +74,9 @@ def agenda_view(agenda: Agenda, meeting: MeetingRow, votes: Sequence[ElectionVie
     noted = {item.id for item in agenda.items if item.notes}
     noted |= {vote.id for vote in votes if vote.unopposed or vote.vacancies}  # These were settled without opening.
     shown = {bytes(vote.id): vote for vote in votes if vote.eid or vote.status != "cancelled" or vote.id in noted}
-    ids = {bytes(vote.id) for vote in votes}
+    ids = [bytes(vote.id) for vote in votes]
     repeats = {vote: B64(earlier) for vote, earlier in links_among(ids, "repeats").items()}
-    amends = {vote: B64(motion) for vote, motion in links_among(ids, "amends").items()}
+    amends = {vote: B64(motion) for vote, motion in amendments_among(ids).items()}
     items = [
         ItemView(vote.id, vote.title, vote.description, True, repeats.get(item.id), amends.get(item.id))
         if (vote := shown.get(item.id))

@@ -12,7 +12,7 @@ from ballot.projections.ballot_sources import ballot_words
 from ballot.voting import commands as c
 from ballot.voting import nomination_tables as n
 from ballot.voting.contests import checks
-from ballot.voting.contests.copies import without_withdrawn
+from ballot.voting.contests.copies import Original, new_draft
 from ballot.voting.contests.from_questions import contest_of
 from ballot.voting.contests.model import Detail, DraftCandidate, DraftContest, Nominations, NominationTerms, Nominee
 from ballot.voting.contests.sources import BallotSources, StoredDraft
@@ -180,7 +180,8 @@ def test_a_further_round_and_a_withdrawal_follow_a_moved_and_respelled_question(
     )
     draft = amended(held, change)
     assert (draft.continues, draft.respelled) == ([3, 2], [{}, {"Müller": "Muller"}])
-    assert without_withdrawn(held, change, {0: {0}}).questions[1].options == ["Bo", "Cy"]
+    sources = BallotSources(ID, None, CallText([], "elected"), {ID: StoredDraft(held)}, [], ballot_words, 0)
+    assert new_draft(Original(ID, held, sources, {0: {0}}), "correction", change).questions[1].options == ["Bo", "Cy"]
 
 
 # -- rewording

@@ -1,7 +1,8 @@
 """Derives the ballot from contests and accepted nominations. The preview, the opening and the leader all ask here."""
 
+import re
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -34,6 +35,7 @@ from .model import (
     translated,
     with_seats,
 )
+from .names import same_key
 from .yes_no import yes_no_rules
 
 
@@ -98,6 +100,8 @@ def derive_ballot(
     everybody = people_of(derive_ballot(contests, nominations).candidacies) if one_office else []
     twice = [candidacy.contest for person in everybody if len(person) > 1 for candidacy in person]
     shared = {contest.id for contest in twice if not contest.unopposed}
+    spellings = _common_spellings(everybody)
+    elsewhere = set(map(same_key, nominations.elsewhere))
     ballot = DerivedBallot()
     for drafted in contests:
         if drafted.nominations and not (nominations.is_closed and drafted.id in nominations.nominees):
@@ -105,12 +109,15 @@ def derive_ballot(
         has_details = bool(drafted.nominations or drafted.details)
         accepted = nominations.accepted(drafted) if drafted.nominations else []
         contest = with_nominees(drafted, accepted) if has_details else drafted
+        contest = _spelled(contest, spellings)
         people = list(filter(contest.is_person, contest.candidates))
         rule = nominations.rule_for(contest)
         is_contested = has_ordinary_ballot(contest, nominations)
         asks_yes_no = rule == "yes_no" and not is_contested
         officers = [] if contest.is_about_things else people
-        if not asks_yes_no and (contest.id in shared or any(own.name in nominations.elsewhere for own in officers)):
+        if not asks_yes_no and (
+            contest.id in shared or (elsewhere and any(same_key(own.name) in elsewhere for own in officers))
+        ):
             is_contested = True
         if is_contested:
             needs_fitting = has_details or (rule is not None and len(people) <= contest.seats)
@@ -213,9 +220,9 @@ def detail_limits(contest: DraftContest, accepted: Sequence[Nominee]) -> Iterato
             yield SeatLimit(detail.label, ids, at_least=detail.at_least, unfilled=detail.unfilled)
         groups = defaultdict[str, list[Nominee]](list)
         for nominee in members if detail.at_most else ():
-            groups[normal_form(nominee.details[detail.key])].append(nominee)
+            groups[same_key(nominee.details[detail.key])].append(nominee)
         for answer, group in groups.items():
-            room = max(0, detail.at_most - [*map(normal_form, detail.sitting)].count(answer))
+            room = max(0, detail.at_most - [*map(same_key, detail.sitting)].count(answer))
             name = f"{detail.label}: {group[0].details[detail.key]}"
             yield SeatLimit(name, [nominee.id for nominee in group], at_most=room)
 
@@ -292,15 +299,51 @@ def fitted(contest: DraftContest) -> DraftContest:
 # -- one office each
 
 
+def is_given_by_server(person: str) -> bool:
+    """Whether this `person` only records that typed candidates had the same name."""
+    return re.fullmatch(r"p\d+", person) is not None
+
+
 def people_of(candidacies: Sequence[DraftCandidacy]) -> list[list[DraftCandidacy]]:
-    """The candidacies of each person. Somebody whose `person` is not recorded is the first one with that name."""
-    recorded = {own.candidate.name: own.candidate.person for own in reversed(candidacies) if own.candidate.person}
+    """The candidacies of each person. Somebody whose `person` is not recorded is the first one with that name.
+
+    Somebody who was typed into several contests is also the nominee who comes later with that name.
+    """
+    named = [(same_key(candidacy.candidate.name), candidacy.candidate) for candidacy in candidacies]
+    recorded = {name: candidate.person for name, candidate in reversed(named) if candidate.person}
+    nominees = {
+        name: candidate.person for name, candidate in reversed(named) if candidate.nominated and candidate.person
+    }
+    joined = {
+        candidate.person: nominees[name]
+        for name, candidate in named
+        if name in nominees and is_given_by_server(candidate.person)
+    }
     people = defaultdict[tuple[str, str], list[DraftCandidacy]](list)
-    for candidacy in candidacies:
-        name = candidacy.candidate.name
-        person = candidacy.candidate.person or recorded.get(name, "")
-        people[person, "" if person else name].append(candidacy)
+    for candidacy, (name, candidate) in zip(candidacies, named, strict=True):
+        person = candidate.person or recorded.get(name, "")
+        people[joined.get(person, person), "" if person else name].append(candidacy)
     return list(people.values())
+
+
+def _common_spellings(people: Sequence[Sequence[DraftCandidacy]]) -> dict[tuple[str, str], str]:
+    """A count can follow somebody into a Yes/No vote only if everybody has one spelling. A nominee keeps hers."""
+    if not any(candidacy.is_yes_no for person in people if len(person) > 1 for candidacy in person):
+        return {}
+    spellings = {}
+    for person in people:
+        first: dict[str, str] = {}
+        for contest, candidate, *_ in sorted(person, key=lambda candidacy: not candidacy.candidate.nominated):
+            spellings[contest.id, candidate.id] = first.setdefault(same_key(candidate.name), candidate.name)
+    return spellings
+
+
+def _spelled(contest: DraftContest, spellings: Mapping[tuple[str, str], str]) -> DraftContest:
+    candidates = [
+        replace(candidate, name=spellings.get((contest.id, candidate.id), candidate.name))
+        for candidate in contest.candidates
+    ]
+    return replace(contest, candidates=candidates)
 
 
 def _names(person: Sequence[DraftCandidacy]) -> list[str]:

@@ -24,6 +24,7 @@ from ..rulings import misfit
 from ..seating.decision_types import Decision, Ruling
 from ..state import Place, View
 from .ballot import check_people
+from .names import same_key
 from .positions import announced
 from .sources import BallotSources, on_ballot
 
@@ -156,7 +157,7 @@ def _check_ballots(sources: BallotSources) -> None:
         votes = [
             key
             for key, own in sources.drafts.items()
-            if own.status is not CANCELLED and not (own.draft.first_round or own.rulings)
+            if own.status is not CANCELLED and not (own.is_annulled or own.draft.first_round or own.rulings)
         ]
         check_people([own for vote in votes for own in sources.ballot(vote).candidacies], by_name=True)
 
@@ -175,6 +176,7 @@ def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDr
     stored = sources.drafts[election]
     if sources.has_one_office_across_votes:
         require_no_office_holder(sources, opened)
+        _require_same_spellings(sources, election, opened)
     if sources.has_copy(election) and _essence(opened) != _essence(sources.derived(election)):
         detail = "the ballot differs from the nominations: put the accepted candidates on it again"
         raise Denied("NominationsPending", detail, cause="ballot_outdated")
@@ -188,6 +190,17 @@ def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDr
         raise Denied("DraftChanged", "the ballot does not follow from the contests: look at it and open again")
 
 
+def _require_same_spellings(sources: BallotSources, election: bytes, opened: ElectionDraft) -> None:
+    """The counts of a meeting's votes know people only by their exact names."""
+    ballots = [sources.drafts[vote].fixed for vote in sources.other_offices(election)]
+    printed = [name for ballot in ballots if ballot for name in on_ballot(ballot)]
+    spellings = {same_key(name): name for name in printed}
+    for name in on_ballot(opened):
+        if name not in printed and (other := spellings.get(same_key(name))):
+            detail = f"{name!r} stood as {other!r} in an earlier vote: use that spelling, or tell the two apart"
+            raise DefinitionError(detail, cause="two_spellings", values={"name": name, "other": other})
+
+
 def require_no_office_holder(
     sources: BallotSources, opened: ElectionDraft, counted: Sequence[tuple[str, Decision]] = ()
 ) -> None:
@@ -195,10 +208,11 @@ def require_no_office_holder(
 
     The leader checks only the unopposed. A count does not know of them, but passes over those who won a vote.
     """
-    names, votes = on_ballot(opened), [vote for vote, stored in sources.drafts.items() if not stored.is_dropped]
+    names, votes = on_ballot(opened), [vote for vote, stored in sources.drafts.items() if stored.can_elect]
     unopposed = [(won.position, won.decision) for vote in votes if names for won in sources.unopposed(vote)]
+    keys = set(map(same_key, names))
     for position, decision in (*unopposed, *counted):
-        if name := next((seat.name for seat in decision.seats if seat.name in names), None):
+        if name := next((seat.name for seat in decision.seats if same_key(seat.name) in keys), None):
             detail = (
                 f"{name!r} is elected for {position!r}, and may hold only one office: take the name off this ballot, "
                 "or record that the other office is declined"

@@ -136,7 +136,7 @@ def _with_people(contests: Sequence[DraftContest]) -> list[DraftContest]:
     offices = [contest for contest in contests if not contest.is_about_things]
     candidacies = [DraftCandidacy(own, it, True) for own in offices for it in own.candidates if own.is_person(it)]
     people = [person for person in people_of(candidacies) if len(person) > 1]
-    recorded = [max(candidacy.candidate.person for candidacy in person) for person in people]
+    recorded = list(map(_recorded_person, people))
     keys = completed_ids("p", recorded, (candidacy.candidate.person for candidacy in candidacies))
     found: dict[tuple[str, str], str] = {}
     for person, key in zip(people, keys, strict=True):
@@ -146,6 +146,12 @@ def _with_people(contests: Sequence[DraftContest]) -> list[DraftContest]:
         replace(own, candidates=[replace(it, person=found.get((own.id, it.id), it.person)) for it in own.candidates])
         for own in contests
     ]
+
+
+def _recorded_person(candidacies: Sequence[DraftCandidacy]) -> str:
+    """A nomination says best who somebody is."""
+    known = [candidacy.candidate for candidacy in candidacies if candidacy.candidate.person]
+    return max(known, key=lambda candidate: candidate.nominated, default=DraftCandidate()).person
 
 
 def _without_profiles(contest: DraftContest, nominations: Nominations) -> DraftContest:

@@ -5,9 +5,7 @@ recognises anything by its text, and it does so only where no id came with it.
 """
 
 from collections.abc import Callable, Sequence
-from difflib import SequenceMatcher
 from typing import Any, TypeVar, get_args
-from unicodedata import normalize
 
 import msgspec
 from msgspec.structs import replace
@@ -27,6 +25,7 @@ from .ballot import (
     standing,
     statement_of,
     title_with_term,
+    with_candidates,
     with_nominees,
     yes_no_question,
 )
@@ -47,6 +46,8 @@ from .model import (
     with_seats,
     with_terms,
 )
+from .names import are_near, are_similar, may_be_respelled, same_key
+from .unshown_rules import with_stored_limits, with_unshown_rules
 from .yes_no import quorum_rules, yes_no_rules
 
 T = TypeVar("T")
@@ -80,13 +81,14 @@ def paired_names(new: Sequence[str], old: Sequence[str]) -> list[int | None]:
     >>> paired_names(["Müller"], ["MULLER"])
     [0]
     """
-    return paired(new, old, str.__eq__, may_replace=_is_similar)
-
-
-def _is_similar(name: str, other: str) -> bool:
-    """Accents are separated from their letters, and case is ignored."""
-    name, other = (normalize("NFKD", own.casefold()) for own in (name, other))
-    return SequenceMatcher(None, name, other).ratio() > 1 / 2
+    return paired(
+        new,
+        old,
+        str.__eq__,
+        lambda name, other: same_key(name) == same_key(other),
+        are_near,
+        may_replace=may_be_respelled,
+    )
 
 
 def paired_questions(new: Sequence[Question], old: Sequence[Question]) -> list[int | None]:
@@ -167,14 +169,14 @@ def with_unopposed(
         people = list(filter(contest.is_person, current))
         matches = [won for won in typed if contest.nominations and won.position == contest.title]
         matches += [
-            won for won in typed if is_unopposed and any(_is_similar(people[0].name, name) for name in won.names)
+            won for won in typed if is_unopposed and any(are_similar(people[0].name, name) for name in won.names)
         ]
         if bool(matches) != bool(is_unopposed):
             raise _from_nominations(contest, "/unopposed")
         if not matches:
             continue
         typed.remove(won := matches[0])
-        places = paired(won.names, [own.name for own in people], str.__eq__, _is_similar, may_replace=lambda *_: True)
+        places = paired(won.names, [own.name for own in people], str.__eq__, are_similar, may_replace=lambda *_: True)
         listed = [
             DraftCandidate(name) if place is None else replace(people[place], name=name)
             for name, place in zip(won.names, places, strict=True)
@@ -239,13 +241,15 @@ class Revision:
     ) -> None:
         self._contests, self._nominations = {contest.id: contest for contest in contests}, nominations
         self._language, self._is_strict = language, nominations.is_confirmed and not is_copy
+        self._has_ids = False
         self._shown = derive_ballot([] if is_copy else contests, nominations, language, one_office=one_office)
 
     def apply(self, questions: Sequence[Question], ids: Sequence[QuestionIds] = ()) -> list[DraftContest]:
         """Raises DefinitionError."""
         if ids and len(ids) != len(questions):
             raise DefinitionError("question_ids has one item for each question", field="/question_ids")
-        self._is_strict |= bool(ids)
+        self._has_ids = bool(ids)
+        self._is_strict |= self._has_ids
         ids = ids or self._recognised(questions)
         sent: dict[str | int, list[_Sent]] = {}
         for number, (question, own) in enumerate(zip(questions, ids, strict=True)):
@@ -294,7 +298,8 @@ class Revision:
         return QuestionIds(contest.id) if are_nominees or any(nominee.name in names for nominee in quoted) else None
 
     def _all_words(self) -> list[BallotWords]:
-        return list(map(self._nominations.words, get_args(Language))) if self._nominations.unopposed == "yes_no" else []
+        has_yes_no = "yes_no" in map(self._nominations.rule_for, self._contests.values())
+        return list(map(self._nominations.words, get_args(Language))) if has_yes_no else []
 
     def _nominee_in(self, question: Question) -> str | None:
         """The name in a Yes/No question that has the usual wording of some language."""
@@ -307,22 +312,59 @@ class Revision:
         if isinstance(key, int):
             return contest_of(sent[0][0])
         contest = self._contests[key]
-        if contest.if_unopposed and not contest.nominations:
-            if [question for question, _ in sent] == self._shown_questions(contest):
-                return contest
-            if any(ids.nominee for _, ids in sent):
-                detail = f"the Yes/No questions for {contest.title!r} follow from its contest: change it in `contests`"
-                raise DefinitionError(detail, field="/questions")
-        ballots = [(question, ids) for question, ids in sent if not (ids.nominee and contest.nominations)]
-        if len(ballots) > 1:
+        shown = [
+            (question, ids)
+            for question, ids in zip(self._shown.questions, self._shown.ids, strict=True)
+            if ids.contest == key
+        ]
+        if sent in (shown, [(question, replace(ids, candidates=[])) for question, ids in shown]):
+            return contest
+        ballots = [
+            (question, ids) for question, ids in sent if not (ids.nominee and self._nominations.rule_for(contest))
+        ]
+        if not (contest.nominations or ballots):
+            return self._with_typed_yes_no(contest, sent)
+        if len(ballots if contest.nominations else sent) > 1:
             raise DefinitionError(f"the id {key!r} is used twice", cause="id_used_twice", field="/question_ids")
         for question, ids in ballots:
-            contest = (self._with_ballot if contest.nominations else contest_of)(question, ids.candidates, contest)
+            contest = (self._with_ballot if contest.nominations else self._with_typed)(
+                question, ids.candidates, contest
+            )
             is_new = self._is_strict and contest.nominations and not self._shown_question(contest)
             accepted = self._nominations.accepted(contest)
             if is_new and not has_ordinary_ballot(with_nominees(contest, accepted), self._nominations):
                 raise _from_nominations(contest)
         return self._with_yes_no(contest, [own for own in sent if own not in ballots])
+
+    def _with_typed(self, question: Question, ids: Sequence[str], contest: DraftContest) -> DraftContest:
+        """The contest keeps the rules that its question did not show, and gets the ordinary ballot that was sent."""
+        sent = contest_of(question, ids, contest)
+        if question.method == MOTION:
+            return replace(sent, details=[])
+        if shown := self._shown_question(contest):
+            listed = [candidate.id for candidate in contest.candidates]
+            sent = with_unshown_rules(contest, contest_of(shown, listed, contest), sent)
+        was_ordinary, is_ordinary = (
+            has_ordinary_ballot(with_nominees(state, []), self._nominations) for state in (contest, sent)
+        )
+        would_lose_ballot = sent.if_unopposed and not is_ordinary and (was_ordinary or not shown)
+        return replace(sent, if_unopposed="ballot") if would_lose_ballot else sent
+
+    def _with_typed_yes_no(self, contest: DraftContest, sent: Sequence[_Sent]) -> DraftContest:
+        """Whoever has no question no longer stands, and a question with another name is about somebody else."""
+        known = {candidate.id: candidate for candidate in contest.candidates}
+        people = []
+        for question, ids in sent:
+            if question.method != MOTION or ids.nominee not in known:
+                detail = f"the Yes/No questions for {contest.title!r} follow from its contest: change it in `contests`"
+                raise DefinitionError(detail, field="/questions")
+            candidate = known[ids.nominee]
+            name = self._nominee_in(question) or candidate.name
+            is_same = self._has_ids or may_be_respelled(name, candidate.name)
+            people.append(self._asked_about(contest, candidate if is_same else DraftCandidate(name), question))
+        keys = completed_ids("k", [person.id for person in people], known)
+        people = [replace(person, id=key) for person, key in zip(people, keys, strict=True)]
+        return with_candidates(contest, people + [answer for answer in known.values() if not contest.is_person(answer)])
 
     def _with_ballot(self, question: Question, ids: Sequence[str], contest: DraftContest) -> DraftContest:
         """The wording, the method and the rules are taken from the question. Nominees can be edited once confirmed."""
@@ -354,7 +396,11 @@ class Revision:
         ]
         sent = replace(sent, **{name: getattr(contest, name) for name in untouched if "method" in untouched})
         terms = replace(contest.terms, title="" if question.text == contest.title else contest.title)
-        sent = replace(sent, nominations=terms, rules=self._own_rules(contest, sent, question, shown))
+        sent = replace(sent, nominations=terms)
+        if is_whole and not self._is_strict:
+            sent = with_stored_limits(sent, self._nominations.accepted(contest))
+        else:
+            sent = replace(sent, rules=self._own_rules(contest, sent, question, shown))
         sent = _with_edits(sent, self._nominations)
         return with_seats(sent, question.seats if shown and question.seats != shown.seats else contest.seats)
 
@@ -413,14 +459,15 @@ class Revision:
     def _asked_about(self, contest: DraftContest, nominee: DraftCandidate, question: Question | None) -> DraftCandidate:
         if question is None:
             return nominee
-        if self._nominations.is_confirmed:
+        if self._nominations.is_confirmed or not contest.nominations:
             about, name = next(iter(question.about), About()), self._nominee_in(question) or nominee.name
             nominee = replace(nominee, name=name, statement=about.text, link=about.link, photo=about.photo or "")
         whole = with_nominees(contest, self._nominations.accepted(contest))
         usual = yes_no_question(whole, replace(nominee, yes_no=YesNo()), self._nominations.words(self._language))
         fields = [name for name in YesNo.__struct_fields__ if getattr(question, name) != getattr(usual, name)]
         special: dict[str, Any] = {name: getattr(question, name) for name in fields}
-        if not self._is_strict and self._nominee_in(question):  # It has an earlier title or language.
+        if contest.nominations and not self._is_strict and self._nominee_in(question):
+            # It has an earlier title or language.
             special.pop("text", None)
             if any(question.options == [words.yes, words.no] for words in self._all_words()):
                 special.pop("options", None)
@@ -449,8 +496,8 @@ def _respelled(
     places = paired(
         unknown,
         missing,
-        lambda old, new: _is_similar(old.name, new.name) and old.statement == new.statement,
-        lambda old, new: _is_similar(old.name, new.name),
+        lambda old, new: are_similar(old.name, new.name) and old.statement == new.statement,
+        lambda old, new: are_similar(old.name, new.name),
         may_replace=lambda old, new: old.statement == new.statement and bool(old.statement or not needs_statement),
     )
     return [(old.id, missing[place].id) for old, place in zip(unknown, places, strict=True) if place is not None]

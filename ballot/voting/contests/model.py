@@ -16,6 +16,7 @@ from .words import BallotWords as BallotWords
 from .words import ballot_words
 
 MAX_DETAILS, MAX_DETAIL = 8, 90
+MAX_SUPPORTERS = 1000
 TICKED = "yes"
 NAME = "{name}"
 """Stands for the nominee in the wording of a Yes/No question."""

@@ -40,6 +40,7 @@ class StoredDraft(NamedTuple):
     fixed: ElectionDraft | None = None
     rulings: Mapping[int, Ruling] = {}
     ruled_at: int = 0
+    is_annulled: bool = False
 
     @property
     def is_waiting(self) -> bool:
@@ -48,6 +49,10 @@ class StoredDraft(NamedTuple):
     @property
     def is_dropped(self) -> bool:
         return self.status is CANCELLED and not (self.fixed and self.fixed.needs_no_vote)
+
+    @property
+    def can_elect(self) -> bool:
+        return not (self.is_dropped or self.is_annulled)
 
 
 def on_ballot(draft: ElectionDraft) -> list[str]:
@@ -128,19 +133,29 @@ class BallotSources:
             nominees, self.text.unopposed, self.words, is_closed, self.call.is_on_ballot, self._elsewhere(election)
         )
 
+    def other_offices(self, election: bytes) -> list[bytes]:
+        """The votes with which this one shares the rule "one office each". A further round follows its first one."""
+        if not self.has_one_office_across_votes or self.drafts[election].draft.first_round:
+            return []
+        first_rounds = [
+            vote for vote, stored in self.drafts.items() if stored.can_elect and not stored.draft.first_round
+        ]
+        return [vote for vote in first_rounds if vote not in (election, self.host)]
+
     def _elsewhere(self, election: bytes) -> frozenset[str]:
         """The names in the meeting's other votes: nominated, on an opened ballot, or entered as unopposed earlier."""
         if not self.has_one_office_across_votes:
             return frozenset()
         spelled, links, order = self._names_in_meeting(), self.links, list(self.drafts)
-        others = [own for row, own in self.nominees if own.is_accepted and links[row.position].election != election]
+        votes = self.other_offices(election)
+        others = [own for row, own in self.nominees if own.is_accepted and links[row.position].election in votes]
         names = {spelled.get(nominee.person, nominee.name) for nominee in others}
         for place, (vote, stored) in enumerate(self.drafts.items()):
-            if vote != election and not stored.is_dropped and (stored.fixed or place < order.index(election)):
+            if vote != election and stored.can_elect and (stored.fixed or place < order.index(election)):
                 names |= {name for won in (stored.fixed or stored.draft).unopposed or () for name in won.names}
             if vote != election and stored.is_waiting:
                 names |= _typed_like_nominees(stored.draft)
-            if stored.fixed and not stored.is_dropped:  # Its own too: whoever was voted on never becomes unopposed.
+            if stored.fixed and stored.can_elect:  # Its own too: whoever was voted on never becomes unopposed.
                 names |= set(on_ballot(stored.fixed))
         return frozenset(names)
 

@@ -11,8 +11,19 @@ from msgspec.structs import replace
 from ..contests.ballot import check_people, derive_ballot, one_office_of
 from ..contests.entering import stored_contests
 from ..contests.from_questions import Revision, contest_of, unopposed_contests, with_one_office, with_unopposed
-from ..contests.model import NO_NOMINATIONS, Contests, DraftContest, Nominations, QuestionIds, as_question
-from ..counting.conditions import check_each_matters
+from ..contests.model import (
+    MAX_SUPPORTERS,
+    NO_NOMINATIONS,
+    Contests,
+    DraftContest,
+    Nominations,
+    QuestionIds,
+    UnopposedRule,
+    as_question,
+)
+from ..contests.names import same_key
+from ..contests.renaming import check_details, check_offices
+from ..counting.conditions import MOTION, check_each_matters
 from ..proxy import MOST_PROXIES
 from ..scheme import DEFAULT_SCHEME, SchemeName, is_named_vote, named_scheme, scheme_named
 from ..seating.workable import check_effects, check_workable
@@ -24,7 +35,7 @@ from .definition import CommonDefinition, DefinitionError, Question, Roll, check
 from .entering import as_defined
 from .language import Language
 from .looks import check_looks, check_shown
-from .moment import from_time, offset_of, zone_of
+from .moment import from_time, offset_of, to_time, zone_of
 from .one_office import OneOffice
 from .question import checking
 from .unopposed import Unopposed, Vacancy
@@ -69,6 +80,14 @@ class EpochsBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     ballots: int = LEAST_EPOCH_BALLOTS
 
 
+class PlannedCall(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """A call for nominations that has no dates yet."""
+
+    unopposed: UnopposedRule
+    supporters: Annotated[int, msgspec.Meta(ge=0, le=MAX_SUPPORTERS)] = 0
+    instructions: str = ""
+
+
 class DraftBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """A new election. Without `opens_at` it opens at once, without `closes_at` it is closed by hand. Mails are in
     `language`.
@@ -99,7 +118,8 @@ class DraftBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     `one_office`: whoever wins one question is left out of the later ones. With true, equal names are one person; a list
     has the names of each person who stands more than once. `needs_quorum`: a meeting's quorum binds its votes.
 
-    Give either `questions`, or `contests`, in which rules refer to candidates by id.
+    Give either `questions`, or `contests`, in which rules refer to candidates by id. `call` is for the contests that
+    take nominations.
     """
 
     title: str
@@ -127,6 +147,7 @@ class DraftBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     one_office: OneOffice = False
     needs_quorum: bool = False
     contests: Contests | msgspec.UnsetType = UNSET
+    call: PlannedCall | msgspec.UnsetType = UNSET
 
 
 class DraftChange(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -239,8 +260,27 @@ ERASED = ElectionDraft("", [], 0, 0)
 
 def draft_of(body: DraftBody) -> ElectionDraft:
     """The draft for a new election."""
-    given = {name: getattr(body, name) for name in DraftBody.__struct_fields__}
+    given = {name: getattr(body, name) for name in DraftBody.__struct_fields__ if name != "call"}
     return amended(ElectionDraft(body.title, body.questions, 0, 0), DraftChange(**given))
+
+
+def body_of(draft: ElectionDraft) -> DraftBody:
+    """The request that would make this draft, without its code file."""
+    return DraftBody(
+        **{name: getattr(draft, name) for name in (*AS_THEY_ARE, "description", "time_zone")},
+        opens_at=to_time(draft.opens_us),
+        closes_at=to_time(draft.closes_us),
+        epochs=shown_epochs(draft),
+        way=draft.way or "mail",
+        proxies=draft.proxies or 0,
+        personal_links=bool(draft.personal_links),
+        paper=bool(draft.paper),
+        count_waits=draft.counts_us is not UNSET,
+        counts_at=to_time(draft.counts_us or 0),
+        scheme=draft.scheme or DEFAULT_SCHEME,
+        one_office=bool(draft.one_office),
+        contests=contests_of(draft),
+    )
 
 
 def shown_epochs(draft: ElectionDraft) -> EpochsBody | None:
@@ -290,6 +330,15 @@ def contests_of(draft: ElectionDraft) -> list[DraftContest]:
     return stored_contests(with_one_office(contests, draft.one_office or False, NO_NOMINATIONS), NO_NOMINATIONS)
 
 
+def with_people_recognised(draft: ElectionDraft) -> ElectionDraft:
+    """Questions become contests if "one office each" would take two spellings of a name for two people."""
+    if draft.contests is not UNSET or draft.one_office is not True or draft.first_round:
+        return draft
+    names = {name for question in draft.questions if question.method != MOTION for name in question.candidates}
+    names |= {name for position in draft.unopposed or () for name in position.names}
+    return draft if len(set(map(same_key, names))) == len(names) else with_contests(draft, contests_of(draft))
+
+
 def changes_contests(change: DraftChange) -> bool:
     return any(part is not UNSET for part in (change.contests, change.questions, change.one_office, change.unopposed))
 
@@ -302,11 +351,21 @@ def _amended_contests(draft: ElectionDraft, change: DraftChange, nominations: No
         if questions := list(map(as_defined, change.questions)):
             check_questions(questions)
         revision = Revision(contests, nominations, draft.language, one_office=bool(draft.one_office))
-        contests = revision.apply(questions, change.question_ids or ())
+        revised = revision.apply(questions, change.question_ids or ())
+        if not change.question_ids:
+            check_details(contests, revised, questions)
+            if draft.one_office and change.one_office is not False and not draft.first_round:
+                check_offices(contests, revised, nominations, change.one_office or False)
+        contests = revised
     if change.contests is UNSET and change.unopposed is not UNSET and change.unopposed != (draft.unopposed or []):
         contests = with_unopposed(contests, change.unopposed, nominations, one_office=bool(draft.one_office))
     has_list = isinstance(change.one_office, list) or (change.contests is UNSET and isinstance(draft.one_office, list))
-    if change.one_office and (change.question_ids or (has_list and change.one_office != draft.one_office)):
+    is_echo = change.questions == draft.questions and change.one_office == draft.one_office
+    if (
+        change.one_office
+        and not is_echo
+        and (change.question_ids or (has_list and change.one_office != draft.one_office))
+    ):
         contests = with_one_office(contests, change.one_office, nominations)
     if draft.continues and len(draft.continues) == len(contests) == 1:  # There is nothing else that it could continue.
         contests = [replace(contests[0], continues=draft.continues[0])]
@@ -318,6 +377,11 @@ def amended(draft: ElectionDraft, change: DraftChange, nominations: Nominations 
     changed, has_contests = _with_fields(draft, change), not (draft.contests is change.contests is UNSET)
     if changes_contests(change) and (has_contests or draft.continues or draft.nominees or draft.vacancies):
         changed = with_contests(changed, _amended_contests(draft, change, nominations), nominations)
+    elif change.questions and draft.one_office is True and changed.one_office is True:
+        # Only contests can remember that a respelled name is still the same person.
+        converted = with_contests(changed, _amended_contests(draft, change, nominations))
+        if has_contests := converted.one_office is not True:
+            changed = converted
     elif draft.contests:
         changed = with_contests(changed, draft.contests, nominations)
     changed = changed if has_contests else without_contests(changed)
@@ -424,7 +488,10 @@ def encode_draft(draft: ElectionDraft, *, unfinished: bool = False) -> bytes:
     An `unfinished` one need not have a question yet.
     """
     if draft.contests is UNSET:
-        return _checked_document(draft, without_contests(draft), unfinished=unfinished)
+        encoded = _checked_document(draft, without_contests(draft), unfinished=unfinished)
+        if recognised := with_people_recognised(draft).contests:
+            check_people(derive_ballot(recognised, one_office=True).candidacies)
+        return encoded
     if draft.one_office:
         check_people(derive_ballot(draft.contests, one_office=True).candidacies)
     derived: dict[str, Any] = dict.fromkeys((*_DERIVED, "derived_from"), UNSET) | {"continues": draft.continues}

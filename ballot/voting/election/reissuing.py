@@ -3,24 +3,40 @@
 Both happen in one command, so the two are never open together, and an election is replaced only once.
 """
 
+from typing import Annotated, NamedTuple
+
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import CANCELLED, DRAFT, When
 from ..state import Place, View, put
+from ..versions import Since
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
 from .closing import CancelElection, cancellation
 from .messages import Cause, Command, CorrectionKind, Count, Event, Id, OrderBytes
 from .roll import roll_version
 from .topic import Topic
+from .withdrawals import Position
 
 TOPIC = Topic(
     findings={"ballots": "InvalidReissue"},
-    refusals={"CannotReissue": (409, "This election cannot be corrected and sent again")},
+    refusals={
+        "CannotReissue": (409, "This election cannot be corrected and sent again"),
+        "OriginalChanged": (409, "The election has changed since its correction was reviewed"),
+    },
 )
 
 
+class ReviewedCandidate(NamedTuple):
+    question: Position
+    option: Position
+    has_withdrawn: bool
+
+
 class ReissueElection(Command, frozen=True):
-    """`replacement` is a draft with a copy of the roll at `roll_version`. `order` is for the cancellation."""
+    """`replacement` is a draft with a copy of the roll at `roll_version`. `order` is for the cancellation.
+
+    `candidates` are those of the election, as they were when the replacement was made.
+    """
 
     command: bytes
     election: bytes
@@ -28,6 +44,7 @@ class ReissueElection(Command, frozen=True):
     replacement: bytes
     roll_version: int
     order: OrderBytes | None = None
+    candidates: Annotated[tuple[ReviewedCandidate, ...], Since(7)] = ()
 
 
 @TOPIC.event(
@@ -48,7 +65,8 @@ class ElectionReissued(Event, frozen=True, kw_only=True):
 
 
 def _command_rows(cmd: ReissueElection) -> list[Place]:
-    return [t.Election.place(cmd.replacement), t.RollVersion.place(cmd.election), t.OpenVote.place(cmd.election)]
+    places = [t.Election.place(cmd.replacement), t.RollVersion.place(cmd.election), t.OpenVote.place(cmd.election)]
+    return places + [t.Withdrawal.place(cmd.election, question, option) for question, option, _ in cmd.candidates]
 
 
 @decision(_command_rows)
@@ -58,6 +76,12 @@ def reissue(view: View, cmd: ReissueElection, now_us: int) -> Decided:
         raise Denied("InAMeeting", "a meeting's vote is annulled and repeated instead")
     if cmd.roll_version != roll_version(view, cmd.election):
         raise Denied("RollChanged", "the list of voters was changed meanwhile: send the correction again")
+    for question, option, has_withdrawn in cmd.candidates:
+        withdrawal = view.get(t.Withdrawal, cmd.election, question, option)
+        if has_withdrawn != bool(withdrawal and withdrawal.in_force):
+            raise Denied(
+                "OriginalChanged", "a candidate has withdrawn or returned meanwhile: read the correction again"
+            )
     is_running = original.status is not CANCELLED
     ending = cancellation(CancelElection(cmd.election, cmd.organiser, cmd.order)) if is_running else []
     event = ElectionReissued(

@@ -4,7 +4,8 @@ A runoff follows the next of the `further_rounds`. A round without a quorum and 
 were. A vacancy is voted on under the rules of the first round. `web/lib/further-rounds/next-round.mjs` is the port.
 """
 
-from collections.abc import Sequence
+import dataclasses
+from collections.abc import Mapping, Sequence
 
 from msgspec import to_builtins
 from msgspec.structs import replace
@@ -132,6 +133,17 @@ def all_limits(counts: Sequence[Contest]) -> list[SeatLimit]:
         known = limits.get(limit.name, limit)
         limits[limit.name] = replace(known, candidates=list(dict.fromkeys(known.candidates + limit.candidates)))
     return list(limits.values())
+
+
+def with_newcomers(counts: Sequence[Contest], newcomers: Mapping[str, Sequence[str]]) -> list[Contest]:
+    """The rounds so far, as if each new candidate had always been in the limits that `newcomers` names for her."""
+    limits = [
+        replace(limit, candidates=limit.candidates + [name for name in newcomers if limit.name in newcomers[name]])
+        for limit in all_limits(counts)
+    ]
+    latest = counts[-1]
+    question = replace(latest.question, rules=latest.question.rules | {"limits": to_builtins(limits)})
+    return [*counts[:-1], dataclasses.replace(latest, question=question)]
 
 
 def _open_terms(question: Question, decision: Decision) -> list[str]:

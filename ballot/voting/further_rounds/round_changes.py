@@ -3,6 +3,7 @@
 `web/lib/further-rounds/round-changes.mjs` is the port.
 """
 
+import unicodedata
 from collections.abc import Iterator, Mapping
 from typing import Literal, NamedTuple
 
@@ -62,6 +63,18 @@ def wording_changes(announced: Question, held: Question) -> Iterator[RoundChange
         yield RoundChange("text", [announced.text], [held.text])
     if held.full_text != announced.full_text:
         yield RoundChange("full_text", [announced.full_text], [held.full_text])
+
+
+def unrecorded_respellings(earlier: list[str], held: list[str]) -> dict[str, str]:
+    """The new names by the old ones, where only accents or case differ. Version 0.4 did not record who is who."""
+    missing = {_unaccented(name): name for name in earlier if name not in held}
+    return {missing[_unaccented(name)]: name for name in held if name not in earlier and _unaccented(name) in missing}
+
+
+def _unaccented(name: str) -> str:
+    return "".join(
+        letter for letter in unicodedata.normalize("NFKD", name).lower() if not "\u0300" <= letter <= "\u036f"
+    )
 
 
 def field_changes(announced: list[str], held: list[str]) -> Iterator[RoundChange]:

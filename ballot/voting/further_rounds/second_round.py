@@ -2,9 +2,8 @@
 
 import unicodedata
 from collections.abc import Mapping, Sequence
-from dataclasses import replace as changed
 
-from msgspec import UNSET, to_builtins
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from ..counting.conditions import MOTION
@@ -27,6 +26,7 @@ from .next_round import (
     needs_new_candidates,
     seats_at_stake,
     standing_in,
+    with_newcomers,
 )
 
 _OUT = (*DEPARTURES, "other_office")
@@ -72,12 +72,7 @@ def next_question(
     field = _planned_field(counts, decision, plan) if plan else announced_field(counts, decision)
     if not (names := list(dict.fromkeys([*field, *nominated]))):
         return None
-    limits = [
-        replace(limit, candidates=limit.candidates + [name for name in nominated if limit.name in nominated[name]])
-        for limit in all_limits(counts)
-    ]
-    with_nominees = replace(latest.question, rules=latest.question.rules | {"limits": to_builtins(limits)})
-    return ballot_for([*counts[:-1], changed(latest, question=with_nominees)], decision, names, plan)
+    return ballot_for(with_newcomers(counts, nominated), decision, names, plan)
 
 
 def _planned_field(counts: Sequence[Contest], decision: Decision, plan: FurtherRound) -> list[str]:

@@ -21,7 +21,7 @@ from ..seating.editions import CURRENT
 from ..seating.look_ahead import SeatLimits
 from ..seating.unopposed import decide_unopposed
 from ..seating.workable import MAX_SEARCH
-from .next_round import all_limits, announced_field, ballot_for, can_continue, standing_in
+from .next_round import all_limits, announced_field, ballot_for, can_continue, standing_in, with_newcomers
 from .round_changes import (
     ComparedRoll,
     RoundChange,
@@ -30,6 +30,7 @@ from .round_changes import (
     rule_changes,
     rules_of,
     turnout,
+    unrecorded_respellings,
     voter_changes,
     wording_changes,
 )
@@ -163,13 +164,24 @@ def _is_too_entangled(contest: Contest) -> bool:
 
 
 def _officers(chain: Chain, decisions: Sequence[Decision]) -> list[str]:
-    """Those whom "one office each" keeps from a further round, the unopposed included."""
+    """Those whom "one office each" keeps from a further round, the unopposed included.
+
+    If the rule lists its people, a count cannot follow the others from one office to the next. So those who may still
+    win an office cannot be added to another one either.
+    """
+    if not chain.one_office:
+        return []
     names = [seat.name for at, own in enumerate(decisions) if not chain.is_about_things(at) for seat in own.seats]
     for counted in chain.rounds.values():
         definition, rulings = counted.definition, [ruling for _, ruling in counted.rulings]
         unopposed = decide_unopposed(counted.election, len(definition.questions), definition.unopposed or (), rulings)
         names += [name for position in unopposed for name in position.names]
-    return [name for name in names if person_of(chain.one_office, name)]
+    if chain.one_office is True:
+        return names
+    for place, decision in enumerate(decisions):
+        if decision.open_seats and not chain.is_about_things(place):
+            names += [name for name in decision.eligible if not person_of(chain.one_office, name)]
+    return names + [name for person in chain.one_office if not set(person).isdisjoint(names) for name in person]
 
 
 def _outcome(decision: Decision) -> tuple[bool, dict[str, str | None]]:
@@ -185,13 +197,21 @@ def _changes(chain: Chain, link: RoundLink, decision: Decision, roll: ComparedRo
     counted, place = chain.rounds[link.election], chain.places[link.election][link.question]
     counts, held = chain.counts(place, counted.opened_at), chain.counts(place, counted.counted_at + 1)[-1]
     names, earlier = standing_in([held]), chain.rounds[counted.follows].definition
-    announced = ballot_for(counts, decision, names)
+    known = standing_in(counts)
+    newcomers = {
+        name: [limit.name for limit in limits_of(held.question) if name in limit.candidates]
+        for name in names
+        if name not in known
+    }
+    announced = ballot_for(with_newcomers(counts, newcomers), decision, names)
+    respelled = chain.respelled.get(link, {}) if counted.fixed else unrecorded_respellings(known, names)
+    field = announced_field(counts, decision) if chain.edition == CURRENT else known
+    field = [respelled.get(name, name) for name in field]
+    if chain.edition != CURRENT:  # Its decisions do not say who goes on.
+        field = [name for name in field if name in names]
     yield from wording_changes(announced, held.question)
-    yield from (RoundChange("respelled", [old], [new]) for old, new in chain.respelled.get(link, {}).items())
-    if chain.edition == CURRENT:
-        yield from field_changes(announced_field(counts, decision), names)
-    else:  # Its decisions do not say who goes on.
-        yield from field_changes([name for name in standing_in(counts) if name in names], names)
+    yield from (RoundChange("respelled", [old], [new]) for old, new in respelled.items())
+    yield from field_changes(field, names)
     yield from rule_changes(
         rules_of(announced) | {"needs_quorum": earlier.needs_quorum},
         rules_of(held.question) | {"needs_quorum": counted.definition.needs_quorum},

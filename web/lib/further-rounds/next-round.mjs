@@ -86,6 +86,23 @@ function nextRules(question) {
   return { ...withMajorityOf(announced, question), further_rounds: later };
 }
 
+/**
+ * The rounds so far, as if the new candidates of this question had always been in the limits that it gives them.
+ * @param {Contest[]} counts @param {Question} held @returns {Contest[]}
+ */
+export function withNewcomers(counts, held) {
+  const known = standingIn(counts);
+  /** @type {SeatLimit[]} */
+  const stated = held.rules.limits ?? [];
+  const limits = allLimits(counts).map((limit) => {
+    const members = stated.find(({ name }) => name === limit.name)?.candidates ?? [];
+    return { ...limit, candidates: [...limit.candidates, ...members.filter((name) => !known.includes(name))] };
+  });
+  const latest = counts[counts.length - 1];
+  const question = { ...latest.question, rules: { ...latest.question.rules, limits } };
+  return [...counts.slice(0, -1), { ...latest, question }];
+}
+
 /** Each with the bounds that it first had, and with its candidates of all rounds. @param {Contest[]} counts */
 function allLimits(counts) {
   /** @type {Map<string, SeatLimit>} */

@@ -36,6 +36,28 @@ export const wordingChanges = (announced, held) => [
   ...(held.fullText === announced.fullText ? [] : changed("full_text", [announced.fullText], [held.fullText])),
 ];
 
+/** @param {string} name */
+const unaccented = (name) =>
+  name
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/[\u0300-\u036f]/g, "");
+
+/**
+ * The new names by the old ones, where only accents or case differ. Version 0.4 did not record who is who.
+ * @param {string[]} earlier @param {string[]} held
+ */
+export function unrecordedRespellings(earlier, held) {
+  const missing = new Map(without(earlier, held).map((name) => [unaccented(name), name]));
+  /** @type {Map<string, string>} */
+  const respelled = new Map();
+  for (const name of without(held, earlier)) {
+    const old = missing.get(unaccented(name));
+    if (old) respelled.set(old, name);
+  }
+  return respelled;
+}
+
 /** @param {string[]} announced @param {string[]} held */
 export const fieldChanges = (announced, held) => [
   ...changed("added", [], without(held, announced)),

@@ -3,7 +3,7 @@
 
 import { CURRENT } from "../seating/editions.mjs";
 import { SeatLimits } from "../seating/look-ahead.mjs";
-import { announcedField, ballotFor, standingIn } from "./next-round.mjs";
+import { announcedField, ballotFor, standingIn, withNewcomers } from "./next-round.mjs";
 import {
   askedIn,
   changed,
@@ -11,6 +11,7 @@ import {
   fieldChanges,
   ruleChanges,
   rulesOf,
+  unrecordedRespellings,
   voterChanges,
   wordingChanges,
 } from "./round-changes.mjs";
@@ -78,16 +79,19 @@ function changesOf(chain, link, votersOf) {
   const [counts, decision] = [chain.counts(place, openedAt), chain.decide(openedAt)[place]];
   const [held] = chain.counts(place, countedAt + 1).slice(-1);
   const [names, earlier] = [standingIn([held]), chain.rounds[named].definition];
-  const announced = ballotFor(counts, decision, names);
+  const announced = ballotFor(withNewcomers(counts, held.question), decision, names);
+  const known = standingIn(counts);
+  const respelled = fixed ? new Map(chain.respelled.get(link)) : unrecordedRespellings(known, names);
+  const spelling = (/** @type {string} */ name) => respelled.get(name) ?? name;
   // The decisions of the first edition do not say who goes on.
   const field =
     chain.edition === CURRENT
-      ? announcedField(counts, decision)
-      : standingIn(counts).filter((name) => names.includes(name));
+      ? announcedField(counts, decision).map(spelling)
+      : known.map(spelling).filter((name) => names.includes(name));
   const asked = earlier.questions[chain.places[named].indexOf(place)] ?? announced;
   return [
     ...wordingChanges(announced, held.question),
-    ...[...(chain.respelled.get(link) ?? [])].flatMap(([old, now]) => changed("respelled", [old], [now])),
+    ...[...respelled].flatMap(([old, now]) => changed("respelled", [old], [now])),
     ...fieldChanges(field, names),
     ...ruleChanges(
       { ...rulesOf(announced), needs_quorum: earlier.needs_quorum },

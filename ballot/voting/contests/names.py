@@ -1,0 +1,61 @@
+"""Compares candidates' names, and their answers for limits, where no id says who is who.
+
+This serves drafts only. A count compares exact texts, so that its result never depends on Unicode's tables.
+"""
+
+import re
+import unicodedata
+from difflib import SequenceMatcher
+
+from ..definitions.looks import look
+
+_APOSTROPHES = re.compile("['\u2018\u2019\u201b\u02bb\u02bc`\u00b4\u2032]+")
+_WITHOUT_STROKES = str.maketrans("øłđ", "old")
+
+
+def same_key(text: str) -> str:
+    """Equal for texts that differ only in case, or in the kind or number of spaces and apostrophes.
+
+    >>> same_key("Pat  O`Neil") == same_key("PAT O'NEIL"), same_key("Ward 1.1") == same_key("Ward 11")
+    (True, False)
+    """
+    return look(_APOSTROPHES.sub("'", text).upper()).replace("i\N{COMBINING DOT ABOVE}", "i")
+
+
+def _words(text: str) -> list[str]:
+    letters = unicodedata.normalize("NFKD", same_key(text)).translate(_WITHOUT_STROKES)
+    return re.findall(r"[^\W_]+", "".join(letter for letter in letters if not unicodedata.combining(letter)))
+
+
+def near_keys(text: str) -> set[str]:
+    """Two texts share one of these if they differ at most in accents, punctuation, spaces or the order of words."""
+    words = _words(text) or [same_key(text)]
+    return {"".join(words), "".join(sorted(words))}
+
+
+def are_near(text: str, other: str) -> bool:
+    """
+    >>> are_near("Acme Ltd.", "Acme Ltd"), are_near("Müller, Jo", "Jo Muller"), are_near("Acme", "Acme Ltd")
+    (True, True, False)
+    """
+    return not near_keys(text).isdisjoint(near_keys(other))
+
+
+def are_similar(name: str, other: str) -> bool:
+    """Whether they have more than half of their letters in common."""
+    return SequenceMatcher(None, " ".join(_words(name)), " ".join(_words(other))).ratio() > 1 / 2
+
+
+def may_be_respelled(name: str, other: str) -> bool:
+    """Whether each word of one name has its like in the other.
+
+    >>> may_be_respelled("Ana Berg", "Dr Anna Berg"), may_be_respelled("Anna Berg", "Jonas Berg")
+    (True, False)
+    """
+
+    def are_alike(word: str, counterpart: str) -> bool:
+        return are_similar(word, counterpart) or word == counterpart[0] or counterpart == word[0]
+
+    fewer, more = sorted((_words(name), _words(other)), key=len)
+    has_counterparts = all(any(are_alike(word, counterpart) for counterpart in more) for word in fewer)
+    return are_near(name, other) or (has_counterparts and are_similar(name, other))

@@ -1,0 +1,58 @@
+"""Reads the election from which a new draft is made."""
+
+from collections.abc import Awaitable, Callable
+from typing import TypeVar
+
+from msgspec.structs import replace
+
+from ...ledger.clock import system_time_us
+from ...ledger.cluster_version import UPGRADE_NEEDED
+from ...projections import corrections
+from ...projections.ballot_sources import read_sources
+from ...projections.contacts import current_contact
+from ...projections.queries import ElectionRow
+from ...projections.statements import late_statements, with_statements
+from ...voting.contests.copies import Original
+from ...voting.definitions.draft import ElectionDraft, without_contests
+from ...voting.vote_links import links_among
+from ..plumbing.problems import Refused
+from ..services import Services
+from ..signin.permissions import known_election
+
+T = TypeVar("T")
+
+
+async def read_original(services: Services, row: ElectionRow) -> Original:
+    sources = await services.ask(read_sources, services.private, row)
+    repeats = links_among(sources.drafts, "repeats")
+    first = row
+    while earlier := first.replaces or repeats.pop(first.election, None):
+        first = await services.ask(known_election, earlier)
+    return Original(
+        election=row.election,
+        held=await source_draft(services, row),
+        sources=sources,
+        withdrawn=await services.ask(corrections.withdrawn, row.election),
+        first=None if first is row else await read_original(services, first),
+    )
+
+
+async def source_draft(services: Services, row: ElectionRow) -> ElectionDraft:
+    """Its draft, with those of the dates in force that have not passed. A later deadline passes the count's time."""
+    draft, now_us = row.with_dates(await services.ask(services.draft, row)), system_time_us()
+    opens_us, closes_us = (moment if moment > now_us else 0 for moment in (draft.opens_us, draft.closes_us))
+    counts_us = draft.counts_us and (draft.counts_us if draft.counts_us >= max(now_us, closes_us) else 0)
+    contact = await services.ask(current_contact, services.private, row, draft.contact)
+    corrected = (await services.ask(corrections.of, [row.election]))[row.election]
+    draft = replace(draft, questions=with_statements(draft.questions, await services.ask(late_statements, corrected)))
+    return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us)
+
+
+async def in_readable_form(draft: ElectionDraft, record: Callable[[ElectionDraft], Awaitable[T]]) -> T:
+    """Records a new draft, or only its ballot while some node runs a version that could not read its contests."""
+    try:
+        return await record(draft)
+    except Refused as refused:
+        if refused.refusal != UPGRADE_NEEDED or not draft.contests or draft.takes_nominations:
+            raise
+    return await record(without_contests(draft))

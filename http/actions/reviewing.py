@@ -1,0 +1,61 @@
+"""Shows what the rules of a draft or of a correction will do. Nothing is recorded."""
+
+import asyncio
+
+from falcon.asgi import Request
+from msgspec import UNSET, UnsetType
+
+from ...ledger.format.base64url import b64
+from ...projections.ballot_sources import read_sources
+from ...voting.contests.copies import new_draft
+from ...voting.contests.model import NO_NOMINATIONS, Contests
+from ...voting.contests.review import Review, review_of
+from ...voting.definitions.draft import DraftBody, DraftChange, amended, draft_of
+from ...voting.definitions.language import Language
+from ..plumbing.parse import Input
+from ..plumbing.problems import Refused
+from ..services import Services
+from ..signin.permissions import own_election
+from .amending import encoded
+from .originals import read_original
+
+
+class ReviewBody(Input, frozen=True):
+    """Changes that are not saved yet."""
+
+    contests: Contests | UnsetType = UNSET
+    one_office: bool | UnsetType = UNSET
+
+
+class UnsavedBallot(Input, frozen=True):
+    """The contests of an election that is not drafted yet."""
+
+    contests: Contests
+    one_office: bool = False
+    language: Language = "en"
+
+
+async def review_unsaved(req: Request, body: UnsavedBallot) -> Review:
+    """Raises Refused, DefinitionError."""
+    if not req.context.roles:
+        raise Refused("RoleMissing", "this needs the role organiser, or a seat on a committee")
+    fields = DraftBody("Review", contests=body.contests, one_office=body.one_office, language=body.language)
+    draft = await asyncio.to_thread(draft_of, fields)
+    await encoded(draft, unfinished=True)
+    return await asyncio.to_thread(review_of, "", draft, NO_NOMINATIONS, {})
+
+
+async def review_draft(services: Services, user: bytes, election: bytes, body: ReviewBody) -> Review:
+    """Raises Refused, DefinitionError."""
+    row = await services.ask(own_election, election, user)
+    sources = await services.ask(read_sources, services.private, row)
+    change = DraftChange(contests=body.contests, one_office=body.one_office)
+    if row.eid:
+        nominations = NO_NOMINATIONS
+        draft = await asyncio.to_thread(new_draft, await read_original(services, row), "correction", change)
+    else:
+        nominations = sources.nominations(election)
+        draft = await asyncio.to_thread(amended, sources.derived(election), change, nominations)
+    await encoded(draft, unfinished=True)
+    other_votes = {b64(vote): sources.ballot(vote).candidacies for vote in sources.other_offices(election)}
+    return await asyncio.to_thread(review_of, b64(election), draft, nominations, other_votes)

@@ -1,0 +1,81 @@
+"""One comparison says which names and answers are the same, and the review asks about those that are nearly so."""
+
+import pytest
+
+from ballot.voting.contests.names import are_near, same_key
+from tests.support.drafting import EMPLOYER, contest, employee, question, refused, winners
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+
+def texts(review):
+    return [[mention["text"] for mention in match["mentions"]] for match in review["near_matches"]]
+
+
+@pytest.mark.parametrize(
+    ("text", "other"),
+    [
+        ("McKay", "Mckay"),
+        ("Eva\u00a0 Lund ", "Eva Lund"),
+        ("O\u2019Neil", "O''Neil"),
+        ("Иван", "ИВАН"),
+        ("İpek", "ipek"),
+    ],
+)
+def test_case_spaces_and_apostrophes_make_no_difference(text, other):
+    assert same_key(text) == same_key(other)
+
+
+@pytest.mark.parametrize(
+    ("text", "other"),
+    [("Ward 1.1", "Ward 11"), ("René", "Rene"), ("Søren", "Soren"), ("Mc Kay", "McKay"), ("Jean-Luc", "Jean Luc")],
+)
+def test_accents_and_punctuation_make_a_near_match(text, other):
+    assert same_key(text) != same_key(other) and are_near(text, other)
+
+
+@pytest.mark.parametrize(("form", "office"), [("contests", contest), ("questions", question)])
+@pytest.mark.parametrize("in_meeting", [False, True])
+async def test_a_doubled_space_does_not_give_two_offices(committee, form, office, in_meeting):
+    ballot = {form: [office("Chair", "Eva Lund", "Bo"), office("Treasurer", "Eva  Lund", "Cy")]}
+    if in_meeting:
+        vote = await committee.add_vote(await committee.meeting(one_office=True), **ballot)
+    else:
+        vote = await committee.draft(**ballot, one_office=True)
+    await vote.open()
+    assert winners(await vote.count({"Eva Lund": 3, "Bo": 2}, {"Eva  Lund": 3, "Cy": 2})) == [["Eva Lund"], ["Cy"]]
+
+
+@pytest.mark.parametrize(("votes", "cause"), [(3, "holds_office"), (1, "two_spellings")])
+async def test_a_later_vote_of_a_meeting_knows_her_in_another_spelling(committee, votes, cause):
+    meeting = await committee.meeting(one_office=True)
+    chair = await committee.add_vote(meeting, contests=[contest("Chair", "McKay", "Bo")])
+    clerk = await committee.add_vote(meeting, questions=[question("Clerk", "Mckay", "Cy")])
+    await chair.open()
+    await chair.count({"McKay": votes, "Bo": 2})
+    assert texts(await clerk.post("/review")) == [["Mckay", "McKay"]]
+    assert (await refused(clerk.open())).cause == cause
+
+
+async def test_the_review_asks_about_punctuation_and_says_that_the_limit_restricts_nobody(committee):
+    staff = [employee("Ada", "Acme Ltd"), employee("Bo", "Acme Ltd."), employee("Cy", "Cedar")]
+    board = contest("Board", *staff, rules={"seats": 2}, details=[EMPLOYER])
+    review = await committee.ask("POST", "/review", {"contests": [board]})
+    assert texts(review) == [["Acme Ltd", "Acme Ltd."]]
+    assert not any(limit["restricts"] for limit in review["limits"])
+    staff[1]["details"]["Employer"] = "Acme Ltd"
+    vote = await committee.opened(contests=[board])
+    assert [limit["candidates"] for limit in (await vote.post("/review"))["limits"] if limit["restricts"]] == [
+        ["Ada", "Bo"]
+    ]
+    assert winners(await vote.count({"Ada": 5, "Bo": 3, "Cy": 2})) == [["Ada", "Cy"]]
+
+
+async def test_the_review_asks_about_a_name_until_it_is_told(committee):
+    offices = [contest("Chair", "René", "Bo"), contest("Clerk", "Rene", "Cy")]
+    vote = await committee.draft(contests=offices, one_office=True)
+    assert texts(await vote.post("/review")) == [["René", "Rene"]]
+    for office, person in zip(offices, ("father", "son"), strict=True):
+        office["candidates"][0]["person"] = person
+    review = await vote.post("/review", contests=offices)
+    assert (review["near_matches"], review["people"]) == ([], [])
