@@ -22,6 +22,7 @@ from tests.stories.stage import Stage
 from tests.support.waiting import PATIENCE_S
 from tests.web.shots import device
 from tests.web.test_meeting import RECORDED, WALL, look, motion
+from tests.web.test_signin import sign_in
 
 pytestmark = pytest.mark.cluster
 
@@ -278,6 +279,7 @@ async def test_the_meeting(stage: Stage) -> None:
         Person(stage, CHAIR).sitting("laptop", house.url("manage")) as house.desk,
         device(stage.chromium, "desktop", house.url("meeting/screen"), **WALL) as house.wall,
     ):
+        await sign_in(house.wall, stage.town, CHAIR)
         await house.the_chair_records_the_managers_proxies()
         async with (
             Person(stage, MANAGERS_MAIL).sitting("phone", house.url("meeting")) as house.manager,

@@ -17,7 +17,7 @@ api.dropOtherLink(id);
 
 /** @type {Schemas["CallView"] | null} */
 let call = null;
-/** @type {{view: () => unknown, isWaiting: boolean} | null} */
+/** @type {{view: () => unknown, isWaiting: boolean, asksAddress: boolean} | null} */
 let signIn = null;
 let problem = "";
 /** @type {Member | null} */
@@ -92,9 +92,10 @@ function view() {
   }
   const form = signIn ? null : member?.formView();
   if (form) return form;
+  const forOutsiders = signIn?.asksAddress ? t("refused.MembersOnly") : nothing;
   return html`
     <h1>${t("nominate.title")}</h1>
-    <p class="lead">${shown.version ? asWritten(shown.title) : t("refused.MembersOnly")}</p>
+    <p class="lead">${shown.version ? asWritten(shown.title) : forOutsiders}</p>
     ${signIn?.isWaiting || !shown.version ? nothing : about(shown)} ${warning}
     ${signIn ? html`<div class="card">${signIn.view()}</div>` : member?.view()}
   `;
