@@ -119,7 +119,7 @@ async def test_every_output_has_the_same_verdict_and_reasons(town, seed, weights
             assert [reason for reason in reasons if reason not in text] == [], text
             assert ("Annulled." in text) == bool(results["annulled"])
     assert f"annulled   Question {seed} (6 of 6 voted)" in meeting_text(await chair.show())
-    assert "4. Question 3 (Round 2)" in minutes and "\n4.1" not in minutes
+    assert "4. Question 3 (second round)" in minutes and "\n4.1" not in minutes, minutes
 
 
 async def test_a_corrected_motion_whose_amendment_was_lost_is_simply_carried(town):

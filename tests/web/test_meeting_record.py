@@ -190,7 +190,7 @@ async def test_the_minutes_name_tellers_floor_candidates_and_the_votes_that_each
         """
         Tellers: Tilda Thiel | 1. Discharge | Ann Board | their proxy holder was excluded Finn | 2. Auditor
         The name Bo was changed to Bob. Added to the ballot in the meeting: Cy.
-        3. Open a window? | Annex: who voted how * by show of hands | Finn Cy* Ann
+        3. Open a window? | Annex: who voted how | * by show of hands | Finn Cy* Ann
         For 3 and 1: This vote trusts | For 2: Whoever runs a server could read
         1. Discharge | ticked off by Tilda Thiel.
         """,

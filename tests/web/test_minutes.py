@@ -239,9 +239,9 @@ async def test_hands_a_casting_vote_and_a_second_round_end_in_one_list_of_decisi
         " ".join(sheets),
         """
         Nicht angenommen. | TOP 3 Neuer Zaun Angenommen. Es gab einen Gleichstand. | Ben Okafor ist gewählt.
-        Die Versammlung | Unterbrochen | Fortgesetzt | TOP 1 Begrüßung TOP 2 | Davon 14 per Handzeichen.
-        11 von 16 anwesenden Stimmen | nötig waren 12 | Stichentscheid | TOP 4 | ein weiterer Wahlgang. | 4.1 TOP 4
-        Ben Okafor ist gewählt. | Versammlungsleitung
+        Die Versammlung | Unterbrochen | Fortgesetzt | TOP 1 Begrüßung TOP 2
+        11 von 16 anwesenden Stimmen | nötig waren 12 | Stichentscheid | TOP 4 | ein weiterer Wahlgang. | TOP 4
+        Ben Okafor ist gewählt. | Versammlungsleitung | TOP 2 | Davon 14 per Handzeichen.
         """,
     )
     assert "Server" not in " ".join(sheets[:-1]) and "ankommen" not in " ".join(sheets)

@@ -111,7 +111,7 @@ async def test_a_quorum_that_was_reached_by_removing_voters_says_so_everywhere(c
     to_organiser = await mailed(town, ": Boathouse", "The count is finished")
     to_voters = await mailed(town, ": Boathouse", "The result is in", 4)
     for text in (preview.json()["text"], to_organiser, to_voters):
-        assert "opening (entitled: 10), the result would read: “Too few took part for a decision.”" in text
+        assert "opening (entitled: 10), the result would read: “Not decided: there was no quorum.”" in text
 
 
 async def test_a_meetings_minutes_have_shares_secrecy_cancellations_and_changes_of_its_list(club, console, tmp_path):
