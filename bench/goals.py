@@ -50,6 +50,8 @@ GOALS = {
     "a meeting on one host, voting_s, voters: 1000": Goal(20, more_is_better=False),
     "one host, idle, MB": Goal(500, more_is_better=False),
     "one host, most during an election, MB": Goal(850, more_is_better=False),
+    "a filtered page, longest log by shortest": Goal(2, more_is_better=False),
+    "ballots, of the rate without subscribers: 50": Goal(0.9),
     ADDED_WAIT: Goal(1, more_is_better=False, is_guard=True),
     GROWTH: Goal(2, more_is_better=False, is_guard=True),
     NEW_LEADERS: Goal(0, more_is_better=False, is_guard=True),

@@ -7,8 +7,9 @@ from pathlib import Path
 from msgspec import inspect
 
 from ballot.voting.election.acts import AttributedAct
-from ballot.voting.events import FINDINGS, KINDS, Event
+from ballot.voting.events import FINDINGS, KINDS, Cause, Event
 from ballot.voting.life_cycle import Status
+from ballot.voting.scheme import scheme_casting
 
 ROOT = Path(__file__).parents[1]
 SCRIPT, PROTOCOL = ROOT / "web/schemes/events.mjs", ROOT / "docs/protocol/protocol.md"
@@ -99,6 +100,10 @@ import {{ {", ".join(checks)} }} from "../lib/format/fields.mjs";
 
 /** The public fields of each kind. */
 export const KINDS = {table(kinds)};
+
+/** The events that voters cause, and those of them that record a ballot. */
+export const VOTERS_KINDS = {json.dumps([kind for kind, event in declared() if event.cause is Cause.VOTER])};
+export const BALLOT_KINDS = {json.dumps([kind for kind, _ in declared() if scheme_casting(kind)])};
 
 /** The states of its election in which an event may come. */
 export const LIFE_CYCLE = {table(states)};

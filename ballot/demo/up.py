@@ -102,6 +102,7 @@ def _print_address(console: Console, cluster: Cluster, token: str) -> None:
     console.print(f"    {urls[0]}/{first}\n", style="bold", highlight=False)
     console.print("It makes you the first organiser." if token else 'To sign in, press "Make your own election".')
     console.print(f"Mail for everybody here, codes to sign in too: {urls[0]}/mail/")
+    console.print(f"Watch the ledger grow: {urls[0]}/log/")
     console.print(f"For programs: {'  '.join(f'{url}/api' for url in urls)}")
     for what, port in cluster.ports.moved.items():
         console.print(f"{what}: not at port {port} as before, where something else listens")

@@ -8,7 +8,7 @@ from typing import Any
 
 from falcon.asgi import Request, Response, SSEvent
 
-from .parse import encode
+from .parse import GONE, encode
 from .problems import refusal_of
 
 log = logging.getLogger("ballot.events")
@@ -37,10 +37,10 @@ def stopping_of(req: Request) -> asyncio.Event:
 
 
 async def moments(req: Request, every_s: float = POLL_S) -> AsyncIterator[float]:
-    """The time in seconds, now and at every multiple of `every_s`, until `LASTS_S` are over or the worker ends."""
+    """The time in seconds, now and at every multiple of `every_s`, until `LASTS_S` are over or either side ends."""
     stopping, began = stopping_of(req), monotonic()
     yield time()
-    while monotonic() < began + LASTS_S:
+    while monotonic() < began + LASTS_S and GONE not in req.scope:
         try:
             async with asyncio.timeout(every_s - time() % every_s):
                 await stopping.wait()

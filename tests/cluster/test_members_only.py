@@ -119,6 +119,11 @@ async def test_a_member_signs_in_to_see_the_ballot_and_to_check_the_result(club:
             await expect(page.get_by_text("only to members")).to_be_visible()
             await sign_in(page, club, voter.account.email)
             await expect(page.locator(".levels .passed")).to_have_count(5)
+        async with device(chromium, "phone", f"{url}/log/#{b64(election)}") as page:
+            await expect(page.get_by_text("Sign in as a member")).to_be_visible()
+            await picture(page, "members-log")
+            await sign_in(page, club, voter.account.email)
+            await expect(page.locator("[data-kind=TallyPublished]")).to_contain_text("Verified")
 
 
 @pytest.mark.skipif(PROGRAM is None, reason=MISSING)

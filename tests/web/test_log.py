@@ -141,3 +141,18 @@ def test_neither_a_voter_nor_a_trustee_believes_a_void_opening(is_void: bool, tm
     told = {"shown": cluster.view | {"id": b64(ELECTION)}, "n": modulus("trustee").hex()}
     said = "no majority of the nodes confirms this opening" if is_void else "believed"
     assert run_page("opening", tmp_path, cluster, told) == [said, said]
+
+
+def test_it_asks_the_next_node_when_one_has_fallen_behind():
+    assert node.evaluate("""
+        import { Reader } from "./web/lib/client/reader.mjs";
+        globalThis.fetch = async (url) => {
+          const last = url.startsWith("behind") ? 3 : 9;
+          if (url.includes("/members")) return Response.json({ entries: [], next: null, last });
+          if (last < 9) return Response.json({ refusal: "BadRange" }, { status: 422 });
+          return Response.json({ proof: ["AAAA"] });
+        };
+        const reader = new Reader(["behind", "current"]);
+        const answers = [reader.membershipEntries(2, 9), reader.consistency(3, 9), reader.inclusion(4, 9)];
+        for (const answer of await Promise.all(answers)) console.log(answer.length);
+    """) == [0, 1, 1]

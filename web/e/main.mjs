@@ -106,7 +106,7 @@ function electionView(election) {
     ${isNamed(election) && election.status === "tallied" ? namedVotes.view(id, election.questions, namedHeading(id, state.results)) : nothing}
     <div class="sides">
       <section><h2>${t("e.turnout")}</h2>${turnout(election)}</section>
-      <section><h2>${t("e.dates")}</h2>${dates(election)}${plannedCount(election)}</section>
+      <section><h2>${t("e.dates")}</h2>${dates(election)}${plannedCount(election)}<p><a href="/log/#${id}">${t("e.timeline")}</a></p></section>
       ${trustees(election)}
     </div>
     ${correctionList(election.corrections)}

@@ -1,80 +1,192 @@
-// The public log: which servers keep it, who signed for it, and whether all show the same one.
+// @ts-check
+// The ledger as it grows, and the servers that keep it. /log/#ID is the timeline of one election.
 
-import { compareNodes } from "../lib/client/compare.mjs";
-import { api, explain } from "../ui/api.mjs";
-import { button, notice, table } from "../ui/components.mjs";
-import { locale, t } from "../ui/i18n.mjs";
+import { KINDS } from "../schemes/events.mjs";
+import { api, explain, isSignedOut, Refused } from "../ui/api.mjs";
+import { asWritten, button, notice } from "../ui/components.mjs";
+import { t } from "../ui/i18n.mjs";
 import { html, nothing, openPage } from "../ui/page.mjs";
-import { comparePages } from "./pages.mjs";
+import { SignIn } from "../ui/signin.mjs";
+import { Chain } from "./chain.mjs";
+import { askServers, clusterView } from "./cluster.mjs";
+import { compare, comparisonView } from "./comparison.mjs";
+import { PERSONAL_KINDS } from "./fields.mjs";
+import { Timeline } from "./timeline.mjs";
+import { Verifier } from "./verifier.mjs";
 
-const state = { busy: false, compared: null, pages: null, problem: "" };
+const LOOK_MS = 1000;
+/** So many of the newest events are verified unasked, but only a few at each look, to spare a busy server. */
+const UNASKED = 20;
+const UNASKED_AT_ONCE = 5;
+const ALL_KINDS = Object.keys(KINDS).sort();
+/** @type {Record<string, string[]>} */
+const GROUPS = { all: [], milestones: ALL_KINDS.filter((kind) => !PERSONAL_KINDS.has(kind)) };
 
-async function compare() {
-  Object.assign(state, { busy: true, problem: "" });
+const election = location.hash.slice(1);
+const verifier = new Verifier(api);
+const state = {
+  title: "",
+  /** The name of a group of kinds, or one kind. */
+  choice: "all",
+  wantsSignIn: false,
+  chain: /** @type {Chain | null} */ (null),
+  nodes: [{ number: 1, url: location.origin }],
+  servers: /** @type {import("./cluster.mjs").Server[]} */ ([]),
+  comparison: /** @type {import("./comparison.mjs").Comparison | null} */ (null),
+  isComparing: false,
+  problem: "",
+};
+
+let frame = 0;
+/** Hundreds of events can arrive at once, and are drawn together. */
+function updateSoon() {
+  cancelAnimationFrame(frame);
+  frame = requestAnimationFrame(() => page.update());
+}
+
+async function showEvents() {
+  state.chain?.timeline.stop();
+  const timeline = new Timeline(api, { election, kinds: GROUPS[state.choice] ?? [state.choice] }, updateSoon);
+  state.chain = new Chain(timeline, verifier, updateSoon);
+  state.wantsSignIn = false;
+  await timeline.loadEarlier();
+  if (!election || timeline.error) return;
+  const shown = await api.get(/** @type {const} */ (`/api/elections/${election}`)).catch(() => null);
+  state.title = shown?.title ?? ""; // Not everybody may see it.
+  page.update();
+}
+
+async function verifyNewest() {
+  const { chain } = state;
+  const due = chain?.timeline.events.slice(0, UNASKED).filter((event) => verifier.isDue(event)) ?? [];
+  for (const event of due.slice(0, UNASKED_AT_ONCE)) await chain?.verify(event);
+}
+
+async function lookAtServers() {
+  const answering = () => state.servers.map(({ health }) => Boolean(health)).join();
+  const before = answering();
+  state.servers = await askServers(state.nodes);
+  page.update();
+  if (state.comparison && !state.isComparing && !serversDisagree() && answering() !== before) compareServers();
+}
+
+/** @param {() => Promise<void>} look */
+async function repeatWhileVisible(look) {
+  if (!document.hidden) await look();
+  setTimeout(repeatWhileVisible, LOOK_MS, look);
+}
+
+async function findNodes() {
+  const { nodes } = await api.get("/api/nodes");
+  if (nodes.length) state.nodes = nodes;
+}
+
+async function compareServers() {
+  state.isComparing = true;
+  state.problem = "";
   page.update();
   try {
-    const { nodes } = await api.get("/api/nodes");
-    const all = nodes.length ? nodes : [{ number: 1, url: location.origin }];
-    [state.compared, state.pages] = await Promise.all([compareNodes(all), comparePages(all)]);
+    await findNodes();
+    state.comparison = await compare(state.nodes);
   } catch (error) {
     state.problem = explain(error).text;
   }
-  state.busy = false;
+  state.isComparing = false;
   page.update();
 }
 
+const serversDisagree = () => state.comparison?.nodes.some((node) => node.state === "other");
+
 function view() {
   return html`
-    <h1>${t("log.title")}</h1>
-    <p>${t("log.about")}</p>
-    ${state.problem ? notice({ kind: "bad", text: state.problem }) : nothing}
-    ${state.compared ? outcome(state.compared) : nothing}
-    <div class="actions">
-      ${button(t("log.compare"), { kind: "main", busy: state.busy, onClick: compare })}
-      <a class="button quiet" href="/check/">${t("log.check")}</a>
+    <div class="opening">
+      <div>${election ? electionHeading() : html`<h1>${t("log.title")}</h1><p class="soft">${t("log.about")}</p>`}</div>
+      ${state.servers.length ? clusterView(state.servers) : nothing}
     </div>
+    ${serversDisagree() ? notice({ kind: "bad", title: t("log.differ"), text: t("log.differ.about") }) : nothing}
+    ${state.chain ? eventsSection(state.chain) : nothing} ${election ? nothing : comparisonSection()}
   `;
 }
 
-function outcome({ nodes, members, signers, witnesses, size }) {
-  const columns = [{ label: t("log.server") }, { label: t("log.shows") }];
-  const row = ({ number, url, state: how, size: own }) => [
-    html`${t("log.number", { number })}<br /><span class="soft small">${new URL(url).host}</span>`,
-    html`<span class="tag ${TAGS[how]}">${t(`log.is.${how}`)}</span><br />
-      <span class="soft small">${t("log.entries")}: ${own ? own.toLocaleString(locale()) : "–"}</span>`,
-  ];
+const electionHeading = () => html`
+  <h1>${state.title ? asWritten(state.title) : t("log.timeline")}</h1>
+  <p class="soft">${t("log.timeline.about")}</p>
+  <p><a href="/e/#${election}">${t("log.timeline.election")}</a> · <a href="/log/">${t("log.timeline.all")}</a></p>
+`;
+
+/** @param {Chain} chain */
+function eventsSection(chain) {
+  const { error, isLoading, isPaused } = chain.timeline;
+  const refusal = error instanceof Refused ? error.refusal : "";
+  if (refusal === "MembersOnly") return signInSection(explain(error).text);
+  if (isSignedOut(error)) return signInSection(t("log.members"));
+  if (election && (refusal === "UnknownElection" || refusal === "BadParameter")) {
+    return notice({ kind: "warn", text: t("log.timeline.unknown") });
+  }
+  if (error) {
+    return html`${notice({ kind: "bad", text: explain(error).text })}${button(t("log.retry"), { onClick: showEvents })}`;
+  }
+  const { rows, waiting, hasEarlier } = chain.timeline.shown;
+  const resume = waiting ? t("log.waiting", { count: waiting }) : t("log.resume");
   return html`
-    ${verdict(nodes)}
-    ${table({ caption: t("log.servers"), columns, rows: nodes.map(row) })}
-    <h2>${t("log.signed")}</h2>
-    <p>${t("log.signed.by", { count: signers.length, all: members.length, size })}</p>
-    <ul>${signers.map((name) => html`<li>${name}</li>`)}</ul>
-    <h2>${t("log.pages")}</h2>
-    ${pagesView(state.pages)}
-    <h2>${t("log.witnesses")}</h2>
-    ${witnesses.length ? html`<ul>${witnesses.map((name) => html`<li>${name}</li>`)}</ul>` : html`<p>${t("log.witnesses.none")}</p>`}
+    <section>
+      <div class="toolbar">
+        <h2>${t("log.events")}</h2>
+        ${button(isPaused ? resume : t("log.pause"), { kind: "quiet", onClick: () => chain.togglePause() })}
+        ${kindChooser()}
+      </div>
+      ${rows.length ? chain.view(rows) : html`<p class="card">${t(isLoading ? "log.loading" : "log.empty")}</p>`}
+      <div class="actions">
+        ${hasEarlier ? button(t("log.earlier"), { busy: isLoading, onClick: () => chain.timeline.loadEarlier() }) : nothing}
+        ${api.user || state.wantsSignIn ? nothing : button(t("log.signin"), { kind: "quiet", onClick: askWho })}
+      </div>
+      ${state.wantsSignIn ? signInSection(t("log.signin")) : nothing}
+      <p class="limits soft small">
+        ${t("log.limits")} <a href=${election ? `/check/#${election}` : "/check/"}>${t("log.check")}</a>
+      </p>
+    </section>
   `;
 }
 
-function pagesView({ version, at, others }) {
-  if (others.length)
-    return notice({
-      kind: "bad",
-      title: t("log.pages.differ", { numbers: others.join(", ") }),
-      text: t("log.pages.differ.about"),
-    });
-  return html`<p>${version ? t("log.pages.same", { version, at }) : t("log.pages.none")}</p>`;
+function kindChooser() {
+  const choose = (/** @type {{target: HTMLSelectElement}} */ { target }) => {
+    state.choice = target.value;
+    showEvents();
+  };
+  /** @param {string} value @param {string} label */
+  const option = (value, label) => html`<option value=${value} ?selected=${value === state.choice}>${label}</option>`;
+  return html`
+    <select class="input" aria-label=${t("log.filter")} @change=${choose}>
+      ${Object.keys(GROUPS).map((group) => option(group, t(`log.filter.${group}`)))}
+      <optgroup label=${t("log.filter")}>${ALL_KINDS.map((kind) => option(kind, kind))}</optgroup>
+    </select>
+  `;
 }
 
-const TAGS = { same: "good", away: "warn", other: "bad" };
-
-function verdict(nodes) {
-  const count = (how) => nodes.filter(({ state: own }) => own === how).length;
-  if (count("other")) return notice({ kind: "bad", title: t("log.differ"), text: t("log.differ.about") });
-  if (count("away"))
-    return notice({ kind: "warn", title: t("log.away", { count: count("away") }), text: t("log.away.about") });
-  return notice({ kind: "good", title: t("log.same", { count: nodes.length }), text: t("log.same.about") });
+function askWho() {
+  state.wantsSignIn = true;
+  page.update();
+  document.getElementById("email")?.focus();
 }
 
-const page = await openPage({ areas: ["public"], languages: ["en", "de", "fr"], view });
-await compare();
+/** @param {string} reason */
+const signInSection = (reason) => html`<div class="card entrance"><p>${reason}</p>${signIn.view()}</div>`;
+
+const comparisonSection = () => html`
+  <section class="agreement">
+    <h2>${t("log.agreement")}</h2>
+    ${state.problem ? notice({ kind: "bad", text: state.problem }) : nothing}
+    ${state.comparison ? comparisonView(state.comparison) : nothing}
+    ${button(t("log.compare"), { busy: state.isComparing, onClick: compareServers })}
+  </section>
+`;
+
+const page = await openPage({ areas: ["public"], languages: ["en", "de", "fr"], wide: true, view });
+const signIn = new SignIn(page, showEvents);
+addEventListener("hashchange", () => location.reload());
+
+// Without the list of nodes, the page shows the one that served it.
+await Promise.all([showEvents(), findNodes().catch(() => {})]);
+repeatWhileVisible(lookAtServers);
+repeatWhileVisible(verifyNewest);
+if (!election) await compareServers();

@@ -132,6 +132,10 @@ export const KINDS = {
   NamedBallotsPublished: { election: id, eid: hash, ballots: list(pair(id, blob), 200), last: truth },
 };
 
+/** The events that voters cause, and those of them that record a ballot. */
+export const VOTERS_KINDS = ["BallotCast", "CredentialIssued", "CredentialUnused", "MixBallotCast", "NamedBallotCast"];
+export const BALLOT_KINDS = ["BallotCast", "MixBallotCast", "NamedBallotCast"];
+
 /** The states of its election in which an event may come. */
 export const LIFE_CYCLE = {
   MeetingAdjourned: when(["draft"], "ballots", "OutsideMeeting"),

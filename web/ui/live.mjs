@@ -1,6 +1,6 @@
 // A meeting as it goes on (docs/reference/api.md, "Meetings"), for as long as the page likes and whatever the network does.
 
-import { send } from "../lib/client/nodes.mjs";
+import { send, serverSentEvents } from "../lib/client/nodes.mjs";
 import { api, Refused } from "./api.mjs";
 
 /** A node says the time every ten seconds. */
@@ -76,15 +76,11 @@ async function listen(node, path, signal, hear) {
   const token = await api.accessToken();
   const headers = token ? { Authorization: `Bearer ${token}` } : {};
   const response = await send([node], path, { headers, signal });
-  const [reader, decoder] = [response.body.getReader(), new TextDecoder()];
-  for (let rest = "", read = await reader.read(); !read.done; read = await reader.read()) {
-    const blocks = (rest + decoder.decode(read.value, { stream: true })).split("\n\n");
-    rest = blocks.pop();
-    for (const lines of blocks.map((block) => block.split("\n"))) {
-      const field = (name) => lines.find((line) => line.startsWith(`${name}: `))?.slice(name.length + 2);
-      api.noteIndex(Number(field("id"))); // What the page reads because of an event must not be older.
+  for await (const messages of serverSentEvents(response)) {
+    for (const { id, event, data } of messages) {
+      api.noteIndex(Number(id)); // What the page reads because of an event must not be older.
       // Apart from this loop, so that a fault of the page is not taken for one of the network.
-      if (field("event")) queueMicrotask(() => hear(field("event"), field("data")));
+      if (event) queueMicrotask(() => hear(event, data));
     }
   }
 }

@@ -10,6 +10,7 @@ import { readCode } from "../format/codes.mjs";
 import { loadVoting } from "../scheme/voter.mjs";
 import { Account, memory } from "./account.mjs";
 import { keptVote, provenElection, sealBallot, standingOf } from "./casting.mjs";
+import { followEvents } from "./events.mjs";
 import { Log } from "./log.mjs";
 import { LoginStore } from "./login-store.mjs";
 import { NoAnswer, Refused, Untrusted } from "./nodes.mjs";
@@ -232,6 +233,16 @@ export class Ballot {
   /** The count with every round, and what it decides. @param {string} id @returns {Promise<Results>} */
   results(id) {
     return this.account.get(/** @type {const} */ (`/api/elections/${id}/results`));
+  }
+
+  /**
+   * The ledger's events from the index `from` on, once and in order, as the nodes list them. It waits for new ones and
+   * reconnects by itself, until the loop is left or `signal` aborts. Their `fields` need a login.
+   * @param {{from?: number, kinds?: string[], election?: string, signal?: AbortSignal}} [options]
+   * @returns {AsyncGenerator<import("#api").Schemas["LedgerEvent"], void>}
+   */
+  events(options) {
+    return followEvents(this.account, options);
   }
 
   #forgetLogin() {

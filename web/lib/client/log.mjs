@@ -124,6 +124,13 @@ export class Log {
     return voters(await this.#follow(note)).map(({ name }) => name);
   }
 
+  /** The tree in a believed note, and the names of its `signers` among so many `servers`. Throws as `follow`. */
+  async signed(note) {
+    const members = voters(await this.#follow(note));
+    const { size, root, names } = await verifyNote(note, this.origin, members);
+    return { size: Number(size), root, signers: names.sort(), servers: members.length };
+  }
+
   /** Notes take turns. Two that were checked at once could each continue the known log, and contradict each other. */
   #follow(note) {
     const members = this.#following.then(() => this.#believe(note));

@@ -121,6 +121,23 @@ async function sendTo(node, path, options, limitMs) {
   throw new Refused({ status: response.status, refusal: "", election, ...problem });
 }
 
+/**
+ * Reads server-sent events as the nodes write them, and yields those that arrive together. Throws NoAnswer.
+ * @param {Response} response @returns {AsyncGenerator<{id?: string, event?: string, data?: string}[], void>}
+ */
+export async function* serverSentEvents(response) {
+  const reader = response.body.getReader();
+  const decoder = new TextDecoder();
+  let rest = "";
+  for (;;) {
+    const { done, value } = await reader.read().catch((error) => Promise.reject(new NoAnswer(error.message)));
+    if (done) return;
+    const blocks = (rest + decoder.decode(value, { stream: true })).split("\n\n");
+    rest = blocks.pop();
+    yield blocks.map((block) => Object.fromEntries(block.split("\n").map((line) => line.split(/: (.*)/s))));
+  }
+}
+
 /** An answer that breaks off or times out after its headers is no answer either. @param {Response} response */
 function withCheckedBody(response) {
   for (const method of ["json", "text", "arrayBuffer", "blob"]) {

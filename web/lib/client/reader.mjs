@@ -62,8 +62,10 @@ export class Reader {
   async #members(from, size) {
     for (const pauseMs of [0, 30, 150, 600]) {
       if (pauseMs) await new Promise((done) => setTimeout(done, pauseMs));
-      const found = await this.#get(`members?from=${from}`);
-      if (found.last >= size) return found;
+      for (const nodes of this.#rotations()) {
+        const found = await this.#get(`members?from=${from}`, false, nodes);
+        if (found.last >= size) return found;
+      }
     }
     throw new NoAnswer(`the node has not got to entry ${size} yet`);
   }
@@ -84,17 +86,35 @@ export class Reader {
   offer(_proof) {}
 
   async inclusion(index, size) {
-    return (await this.#get(`proof/inclusion?index=${index}&size=${size}`)).proof.map(unbase64url);
+    return this.#proof(`inclusion?index=${index}&size=${size}`);
   }
 
   async consistency(old, size) {
     if (old === size) return [];
-    return (await this.#get(`proof/consistency?old=${old}&new=${size}`)).proof.map(unbase64url);
+    return this.#proof(`consistency?old=${old}&new=${size}`);
   }
 
-  async #get(path, asMember = false) {
+  async #proof(path) {
+    let refusal;
+    for (const nodes of this.#rotations()) {
+      try {
+        return (await this.#get(`proof/${path}`, false, nodes)).proof.map(unbase64url);
+      } catch (error) {
+        if (error.refusal !== "BadRange") throw error;
+        refusal = error;
+      }
+    }
+    throw refusal;
+  }
+
+  /** The nodes, with each of them first in turn. A node that has fallen behind still answers, but cannot help. */
+  #rotations() {
+    return this.nodes.map((_, first) => [...this.nodes.slice(first), ...this.nodes.slice(0, first)]);
+  }
+
+  async #get(path, asMember = false, nodes = this.nodes) {
     try {
-      return await (await sendPatiently(this.nodes, `/api/ledger/${path}`)).json();
+      return await (await sendPatiently(nodes, `/api/ledger/${path}`)).json();
     } catch (error) {
       if (error.refusal !== "NotAuthenticated" || !asMember || !this.member) throw error;
       return this.member.get(`/api/ledger/${path}`);

@@ -88,7 +88,7 @@ export async function verifyNote(note, origin, members) {
   }
   if (signed.cosigned.size <= Math.floor(members.length / 2)) refuse("no majority");
   if (!signed.signed.size) refuse("no RSA-PSS signature of a member");
-  return { ...checkpoint, signers: signed.cosigned.size };
+  return { ...checkpoint, signers: signed.cosigned.size, names: [...signed.cosigned] };
 }
 
 /**

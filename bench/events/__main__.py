@@ -1,0 +1,34 @@
+"""`python -m bench.events`: a filtered page in a short and a long log, and ballots with and without subscribers."""
+
+import click
+
+from bench import goals
+from bench.report import numbers, show
+
+from .pages import measure_pages
+from .subscribers import measure_subscribers
+
+
+@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.option("--lengths", default="10000,100000", show_default=True, callback=numbers, help="Entries of the two logs.")
+@click.option("--subscribers", default=50, show_default=True, help="Open streams, spread over the nodes.")
+@click.option("--ballots", default=2000, show_default=True, help="Ballots of each measurement.")
+@click.option("--pairs", default=6, show_default=True, help="Measurements with and without subscribers.")
+@click.option("--json", "as_json", is_flag=True, help="Print one JSON document.")
+@goals.option
+def main(lengths: list[int], subscribers: int, ballots: int, pairs: int, as_json: bool, check: bool) -> None:
+    """Measure in pairs whose order alternates, and report the median of the pairs' ratios."""
+    pages = measure_pages(min(lengths), max(lengths))
+    rates = measure_subscribers(subscribers, ballots, pairs)
+    show({"a filtered page": pages, f"ballots a second, with {subscribers} subscribers": rates}, as_json)
+    if check:
+        goals.compare(
+            {
+                "a filtered page, longest log by shortest": max(row["ratio"] for row in pages),
+                f"ballots, of the rate without subscribers: {subscribers}": min(row["ratio"] for row in rates),
+            }
+        )
+
+
+if __name__ == "__main__":
+    main()
