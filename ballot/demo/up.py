@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import shlex
+import sys
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -85,7 +87,7 @@ def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbo
             _, has_roles = sample_election.real_use(cluster.nodes[0].settings)
             if has_roles:
                 local.end_link()
-            _print_address(console, cluster, local.make_link())
+            _print_address(console, cluster, local.make_link(), drills=drills)
             cluster.run_beside(sample_election.__name__, "sample.log")
             logs = [FollowedLog(node.number, node.log, earlier.get(node.log, 0)) for node in cluster.nodes]
             _stay(console, cluster, organiser, local, logs if verbose else [])
@@ -94,7 +96,7 @@ def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbo
             cluster.stop()
 
 
-def _print_address(console: Console, cluster: Cluster, token: str) -> None:
+def _print_address(console: Console, cluster: Cluster, token: str, *, drills: bool) -> None:
     """Prints the address to open. `token` makes the first organiser, if there is none yet."""
     urls = [node.url for node in cluster.nodes]
     first = f"manage/#first={token}" if token else ""
@@ -103,6 +105,10 @@ def _print_address(console: Console, cluster: Cluster, token: str) -> None:
     console.print("It makes you the first organiser." if token else 'To sign in, press "Make your own election".')
     console.print(f"Mail for everybody here, codes to sign in too: {urls[0]}/mail/")
     console.print(f"Watch the ledger grow: {urls[0]}/log/")
+    if drills:
+        settings = shlex.quote(str(cluster.nodes[0].environment_file))
+        drill = f". {settings} && {shlex.quote(sys.executable)} -m ballot drill failover --force"
+        console.print(f"Kill the leader, from another shell: {drill}", markup=False, highlight=False)
     console.print(f"For programs: {'  '.join(f'{url}/api' for url in urls)}")
     for what, port in cluster.ports.moved.items():
         console.print(f"{what}: not at port {port} as before, where something else listens")

@@ -3,6 +3,7 @@
 
 import { KINDS } from "../schemes/events.mjs";
 import { api, explain, isSignedOut, Refused } from "../ui/api.mjs";
+import { CodeSignIn, WORDS } from "../ui/code-signin.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing, openPage } from "../ui/page.mjs";
@@ -181,8 +182,8 @@ const comparisonSection = () => html`
   </section>
 `;
 
-const page = await openPage({ areas: ["public"], languages: ["en", "de", "fr"], wide: true, view });
-const signIn = new SignIn(page, showEvents);
+const page = await openPage({ areas: ["public", WORDS], languages: ["en", "de", "fr"], wide: true, view });
+const signIn = new CodeSignIn(page, showEvents, { mail: new SignIn(page, showEvents) });
 addEventListener("hashchange", () => location.reload());
 
 // Without the list of nodes, the page shows the one that served it.
