@@ -92,7 +92,7 @@ demo: redis $(DEMO_STAMP) ## run a whole election on a three-node cluster (BALLO
 	$(BIN)/ballot demo $(if $(BALLOTS),--ballots $(BALLOTS))
 
 up: redis $(DEMO_STAMP) ## start a three-node cluster on this machine, with its own PostgreSQL and Redis
-	$(BIN)/ballot up
+	$(BIN)/ballot up --drills
 
 test: lint unit election-test ## for every change: style, types, the quick tests, and one whole election in a browser
 
@@ -217,6 +217,7 @@ bench: $(STAMP) ## measure the ledger beside etcd, casts over HTTP, audit, tally
 	$(BIN)/python -m bench.audit --check
 	$(BIN)/python -m bench.compare --check
 	$(BIN)/python -m bench.rebuild --check
+	$(BIN)/python -m bench.events --check
 	$(BIN)/python -m bench.tally
 	$(BIN)/python -m bench.mail
 	$(BIN)/python -m bench.meeting --check

@@ -13,7 +13,7 @@ from .subscribers import measure_subscribers
 @click.option("--lengths", default="10000,100000", show_default=True, callback=numbers, help="Entries of the two logs.")
 @click.option("--subscribers", default=50, show_default=True, help="Open streams, spread over the nodes.")
 @click.option("--ballots", default=2000, show_default=True, help="Ballots of each measurement.")
-@click.option("--pairs", default=6, show_default=True, help="Measurements with and without subscribers.")
+@click.option("--pairs", default=4, show_default=True, help="Measurements with and without subscribers.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON document.")
 @goals.option
 def main(lengths: list[int], subscribers: int, ballots: int, pairs: int, as_json: bool, check: bool) -> None:

@@ -10,6 +10,7 @@ import msgspec
 
 from ...ledger.format.base64url import b64
 from ...voting.readable import EventFilter, require_known_kinds
+from ...voting.unreadable import UnreadableEntry
 from ..export.answer import Gone, SourceError, is_url
 from ..export.download import Downloaded, records_of
 from ..export.records import CutShort, Record
@@ -61,13 +62,12 @@ def log_command(
     wanted = EventFilter(kinds, election)
     with failures(), login(email, source), closing(EventReader(Pin(genesis).hash, accepted)) as reader:
         for records in _downloads(source) if follow else [open_source(source)]:
-            knew_all = not reader.first_unknown
+            reported = len(reader.unreadable.entries)
             for signed in reader.read(records, wanted.matches):
                 say(json.dumps(msgspec.to_builtins(signed.event)) if as_json else one_line(signed.event))
             if election and election not in reader.elections:
                 raise click.BadParameter(f"no event names {b64(election)}", param_hint="--election")
-            if knew_all:
-                _warn_of_unknown(reader)
+            _warn_of(reader.unreadable.entries[reported:])
 
 
 @click.command("show")
@@ -94,12 +94,12 @@ def show_command(
         say(json.dumps({**msgspec.to_builtins(signed.event), **checkpoint, "signers": signatures_by_node(signed)}))
     else:
         say(*in_full(signed))
-    _warn_of_unknown(reader)
+    _warn_of(reader.unreadable.entries)
 
 
-def _warn_of_unknown(reader: EventReader) -> None:
-    if reader.first_unknown:
-        say(f"A newer version wrote entry {reader.first_unknown}, so void entries after it are not marked.", err=True)
+def _warn_of(unreadable: list[UnreadableEntry]) -> None:
+    for entry in unreadable:
+        say(f"A newer version wrote entry {entry.position}, so related entries are not marked if void.", err=True)
 
 
 def _downloads(node: str) -> Iterator[Iterator[Record]]:

@@ -12,6 +12,7 @@ from ...ledger.format.members import membership_of
 from ...ledger.format.succession import Succession, SuccessionError
 from ...voting.events import KINDS
 from ...voting.readable import LedgerEvent, describe, named_election
+from ...voting.unreadable import Unreadable
 from ..audit.logtree import LogTree
 from ..audit.scratch import Scratch
 from ..audit.succession import Follower
@@ -41,8 +42,7 @@ class EventReader:
         self._previous: Entry | None = None
         self.covered = 0
         self.elections: set[bytes] = set()
-        # The first entry of an unknown kind. What it changed is not known, so no later entry is called void.
-        self.first_unknown = 0
+        self.unreadable = Unreadable()
 
     def close(self) -> None:
         self._scratch.close()
@@ -87,11 +87,13 @@ class EventReader:
         return Succession.founded(membership_of(entry.fields))
 
     def _apply(self, entry: Entry) -> bool:
-        """Holds the entry against the rules, and returns whether it is void."""
+        """Holds the entry against the rules, and returns whether it is known to be void."""
         self.elections.add(named_election(entry))
+        if self.unreadable.skips(entry):
+            return False
         if entry.kind not in KINDS:
-            self.first_unknown = self.first_unknown or entry.index
-        return not self.first_unknown and not self._state.apply(entry)
+            self.unreadable.add(entry, "UnknownKind", entry.kind)
+        return not self._state.apply(entry)
 
     def _verify(self, note: bytes) -> tuple[Checkpoint, dict[Signature, set[str]]]:
         if self._members is None:

@@ -1,6 +1,6 @@
 """The pictures that README and docs show: the choir's vote, a chess club, and the sample of `ballot up`. make pictures
 
-With the argument `choir`, `club` or `sample` it takes only those.
+With the argument `choir`, `club`, `ledger` or `sample` it takes only those.
 """
 
 import asyncio
@@ -18,6 +18,7 @@ from tests.stories import console
 from tests.stories.people import Person, press, says
 from tests.stories.stage import Stage, staged
 from tests.stories.test_choir import Choir
+from tests.web.ledger_picture import picture_the_ledger
 from tests.web.shots import browser, device
 from tests.web.test_chair import add_vote, save_vote
 from tests.web.test_console_codes import choose_way, go, print_letters
@@ -170,7 +171,6 @@ async def take_sample(url: str, election: str) -> None:
         for size, path, shown, name in (
             ("desktop", f"/e/#{election}", ".result", "result"),
             ("phone", f"/check/#{election}", "main", "check"),
-            ("desktop", "/log/", "main", "log"),
         ):
             async with device(chromium, size, device_scale_factor=1) as page:
                 page.set_default_timeout(1000 * PATIENCE_S)
@@ -182,7 +182,7 @@ async def take_sample(url: str, election: str) -> None:
 async def ready(page: Page, path: str) -> None:
     if path.startswith("/check/"):
         await page.click(".button.main")
-    await page.wait_for_selector(".notice.good" if path == "/log/" else ".winner")
+    await page.wait_for_selector(".winner")
 
 
 async def crop(page: Page, shown: str, file: Path) -> None:
@@ -210,5 +210,11 @@ def picture_the_sample() -> None:
 
 
 if __name__ == "__main__":
-    for name in sys.argv[1:] or ["choir", "club", "sample"]:
-        {"choir": picture_the_choir, "club": picture_the_club, "sample": picture_the_sample}[name]()
+    SCENES = {
+        "choir": picture_the_choir,
+        "club": picture_the_club,
+        "ledger": picture_the_ledger,
+        "sample": picture_the_sample,
+    }
+    for name in sys.argv[1:] or SCENES:
+        SCENES[name]()

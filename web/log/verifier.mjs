@@ -57,7 +57,7 @@ export class Verifier {
     const { size, root, signers, servers } = await this.#signed(shown.checkpoint);
     const proof = shown.proof.map(unbase64url);
     demand(isIncluded(entry.leaf, event.index - 1, size, proof, root), "the entry is not in the signed log");
-    const fields = shownFields(entry);
+    const fields = shownFields({ kind: event.kind, publicPart: unbase64url(shown.public) });
     const named = fields?.find(({ name }) => name === "election")?.value;
     demand(!election || !fields || named === election, "the entry belongs to another election");
     return { state: "verified", proof: { size, steps: proof.length, signers, servers }, fields };
