@@ -58,7 +58,8 @@ async def test_the_route_and_the_command_list_the_same_events(town, counted):
     verified = [json.loads(line) for line in printed.stdout.splitlines()]
     assert printed.exit_code == 0 and verified[0]["hash"] == town.cluster.genesis.hash.hex()
     assert (await listed(town, "limit=7"))[: len(verified)] == verified
-    assert "@example.org" not in printed.stdout
+    registered = [event for event in verified if event["kind"] == "UserRegistered"]
+    assert {name for event in registered for name in event["fields"]} - {"command"} == {"user"}  # No private part.
 
 
 @pytest.mark.parametrize("kinds", [[], ["BallotCast"], ["UserRegistered", "ElectionClosed", "CredentialIssued"]])
