@@ -59,6 +59,7 @@ from .routes import (
     roll,
     rulings,
     secrecy,
+    tidying,
     trustees,
     voters,
 )
@@ -86,6 +87,7 @@ ROUTES: tuple[type[Routes], ...] = (
     *(copies.Copies, quorum.Quorums, host.Host, branding.BrandingRoutes, earlier.IdentityKeys),
     *(nominations.Nominations, nominations.OwnNominations),
     secrecy.Secrecy,
+    tidying.Tidying,
     trustee_link.TrusteeLinkAuth,
 )
 INDEXES = (diag.DiagnosisIndex, openapi.OpenApi)

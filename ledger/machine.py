@@ -55,7 +55,7 @@ class StateMachine(Protocol):
         """Leadership began or ended: forgets everything that was proposed and is not committed."""
 
     def erased(self, entry: Entry) -> Sequence[Erased]:
-        """Which private parts a `PrivateErased` deletes: never more than it names."""
+        """Which private parts an erasure deletes: never more than it names."""
 
     async def apply(self, entries: Sequence[Entry]) -> Iterable[Statement]:
         """The SQL statements that bring committed entries into the tables. The caller runs them in one transaction."""

@@ -1,6 +1,7 @@
 """Reads a meeting's agenda, and who may not vote on its motions."""
 
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
+from functools import partial
 from typing import NamedTuple
 
 from ..ledger.format.entry import Entry, parse
@@ -90,6 +91,24 @@ async def as_invited(
 
     Tables keep only the newest order, so this is read from the log.
     """
+    return await _as_invited(connection, meeting, partial(agenda_at, connection, private))
+
+
+async def versions_in_minutes(connection: Connection, private: PrivateReader, meeting: bytes) -> set[int]:
+    """The entries with the versions of the agenda that `as_invited` needs."""
+    versions = set()
+
+    async def read(written_at: int) -> Agenda:
+        versions.add(written_at)
+        return await agenda_at(connection, private, written_at)
+
+    await _as_invited(connection, meeting, read)
+    return versions
+
+
+async def _as_invited(
+    connection: Connection, meeting: bytes, read: Callable[[int], Awaitable[Agenda]]
+) -> tuple[list[AgendaItem], dict[bytes, bytes]]:
     rows = await queries.votes_of(connection, meeting)
     [applied] = await column(connection, "select index from ledger_applied")
     [(changed, newest)] = await select(
@@ -99,7 +118,7 @@ async def as_invited(
     last = max(began, changed)  # Whatever adds a vote changes the meeting's row.
     entries = [parse(*row) for row in await select(connection, _AGENDA_ENTRIES, {"meeting": meeting, "last": last})]
     events = {entry.index: _event_in(entry) for entry in entries}
-    invited_at = min(began, (await agenda_at(connection, private, newest)).printed_at or began)
+    invited_at = min(began, (await read(newest)).printed_at or began)
     written_at = 0
     debated: dict[bytes, bytes] = {}
     for index, event in events.items():
@@ -110,12 +129,12 @@ async def as_invited(
                 written_at = index
             case VoteAdded(vote=vote) if vote in own and index > began:
                 opened = [row.election for row in rows if 0 < (row.opened_at or 0) < index]
-                shown = (await agenda_at(connection, private, written_at)).debate_after(opened[-1] if opened else b"")
+                shown = (await read(written_at)).debate_after(opened[-1] if opened else b"")
                 debated |= {vote: shown.id} if shown else {}
     items: dict[bytes, AgendaItem] = {}
     for until in sorted({invited_at, began}):
         written_at, votes = _replay(meeting, own, {index: event for index, event in events.items() if index <= until})
-        agenda = (await agenda_at(connection, private, written_at)).with_votes(votes)
+        agenda = (await read(written_at)).with_votes(votes)
         items |= {item.id: item for item in agenda.items if item.id in votes or not item.is_vote}
     return list(items.values()), debated
 

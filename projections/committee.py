@@ -6,6 +6,7 @@ from typing import Any
 import msgspec
 
 from ..ledger.format.entry import parse
+from ..voting.election.archiving import Archived
 from ..voting.election.nominations import NominationChanged
 from ..voting.events import KINDS, Cause
 from .private import PrivateReader
@@ -119,6 +120,8 @@ async def acts(
             if changed is None or not changed.organiser:
                 continue
             kind, user = NOMINATION_ACTS[changed.step], changed.organiser
+        if kind == "RecordsKept" and private and (state := await private.read(connection, entry.index, Archived)):
+            kind = "Archived" if state.archived else "Unarchived"
         if entry.kind == "VoterChanged" and said.listed and said.command is None:  # It is part of the opening.
             continue
         if entry.kind in ("CommitteeChanged", "PaperVotersTicked", "ElectionAmended") and said.command is None:

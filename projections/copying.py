@@ -11,11 +11,10 @@ from ..ledger.store.vault import Vault
 from ..ledger.turns import take_turn
 from ..voting.election.addresses import ListedAddress
 from ..voting.election.roll import NewVoter
-from ..voting.events import PrivateErased, read_private
 from ..voting.weight import joined
 from .private import PrivateReader, addresses_in
 from .rolls import READ_AT_ONCE
-from .rows import Connection, column, fetch
+from .rows import Connection, fetch
 
 Place = tuple[int, bytes]
 Page = tuple[list[NewVoter], Place | None]
@@ -31,9 +30,6 @@ from roll left join lateral (select weight, decimals, "group" from left_out
 where election = %b and coalesce(roll.weight, left_out.weight) is not null and guest is not true
   and (added_at, voter) > (%b, %b)
 order by added_at, voter limit %b"""
-_ERASURES = """
-select index from ledger_entry
-where kind = 'PrivateErased' and index > (select drafted_at from elections where election = %b)"""
 
 
 async def voters_after(connection: Connection, private: PrivateReader, election: bytes, place: Place) -> Page:
@@ -83,12 +79,3 @@ async def mixed_voters(
                 voters = []
     if voters:
         yield voters
-
-
-async def erased_since(connection: Connection, private: PrivateReader, election: bytes) -> set[bytes]:
-    """The ids of all who were erased since this election was drafted. Nothing else tells them from voters who never
-    had more than a code.
-    """
-    erasures = await private.entries(connection, await column(connection, _ERASURES, (election,)))
-    found = (read_private(entry, PrivateErased.Private) for entry in erasures.values())
-    return {name for gone in found if gone for name in gone.ids}

@@ -10,10 +10,13 @@ from msgspec.structs import astuple
 from ..ledger.format.entry import Entry, parse
 from ..ledger.machine import Erased
 from ..ledger.store.vault import Vault
+from ..ledger.turns import take_turn
 from ..voting.commands import EraseUser
 from ..voting.election.mail import REPEATED
 from ..voting.election.nominations import TEXT_KIND
+from ..voting.election.redaction import REDACTION, may_redact
 from ..voting.events import EventError, ListedAddress, PrivateErased, person_erased, read_event
+from ..voting.life_cycle import Status
 from .attachments import is_in_use
 from .nominations import copies, is_text_in_use
 from .private import PrivateReader, addresses_in, named_in
@@ -38,14 +41,14 @@ _HOLDERS = """
 select tag from accounts where user_id = any(%b::bytea[]) union select tag from roll_tags where voter = any(%b::bytea[])
 union select tag from trustee_tags where user_id = any(%b::bytea[])"""
 _NEEDED = """
-select 1 from elections where organiser = any(%b::bytea[]) and status <> all('{tallied,cancelled}')
-union all select 1 from roll join elections using (election)
+select election from elections where organiser = any(%b::bytea[]) and status <> all('{tallied,cancelled}')
+union all select election from roll join elections using (election)
     where voter = any(%b::bytea[]) and status <> all('{tallied,cancelled}')
       and (weight is not null or status <> 'draft')
-union all select 1 from invited_trustees as invited join elections using (election)
-    where user_id = any(%b::bytea[]) and invited_at is not null and status <> all('{tallied,cancelled}') limit 1"""
+union all select election from invited_trustees as invited join elections using (election)
+    where user_id = any(%b::bytea[]) and invited_at is not null and status <> all('{tallied,cancelled}')"""
 _MAILED = """
-select 1 from roll where voter = any(%b::bytea[])
+select election from roll where voter = any(%b::bytea[])
     and (select status = 'draft' from elections where election = roll.election)
     and (select true from mail where election = roll.election and kind = any(%s) and voter = roll.voter limit 1)"""
 _ACCOUNT = "select user_id from accounts where tag = %b"
@@ -57,6 +60,24 @@ _KEPT = """
 select index, header, public from ledger_entry as kept
 where index < %b and index > (select index from ledger_entry where index < %b
                               and kind not in ('VotersKept', 'AddressesKept') order by index desc limit 1)"""
+_COPIES = "select stored_at from redacted_copies where source = any(%b::bigint[]) and stored_at < %b"
+_STATUS_UNLESS_KEPT = """
+select status from elections as own where election = %b and not exists (
+    select from elections where election in (own.election, own.meeting) and kept_until_us > %b)"""
+_ADDRESS_ENTRIES = """
+select index, kind from ledger_entry where index = any(array(
+    select distinct address_at from roll_tags where election = %(election)b and address_at is not null))"""
+# Each group of kinds has an index. The election stands before all long fields.
+_ABOUT_VOTERS = " union all ".join(
+    f"""select index, kind, public from ledger_entry
+        where kind in ({kinds}) and position(%(election)b in substring(public for 500)) > 0
+          and index between (select drafted_at from elections where election = %(election)b) and {last}"""
+    for kinds, last in (
+        ("'VotersAdded', 'VotersKept'", "(select max(at) from roll where election = %(election)b)"),
+        ("'ExclusionChanged', 'HolderInstructed'", "%(before)b"),
+        ("'NominationTextStored'", "%(before)b"),
+    )
+)
 
 Part = tuple[int, str]
 """An entry with a private part, and its kind."""
@@ -66,14 +87,14 @@ Kept = Collection[Listed] | None
 """The others, who are kept. None if some were erased since; a node that was away sees that."""
 
 
-async def is_needed(connection: Connection, tag: bytes) -> bool:
-    """Whether an election that is not over needs the person with this tag."""
+async def needed_by(connection: Connection, tag: bytes) -> list[bytes]:
+    """The elections that are not over, and need the person with this tag."""
     ids = await column(connection, _IDS, [tag] * 3)
-    return bool(await select(connection, _NEEDED, [ids] * 3) or await select(connection, _MAILED, (ids, [*REPEATED])))
+    return await column(connection, _NEEDED, [ids] * 3) + await column(connection, _MAILED, (ids, [*REPEATED]))
 
 
 class Erasures:
-    """Finds out what a `PrivateErased` may delete, before it is applied. It is always the first of its batch."""
+    """Finds out what an erasure may delete, before it is applied. It is always the first of its batch."""
 
     def __init__(self, vault: Vault) -> None:
         self._private = PrivateReader(vault)
@@ -92,6 +113,9 @@ class Erasures:
         for entry in entries:
             if entry.kind == "PrivateErased":
                 self._found[entry.index] = await self._erased(connection, entry)
+            elif entry.kind == "VotersErased":
+                parts = await _about_voters(connection, named_in(entry.public, "election"), entry.index)
+                self._found[entry.index] = await _with_copies(connection, parts, entry.index)
 
     async def _erased(self, connection: Connection, entry: Entry) -> list[Erased]:
         try:
@@ -103,6 +127,9 @@ class Erasures:
         gone = person_erased(event, entry)
         if gone is None:
             return []
+        if event.reason == REDACTION and not (gone.ids or gone.elections):
+            # The entry before it may have the new copy.
+            return await _with_copies(connection, await _redactable(connection, gone.parts, entry), entry.index - 1)
         tags = await column(connection, _HOLDERS, [gone.ids] * 3)
         is_kept = bool(tags) and await kept_until_us(connection, tags[0]) > entry.time_us
         others_mail = set(gone.elections) - set(await column(connection, _PART_IN, [gone.ids] * 2))
@@ -114,7 +141,7 @@ class Erasures:
         found = await self._theirs(connection, gone.ids, named, await self._kept(connection, entry.index))
         if stays := sorted(index for index, _ in named - found):
             log.error("an erasure named others' private parts", extra={"index": entry.index, "named": stays})
-        return [Erased(index, index, kind) for index, kind in sorted(found)]
+        return await _with_copies(connection, found, entry.index)
 
     async def takes_others(self, connection: Connection, command: EraseUser) -> bool:
         """Whether the command names a private part that others need, without keeping what it says about them; or does
@@ -179,6 +206,36 @@ class Erasures:
         listed = _listed(entry)
         others = [one for one in listed if one[1].voter not in ids]
         return len(others) < len(listed) and all(one in kept for one in others)
+
+
+async def _redactable(connection: Connection, named: Collection[Part], erasure: Entry) -> set[Part]:
+    """Those of the parts that are texts, and that their elections neither need nor keep."""
+    by_election: dict[bytes | None, list[Part]] = {}
+    for index, kind, public in await select(connection, _NAMED, ([index for index, _ in named],)):
+        if index < erasure.index:
+            by_election.setdefault(named_in(public, "election"), []).append((index, kind))
+    found = set()
+    for election, parts in by_election.items():
+        for status in await column(connection, _STATUS_UNLESS_KEPT, (election, erasure.time_us)):
+            found |= {(index, kind) for index, kind in parts if may_redact(kind, Status(status))}
+    return found & set(named)
+
+
+async def _about_voters(connection: Connection, election: bytes | None, before: int) -> set[Part]:
+    """The roll, and whatever single voters wrote or was written about them."""
+    values = {"election": election, "before": before}
+    found: set[Part] = set(await select(connection, _ADDRESS_ENTRIES, values))
+    for index, kind, public in await select(connection, _ABOUT_VOTERS, values):
+        await take_turn()
+        if named_in(public, "election") == election:
+            found.add((index, kind))
+    return found
+
+
+async def _with_copies(connection: Connection, parts: set[Part], before: int) -> list[Erased]:
+    """A part takes its redacted copies along, as far as they were made `before` this entry."""
+    copied = await column(connection, _COPIES, ([index for index, _ in parts], before))
+    return [Erased(index, index, kind) for index, kind in sorted(parts | {(at, "AddressesKept") for at in copied})]
 
 
 def _listed(entry: Entry) -> list[Listed]:

@@ -178,8 +178,17 @@ async def counts(connection: Connection, election: bytes) -> list[MailTotal]:
     for kind, state, count in await select(connection, _MOOT, {"election": election}):
         found[kind, state] -= count
     for kind, owed in owing:
+        if kind == "issued" and await _has_nobody_to_tell(connection, election):
+            continue
         found[kind, "queued"] += max(0, (owed or 0) - mailed[kind])
     return [MailTotal(kind, state, count) for (kind, state), count in sorted(found.items()) if count > 0]
+
+
+async def _has_nobody_to_tell(connection: Connection, election: bytes) -> bool:
+    """Once voters can be erased, `NOTES_DUE` is too high by the erased ones who had no address."""
+    query = "select from elections where election = %b and status in ('tallied', 'cancelled')"
+    is_over = bool(await select(connection, query, (election,)))
+    return is_over and not await page(connection, election, "issued", "queued", (b"", ""), 1)
 
 
 async def page(

@@ -11,7 +11,7 @@ from ..voting.election.nominations import NominationChanged
 from ..voting.nominations import CallText
 from ..voting.state import TABLES, TableRow
 from . import replacements
-from .private import PrivateReader, named_in
+from .private import IS_READABLE, PrivateReader, named_in
 from .rows import Connection, column, select
 
 R = TypeVar("R", bound=TableRow)
@@ -32,15 +32,17 @@ select mail, election, position, nominee, news, news_at, recipient, is_organiser
 from nomination_mail where election = %b and retry_us <= %b order by mail limit %b"""
 _PARTICIPANT = """
 select member from nomination_participants where election = %b and member = any(%b::bytea[]) order by member limit 1"""
-_STORED = """
-select index, public from ledger_entry join ledger_private using (index)
-where kind = 'NominationTextStored' and position(%b in public) > 0 and index <= (select index from ledger_applied)"""
-# A nomination of somebody who is not on the roll may be about anybody.
-_ABOUT = """
+_STORED = f"""
+select index, public from ledger_entry
+where kind = 'NominationTextStored' and position(%b in public) > 0 and index <= (select index from ledger_applied)
+  and {IS_READABLE}"""
+# A proposal of somebody who is not on the roll may be about anybody.
+_ABOUT = f"""
 select stored_at from nomination_texts as texts join nominations using (election, nomination)
-join ledger_private on index = stored_at
-where election = %(election)b and (author = %(member)b or nominee = %(member)b or (%(unmatched)b and not exists (
-    select from roll where election = texts.election and voter = nominee)))"""
+join ledger_entry on index = texts.stored_at and {IS_READABLE}
+where election = %(election)b and (author = %(member)b or nominee = %(member)b or (
+    %(unmatched)b and on_paper is not true and not exists (
+        select from roll where election = texts.election and voter = nominee)))"""
 
 
 def _read(row: type[R], values: Iterable[tuple[Any, ...]]) -> list[R]:
@@ -154,7 +156,7 @@ async def is_text_in_use(connection: Connection, election: bytes, index: int) ->
 async def copies(connection: Connection, private: PrivateReader, election: bytes) -> list[int]:
     """The superseded drafts, since the call, that may have a copy of nominees: as questions, or as edits."""
     query = """
-    select index from ledger_entry join ledger_private using (index)
+    select index from ledger_entry
     where kind = 'ElectionAmended' and position(%(election)b in public) > 0
       and index < (select draft_at from elections where election = %(election)b)
       and index > (select min(index) from ledger_entry

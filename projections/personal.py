@@ -7,10 +7,10 @@ from ..voting import commands as c
 from ..voting.election.nominations import TEXT_KIND
 from ..voting.events import ListedAddress, PrivateAddresses
 from .attachments import unerased_entries
-from .erasing import is_needed
+from .erasing import needed_by
 from .identities import tags_of
 from .nominations import texts_about
-from .private import PrivateReader, named_in
+from .private import IS_READABLE, PrivateReader, named_in
 from .queries import tag_of
 from .rows import Connection, column, select
 
@@ -18,16 +18,15 @@ from .rows import Connection, column, select
 # The kinds are written out, so that PostgreSQL uses the indexes for these few entries.
 def _parts_of(kinds: str) -> str:
     return f"""
-select entry.index, kind, public from ledger_entry as entry join ledger_private using (index)
+select index, kind, public from ledger_entry
 where {kinds} and position(%b in public) > 0
-  and entry.index <= (select index from ledger_applied) order by entry.index"""
+  and index <= (select index from ledger_applied) and {IS_READABLE} order by index"""
 
 
 _PEOPLE = _parts_of("kind in ('UserRegistered', 'PasswordChanged')")
 _INVITED = _parts_of("kind = 'TrusteeInvited'")
 _DRAFTS = _parts_of("kind in ('ElectionDrafted', 'ElectionAmended')")
 _CALLS = _parts_of("kind = 'NominationsCalled'")
-_MAIL = _parts_of("kind in ('MailClaimed', 'MailReported', 'MailBounced')")
 _AGENDAS = _parts_of("(kind = 'AgendaWritten' or kind = 'RemarksWritten')")
 _ABOUT_A_MEMBER = _parts_of("kind in ('ExclusionChanged', 'HolderInstructed')")
 _ACCOUNT = "select user_id from accounts where tag = %b"
@@ -35,10 +34,25 @@ _ROLLS = """
 select election, voter, address_at, kind, status = 'draft' and weight is null
 from roll_tags join ledger_entry on index = address_at join elections using (election) join roll using (election, voter)
 where tag = %b order by election"""
-_INVITATIONS = """
-select election, user_id, status = any('{tallied,cancelled}') from trustee_tags join elections using (election)
-where tag = %b order by election"""
+_INVITATIONS = "select election, user_id from trustee_tags where tag = %b order by election"
 _ORGANISED = "select election from elections where organiser = %b order by election"
+_NEVER_HELD = """
+select election from elections where election = any(%b::bytea[]) and eid is null and coalesce(rulings, 0) = 0
+  and not exists (select from meetings where election = elections.meeting and began_us > 0) order by election"""
+_AT_ADDRESS = """
+(select distinct on (tag) voter from roll_tags where mailbox = %(tag)b order by tag)
+union all select user_id from accounts where tag = %(tag)b
+union all select user_id from trustee_tags where tag = %(tag)b"""
+
+
+async def people_at(connection: Connection, mailbox: bytes) -> list[bytes]:
+    """Ids of the members, the account and the trustees with this address. Several may be of one person."""
+    return await column(connection, _AT_ADDRESS, {"tag": mailbox})
+
+
+async def is_waiting(connection: Connection, ids: set[bytes]) -> bool:
+    """Whether a request to erase one of these ids is waiting."""
+    return bool(await select(connection, "select from waiting_erasures where person = any(%b::bytea[])", ([*ids],)))
 
 
 async def tags_to_erase(connection: Connection, private: PrivateReader, person: bytes) -> list[bytes]:
@@ -49,7 +63,7 @@ async def tags_to_erase(connection: Connection, private: PrivateReader, person: 
     """
     tag = await tag_of(connection, person)
     tags = await tags_of(connection, private, person, tag) if tag else []
-    needed = [one for one in tags if await is_needed(connection, one)]
+    needed = [one for one in tags if await needed_by(connection, one)]
     return needed + [one for one in reversed(tags) if one not in needed]
 
 
@@ -59,14 +73,13 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
     for user in await column(connection, _ACCOUNT, (tag,)):
         found.parts.extend(await _naming(connection, _PEOPLE, "user", user))
         found.organises.extend(await column(connection, _ORGANISED, (user,)))
-    for election in found.organises:
+    for election in await column(connection, _NEVER_HELD, (found.organises,)):
         found.parts.extend(await _naming(connection, _DRAFTS, "election", election))
         found.parts.extend(await _naming(connection, _CALLS, "election", election))
         found.parts.extend(await _naming(connection, _AGENDAS, "election", election))
         found.parts.extend(c.Part(index, "AttachmentStored") for index in await unerased_entries(connection, election))
-    for election, user, is_over in await select(connection, _INVITATIONS, (tag,)):
+    for election, user in await select(connection, _INVITATIONS, (tag,)):
         found.trustee_of.append((election, user))
-        found.parts.extend(await _naming(connection, _MAIL, "election", election) if is_over else [])
         found.parts.extend(await _naming(connection, _INVITED, "user", user))
     for election, voter, address_at, kind, is_off_a_draft in await select(connection, _ROLLS, (tag,)):
         found.elections.append(election)
@@ -78,9 +91,6 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
         found.parts.extend(c.Part(index, TEXT_KIND) for index in texts)
         if is_off_a_draft:
             found.taken_off.append((election, voter))
-        else:
-            found.parts.extend(await _naming(connection, _MAIL, "election", election))
-            found.parts.extend(await _naming(connection, _AGENDAS, "election", election))
     found.parts[:] = dict.fromkeys(found.parts)
     return found
 

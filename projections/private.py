@@ -8,6 +8,7 @@ from ..ledger.format.entry import SALT_BYTES, Entry, EntryError, decode_map, par
 from ..ledger.format.frame import u64
 from ..ledger.store.vault import Vault
 from ..ledger.turns import take_turn
+from ..voting.election.redaction import COPIED, CopiedPart
 from ..voting.events import ListedAddress, P, PrivateAddress, PrivateAddresses, read_private
 from .rows import Connection, select
 
@@ -16,6 +17,19 @@ ROLLS_AT_ONCE = 5
 """Each entry may have the addresses of some hundred voters, and reading it takes most of a millisecond."""
 _SEALED = """
 select index, header, public, sealed from ledger_entry join ledger_private using (index) where index = any(%s)"""
+# A copy counts once everything older is erased, so the oldest one that is left is in force.
+_COPIES = """
+select distinct on (source) original.header, original.public, stored_at, copy.header, copy.public, sealed
+from redacted_copies
+cross join lateral (select * from ledger_private where index = stored_at offset 0) as kept
+cross join lateral (select * from ledger_entry where index = stored_at offset 0) as copy
+cross join lateral (select * from ledger_entry where index = source offset 0) as original
+where source = any(%s) and original.kind = any(%s) order by source, stored_at"""
+IS_READABLE = """coalesce(
+    (select true from ledger_private as kept where kept.index = ledger_entry.index),
+    (select true from redacted_copies where source = ledger_entry.index
+        and (select true from ledger_private as kept where kept.index = stored_at) limit 1), false)"""
+"""In SQL: the `ledger_entry` still has its private part, or a redacted copy of it."""
 _roll_decoder = msgspec.msgpack.Decoder(PrivateAddresses)
 
 
@@ -49,12 +63,23 @@ class PrivateReader:
                 yield index, _listed_in(entry)
 
     async def entries(self, connection: Connection, indexes: Iterable[int]) -> dict[int, Entry]:
-        """Those of the entries that have a private part, with it. Raises EntryError, VaultError."""
+        """The entries that have a private part, or a redacted copy of it. Raises EntryError, VaultError."""
         wanted = sorted(set(indexes))
         found: dict[int, Entry] = {}
         for start in range(0, len(wanted), _AT_ONCE):
             for row in await select(connection, _SEALED, (wanted[start : start + _AT_ONCE],)):
                 found[row[0]] = self._open(*row)
+        if erased := [index for index in wanted if index and index not in found]:
+            found |= await self._redacted(connection, erased)
+        return found
+
+    async def _redacted(self, connection: Connection, indexes: list[int]) -> dict[int, Entry]:
+        found = {}
+        for header, public, *sealed in await select(connection, _COPIES, (indexes, list(COPIED))):
+            original = parse(header, public)
+            copy = self._open(*sealed)
+            if (part := read_private(copy, CopiedPart)) and part.source == original.index:
+                found[original.index] = msgspec.structs.replace(original, private=part.content, salt=copy.salt)
         return found
 
     def _open(self, index: int, header: bytes, public: bytes, sealed: bytes) -> Entry:

@@ -87,6 +87,7 @@ class ElectionRow:
     replaced_by: bytes | None = None
     tellers: bytes | None = None
     awaited_since_us: int | None = None  # Since when its trustees' part is due, if the scheme says so.
+    archived: bool = False
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "status", Status(self.status))  # The database gives the word.
@@ -166,7 +167,10 @@ _AWAITED_SINCE = " ".join(
     f"when '{name}' then {import_from_scheme(name, 'projections.trustees').AWAITED_SINCE}"
     for name in schemes_with_trustees()
 )
+_ARCHIVED = """coalesce(
+    (select archived from archive where archive.election = coalesce(elections.meeting, elections.election)), false)"""
 _OTHERS = {
+    "archived": _ARCHIVED,
     "claims_until_us": "(select until_us from claim_windows as claims where claims.eid = elections.eid)",
     "disputed": DISPUTED,
     "awaited_since_us": f"case coalesce(elections.scheme, '{DEFAULT_SCHEME}') {_AWAITED_SINCE} end",
@@ -244,7 +248,14 @@ async def seen(connection: Connection, election: bytes, user: bytes) -> UserElec
 
 
 async def list_seen(
-    connection: Connection, user: bytes, *, status: str | None, before: int, limit: int, role: str | None = None
+    connection: Connection,
+    user: bytes,
+    *,
+    status: str | None,
+    before: int,
+    limit: int,
+    role: str | None = None,
+    archived: bool = False,
 ) -> list[UserElection]:
     """Elections drafted before entry `before`, newest first. Drafts are shown only to their committee and trustees.
 
@@ -254,7 +265,7 @@ async def list_seen(
     """
     for_strangers = f"elections.status <> 'cancelled' and {f'not {_BY_LINK}' if user else _LISTED}"
     shown = f"({_TAKES_PART} or {for_strangers})" if user else for_strangers
-    where = f"""where {shown} and elections.drafted_at < %(before)s
+    where = f"""where {shown} and elections.drafted_at < %(before)s and {_ARCHIVED} = %(archived)s
                and (elections.meeting is null or elections.eid is not null)
                and (%(status)t::text is null or elections.status = %(status)t)
                and (elections.eid is not null or {_RUNS_IT} or invited.user_id is not null)
@@ -262,7 +273,7 @@ async def list_seen(
                and (%(role)t::text is distinct from 'voter' or roll.weight is not null)
                and (%(role)t::text is distinct from 'trustee' or invited.user_id is not null)
                order by elections.drafted_at desc limit %(limit)s"""
-    values = {"user": user, "before": before, "status": status, "role": role, "limit": limit}
+    values = {"user": user, "before": before, "status": status, "role": role, "limit": limit, "archived": archived}
     return await _seen(connection, where, values)
 
 

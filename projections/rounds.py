@@ -71,14 +71,20 @@ class LaterRounds(NamedTuple):
     next_id: bytes
 
 
-async def later_rounds(connection: Connection, first: bytes) -> LaterRounds:
-    """Those that follow this election directly, drafts included."""
+async def drafted_rounds(connection: Connection, first: bytes) -> tuple[dict[bytes, t.Election], bytes]:
+    """The rounds whose ids follow from this election's, even cancelled ones, and the id for another."""
     found: dict[bytes, t.Election] = {}
     for attempt in count():
         next_id = frame_hash("second-round", first, u64(attempt))[:16]
         if (row := await bare_election(connection, next_id)) is None:
             break
         found[next_id] = row
+    return found, next_id
+
+
+async def later_rounds(connection: Connection, first: bytes) -> LaterRounds:
+    """Those that follow this election directly, drafts included."""
+    found, next_id = await drafted_rounds(connection, first)
     # Earlier versions drew the id at random. So do the repeat of an annulled round, and a corrected one.
     others = [*await column(connection, _FOLLOWING, (first,)), *(row.replaced_by for row in found.values())]
     for election in others:

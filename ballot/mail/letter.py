@@ -53,6 +53,8 @@ Kind = Literal[
     "nomination",
     "successor",
     "succession",
+    "mentions",
+    "voters_erased",
 ]
 
 LANGUAGES: tuple[Language, ...] = get_args(Language)

@@ -65,7 +65,11 @@ async def record_bounce(settings: Settings, bounce: Bounce) -> int:
     if not rows:
         raise OperatorError("this node does not know this mail")
     election, kind = rows[0]
-    return await record(settings, c.RecordBounce(bounce.claim, election, kind, bounce.voter, bounce.reason))
+    known = """select from roll_tags where election = %s and voter = %s
+               union all select from trustee_tags where election = %s and user_id = %s"""
+    # The server's words would bring an erased address back.
+    reason = bounce.reason if await _select(settings, known, (election, bounce.voter) * 2) else ""
+    return await record(settings, c.RecordBounce(bounce.claim, election, kind, bounce.voter, reason))
 
 
 async def _select(settings: Settings, query: str, values: Values) -> list[tuple[Any, ...]]:

@@ -79,7 +79,8 @@ async def _run(settings: Settings) -> bool:
     await node.start()
     post = make_post(settings)
     mailing, notifying = Mailing(node, settings.dsn, post), Notifying(node, settings.dsn, post)
-    common = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding, WaitingErasures)]
+    common = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding)]
+    common.append(WaitingErasures(node, settings.dsn, post))
     of_schemes = [duty for scheme in node_schemes() for duty in scheme.jobs(node, settings.dsn, settings.spare_keys)]
     saved_usage = SavedUsage(post.provider, settings.state / "mail-usage.json")
     node.spawn(saved_usage.run())

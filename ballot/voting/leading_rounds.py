@@ -23,6 +23,7 @@ from .definitions.one_office import nominee_stands_twice
 from .election.book import Denied, Happening, definition_of, election_of, happens, organised_by
 from .election.committee import Appoint, CommitteeChanged, HandOver
 from .election.drafts import ElectionDrafted
+from .election.erasing_voters import VotersErased
 from .election.opening import ElectionOpened, RollFrozen
 from .election.rounds import RulesFixed
 from .election.rulings import RulingMade, RulingTakenBack
@@ -33,6 +34,7 @@ from .rulings import fixed_rules_of, misfit
 from .seating.decision_types import Decision, RoundLink, Ruling
 from .seating.editions import editions_can_differ
 from .state import Place, View
+from .voters_erasure import Related, erasures_of
 
 PENDING = "Unavailable"
 """The refusal while the leader catches up. Workers try again, and those of 0.4.0 answer 503, so that clients do."""
@@ -68,7 +70,8 @@ class Family:
     """The opened `rounds` that belong together, as this node's tables had them.
 
     `standings` are None while they are being derived. `unopposed` has the decisions of one election's positions.
-    `drafts` follow these rounds, and a further one would get one of the `free_ids`.
+    `drafts` follow these rounds, and a further one would get one of the `free_ids`. An erasure of voters reaches
+    all that are `related`.
     """
 
     rounds: Sequence[OpenedRound] = ()
@@ -76,14 +79,16 @@ class Family:
     unopposed: Sequence[Decision] = ()
     drafts: Sequence[bytes] = ()
     free_ids: Sequence[bytes] = ()
+    related: Related = field(default_factory=Related)
 
     def places(self) -> list[Place]:
         places = [row.place(own.row.election) for own in self.rounds for row in (t.Election, t.Round)]
-        return places + [t.Election.place(election) for election in (*self.drafts, *self.free_ids)]
+        return places + [t.Election.place(election) for election in (*self.drafts, *self.free_ids, *self.related.ids)]
 
     def require_current(self, view: View) -> None:
         """An entry on its way may have changed them. Whoever asked then sends the command again."""
         is_current = all(_state(own) == _state(OpenedRound.of(view, own.row.election)) for own in self.rounds)
+        is_current &= all(election_of(view, row.election).at == row.at for row in self.related.elections)
         if self.standings is None or not is_current or any(view.get(t.Election, free) for free in self.free_ids):
             raise Denied(PENDING, "the decision has just changed: try again")
 
@@ -96,6 +101,10 @@ class Family:
 
     def questions(self, election: bytes) -> Sequence[ContestStanding]:
         return (self.standings or {}).get(b64(election), ())
+
+    @property
+    def all_questions(self) -> list[ContestStanding]:
+        return [standing for questions in (self.standings or {}).values() for standing in questions]
 
     def voted_on(self) -> set[RoundLink]:
         """A running round that does not say what it continues is taken to be about all that is open."""
@@ -130,7 +139,7 @@ def family_rows(family: Family, command: Command) -> list[Place]:
 
 def decide_in_family(family: Family, view: View, command: Command, now_us: int, *, may_fix_rules: bool) -> Recorded:
     """As `decide`. Without `may_fix_rules`, some node runs version 0.4, and an election opens under its rules."""
-    own = decide(view, command, now_us, partial(_completed, family, view, may_fix_rules))
+    own = decide(view, command, now_us, partial(_completed, family, view, now_us, may_fix_rules))
     if isinstance(own, Refusal | Known):
         return own
     others = (decide(view, other, now_us) for other in _for_other_rounds(family, command))
@@ -138,13 +147,17 @@ def decide_in_family(family: Family, view: View, command: Command, now_us: int, 
     return [*(new for other in others if not isinstance(other, Refusal | Known) for new in other), *own]
 
 
-def _completed(family: Family, view: View, may_fix_rules: bool, happenings: Sequence[Happening]) -> list[Happening]:
+def _completed(
+    family: Family, view: View, now_us: int, may_fix_rules: bool, happenings: Sequence[Happening]
+) -> list[Happening]:
     """The events of a decision, with what the other rounds add to them. Raises Denied."""
     family.require_current(view)
     match event := happenings[-1].event:
         case RulingMade() | RulingTakenBack():
             organised_by(view, family.first_round(event.election), event.by)
             _require_fitting(family, view, event)
+        case VotersErased():
+            return erasures_of(view, event, family.related, family.all_questions, now_us)
         case ElectionOpened():
             is_frozen = not any(isinstance(new.event, RollFrozen) for new in happenings)
             fixed = fixed_rules_of(view, event.election) if is_frozen else _rules_to_fix(event, may_fix_rules)

@@ -9,9 +9,10 @@ from .election.messages import PrivatePart
 MAX_REMARKS = 20_000
 MAX_REMARKS_BYTES = 500_000
 MAX_SIGNATORIES = 12
+MAX_LINE = 200
 
 Paragraphs = Annotated[str, msgspec.Meta(max_length=MAX_REMARKS)]
-ShortText = Annotated[str, msgspec.Meta(max_length=200)]
+ShortText = Annotated[str, msgspec.Meta(max_length=MAX_LINE)]
 
 
 class Signatory(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

@@ -124,6 +124,29 @@ class WaitingErasure(TableRow, frozen=True):
     due_us: int = 0  # When the leader looks again.
 
 
+@table("redacted_copies", Scope.NODES)
+class RedactedCopy(TableRow, frozen=True):
+    """The entry `stored_at` has what is left of the private part of entry `source`: see `election/redaction.py`."""
+
+    stored_at: int
+    source: int = 0
+    election: bytes = b""
+
+
+@table("erased_rolls", Scope.RULES)
+class ErasedRoll(TableRow, frozen=True):
+    """When the details of all the election's voters were erased."""
+
+    election: bytes
+    time_us: int = 0
+
+
+@table("archive", Scope.NODES)
+class ArchiveState(TableRow, frozen=True):
+    election: bytes
+    archived: bool = False
+
+
 # -- an election
 
 

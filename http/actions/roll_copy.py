@@ -9,7 +9,8 @@ from msgspec.structs import replace
 
 from ...ledger.turns import in_turns
 from ...projections import roll_views
-from ...projections.copying import Page, Place, erased_since, mixed_voters, voters_after
+from ...projections.copying import Page, Place, mixed_voters, voters_after
+from ...projections.erased import erased_since, roll_erased_us
 from ...voting import commands as c
 from ...voting.definitions.question import Question
 from ...voting.definitions.way import Way
@@ -39,6 +40,8 @@ async def copy_roll(
 
     Called again, it adds those who are missing. Raises Refused, Unavailable.
     """
+    if way != "code" and await services.ask(roll_erased_us, source):
+        return
     vault, may_be_nameless = services.deps.vault, same_ids and way != "both"
     erased = await services.ask(erased_since, services.private, source) if may_be_nameless else set()
 

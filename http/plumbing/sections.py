@@ -29,6 +29,7 @@ TOPICS = {
     "Paper and raised hands": "paper without-phone",
     "Trustees and the mix-net": "trustees trustee-key mixnet",
     "Results and minutes": "count rulings second-round ballot-file turnout minutes remarks",
+    "Tidying up": "archive erasure",
     "Meetings": "meetings",
     "A meeting's agenda": "meetings/votes agenda items notes debate annul repeat",
     "Attendance": "attendance guests exclusions",

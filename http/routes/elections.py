@@ -48,15 +48,18 @@ class Elections(Routes):
         limit: Annotated[int, msgspec.Meta(ge=1, le=200)] = 50,
         cursor: Cursor | UnsetType = UNSET,
         brief: Literal["1"] | UnsetType = UNSET,
+        archived: Literal["1"] | UnsetType = UNSET,
     ) -> ElectionList:
         """Elections, newest first.
 
         Without a token only those whose audience is "listed". Drafts, cancelled elections and those for whoever has the
-        link are listed only for people who have a part in them.
+        link are listed only for people who have a part in them. With `archived`, it lists the archive instead.
 
         With `brief`, they come without `definition` and `description`, and questions without `about` and `full_text`.
         """
-        page = await election_list(self._services, req, user, status or None, role or None, limit, cursor or None)
+        page = await election_list(
+            self._services, req, user, status or None, role or None, limit, cursor or None, archived=bool(archived)
+        )
         return ElectionList(list(map(in_brief, page.elections)), page.next) if brief else page
 
     @route(

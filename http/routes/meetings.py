@@ -95,12 +95,18 @@ class Meetings(Routes):
         return await list_obstacles(self._services, user, election)
 
     @route("GET /api/meetings", "user", etag=True, by_api_key=True, by_code=True)
-    async def meetings(self, req: Request, user: bytes, role: Literal["organiser"] | UnsetType = UNSET) -> MeetingList:
+    async def meetings(
+        self,
+        req: Request,
+        user: bytes,
+        role: Literal["organiser"] | UnsetType = UNSET,
+        archived: Literal["1"] | UnsetType = UNSET,
+    ) -> MeetingList:
         """The meetings in which the user has a part, newest first.
 
-        With `role`, only those whose committee has the user.
+        With `role`, only those whose committee has the user. With `archived`, it lists the archive instead.
         """
-        return await meeting_list(self._services, req, user, only_own=role is not UNSET)
+        return await meeting_list(self._services, req, user, only_own=role is not UNSET, archived=bool(archived))
 
     @route(f"GET {MEETING}/status", "guest", etag=True)
     async def meeting_status(self, election: bytes) -> MeetingStatus:

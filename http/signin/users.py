@@ -1,28 +1,21 @@
 """What belongs to a user: logins (/api/auth/sessions), and private data, which can be erased on every node."""
 
-import logging
 from datetime import datetime
-from time import time
 
 import msgspec
 from falcon.asgi import Request, Response
 
+from ...mail.address import normal_address
 from ...projections import queries
-from ...projections.personal import erasure_of, tags_to_erase
-from ...projections.retention import kept_until_us
-from ...voting import commands as c
 from ...voting.definitions.moment import to_time
-from ...voting.scheme import SCHEME_NAMES
-from ..actions.scheme import actions_of
+from ..actions.erasing import erase_person
 from ..plumbing.describe import route
 from ..plumbing.parse import B64, Input, Text
 from ..plumbing.problems import Refused
-from ..services import derive_id
+from ..views.erasure import ErasurePreview, FoundPeople, erasure_preview, found_people
 from .auth import AccountRoutes
 
-log = logging.getLogger("ballot.auth")
-
-_REFUSALS = "UnknownUser OnActiveRoll RollChanged AccountChanged MalformedCommand"
+_REFUSALS = "UnknownUser OnActiveRoll RollChanged AccountChanged RecordsKept MalformedCommand"
 
 
 class EraseBody(Input, frozen=True):
@@ -30,6 +23,10 @@ class EraseBody(Input, frozen=True):
 
     password: Text = ""
     refresh_token: Text = ""
+
+
+class PersonSearch(Input, frozen=True):
+    email: Text
 
 
 class ErasureWaits(msgspec.Struct, frozen=True):
@@ -40,30 +37,29 @@ class ErasureWaits(msgspec.Struct, frozen=True):
 
 class Erasure(AccountRoutes):
     async def _erase(self, req: Request, resp: Response, user: bytes, by: bytes) -> ErasureWaits | None:
-        """`user`: the id of an account, a voter or a trustee. Raises Refused, Unavailable."""
-        tags = await self._ask(tags_to_erase, self._services.private, user)
-        if not tags:
-            raise Refused("UnknownUser", "there is no such user")
-        until_us = max([await self._ask(kept_until_us, one) for one in tags])
-        if until_us > time() * 1_000_000:
-            await self._record(c.AskErasure(derive_id(req, by, user.hex()), user, until_us))
+        if until_us := await erase_person(self._services, req, user, by):
             resp.status = 202
             return ErasureWaits(to_time(until_us))
-        for one in tags:
-            await self._erase_tag(one, derive_id(req, by, one.hex()))
-        log.info("user erased", extra={"user": user.hex()})
         return None
 
-    async def _erase_tag(self, tag: bytes, command: bytes) -> None:
-        services = self._services
-        async with self._reading() as connection:
-            account = await queries.account_by_tag(connection, tag)
-            erasure = await erasure_of(connection, services.private, tag, command)
-        await self._record(erasure)
-        if account is not None:
-            await self._accounts.sign_out_everywhere(account.user_id, tag)
-            for scheme in SCHEME_NAMES:
-                await actions_of(scheme).forget_user(services, account.user_id)
+    @route("GET /api/auth/erase", "user", "UnknownUser", limited=True)
+    async def preview_own_erasure(self, req: Request, resp: Response, user: bytes) -> ErasurePreview:
+        """What erasing one's own account would take, and what it must wait for."""
+        await self._accounts.limit(req, resp)
+        return await erasure_preview(self._services, user, for_admin=False)
+
+    @route("POST /api/users/search", "admin", "BadAddress", example={"email": "member@example.org"})
+    async def find_people(self, body: PersonSearch) -> FoundPeople:
+        """Find whom an address belongs to, in order to erase them.
+
+        Each member of a shared mailbox is listed. This is a POST, so that the address is in no URL.
+        """
+        return await found_people(self._services, normal_address(body.email))
+
+    @route("GET /api/users/{user:b64(16)}/erase", "admin", "UnknownUser")
+    async def preview_erasure(self, user: bytes) -> ErasurePreview:
+        """What erasing this user or voter would take, what would stay, and what it must wait for."""
+        return await erasure_preview(self._services, user, for_admin=True)
 
     @route(
         "POST /api/auth/erase",
@@ -77,7 +73,7 @@ class Erasure(AccountRoutes):
         """Erase one's own account and everything private about oneself.
 
         Refused while an election that is not over needs the person as voter, organiser or trustee. While one
-        keeps its records, the request waits (202).
+        keeps its records, the request waits (202). In notes and remarks, a mark replaces the name and the address.
         """
         await self._accounts.limit(req, resp)
         skipped_password = req.context.bearer.voting and await self._accounts.has_password(user)

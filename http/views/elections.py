@@ -167,6 +167,7 @@ class ElectionView(msgspec.Struct, frozen=True):
     ] = []
     replaces: Annotated[B64 | None, doc("The cancelled election that this one corrects.")] = None
     replaced_by: Annotated[B64 | None, doc("The corrected election. It may still be a draft.")] = None
+    archived: Annotated[bool, doc("It is left out of lists, unless they ask for the archive.")] = False
     statements: Annotated[list[LateStatement], doc("Those added after the opening. Not in lists.")] = []
     orders: Annotated[OrdersView | None, doc("Null without an `organiser_key`, like the next two.")] = None
     codes_added: Annotated[int | None, doc("Counted from the opening on.")] = None
@@ -266,6 +267,7 @@ def view(
         meeting=B64(row.meeting) if row.meeting else None,
         kept_until=to_time(row.kept_until_us),
         version=row.draft_changes,
+        archived=row.archived,
         replaces=B64(row.replaces) if row.replaces else None,
         replaced_by=B64(row.replaced_by) if row.replaced_by else None,
         epochs_held_back=bool(draft.epochs and row.definition and definition_of(row.definition).holds_epochs_back()),
@@ -413,6 +415,8 @@ async def election_list(
     role: ElectionRole | None,
     limit: int,
     cursor: str | None,
+    *,
+    archived: bool = False,
 ) -> ElectionList:
     """One page of the elections that the user may see, newest first."""
     if not await services.access.may_read(req):
@@ -421,7 +425,9 @@ async def election_list(
         role = "voter"
     before = min(read_u64(unb64(cursor)), sys.maxsize) if cursor else sys.maxsize
     async with services.reading() as connection:
-        page = await queries.list_seen(connection, user, status=status, role=role, before=before, limit=limit + 1)
+        page = await queries.list_seen(
+            connection, user, status=status, role=role, before=before, limit=limit + 1, archived=archived
+        )
         visible = filter(is_visible, (for_login(seen, user) for seen in page[:limit]))
         shown = await views_of(services, connection, [seen for seen in visible if seen.seat or role != "organiser"])
     following = b64(u64(page[limit - 1].election.drafted_at)) if len(page) > limit else None

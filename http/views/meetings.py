@@ -155,11 +155,15 @@ def with_detail(meeting: MeetingView, detail: VoteDetail) -> MeetingView:
     return replace(meeting, agenda=replace(meeting.agenda, items=items))
 
 
-async def meeting_list(services: Services, req: Request, user: bytes, *, only_own: bool) -> MeetingList:
+async def meeting_list(
+    services: Services, req: Request, user: bytes, *, only_own: bool, archived: bool = False
+) -> MeetingList:
     """With `only_own`, those whose committee has the user."""
     found = []
     async with services.reading() as connection:
         for listed in await queries.meetings_seen(connection, user):
+            if listed.election.archived != archived:
+                continue
             if is_visible(seen := for_login(listed, user)) and (not only_own or seen.seat is not None):
                 meeting = await meeting_row(connection, seen.election.election)
                 found.append(status_of(meeting, await services.draft(connection, seen.election)))

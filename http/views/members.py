@@ -4,6 +4,7 @@ import msgspec
 
 from ...ledger.format.base64url import b64
 from ...projections import proxies
+from ...projections.erased import erased_among
 from ...projections.rows import Connection
 from ...reports.document import MemberCell, member_label
 from ...voting.election.addresses import NOBODY
@@ -16,6 +17,7 @@ class MemberView(msgspec.Struct, frozen=True):
     number: str | None
     name: str | None
     email: str | None
+    erased: bool = False
 
 
 def member_cell(member: MemberView) -> MemberCell:
@@ -26,8 +28,9 @@ async def member_views(
     services: Services, connection: Connection, election: bytes, voters: set[bytes]
 ) -> dict[bytes, MemberView]:
     known = await services.private.members(connection, await proxies.named_at(connection, election, list(voters)))
+    erased = await erased_among(connection, services.private, election, voters - known.keys())
     hidden = ((voter, known.get(voter, NOBODY)) for voter in voters)
     return {
-        voter: MemberView(B64(voter), one.number or None, one.name or None, one.address or None)
+        voter: MemberView(B64(voter), one.number or None, one.name or None, one.address or None, voter in erased)
         for voter, one in hidden
     }

@@ -8,6 +8,7 @@ import msgspec
 from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.frame import read_u64, u64
 from ...projections import franchises, roll_views, rolls
+from ...projections.erased import erased_among
 from ...projections.roll_views import START, Former, RollRow, Wanted
 from ...voting.election.addresses import NOBODY, ListedAddress
 from ...voting.weight import as_number, joined
@@ -32,6 +33,7 @@ class VoterView(msgspec.Struct, frozen=True):
     """`unreachable`: the invitation came back. `began`: the voter has voted, or begun to; with blind signatures, nobody
     knows which. `key`: of the voter's code. `version`: of this row. `former`: what it said before corrections. `guest`:
     on a meeting's list, and no member. `on_paper`: the voter took part on paper or by hand, and not online.
+    `erased`: the voter's number, name and address were erased.
     """
 
     id: B64
@@ -46,6 +48,7 @@ class VoterView(msgspec.Struct, frozen=True):
     former: list[FormerDetails]
     guest: bool = False
     on_paper: bool = False
+    erased: bool = False
 
 
 class VoterList(msgspec.Struct, frozen=True):
@@ -72,12 +75,12 @@ def _former_details(current: ListedAddress, former: Sequence[Former]) -> Iterato
         yield FormerDetails(*_details(old), corrected)
 
 
-def _view(line: RollRow, hidden: ListedAddress, former: Sequence[Former]) -> VoterView:
+def _view(line: RollRow, hidden: ListedAddress, former: Sequence[Former], *, erased: bool) -> VoterView:
     weight, key = as_number(joined(line.weight or 0, line.decimals)), B64(line.key) if line.key else None
     status, earlier = cast(Status, line.status), list(_former_details(hidden, former))
     number, name, email = _details(hidden)
     listed = weight, line.group, key, status, line.version, earlier, line.guest, line.on_paper
-    return VoterView(B64(line.voter), number, name, email, *listed)
+    return VoterView(B64(line.voter), number, name, email, *listed, erased)
 
 
 async def voter_list(
@@ -96,8 +99,12 @@ async def voter_list(
         shown = page[:limit]
         members = await private.members(connection, {(one.address_at, one.voter) for one in shown})
         former = await roll_views.former(connection, private, election, [one.voter for one in shown])
+        erased = await erased_among(connection, private, election, {row.voter for row in shown} - members.keys())
         groups = [] if cursor else await franchises.groups(connection, election)
-    voters = [_view(one, members.get(one.voter, NOBODY), former.get(one.voter, ())) for one in shown]
+    voters = [
+        _view(one, members.get(one.voter, NOBODY), former.get(one.voter, ()), erased=one.voter in erased)
+        for one in shown
+    ]
     if len(page) <= limit:
         return VoterList(voters, None, groups, version)
     last = shown[-1]

@@ -23,7 +23,7 @@ from .watermark import Watermark
 
 log = logging.getLogger("ballot.apply")
 
-ERASED = "PrivateErased"
+ERASURES = ("PrivateErased", "VotersErased")
 PRIVATE_TABLE = "ledger_private"
 URGENT = CONF_KINDS | {"TermOpened"}
 """The node itself waits until these are applied."""
@@ -162,7 +162,7 @@ class Applier:
 
     async def _grow(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
-            if entry.kind == ERASED:
+            if entry.kind in ERASURES:
                 await self._apply()  # An erasure begins a batch: it depends on everything before it.
             self._check_follows(entry.index, entry.prev_hash)
             self.tree.append(leaf_hash(entry.header))
@@ -206,9 +206,9 @@ class Applier:
         self._more.set()
 
     def _erasing(self, entries: Sequence[Entry]) -> Iterator[Statement]:
-        """Deletes the private parts that a committed PrivateErased names. A trigger in the database checks it again."""
+        """Deletes the private parts that a committed erasure names. A trigger in the database checks it again."""
         for entry in entries:
-            if entry.kind == ERASED and (gone := self._machine.erased(entry)):
+            if entry.kind in ERASURES and (gone := self._machine.erased(entry)):
                 firsts, lasts, kinds, named = zip(*gone, strict=True)
                 runs = array("bigint", firsts), array("bigint", lasts), array("text", kinds)
                 yield _NOTE_ERASED, (*runs, entry.index)

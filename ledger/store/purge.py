@@ -17,7 +17,7 @@ import psycopg
 from psycopg import AsyncConnection
 
 from ..format.entry import Entry
-from .applier import ERASED, PRIVATE_TABLE
+from .applier import ERASURES, PRIVATE_TABLE
 from .maintenance import GRANTS, MAINTENANCE_LOCK, REBUILD_SCHEMA, SPARE_BYTES, drop_schema, when_lock_is_free
 from .rewrite import SCRATCH_SCHEMA, rewrite
 
@@ -58,7 +58,7 @@ class Purger:
 
     def notice(self, entries: Sequence[Entry]) -> None:
         """Hears of entries that were applied."""
-        if any(entry.kind == ERASED for entry in entries):
+        if any(entry.kind in ERASURES for entry in entries):
             self._erased.set()
 
     @property

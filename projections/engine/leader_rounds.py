@@ -6,22 +6,32 @@ and the command is refused until it is there.
 
 import asyncio
 import logging
+from dataclasses import replace
 
 from psycopg import AsyncConnection
 
 from ...voting import commands as c
 from ...voting.election.book import Violation, definition_of
+from ...voting.election.erasing_voters import EraseVoters
 from ...voting.leading_rounds import DraftLinks, Family
 from .. import queries
 from ..decisions import DERIVED, decided, fingerprint, unopposed_of
 from ..private import PrivateReader
+from ..related import related_to
 from ..rounds import bare_election, family_of, later_rounds
 from ..rows import Connection
 
 log = logging.getLogger("ballot.projections")
 
 AboutRounds = (
-    c.MakeRuling | c.TakeRulingBack | c.OpenElection | c.OpenMeetingVote | c.DraftElection | c.Appoint | c.HandOver
+    c.MakeRuling
+    | c.TakeRulingBack
+    | c.OpenElection
+    | c.OpenMeetingVote
+    | c.DraftElection
+    | c.Appoint
+    | c.HandOver
+    | EraseVoters
 )
 
 
@@ -42,6 +52,8 @@ class LeaderRounds:
             case c.OpenElection() | c.OpenMeetingVote():
                 named = _first_round(command.definition)
                 return await self._with_decision(connection, named) if named else Family()
+            case EraseVoters():
+                return await self._with_related(connection, command.election)
             case c.DraftElection():
                 named = bytes.fromhex(DraftLinks.of(command.draft).first_round)
                 return Family(await family_of(connection, named) if named else ())
@@ -57,6 +69,14 @@ class LeaderRounds:
             return Family(rounds, None)
         row = await queries.election(connection, election)
         return Family(rounds, standings, [own.decision for own in await unopposed_of(connection, row)] if row else ())
+
+    async def _with_related(self, connection: Connection, election: bytes) -> Family:
+        related = await related_to(connection, election)
+        if related.first_counted is None:
+            return Family(related=related)
+        family = await self._with_decision(connection, related.first_counted)
+        free_ids = [(await later_rounds(connection, row.election)).next_id for row in related.elections if row.tally_at]
+        return replace(family, related=related, free_ids=free_ids)
 
     async def _derive(self, election: bytes) -> None:
         try:

@@ -76,12 +76,12 @@ class Owners:
         await self.chair.exclude(repeat, self.ids[self.manager], "It is her discharge.")
         assert await refusal(self.town.organiser.open(repeat)) == "RollEmpty"
 
-    async def erasure_reaches_notes_reasons_and_instructions(self) -> None:
+    async def erasure_reaches_reasons_and_instructions(self) -> None:
         admin = await self.town.admin()
         for member in (self.ann, self.bob):
             await admin.api.ask("POST", f"/api/users/{b64(self.ids[member])}/erase", {})
         await self.town.caught_up(admin)
-        assert (await self.office.ask("GET", f"{self.meeting}/notes?consistency=linearizable")).json()["notes"] == {}
+        assert (await self.office.ask("GET", f"{self.meeting}/notes?consistency=linearizable")).json()["notes"]
         exclusions = (await self.office.ask("GET", f"{self.meeting}/exclusions")).json()["exclusions"]
         assert [left["reason"] for left in exclusions] == ["", "", "It is her discharge."]
         assert "roof" not in str(await self.seen(self.manager, f"{self.listed}/proxy"))
@@ -98,7 +98,7 @@ async def test_a_guest_votes_by_instructions_that_others_cannot_read_and_erasure
     await owners.the_only_ballot_is_anns_and_the_guest_has_it(vote)
     await owners.it_is_annulled_and_an_excluded_holder_has_no_ballot(report, vote)
     await chair.end()
-    await owners.erasure_reaches_notes_reasons_and_instructions()
+    await owners.erasure_reaches_reasons_and_instructions()
 
 
 async def test_a_repeat_and_a_copy_keep_what_was_decided_about_a_vote(town: Town) -> None:
@@ -138,7 +138,7 @@ async def test_a_repeat_and_a_copy_keep_what_was_decided_about_a_vote(town: Town
 async def test_erasing_a_member_leaves_the_links_between_votes(town: Town) -> None:
     chair, (ann, bob) = await called(town, 2)
     office, roof = town.organiser_account.api, await chair.add_vote(motion("Mend the roof?"))
-    await chair.write_notes(roof, "Bob's flat is damp.")
+    await chair.write_notes(roof, f"The flat of {bob.voter.account.email} is damp.")
     await chair.begin()
     await ann.arrive()
     mistake = await chair.add_vote(motion("With slate?") | {"amends": b64(roof)})
@@ -156,7 +156,8 @@ async def test_erasing_a_member_leaves_the_links_between_votes(town: Town) -> No
     links = {unb64(item["id"]): (item["amends"], item["repeats"]) for item in (await chair.show())["agenda"]["items"]}
     assert links == {mistake: (b64(roof), None), repeat: (None, b64(mistake)), roof: (None, None)}
     minutes = await minutes_text(town.organiser, chair.meeting)
-    assert "an amendment to item 1." in minutes and "Carried as amended." in minutes and "damp" not in minutes
+    assert "an amendment to item 1." in minutes and "Carried as amended." in minutes
+    assert "The flat of [erased] is damp." in minutes
 
 
 async def test_a_secret_vote_by_heads_has_one_class_and_the_minutes_keep_the_shares(town: Town) -> None:

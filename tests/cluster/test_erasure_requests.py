@@ -63,4 +63,5 @@ async def test_who_was_mailed_by_a_draft_and_taken_off_is_erased_only_when_it_is
     await admin.api.ask("POST", f"/api/users/{voter}/erase", {})
     await town.caught_up()
     parts = private_parts(town.cluster.nodes[0]).values()
-    assert not any(unb64(voter) in part for kind, part in parts if kind.startswith("Mail"))
+    assert not any(b"mailed@draft.example" in part for _, part in parts)
+    assert {"kind": "invitation", "state": "sent", "count": 1} in (await town.organiser.mailed(election))["counts"]

@@ -130,7 +130,7 @@ async def erase_a_person(connection: Connection) -> None:
     await retention.kept_until_us(connection, TAGS[5])
     for query in (erasing._ORGANISED, erasing._PART_IN, erasing._HOLDERS, erasing._NEEDED):
         await connection.execute(query, [[TAGS[5][:16]]] * query.count("%b"))
-    parts = (personal._PEOPLE, personal._INVITED, personal._DRAFTS, personal._MAIL)
+    parts = (personal._PEOPLE, personal._INVITED, personal._DRAFTS)
     for query in (*parts, personal._ROLLS, personal._INVITATIONS, erasing._IDS):
         await connection.execute(query, [TAGS[5]] * query.count("%b"))
     await connection.execute(erasing._KEPT, (VOTERS, VOTERS))

@@ -111,7 +111,15 @@ def test_the_others_on_a_roll_keep_their_addresses_and_the_one_who_goes_leaves_n
     for who in (BOB, CY):
         assert rows(made, "roll_tags", voter=LIFE.listed(who))[0]["address_at"] == kept
     assert not rows(made, "accounts", user_id=LIFE.user(ANN)) + rows(made, "roll_tags", voter=LIFE.listed(ANN))
-    assert not rows(made, "mail", election=LIFE.election), "what became of mail is forgotten too"
+    assert rows(made, "mail") == rows(finished(), "mail") != [], "the totals of mail stay"
+
+
+def test_a_node_of_an_earlier_version_still_erases_all_data_about_mail() -> None:
+    made = finished()
+    command = LIFE.erase_user(ANN, made.state)
+    claims = [c.Part(entry.index, entry.kind) for entry in made.entries if entry.kind == "MailClaimed"]
+    accepted(made, changed(command, parts=[*command.parts, *claims]))
+    assert not rows(made, "mail", election=LIFE.election)
 
 
 def test_everybody_may_go_one_after_the_other() -> None:

@@ -134,9 +134,10 @@ async def test_an_election_has_its_decisions_first_and_named_signatories_in_ever
         for device in ("phone", "desktop"):
             await page.set_viewport_size(SIZES[device]["viewport"])
             await shot(page, f"decisions-{device}")
+    remarks = (await town.organiser.remarks(election))["remarks"]
     admin = await town.admin()
     await admin.api.ask("POST", f"/api/users/{(await roll_of(town, election))[roll[-1]]}/erase", {})
-    assert (await office.ask("GET", f"{path}/remarks?consistency=linearizable")).json()["remarks"]["text"] == ""
+    assert (await office.ask("GET", f"{path}/remarks?consistency=linearizable")).json()["remarks"] == remarks
 
 
 async def test_a_meeting_follows_its_invitation_with_the_weights_of_the_time(club, console, tmp_path):

@@ -101,6 +101,7 @@ def everything() -> list[c.Command]:
             vote.adjourn(False),
             vote.lose_code_file(),
             vote.end(),
+            *tidied(vote),
         ),
         c.PublishPages(bytes(16), bytes(32)),
     ]
@@ -111,6 +112,16 @@ def everything() -> list[c.Command]:
     reissued = corrected_and_passed_on(made)
     made.record_all([offer := offered(1, long_key(4))])
     return [*commands, *judged, *mixed, *nominated, *reissued, offer, other.erase_user("organiser", made.state)]
+
+
+def tidied(vote: Vote) -> list[c.Command]:
+    """After the meeting its agenda is redacted, it is archived, and its members are erased."""
+    meeting = vote.meeting.election
+    return [
+        c.Redact(vote.command("redact"), meeting, [c.Part(1, "AgendaWritten")], b"\x80"),
+        c.Archive(vote.command("archive"), meeting, vote.organiser, True),
+        c.EraseVoters(vote.command("erase voters"), meeting, vote.organiser),
+    ]
 
 
 def beside_the_vote(vote: Vote) -> list[c.Command]:

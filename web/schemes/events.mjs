@@ -39,6 +39,7 @@ export const KINDS = {
   VotersKept: { election: id, source: count, voters: list(id), without: id },
   AddressesKept: {},
   PrivateErased: { election: optional(id), eid: optional(hash), user: optional(id), by: optional(blob), kind: text, first: count, last: count, final: optional(truth), elections: optional(list(id)), parts: optional(list(pair(count, text))), reason: text },
+  VotersErased: { election: id, by: id },
   ExclusionChanged: { election: id, meeting: id, voter: id, excluded: truth },
   ElectionGivenUp: { order: optional(bytes(112)), election: id, eid: hash, by: blob, missing: list(pair(positive, rsa3072)), reason: statement },
   GuestMarked: { election: id, voter: id, guest: truth },
@@ -158,6 +159,7 @@ export const LIFE_CYCLE = {
   ElectionAmended: when(["draft"], "ballots", "ChangedAfterFreeze"),
   TallyAttested: when(["tallied"], "count", "AttestedTooEarly"),
   VotersKept: when(["tallied", "cancelled"], "ballots", "KeptWrongly"),
+  VotersErased: when(["tallied", "cancelled"], "ballots", "ErasedTooEarly"),
   ExclusionChanged: when(["draft"], "ballots", "ChangedAfterFreeze"),
   ElectionGivenUp: when(["closed", "published"], "ballots", "GivenUpWrongly"),
   GuestMarked: when(["draft"], "ballots", "OutsideMeeting"),
@@ -284,4 +286,4 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "CandidateReinstated", "CandidateWithdrawn"];

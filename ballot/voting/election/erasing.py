@@ -158,8 +158,8 @@ class EraseUser(Command, frozen=True):
 
     The person is on the rolls of `elections`, organises `organises`, and is a trustee of `trustee_of`, each with the
     person's id there. All these elections must be over, but for drafts from whose roll the person was `taken_off`
-    without having been mailed. All data about mail of the other `elections` is erased for everybody, because a mail
-    server's words may name anybody.
+    without having been mailed. Texts that name the person were redacted before (`redaction.py`). Nodes of 0.5.0 name
+    the parts about mail instead, and then all data about the mail of the other `elections` is erased.
     """
 
     command: bytes
@@ -174,7 +174,7 @@ class EraseUser(Command, frozen=True):
 
 @TOPIC.event(Cause.NODE, None, correction=None, since=2)
 class AddressesKept(Event, frozen=True, kw_only=True):
-    """Addresses that were stored with an erased one. Nothing is public: it would show who was erased."""
+    """What was stored with an erased person: addresses, or a redacted text. Nothing is public: it would show who."""
 
     class Private(PrivateAddresses, frozen=True):
         election: bytes
@@ -204,7 +204,8 @@ def erase_user(view: View, cmd: EraseUser, now_us: int) -> Decided:
     over = [name for name, _ in cmd.trustee_of if election_of(view, name).status in FINISHED]
     # In the private part: otherwise everybody could see which ids belong to one person.
     parts = [(part.index, part.kind) for part in cmd.parts]
-    whose = PrivateErased.Private(sorted(ids), [*dict.fromkeys([*rolls, *over])], parts)
+    erases_mail = any(part.kind == "MailClaimed" for part in cmd.parts)
+    whose = PrivateErased.Private(sorted(ids), [*dict.fromkeys([*rolls, *over])] if erases_mail else [], parts)
     erasure = PrivateErased(command=cmd.command, reason="person", kind="", first=0, last=0)
     return [*(kept for roll in cmd.rolls for kept in _keep(roll)), *happens(erasure, whose)]
 
@@ -219,7 +220,7 @@ def _voter_no_longer_needed(view: View, cmd: EraseUser, name: bytes) -> bytes:
     elif election.status is not Status.DRAFT or weight_of(view, name, listed.voter):
         raise Denied("RollChanged", "the user is on a roll again, or it was opened: ask again")
     elif any(view.get(t.Mail, name, kind, listed.voter) for kind in REPEATED):
-        # A mail server's words may name the person. Without the data about mail, the others would be mailed twice.
+        # A mail server's words may name the person, and these are redacted only once the election is over.
         _require_over(election, "was mailed by")
     return listed.voter
 

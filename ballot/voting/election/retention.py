@@ -15,7 +15,10 @@ from .topic import Topic
 
 TOPIC = Topic(
     findings={"ballots": "RetentionShortened"},
-    refusals={"BadRetention": (422, "The records cannot be kept until this date")},
+    refusals={
+        "BadRetention": (422, "The records cannot be kept until this date"),
+        "RecordsKept": (409, "The election still keeps its records"),
+    },
 )
 
 MOST_YEARS = 30
@@ -64,6 +67,12 @@ def _require_later(election: t.Election, until_us: int) -> None:
     if until_us < election.kept_until_us:
         detail = f"the records are kept until {to_time(election.kept_until_us)}, and that can only become later"
         raise Violation("RetentionShortened", detail, refusal="BadRetention")
+
+
+def require_not_kept(election: t.Election, now_us: int) -> None:
+    if election.kept_until_us > now_us:
+        detail = "the date until which the election keeps its records has not come"
+        raise Violation("ErasedTooEarly", detail, refusal="RecordsKept")
 
 
 @change

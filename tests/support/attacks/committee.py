@@ -1,7 +1,7 @@
 """Attacks by insiders on who runs an election, and on how long it keeps its records."""
 
 from tests.support.attacks.base import Attack, again, amended, insert, inserted
-from tests.world.election import ELECTION
+from tests.world.election import ELECTION, ORGANISER
 from tests.world.log import Draft, seal_drafts
 from tests.world.meeting import meeting_log
 
@@ -20,6 +20,10 @@ def role(kind, user, name):
 
 def kept(until_us):
     return Draft("RecordsKept", {"election": ELECTION, "until_us": until_us})
+
+
+def voters_erased(by=ORGANISER):
+    return Draft("VotersErased", {"election": ELECTION, "by": by})
 
 
 def closed_by_an_observer(log):
@@ -45,6 +49,13 @@ COMMITTEE_ATTACKS = {
         "ChangedAfterFreeze",
         insert(OPENED, Draft("AttachmentStored", {"election": ELECTION, "file": bytes(32), "part": 0}, b"%PDF-")),
         "AttachmentStored",
+    ),
+    "the voters of an open election are erased": Attack("ErasedTooEarly", insert(OPENED, voters_erased())),
+    "the voters are erased while the records are kept": Attack(
+        "ErasedTooEarly", insert("TallyPublished", kept(2**52), voters_erased()), "VotersErased"
+    ),
+    "the voters are erased by a further organiser": Attack(
+        "NotOnCommittee", insert("TallyPublished", seated([HELPER]), voters_erased(HELPER)), "VotersErased"
     ),
     "somebody is organiser and observer at once": Attack("SeatedTwice", insert(DRAFTED, seated([HELPER], [HELPER]))),
     "an election is handed over by somebody who is no admin": Attack(

@@ -22,8 +22,15 @@ function keptVotersWereOnTheRoll({ event, election }) {
   ensure(areKnown, "ballots", "KeptWrongly", "a voter was never added to the roll");
 }
 
+/** @param {Step<"VotersErased">} step */
+function theOwnerErasesOnceTheRecordsAreNoLongerKept({ timeUs, event, election: { committee } }) {
+  ensure(equal(event.by, committee.owner), "ballots", "NotOnCommittee", "it was not done by the owner");
+  ensure(committee.keptUntilUs <= timeUs, "ballots", "ErasedTooEarly", "the records are still kept");
+}
+
 /** @type {Topic} */
 export const ERASING = {
   PrivateErased: { rules: [anErasureNamesItsElectionInFull] },
+  VotersErased: { rules: [theOwnerErasesOnceTheRecordsAreNoLongerKept] },
   VotersKept: { rules: [keptVotersWereOnTheRoll] },
 };

@@ -1,0 +1,50 @@
+"""Tidying up after an election or a meeting: the archive, and erasing the voters' details."""
+
+import secrets
+
+from ...projections.related import related_to
+from ...voting.election.archiving import Archive, is_over
+from ..actions.erasing import erase_voters
+from ..plumbing.describe import ELECTION, route
+from ..services import Routes
+from ..views.erasure import VotersErasurePreview, voters_erasure_preview
+
+
+class Tidying(Routes):
+    @route(f"PUT {ELECTION}/archive", "organiser", "NotOver InAMeeting")
+    async def archive(self, user: bytes, election: bytes) -> None:
+        """Take a finished or cancelled election, or a meeting, off the lists.
+
+        Its finished rounds and a meeting's votes follow. Links still work, and the log keeps everything.
+        """
+        await self._set_archived(user, election, archived=True)
+
+    @route(f"DELETE {ELECTION}/archive", "organiser", "InAMeeting")
+    async def unarchive(self, user: bytes, election: bytes) -> None:
+        """Put an archived election or meeting back on the lists."""
+        await self._set_archived(user, election, archived=False)
+
+    async def _set_archived(self, user: bytes, election: bytes, *, archived: bool) -> None:
+        await self._record(Archive(secrets.token_bytes(16), election, user, archived))
+        for row in (await self._ask(related_to, election)).elections:
+            if row.election != election and not row.meeting and is_over(row) and row.is_organised_by(user):
+                await self._record(Archive(secrets.token_bytes(16), row.election, user, archived))
+
+    @route(f"GET {ELECTION}/erasure", "organiser")
+    async def preview_voters_erasure(self, user: bytes, election: bytes) -> VotersErasurePreview:
+        """What erasing the voters' details would do, and whether it is possible now."""
+        return await voters_erasure_preview(self._services, user, election)
+
+    @route(
+        f"POST {ELECTION}/erasure",
+        "organiser",
+        "NotOwner NotOver InAMeeting RoundRunning RoundDue CountTooRecent RecordsKept",
+    )
+    async def erase_voters(self, user: bytes, election: bytes) -> VotersErasurePreview:
+        """Erase the voters' details from a finished election and its rounds, or from a meeting.
+
+        Only its own organiser can, 14 days after the last count at the earliest. The committee gets a mail. Accounts,
+        other elections and the public log stay as they are. Afterwards, auditors and trustees need version 0.6.0.
+        """
+        await erase_voters(self._services, user, election)
+        return await voters_erasure_preview(self._services, user, election)

@@ -1,0 +1,165 @@
+"""What an erasure would do, and what it must wait for."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Annotated
+
+import msgspec
+
+from ...ledger.clock import system_time_us
+from ...projections import decisions, people
+from ...projections.erased import roll_erased_us
+from ...projections.erasing import needed_by
+from ...projections.erasure_plans import Effect, members_of, person_with, plan_for_person, public_mentions
+from ...projections.personal import is_waiting, people_at, tags_to_erase
+from ...projections.redacting import stored_draft
+from ...projections.related import related_to
+from ...projections.retention import kept_until_us
+from ...projections.rows import Connection
+from ...voting.definitions.moment import to_time
+from ...voting.election.book import Denied
+from ...voting.election.erasing_voters import VotersErased
+from ...voting.voters_erasure import Related, erasures_of
+from ..plumbing.parse import B64, doc
+from ..plumbing.problems import Refused
+from ..services import Services
+from ..signin.permissions import known_election, own_election
+
+
+class FoundPerson(msgspec.Struct, frozen=True):
+    """Erasing this `id` takes these `names` and `emails`, and with `account` the account too."""
+
+    id: B64
+    names: list[str]
+    emails: list[str]
+    shared_emails: Annotated[list[str], doc("Another member uses them too, and keeps them.")]
+    account: bool
+
+
+class FoundPeople(msgspec.Struct, frozen=True):
+    people: list[FoundPerson]
+
+
+class AffectedElection(msgspec.Struct, frozen=True):
+    """An election or a meeting. A member is not told the `title` of a draft."""
+
+    id: B64
+    title: str
+    blocks: Annotated[bool, doc("It is not over, and needs the person.")]
+    changes_notes: Annotated[bool, doc("A mark will replace the person in its notes or remarks.")]
+    doubts: Annotated[list[str], doc("Words in them that may also mean the person. Its committee will be asked.")]
+    public: Annotated[list[str], doc("A name or an address that it has published, and that stays.")]
+
+
+class ErasurePreview(msgspec.Struct, frozen=True):
+    person: FoundPerson
+    elections: list[AffectedElection]
+    kept_until: Annotated[datetime | None, doc("A request waits until then, because an election keeps its records.")]
+    requested: Annotated[bool, doc("A request is waiting already.")]
+
+
+class RelatedElection(msgspec.Struct, frozen=True):
+    id: B64
+    title: str
+
+
+class VotersErasurePreview(msgspec.Struct, frozen=True):
+    """The voters of all these `elections` are erased together."""
+
+    elections: list[RelatedElection]
+    erased_at: datetime | None
+    refusal: Annotated[str | None, doc("The problem with which this user's request would be refused now.")]
+    possible_from: Annotated[datetime | None, doc("When the records and the count no longer hold it back.")]
+    losing_access: Annotated[list[str], doc("On a server for members, the addresses that will no longer be members.")]
+
+
+async def known_tags(services: Services, person: bytes) -> list[bytes]:
+    """Raises Refused(UnknownUser)."""
+    tags = await services.ask(tags_to_erase, services.private, person)
+    if not tags:
+        raise Refused("UnknownUser", "there is no such user")
+    return tags
+
+
+async def _found(services: Services, person: bytes, tags: Sequence[bytes]) -> FoundPerson:
+    known = await services.ask(person_with, services.private, tags)
+    names = sorted(known.all_names)
+    return FoundPerson(B64(person), names, sorted(known.addresses), sorted(known.shared), known.has_account)
+
+
+async def found_people(services: Services, address: str) -> FoundPeople:
+    found: dict[frozenset[bytes], FoundPerson] = {}
+    for person in await services.ask(people_at, services.deps.vault.address_tag(address)):
+        tags = await known_tags(services, person)
+        if frozenset(tags) not in found:
+            found[frozenset(tags)] = await _found(services, person, tags)
+    return FoundPeople(list(found.values()))
+
+
+async def erasure_preview(services: Services, person: bytes, *, for_admin: bool) -> ErasurePreview:
+    """Notes and drafts are the committee's, so only an admin's preview searches them."""
+    tags = await known_tags(services, person)
+    now_us = system_time_us()
+    async with services.reading() as connection:
+        known = await person_with(connection, services.private, tags)
+        if for_admin:
+            effects = (await plan_for_person(connection, services.private, known, now_us)).effects
+        else:
+            effects = await public_mentions(connection, services.private, known)
+        blocking = {election for tag in tags for election in await needed_by(connection, tag)}
+        rows = [await known_election(connection, election) for election in {*known.elections, *effects, *blocking}]
+        blocking |= {row.meeting for row in rows if row.meeting and row.election in blocking}
+        elections = []
+        for row in sorted(rows, key=lambda row: -row.drafted_at):
+            is_shown = bool(for_admin or row.eid or row.is_meeting or row.seat_of(person))
+            blocks = row.election in blocking
+            if (row.is_meeting or not row.meeting) and (is_shown or blocks):
+                title = (await stored_draft(connection, services.private, row)).title if is_shown else ""
+                elections.append(_affected(row.election, title, effects.get(row.election, Effect()), blocks=blocks))
+        until_us = max([await kept_until_us(connection, tag) for tag in tags])
+        requested = await is_waiting(connection, known.ids)
+    kept_until = to_time(until_us) if until_us > now_us else None
+    return ErasurePreview(await _found(services, person, tags), elections, kept_until, requested)
+
+
+def _affected(election: bytes, title: str, effect: Effect, *, blocks: bool) -> AffectedElection:
+    doubts = sorted(effect.doubts)
+    return AffectedElection(B64(election), title, blocks, effect.changes_notes, doubts, sorted(effect.public))
+
+
+async def voters_refusal(connection: Connection, user: bytes, election: bytes, related: Related) -> Refused | None:
+    """What the leader would answer now."""
+    family = await decisions.decided(connection, related.first_counted or election)
+    try:
+        erasures_of(related, VotersErased(election=election, by=user), related, family.all_questions, system_time_us())
+    except Denied as denied:
+        return Refused(denied.refusal.name, denied.refusal.detail)
+    return None
+
+
+async def voters_erasure_preview(services: Services, user: bytes, election: bytes) -> VotersErasurePreview:
+    async with services.reading() as connection:
+        await own_election(connection, election, user)
+        related = await related_to(connection, election)
+        refused = await voters_refusal(connection, user, election, related)
+        elections = []
+        for other in related.ids:
+            row = await known_election(connection, other)
+            if row.seat_of(user):
+                draft = await stored_draft(connection, services.private, row)
+                elections.append(RelatedElection(B64(other), draft.title))
+        is_for_members = services.settings.members_only
+        return VotersErasurePreview(
+            elections=elections,
+            erased_at=to_time(await roll_erased_us(connection, election)),
+            refusal=refused.refusal if refused else None,
+            possible_from=to_time(related.erasable_from_us),
+            losing_access=await _losing_access(services, connection, related) if is_for_members and not refused else [],
+        )
+
+
+async def _losing_access(services: Services, connection: Connection, related: Related) -> list[str]:
+    rolls = [row.election for row in related.elections if row.meeting in (b"", row.election)]
+    members = [member for election in rolls for member in await members_of(connection, services.private, election)]
+    addresses = {member.mailbox or member.tag: member.address for member in members if member.address}
+    return sorted(addresses[tag] for tag in await people.members_only_by(connection, list(addresses), related.ids))

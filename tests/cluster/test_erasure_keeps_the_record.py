@@ -1,0 +1,336 @@
+"""An erasure takes a person's details, and nothing else: tried on generated clubs, and on the hard cases."""
+
+import asyncio
+import json
+import random
+import re
+import subprocess
+from contextlib import suppress
+from ballot.client.organiser import Organiser
+from ballot.client.api import ApiError
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from ballot.ledger.format.base64url import b64, unb64
+from ballot.lists.members import RollMember
+from ballot.local.programs import postgres_programs
+from ballot.mail.transport import Delivery, MailboxMailer
+from ballot.projections.engine.rebuild import rebuild
+from ballot.voting import voters_erasure
+from ballot.voting.events import KINDS
+from tests.cluster.test_erasure import mailed, private_parts
+from tests.cluster.test_meetings import motion
+from tests.cluster.test_rebuild_and_purge import query, tables
+from tests.support.in_process import InProcessCluster
+from tests.support.minutes import minutes_text
+from tests.support.nominating import Society
+from tests.support.postgres import files_with
+from tests.support.town import refusal, running_town
+from tests.support.waiting import until
+
+pytestmark = pytest.mark.cluster
+
+GIVEN_NAMES = ("Anna", "Émile", "Søren", "Ngozi", "Mary Jo", "Олена")
+SURNAMES = ("Berg", "O'Neill", "Müller-Roth", "van Dam", "Nguyễn", "Шевченко")
+NOTE = "Personal details have been erased from these minutes."
+
+
+@pytest.fixture(scope="module")
+def server():
+    yield from running_town(InProcessCluster, nodes=1, BALLOT_PURGE_S="1")
+
+
+@pytest.fixture(autouse=True)
+def some_mail_bounces(monkeypatch):
+    send = MailboxMailer.send
+
+    def send_or_refuse(mailer, message):
+        refused = re.search(rb"To: .*?([\w.]+@gone\.example)", message.octets)
+        return Delivery("bounced", f"550 <{refused[1].decode()}>: unknown") if refused else send(mailer, message)
+
+    monkeypatch.setattr(MailboxMailer, "send", send_or_refuse)
+
+
+async def ask(account, method, path, body=None):
+    return json.loads((await account.api.ask(method, path, body)).body or b"{}")
+
+
+def stored(server):
+    return b"".join(data for _, data in private_parts(server.cluster.nodes[0]).values()).decode(errors="replace")
+
+
+async def erase(server, address):
+    admin = await server.admin()
+    [person] = (await ask(admin, "POST", "/api/users/search", {"email": address}))["people"]
+    assert (await admin.api.ask("POST", f"/api/users/{person['id']}/erase", {})).status == 204
+
+
+class Club:
+    """It has held a meeting and a vote, and its texts name members at random."""
+
+    def __init__(self, server, seed):
+        self.server = server
+        self.organiser = server.organiser
+        self.dice = random.Random(seed)
+        pairs = zip(self.dice.sample(GIVEN_NAMES, 5), self.dice.sample(SURNAMES, 5), strict=True)
+        self.members = [self._member(*pair, is_reachable=place % 2) for place, pair in enumerate(pairs)]
+
+    def _member(self, given, surname, is_reachable):
+        number = next(self.server.numbers)
+        address = f"member{number}@{'club' if is_reachable else 'gone'}.example"
+        return RollMember(name=f"{given} {surname}{number}x", email=address, weight=self.dice.randint(1, 3))
+
+    def somebody(self):
+        return self.dice.choice(self.members)
+
+    def sentence(self):
+        return f"{self.somebody().name} thanked {self.somebody().name} ({self.somebody().email})."
+
+    async def hold_meeting(self):
+        chair = await self.organiser.call_meeting(
+            "Annual meeting", place="The hall", chair=self.somebody().name, scheme="open", proxies=1
+        )
+        self.meeting = chair.meeting
+        ids = await self._enrol(chair.meeting)
+        items = [await chair.add_item(title, self.sentence()) for title in ("Welcome", "Dropped", "Report")]
+        vote = await chair.add_vote(motion())
+        await self._invite(chair.meeting)
+        await self.ask("DELETE", f"/api/meetings/{b64(chair.meeting)}/items/{b64(items.pop(1))}")
+        await chair.begin()
+        await chair.put_first([vote])
+        await chair.exclude(vote, ids[-1], self.sentence())
+        for voter in ids:
+            await chair.mark(voter, present=True)
+        for item in (*items, vote, *items):
+            await chair.write_notes(item, self.sentence())
+        await self.organiser.open(vote)
+        await self.server.counted(vote)
+        await chair.end()
+        await self._remark(chair.meeting)
+
+    async def hold_vote(self):
+        fields = {"title": "Dues", "scheme": "open", "description": self.sentence(), **motion()}
+        self.election = unb64((await self.ask("POST", "/api/elections", fields))["id"])
+        await self.organiser.amend(self.election, {"description": "Please vote."})
+        await self._enrol(self.election)
+        await self.organiser.open(self.election)
+        await self._invite(self.election)
+        await self.server.counted(self.election)
+        await self.organiser.mail(self.election, "result")
+        await mailed(self.server, self.election)
+        await self._remark(self.election)
+
+    async def _enrol(self, election):
+        await self.organiser.upload_roll(election, self.members)
+        ids = {voter["email"]: unb64(voter["id"]) async for voter in self.organiser.voters(election)}
+        return [ids[member.email] for member in self.members]
+
+    async def _invite(self, election):
+        await self.organiser.mail(election, "invitation")
+        await mailed(self.server, election)
+
+    async def _remark(self, election):
+        for _ in range(2):
+            remarks = {"text": self.sentence(), "signatories": [{"name": self.somebody().name, "role": "Chair"}]}
+            version = (await self.organiser.remarks(election))["version"]
+            await self.organiser.write_remarks(election, remarks, version=version)
+
+    async def ask(self, method, path, body=None):
+        return await ask(self.server.organiser_account, method, path, body)
+
+    async def figures(self):
+        counts = [(await self.organiser.mailed(election))["counts"] for election in (self.meeting, self.election)]
+        return counts, await self.organiser.results(self.election)
+
+    async def minutes(self, masked):
+        """Their blocks, in which the `masked` members look as if they were erased. Tables are sorted by name."""
+        blocks = []
+        for election in (self.meeting, self.election):
+            text = json.dumps((await self.organiser.minutes(election))["blocks"], ensure_ascii=False)
+            for detail in ("Erased member", *(detail for member in masked for detail in (member.name, member.email))):
+                text = text.replace(detail, "[erased]")
+            blocks += json.loads(text)
+        return [block | {"rows": sorted(map(str, block.get("rows", ())))} for block in blocks]
+
+    async def answers(self):
+        """Of every route that reads one election or meeting, except streams."""
+        paths = (await self.ask("GET", "/api/openapi.json"))["paths"]
+        paths = [path for path, methods in paths.items() if "get" in methods and path.count("{") == 1]
+        paths = [path for path in paths if re.match("/api/(elections|meetings)/", path)]
+        answers = []
+        for election in (self.meeting, self.election):
+            for path in (path for path in paths if not path.endswith(("/events", "/live"))):
+                with suppress(ApiError):
+                    reply = await self.server.organiser_account.api.ask("GET", re.sub("{.*}", b64(election), path))
+                    answers.append(reply.body.decode(errors="replace"))
+        assert len(answers) > 30
+        return "".join(answers)
+
+
+async def club_of(server, seed):
+    club = Club(server, seed)
+    await club.hold_meeting()
+    await club.hold_vote()
+    return club
+
+
+async def assert_nowhere(club, members):
+    [node] = club.server.cluster.nodes
+    dump = await asyncio.to_thread(subprocess.check_output, [postgres_programs() / "pg_dump", node.settings.dsn])
+    details = [detail for member in members for detail in (member.name, member.email)]
+    for text in (await club.answers(), stored(club.server), dump.decode()):
+        assert [detail for detail in details if detail in text] == []
+    await until(lambda: not query(node, "select from ledger_cleared where cleared_at > purged_at"))
+    assert not files_with(node.settings.dsn, [detail.encode() for detail in details])
+
+
+async def assert_audit_and_rebuild_pass(server):
+    [node] = server.cluster.nodes
+    assert (await server.audit()).findings == []
+    await asyncio.to_thread(node.stop)
+    before = tables(node), private_parts(node)
+    await rebuild(node.settings.dsn, node.settings.vault(), lambda *progress: None)
+    after = tables(node), private_parts(node)
+    node.start()
+    await asyncio.to_thread(server.cluster.wait_ready)
+    assert after == before
+
+
+@pytest.mark.parametrize("seed", [1, 2])
+async def test_people_leave_a_generated_club_and_its_record_stays(server, seed):
+    club = await club_of(server, seed)
+    leaving = club.members[:3]
+    figures = await club.figures()
+    minutes = await club.minutes(leaving)
+    answers = await club.answers()
+    assert all(member.name in answers for member in club.members)
+    written = len(await server.entries())
+
+    for member in leaving:
+        await erase(server, member.email)
+
+    await assert_nowhere(club, leaving)
+    assert await club.figures() == figures
+    after = await club.minutes([])
+    assert [block for block in after if block.get("text") != NOTE] == minutes
+    assert len(after) == len(minutes) + 2
+    assert f"<{club.members[4].email}>: unknown" in await club.answers(), "another member's bounce keeps its reason"
+    assert sum([voter["erased"] async for voter in club.organiser.voters(club.election)]) == 3
+    for entry in (await server.entries())[written:]:
+        assert KINDS[entry.kind].since < 7 and club.meeting not in entry.public
+    await assert_audit_and_rebuild_pass(server)
+
+
+async def test_all_voters_leave_a_generated_club_and_its_record_stays(server, monkeypatch):
+    monkeypatch.setattr(voters_erasure, "WAIT_DAYS", 0)
+    club = await club_of(server, 3)
+    figures = await club.figures()
+    await erase(server, club.members[0].email)
+    await club.ask("POST", f"/api/elections/{b64(club.meeting)}/erasure", {})
+    assert club.members[1].name in str([voter async for voter in club.organiser.voters(club.election)])
+    await club.ask("POST", f"/api/elections/{b64(club.election)}/erasure", {})
+
+    await assert_nowhere(club, club.members)
+    assert await club.figures() == figures
+    minutes = await minutes_text(club.organiser, club.meeting)
+    assert all(text in minutes for text in ("The hall", "4. Are the accounts", "[erased] thanked", NOTE))
+    await assert_audit_and_rebuild_pass(server)
+
+
+async def ended_meeting(server, names, notes, organiser=None):
+    organiser = organiser or server.organiser
+    members = [RollMember(name=name, email=f"member{next(server.numbers)}@club.example") for name in names]
+    chair = await organiser.call_meeting(f"Meeting {next(server.numbers)}")
+    await organiser.upload_roll(chair.meeting, members)
+    await organiser.attach(chair.meeting, "Budget", b"%PDF-1.4 the budget")
+    await chair.write_notes(await chair.add_item("Report"), notes)
+    await chair.begin()
+    await chair.end()
+    return chair, members
+
+
+async def test_the_committee_is_asked_about_namesakes_and_parts_of_a_name(server):
+    notes = "Ida Holm and Per Lund spoke. Mr Lund left with Per Lund Ek."
+    chair, members = await ended_meeting(server, ["Ida Holm", "Per Lund", "Ida Holm", "Per Lund Ek"], notes)
+    for member in members[:2]:
+        await erase(server, member.email)
+    assert "Ida Holm and [erased] spoke. Mr Lund left with Per Lund Ek." in await minutes_text(
+        server.organiser, chair.meeting
+    )
+    title = (await chair.show())["title"]
+    await until(lambda: len(server.letters(title, server.organiser_account.email)) == 2)
+    texts = " ".join(letter.get_body(("plain",)).get_content() for letter in server.letters(title))
+    assert "else: Ida Holm" in " ".join(texts.split()) and "else: Lund" in " ".join(texts.split())
+
+
+async def test_two_erasures_at_once_bring_no_name_back(server):
+    chair, _ = await ended_meeting(server, ["Stays Here"], "Uma Voss met Wim Yost.")
+    rolls = [(await ended_meeting(server, [name], "Nothing."))[1] for name in ("Uma Voss", "Wim Yost")]
+    admin = await server.admin()
+    found = [await ask(admin, "POST", "/api/users/search", {"email": member.email}) for [member] in rolls]
+    await asyncio.gather(*(ask(admin, "POST", f"/api/users/{answer['people'][0]['id']}/erase", {}) for answer in found))
+    assert "[erased] met [erased]." in await minutes_text(server.organiser, chair.meeting)
+
+
+async def test_an_organiser_and_a_teller_go_and_their_meeting_keeps_its_documents(server):
+    owner = await server._organiser()
+    chair, _ = await ended_meeting(server, ["Stays Here"], "Tess Quist counted.", Organiser(owner.api))
+    path = f"/api/elections/{b64(chair.meeting)}"
+    teller = {"email": "tess@club.example", "name": "Tess Quist"}
+    await ask(owner, "POST", f"/api/meetings/{b64(chair.meeting)}/tellers", teller)
+    await ask(owner, "POST", f"{path}/committee", {"email": server.organiser_account.email, "seat": "organiser"})
+    for address in (teller["email"], owner.email):
+        await erase(server, address)
+    assert "Tess Quist" not in stored(server) and owner.email not in stored(server)
+    assert "[erased] counted." in await minutes_text(server.organiser, chair.meeting)
+    [budget] = (await server.organiser.election(chair.meeting))["attachments"]
+    assert b"the budget" in (await server.organiser_account.api.ask("GET", f"{path}/attachments/{budget['sha256']}")).body
+
+
+async def test_a_nominees_statement_leaves_a_deleted_draft(server):
+    society = await Society().begin(server, {"title": "Chair"}, names=("Ada Zorn", "Bo Zink"))
+    await society.enter("Addie Z.", member="Ada Zorn", statement="I keep bees.")
+    await society.decide("Addie Z.")
+    await society.nominate("Bo Zink")
+    await society.confirm()
+    await society.nominations("DELETE")
+    await society.election("DELETE")
+    await erase(server, society.emails["Ada Zorn"])
+    assert "I keep bees" not in stored(server) and "Addie" not in stored(server)
+    assert (await society.election())["title"] == society.title
+
+
+async def test_the_preview_says_what_stays_and_what_must_wait(server):
+    contact = f"secretary{next(server.numbers)}@club.example"
+    society = await Society().begin(server, {"title": "Chair"}, names=("Cy Zeller", "Di Zahn"), fields={"contact": contact})
+    await society.election("POST", "/roll", {"voters": [{"name": name, "email": contact} for name in ("Ed Ax", "Flo By")]})
+    for name in society.emails:
+        await society.nominate(name)
+    await society.confirm()
+    await society.open()
+    admin = await server.admin()
+    account = await server.account(contact)
+    people = (await ask(admin, "POST", "/api/users/search", {"email": contact.upper()}))["people"]
+    assert sorted(person["names"] for person in people) == [["Ed Ax"], ["Ed Ax", "Flo By"], ["Flo By"]]
+    [affected] = (await ask(admin, "GET", f"/api/users/{b64(account.id)}/erase"))["elections"]
+    assert (affected["blocks"], affected["public"]) == (True, [contact])
+    [own] = (await ask(account, "GET", "/api/auth/erase"))["elections"]
+    assert (own["title"], own["blocks"], own["public"]) == (society.title, True, [contact])
+    assert await refusal(account.api.ask("POST", "/api/users/search", {"email": contact})) == "RoleMissing"
+    await server.counted(unb64(society.id))
+    before = await society.election("GET", "/results")
+    await erase(server, society.emails["Cy Zeller"])
+    assert (await society.election("GET", "/results"))["decision"] == before["decision"]
+
+
+async def test_a_request_that_had_to_wait_keeps_the_record_too(server):
+    chair, [member] = await ended_meeting(server, ["Gus Wirt"], "Gus Wirt spoke.")
+    admin = await server.admin()
+    [voter] = [voter["id"] async for voter in server.organiser.voters(chair.meeting)]
+    soon = (datetime.now(UTC) + timedelta(seconds=3)).isoformat()
+    await ask(server.organiser_account, "PUT", f"/api/elections/{b64(chair.meeting)}/retention", {"until": soon})
+    await ask(admin, "POST", f"/api/users/{voter}/erase", {})
+    await until(lambda: not query(server.cluster.nodes[0], "select from roll_tags where voter = %s", unb64(voter)))
+    assert member.email not in stored(server)
+    assert "[erased] spoke." in await minutes_text(server.organiser, chair.meeting)
