@@ -15,6 +15,7 @@ class MemberCell(msgspec.Struct, frozen=True):
 
     id: str
     text: str
+    erased: bool = False
 
 
 Cell = str | MemberCell

@@ -21,7 +21,9 @@ from .record import MeetingRecord, MinutesRecord, VoteRecord
 
 
 def named(words: Catalogue, cell: Cell) -> Cell:
-    return MemberCell(cell.id, words("named.unknown")) if isinstance(cell, MemberCell) and not cell.text else cell
+    if isinstance(cell, str) or cell.text:
+        return cell
+    return MemberCell(cell.id, words("named.erased" if cell.erased else "named.unknown"), cell.erased)
 
 
 def _table(words: Catalogue, columns: Mapping[str, Sequence[Cell]]) -> Iterator[TableBlock]:

@@ -8,8 +8,10 @@ from datetime import datetime
 from falcon.asgi import Request
 
 from ...ledger.format.base64url import b64, unb64
+from ...mail.letter import word
 from ...projections import agenda, decisions, franchises, meetings, nominations, paper, queries
 from ...projections.branding import current_branding
+from ...projections.erased import has_erasures
 from ...projections.remarks import newest_remarks
 from ...projections.replacements import newest_ids
 from ...reports.decisions import departed
@@ -111,6 +113,7 @@ class MinutesRecord:
     finished_at: datetime | None = None
     nominations: Counter[str] = field(default_factory=Counter)  # By their states.
     shares: Weight = 0
+    has_erasures: bool = False
 
 
 async def read_record(services: Services, req: Request, user: bytes, election: bytes) -> MinutesRecord:
@@ -123,6 +126,8 @@ async def read_record(services: Services, req: Request, user: bytes, election: b
     settled = [own for own in elections if (own.unopposed or own.vacancies) and not own.eid]
     record = replace(record, without_vote=[await _without_vote(services, own) for own in settled])
     record = replace(record, votes=[await _with_earlier_decisions(services, vote) for vote in record.votes])
+    held = [bytes(shown.id), *(bytes(vote.election.id) for vote in record.votes)]
+    record = replace(record, has_erasures=await services.ask(has_erasures, services.private, held))
     if shown.seat is None:
         return record
     has_proxies = shown.proxies and (row.is_meeting or not row.meeting)
@@ -241,7 +246,10 @@ async def _with_attendance(services: Services, user: bytes, meeting: MeetingReco
     return replace(
         meeting,
         newest=_encoded(await services.ask(newest_ids, election)),
-        tellers=[_name_of(teller, meeting) for teller in (await committee_view(services, election)).tellers],
+        tellers=[
+            _name_of(teller, meeting.view.member_list, meeting)
+            for teller in (await committee_view(services, election)).tellers
+        ],
         notes=(await notes_view(services, user, election)).notes,
         periods=periods,
         members={b64(person): member_cell(member) for person, member in members.items()},
@@ -252,10 +260,10 @@ async def _with_attendance(services: Services, user: bytes, meeting: MeetingReco
     )
 
 
-def _name_of(person: PersonView, meeting: MeetingRecord | None) -> str:
+def _name_of(person: PersonView, election: ElectionView, meeting: MeetingRecord | None) -> str:
     """An account has no name. So it is the one that the chair gave, that on the list of members, or the address."""
     if not (meeting and person.email):
-        return person.email or "?"
+        return person.email or word("erased_mark", election.language)
     return dict(meeting.agenda.tellers).get(person.user) or meeting.names.get(person.email, person.email)
 
 
@@ -270,7 +278,7 @@ async def _with_names(services: Services, user: bytes, vote: VoteRecord, meeting
     return replace(
         vote,
         public_votes=await actions_of(vote.election.scheme).public_votes(services, user, election),
-        tellers=[_name_of(await person_view(services, teller), meeting) for teller in tellers],
-        ticked_by=[_name_of(await person_view(services, teller), meeting) for teller in ticked_by],
+        tellers=[_name_of(await person_view(services, teller), vote.election, meeting) for teller in tellers],
+        ticked_by=[_name_of(await person_view(services, teller), vote.election, meeting) for teller in ticked_by],
         offline=frozenset(b64(voter) for tick in ticks for voter in tick.voters),
     )

@@ -64,7 +64,8 @@ class MinutesSheet(VoteWriter):
             list(self._technical_annex()),
         ]
         title = words("minutes", title=self.title)
-        blocks = [*body, *remarks, signatures]
+        erasures = [TextBlock(words("minutes.erased"), "detail")] if record.has_erasures else []
+        blocks = [*body, *remarks, *erasures, signatures]
         return MinutesDocument(
             words.language, record.organisation, title, words("minutes.page"), blocks, list(filter(None, annexes))
         )

@@ -21,7 +21,7 @@ class MemberView(msgspec.Struct, frozen=True):
 
 
 def member_cell(member: MemberView) -> MemberCell:
-    return MemberCell(b64(member.id), member_label(member.name, member.number, member.email))
+    return MemberCell(b64(member.id), member_label(member.name, member.number, member.email), member.erased)
 
 
 async def member_views(

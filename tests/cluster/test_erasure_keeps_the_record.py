@@ -4,17 +4,16 @@ import asyncio
 import json
 import random
 import re
-import subprocess
 from contextlib import suppress
-from ballot.client.organiser import Organiser
-from ballot.client.api import ApiError
 from datetime import UTC, datetime, timedelta
+from itertools import chain
 
 import pytest
 
+from ballot.client.api import Refused
+from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
-from ballot.local.programs import postgres_programs
 from ballot.mail.transport import Delivery, MailboxMailer
 from ballot.projections.engine.rebuild import rebuild
 from ballot.voting import voters_erasure
@@ -25,7 +24,7 @@ from tests.cluster.test_rebuild_and_purge import query, tables
 from tests.support.in_process import InProcessCluster
 from tests.support.minutes import minutes_text
 from tests.support.nominating import Society
-from tests.support.postgres import files_with
+from tests.support.postgres import files_with, postgres_tool
 from tests.support.town import refusal, running_town
 from tests.support.waiting import until
 
@@ -33,7 +32,7 @@ pytestmark = pytest.mark.cluster
 
 GIVEN_NAMES = ("Anna", "Émile", "Søren", "Ngozi", "Mary Jo", "Олена")
 SURNAMES = ("Berg", "O'Neill", "Müller-Roth", "van Dam", "Nguyễn", "Шевченко")
-NOTE = "Personal details have been erased from these minutes."
+NOTE = "Personal details have since been erased from the records. The figures are unchanged."
 
 
 @pytest.fixture(scope="module")
@@ -147,7 +146,9 @@ class Club:
         """Their blocks, in which the `masked` members look as if they were erased. Tables are sorted by name."""
         blocks = []
         for election in (self.meeting, self.election):
-            text = json.dumps((await self.organiser.minutes(election))["blocks"], ensure_ascii=False)
+            minutes = await self.organiser.minutes(election)
+            text = json.dumps([*minutes["body"], *chain(*minutes["annexes"])], ensure_ascii=False)
+            text = text.replace('"erased": true', '"erased": false')
             for detail in ("Erased member", *(detail for member in masked for detail in (member.name, member.email))):
                 text = text.replace(detail, "[erased]")
             blocks += json.loads(text)
@@ -161,7 +162,7 @@ class Club:
         answers = []
         for election in (self.meeting, self.election):
             for path in (path for path in paths if not path.endswith(("/events", "/live"))):
-                with suppress(ApiError):
+                with suppress(Refused):
                     reply = await self.server.organiser_account.api.ask("GET", re.sub("{.*}", b64(election), path))
                     answers.append(reply.body.decode(errors="replace"))
         assert len(answers) > 30
@@ -177,12 +178,12 @@ async def club_of(server, seed):
 
 async def assert_nowhere(club, members):
     [node] = club.server.cluster.nodes
-    dump = await asyncio.to_thread(subprocess.check_output, [postgres_programs() / "pg_dump", node.settings.dsn])
+    dump = await asyncio.to_thread(postgres_tool, "pg_dump", node.settings.dsn)
     details = [detail for member in members for detail in (member.name, member.email)]
     for text in (await club.answers(), stored(club.server), dump.decode()):
         assert [detail for detail in details if detail in text] == []
     await until(lambda: not query(node, "select from ledger_cleared where cleared_at > purged_at"))
-    assert not files_with(node.settings.dsn, [detail.encode() for detail in details])
+    assert files_with(node.folder, [detail.encode() for detail in details]) == []
 
 
 async def assert_audit_and_rebuild_pass(server):
@@ -243,7 +244,7 @@ async def ended_meeting(server, names, notes, organiser=None):
     members = [RollMember(name=name, email=f"member{next(server.numbers)}@club.example") for name in names]
     chair = await organiser.call_meeting(f"Meeting {next(server.numbers)}")
     await organiser.upload_roll(chair.meeting, members)
-    await organiser.attach(chair.meeting, "Budget", b"%PDF-1.4 the budget")
+    await organiser.attach(chair.meeting, "Budget", b"%PDF-1.4 the budget %%EOF")
     await chair.write_notes(await chair.add_item("Report"), notes)
     await chair.begin()
     await chair.end()
@@ -274,7 +275,8 @@ async def test_two_erasures_at_once_bring_no_name_back(server):
 
 
 async def test_an_organiser_and_a_teller_go_and_their_meeting_keeps_its_documents(server):
-    owner = await server._organiser()
+    owner = await server.account()
+    await server.cluster.grant(owner.email, "organiser")
     chair, _ = await ended_meeting(server, ["Stays Here"], "Tess Quist counted.", Organiser(owner.api))
     path = f"/api/elections/{b64(chair.meeting)}"
     teller = {"email": "tess@club.example", "name": "Tess Quist"}
@@ -285,7 +287,9 @@ async def test_an_organiser_and_a_teller_go_and_their_meeting_keeps_its_document
     assert "Tess Quist" not in stored(server) and owner.email not in stored(server)
     assert "[erased] counted." in await minutes_text(server.organiser, chair.meeting)
     [budget] = (await server.organiser.election(chair.meeting))["attachments"]
-    assert b"the budget" in (await server.organiser_account.api.ask("GET", f"{path}/attachments/{budget['sha256']}")).body
+    assert (
+        b"the budget" in (await server.organiser_account.api.ask("GET", f"{path}/attachments/{budget['sha256']}")).body
+    )
 
 
 async def test_a_nominees_statement_leaves_a_deleted_draft(server):
@@ -303,8 +307,12 @@ async def test_a_nominees_statement_leaves_a_deleted_draft(server):
 
 async def test_the_preview_says_what_stays_and_what_must_wait(server):
     contact = f"secretary{next(server.numbers)}@club.example"
-    society = await Society().begin(server, {"title": "Chair"}, names=("Cy Zeller", "Di Zahn"), fields={"contact": contact})
-    await society.election("POST", "/roll", {"voters": [{"name": name, "email": contact} for name in ("Ed Ax", "Flo By")]})
+    society = await Society().begin(
+        server, {"title": "Chair"}, names=("Cy Zeller", "Di Zahn"), fields={"contact": contact}
+    )
+    await society.election(
+        "POST", "/roll", {"voters": [{"name": name, "email": contact} for name in ("Ed Ax", "Flo By")]}
+    )
     for name in society.emails:
         await society.nominate(name)
     await society.confirm()

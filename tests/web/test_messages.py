@@ -25,6 +25,7 @@ VOTERS = (
     "check",
     "trust",
     "home",
+    "erase",
     "corrections",
 )
 """What voters read, in all languages."""

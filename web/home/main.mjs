@@ -136,6 +136,7 @@ const promises = () => html`
     )}
   </section>
   <p><a href="/check/">${t("home.cannot")}</a></p>
+  <p><a href="/erase/">${t("home.erase")}</a></p>
 `;
 
 /** For whoever has no link at hand: the elections that await this address. */

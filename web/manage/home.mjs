@@ -11,7 +11,7 @@ import { wasInvited } from "./dashboard/invitations.mjs";
 import { FromFile } from "./draft/from-file.mjs";
 import { kept } from "./draft/keep.mjs";
 import { hasEverybodyVoted, holdsTheOnlyKey, nextStep, votesIn } from "./next.mjs";
-import { API_KEYS, address, NEW, NEW_MEETING, SUCCESSOR } from "./route.mjs";
+import { API_KEYS, ARCHIVE, address, NEW, NEW_MEETING, SUCCESSOR } from "./route.mjs";
 
 const REMIND_WITHIN_MS = 2 * 86_400_000;
 /** The sections of the page, each with the states of its elections and meetings. */
@@ -81,8 +81,9 @@ export class Screen extends Component {
       <div class="headline"><h1>${t("manage.elections")}</h1>${mayBegin ? begin : nothing}</div>
       ${this.desk.problems()} ${isEmpty ? empty() : Object.keys(SECTIONS).map((name) => this.#section(name))}
       ${this.#next ? more : nothing} ${this.#local ? newcomer(this.#local) : nothing}
+      <p><a href=${ARCHIVE}>${t("archive")}</a></p>
       ${mayBegin ? html`<p><a href=${API_KEYS}>${t("apikeys.title")}</a></p><p><a href=${SUCCESSOR}>${t("handover")}</a></p>` : nothing}
-      ${api.user.roles.includes("admin") ? html`<p><a href="/branding/">${t("branding.title")}</a></p>` : nothing} ${staySignedIn()}
+      ${api.user.roles.includes("admin") ? html`<p><a href="/branding/">${t("branding.title")}</a></p><p><a href="/ops/erase/">${t("erase.person")}</a></p>` : nothing} ${staySignedIn()}
     </div>`;
   }
 

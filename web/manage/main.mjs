@@ -17,6 +17,8 @@ import { isOver, mayDraft, meetingStages, meetingStep, stages } from "./stages.m
 
 const SCREENS = {
   home: () => import("./home.mjs"),
+  archive: () => import("./tidying/archive.mjs"),
+  tidy: () => import("./tidying/screen.mjs"),
   keys: () => import("./account/api-keys.mjs"),
   successor: () => import("./account/hand-over.mjs"),
   start: () => import("./simple/form.mjs"),
@@ -86,6 +88,7 @@ const page = await openPage({
     "contests",
     "results",
     "keys",
+    "tidying",
   ],
   languages: ["en", "de", "fr"],
   wide: true,
@@ -209,7 +212,7 @@ async function readRoles() {
 /** An address that names no screen, or one that is over, leads to what the election needs next. */
 function found(id, screen) {
   if (desk.election.meeting) return foundInMeeting(id, screen);
-  const isKnown = !["home", "keys", "successor"].includes(screen) && Object.keys(SCREENS).includes(screen);
+  const isKnown = !["home", "archive", "keys", "successor"].includes(screen) && Object.keys(SCREENS).includes(screen);
   if (isKnown && (SIMPLE[screen]?.(desk.election) ?? true) && !isOver(desk.election, screen)) return screen;
   const next = id === NEW ? "about" : screen === "result" ? "results" : nextStep(desk.election, moment).screen;
   replaceHash(address(id, next));
@@ -217,7 +220,9 @@ function found(id, screen) {
 }
 
 function foundInMeeting(id, screen) {
-  if ([...meetingStages(desk), ...(desk.meeting ? ["nominations", "proxies", "committee"] : [])].includes(screen))
+  if (
+    [...meetingStages(desk), ...(desk.meeting ? ["nominations", "proxies", "committee", "tidy"] : [])].includes(screen)
+  )
     return screen;
   const next = meetingStep(desk);
   replaceHash(address(id, next));

@@ -1,9 +1,10 @@
-// What stands behind the `#`: #first=TOKEN, #welcome=SECRET, #keys, #successor, #new, #meeting, #meeting/start, #ID/SCREEN,
+// What stands behind the `#`: #first=TOKEN, #welcome=SECRET, #keys, #archive, #successor, #new, #meeting, #meeting/start, #ID/SCREEN,
 // #ID/SCREEN/PART.
 
 export const NEW = "new";
 export const NEW_MEETING = "meeting";
 export const API_KEYS = "#keys";
+export const ARCHIVE = "#archive";
 export const SUCCESSOR = "#successor";
 /** A new meeting that takes over what was typed for a simple vote. */
 export const MEETING_FROM_START = `#${NEW_MEETING}/start`;
@@ -17,7 +18,7 @@ export function readRoute(hash) {
   const [, id = "", screen, part = ""] = /^#(new|[\w-]{22})(?:\/(\w+)(?:\/([\w-]+))?)?$/.exec(hash) ?? [];
   const general = [`#${NEW_MEETING}`, MEETING_FROM_START].includes(hash)
     ? NEW_MEETING
-    : [API_KEYS, SUCCESSOR].includes(hash)
+    : [API_KEYS, ARCHIVE, SUCCESSOR].includes(hash)
       ? hash.slice(1)
       : "home";
   return { first: first ?? "", id, screen: id ? (screen ?? "about") : general, part };

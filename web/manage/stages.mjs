@@ -40,6 +40,7 @@ function sides({ election, isObserver }) {
     ...(election.paper && election.eid ? ["paper"] : []),
     ...(hasProxies ? ["proxies"] : []),
     "committee",
+    ...(["tallied", "cancelled"].includes(election.status) && !isObserver ? ["tidy"] : []),
   ];
 }
 

@@ -100,7 +100,7 @@ function view() {
   return html`
     <h1>${t("ops.title")}</h1>
     ${alarms.length ? alarms : notice({ kind: "good", title: t("ops.well"), text: t("ops.well.about") })}
-    <p><a href="/branding/">${t("branding.title")}</a></p>
+    <p><a href="/branding/">${t("branding.title")}</a> · <a href="/ops/erase/">${t("erase.person")}</a></p>
     ${host.view()} ${servers()} ${roles.view()} ${successors.view()} ${locks()} ${drills.view()}
     <p class="soft small">${t("ops.asof", { time: state.at.toLocaleTimeString(locale()) })}</p>
   `;
@@ -141,5 +141,5 @@ function locks() {
   return table({ caption: t("ops.locks"), columns, rows });
 }
 
-const page = await openPage({ areas: ["ops", "branding"], languages: ["en", "de", "fr"], wide: true, view });
+const page = await openPage({ areas: ["ops", "branding", "tidying"], languages: ["en", "de", "fr"], wide: true, view });
 if (api.user) await begin();

@@ -83,7 +83,8 @@ function byAnswer(question, number, votes) {
  */
 export function namedAnswers(question, number, votes, nameOf = listedName) {
   const isWeighted = votes.some(({ weight }) => weight !== null && weight !== 1);
-  const label = (/** @type {NamedVote["member"]} */ member) => asWritten(nameOf(member) || t("named.unknown"));
+  const label = (/** @type {NamedVote["member"]} */ member) =>
+    asWritten(nameOf(member) || t(member.erased ? "named.erased" : "named.unknown"));
   /** @param {NamedVote} vote */
   const line = ({ member, weight, holder, offline }) => {
     const notes = [

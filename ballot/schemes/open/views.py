@@ -33,6 +33,7 @@ class NamedMember(msgspec.Struct, frozen=True):
     number: str | None
     name: str | None
     email: Annotated[str | None, doc("Only if the member has neither a name nor a number.")]
+    erased: bool = False
 
 
 class NamedVote(msgspec.Struct, frozen=True):
@@ -132,7 +133,7 @@ async def _votes(connection: Connection, row: queries.ElectionRow, definition: D
 
 def _named(member: MemberView, *, with_id: bool) -> NamedMember:
     email = None if member.name or member.number else member.email
-    return NamedMember(member.id if with_id else None, member.number, member.name, email)
+    return NamedMember(member.id if with_id else None, member.number, member.name, email, member.erased)
 
 
 def _by_name(vote: NamedVote) -> tuple[str, str, str]:

@@ -128,7 +128,7 @@ export class Report extends Component {
     const count = LOST.reduce((sum, state) => sum + this.count({ state }), 0);
     const again = this.#isSentAgain ? notice({ text: t("mail.again.done") }) : nothing;
     if (!count) return again;
-    const rows = this.#lost.map((one) => [labelOf(one), t(`live.mail.${one.state}`), one.reason]);
+    const rows = this.#lost.map((one) => [labelOf(one) || t("named.erased"), t(`live.mail.${one.state}`), one.reason]);
     const columns = [{ label: t("voters.email") }, { label: t("live.mail.state") }, { label: t("voters.reason") }];
     const caption = rows.length < count ? t("mail.lost.some", { shown: rows.length, count }) : t("live.lost.caption");
     return html`

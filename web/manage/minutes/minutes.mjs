@@ -124,7 +124,8 @@ export class Minutes {
  */
 export function withNames(minutes, nameOf) {
   const { compare } = new Intl.Collator(minutes.language, { numeric: true });
-  const named = (/** @type {Cell} */ cell) => (typeof cell === "string" ? cell : nameOf(cell.id) || cell.text);
+  const named = (/** @type {Cell} */ cell) =>
+    typeof cell === "string" ? cell : (!cell.erased && nameOf(cell.id)) || cell.text;
   /** @param {Block} block @returns {Block} */
   const filled = (block) => {
     if (block.type !== "table" || !listsMembers(block)) return block;

@@ -19,7 +19,7 @@ import { cellOf, formOf, marksOf, takesTotals, typedFor } from "./typing.mjs";
  * Without the code file a member may have nothing but an id.
  * @param {Schemas["MemberView"]} member @returns {string}
  */
-export const memberName = (member) => member.name || labelOf(member) || member.id;
+export const memberName = (member) => member.name || labelOf(member) || (member.erased ? t("named.erased") : member.id);
 
 /** @param {any} question @param {number | string} mark @returns {string} */
 export function markName({ options }, mark) {

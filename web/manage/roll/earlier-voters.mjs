@@ -35,5 +35,5 @@ export function asList(voters) {
 /** Those who were erased are left out. Throws Refused, NoAnswer. @param {Schemas["ElectionView"]} election */
 export async function votersOf(election) {
   const voters = await wholeRoll({ election, path: `/api/elections/${election.id}` });
-  return voters.filter(({ number, name, email }) => number || name || email);
+  return voters.filter(({ number, name, email, erased }) => !erased && (number || name || email));
 }

@@ -7,6 +7,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
 import { readRoute } from "../route.mjs";
+import { eraseLink, whoErases } from "../tidying/erase-link.mjs";
 import { inOrder, rollPage } from "./roll-pages.mjs";
 
 /** @typedef {import("#api").Schemas["VoterView"]} Voter */
@@ -89,7 +90,8 @@ export class RollList {
     const rows = this.#voters.slice(0, this.#rows).map((voter) => this.#row(voter, actions));
     return html`${this.#search()}
       ${rows.length ? html`<ul class="people">${rows}</ul>` : html`<p role="status">${t("roll.nobody")}</p>`}
-      ${this.#voters.length > rows.length ? html`<p>${button(t("roll.more"), { onClick: more })}</p>` : nothing}`;
+      ${this.#voters.length > rows.length ? html`<p>${button(t("roll.more"), { onClick: more })}</p>` : nothing}
+      ${whoErases(desk.election)}`;
   }
 
   #search() {
@@ -128,11 +130,15 @@ export class RollList {
     const { id, number, name, email, group, weight, guest } = voter;
     const named = [number, name].filter(Boolean).join(" ");
     const votes = weight === 1 ? "" : t("roll.votes", { count: weight });
-    const facts = [named && (email ?? t("roll.no_email")), ...(guest ? [t("agenda.guest")] : [group, votes])];
+    const facts = [
+      named && !voter.erased && (email ?? t("roll.no_email")),
+      ...(guest ? [t("agenda.guest")] : [group, votes]),
+    ];
     const label = named || email || id;
     return html`<li>
       <div>${asWritten(label)} <span class="soft">${facts.filter(Boolean).join(" · ")}</span></div>
       ${this.desk.election.eid ? html`<span class="soft">${t(this.#state(voter))}</span>` : nothing} ${actions(voter, label)}
+      ${eraseLink(this.desk.election, voter, label)}
     </li>`;
   }
 

@@ -1,13 +1,15 @@
 // The roll as the nodes give it: page by page, and only those who are wanted.
 
 import { api } from "../../ui/api.mjs";
+import { t } from "../../ui/i18n.mjs";
 import { named } from "../codes/names.mjs";
 
 const MOST = 1000;
 const ORDER = new Intl.Collator(undefined, { numeric: true });
 
-/** By number, with 9 before 10, and then by name. Never by the time at which somebody took part. */
+/** By number, with 9 before 10, then by name, and erased members last. Never by when somebody took part. */
 export const inOrder = (one, other) =>
+  Number(Boolean(one.erased)) - Number(Boolean(other.erased)) ||
   ["number", "name", "email"].reduce((found, field) => found || ORDER.compare(one[field] ?? "", other[field] ?? ""), 0);
 
 /**
@@ -23,6 +25,7 @@ export async function rollPage(desk, wanted, cursor = null) {
   const page = await api.get(`${desk.path}/roll?${new URLSearchParams({ ...asked, ...(cursor && { cursor }) })}`);
   if (isNameless) desk.codes.compare(page.voters);
   if (isNameless) page.voters = named(page.voters, desk.codes.file, find);
+  for (const voter of page.voters) if (voter.erased) voter.name ??= t("named.erased");
   page.voters.sort(inOrder);
   return page;
 }

@@ -2,7 +2,6 @@
 // The voters before, during and after the vote: the roll, who took part, and the ways to add more.
 
 import { button, choice, notice } from "../../ui/components.mjs";
-import { saveFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { MissingCodes } from "../codes/missing.mjs";
@@ -11,12 +10,11 @@ import { lettersNote, savedNote } from "../codes/notes.mjs";
 import { wayQuestion } from "../codes/way.mjs";
 import { Component } from "../component.mjs";
 import { unusedGroups } from "../questions/groups.mjs";
-import { label, sheet } from "../result/sheet.mjs";
 import { readRoundSecrecy } from "../secrecy.mjs";
 import { skipsTrustees } from "../stages.mjs";
 import { ListUpload } from "./list-upload.mjs";
+import { saveRoll } from "./roll-file.mjs";
 import { RollList } from "./roll-list.mjs";
-import { wholeRoll } from "./roll-pages.mjs";
 import { readDoubleVotes } from "./several-groups.mjs";
 import { VoterForm } from "./voter-form.mjs";
 
@@ -102,17 +100,7 @@ export class Screen extends Component {
     const printAll = async () => (await desk.try(() => this.roll.load(Infinity))) && print();
     return html`<div class="actions">
       ${button(t("attendance.print"), { busy: desk.busy, onClick: printAll })}
-      ${button(t("attendance.save"), { busy: desk.busy, onClick: () => desk.try(() => this.#save()) })}
+      ${button(t("attendance.save"), { busy: desk.busy, onClick: () => desk.try(() => saveRoll(desk)) })}
     </div>`;
-  }
-
-  /** The same rows as `ballot organiser voters --csv` has, in the reader's language. */
-  async #save() {
-    const headings = ["number", "name", "email", "group", "weight", "took_part"].map((name) => t(`attendance.${name}`));
-    const rows = (await wholeRoll(this.desk)).map(({ number, name, email, group, weight, status }) => {
-      const tookPart = t(status === "began" ? "attendance.yes" : "attendance.no");
-      return [label(number), label(name), email, label(group), weight, tookPart];
-    });
-    saveFile(`${this.desk.election.title} - ${t("stage.voters")}.csv`, sheet([headings, ...rows]), "text/csv");
   }
 }

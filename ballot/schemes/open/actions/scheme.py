@@ -22,7 +22,7 @@ def _public(vote: NamedVote) -> PublicVote:
 
 
 def _cell(member: NamedMember) -> MemberCell:
-    return MemberCell(b64(member.id or b""), member_label(member.name, member.number, member.email))
+    return MemberCell(b64(member.id or b""), member_label(member.name, member.number, member.email), member.erased)
 
 
 SCHEME = OpenActions()

@@ -1,0 +1,119 @@
+"""After their vote, the alumni erase two members, tidy a test vote away and hand over: in German, through the pages."""
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.ledger.format.base64url import b64
+from ballot.lists.members import RollMember
+from tests.cluster.test_meetings import motion
+from tests.cluster.test_tidying import server  # noqa: F401
+from tests.stories.people import confirm, look, press, says
+from ballot.client.organiser import Organiser
+from tests.support.waiting import PATIENCE_S
+from tests.web.shots import MISSING, PROGRAM, browser, device
+
+pytestmark = [pytest.mark.cluster, pytest.mark.skipif(PROGRAM is None, reason=MISSING)]
+
+MEMBERS = [
+    RollMember(name="Anna Berg", email="anna@alumni.example"),
+    RollMember(name="Jonas Weber", email="jonas@alumni.example"),
+    RollMember(name="Uta Lang", email="uta@alumni.example"),
+    RollMember(name="Otto Brief", number="17"),
+]
+
+
+async def follow(page, link):
+    await page.get_by_role("link", name=link).first.click()
+
+
+async def sign_in(town, page, email):
+    await page.fill("#email", email)
+    await page.keyboard.press("Enter")
+    await page.fill("#code", await town.postbox.code(email))
+    await page.keyboard.press("Enter")
+
+
+async def erase_for_good(page):
+    await press(page, "Endgültig löschen")
+    await confirm(page, "Endgültig löschen")
+    await says(page, "Die Daten wurden gelöscht.")
+
+
+async def held_votes(town):
+    """Returns the secretary, who is also the admin, and her counted vote."""
+    secretary = await town.admin()
+    await town.cluster.grant(secretary.email, "organiser")
+    organiser = Organiser(secretary.api)
+    votes = []
+    for title, more in (("Test 1", [RollMember(email="probe@alumni.example")]), ("Vorstandswahl", [])):
+        questions = motion("Soll Anna Berg den Vorsitz führen?")["questions"]
+        votes.append(await organiser.draft(title, questions, scheme="open", language="de"))
+        await organiser.upload_roll(votes[-1], MEMBERS + more)
+        await organiser.open(votes[-1])
+    await organiser.cancel(votes[0], mail=False)
+    await organiser.close(votes[1])
+    await organiser.wait_for(votes[1], ["tallied"], PATIENCE_S)
+    await organiser.write_remarks(votes[1], {"text": "Anna Berg dankt. Frau Berg reist ab."}, version=0)
+    return secretary, votes[1]
+
+
+async def the_admin_erases_by_address_and_on_the_roll(page, url, vote):
+    await follow(page, "Eine Person löschen")
+    await page.fill("#email", "niemand@alumni.example")
+    await press(page, "Person suchen")
+    await says(page, "niemand diese Adresse")
+    await page.fill("#email", MEMBERS[0].email)
+    await press(page, "Person suchen")
+    await says(page, "auch in Notizen", "Vorstandswahl: Berg", "Vorstandswahl: Anna Berg")
+    await look(page, "erase-admin")
+    await erase_for_good(page)
+    await page.goto(f"{url}/manage/#{b64(vote)}/voters")
+    await follow(page, "Löschen: 17 Otto Brief")
+    await erase_for_good(page)
+    await follow(page, "Zurück")
+    await expect(page.locator(".people li")).to_contain_text(["Uta Lang", *["Gelöschtes Mitglied"] * 3])
+    await look(page, "erase-roll")
+    await follow(page, "Aufräumen")
+    await says(page, "14 Tage", "[gelöscht] dankt.")
+
+
+async def the_secretary_tidies_her_test_away(page, url):
+    await page.goto(f"{url}/manage/#")
+    await follow(page, "Test 1")
+    await follow(page, "Aufräumen")
+    await says(page, "1 Adresse steht auf keiner anderen Liste")
+    await look(page, "tidy")
+    async with page.expect_download() as saving:
+        await press(page, "Liste speichern")
+    assert b"probe@alumni.example" in (await (await saving.value).path()).read_bytes()
+    await press(page, "Daten der Stimmberechtigten löschen")
+    await confirm(page, "Daten der Stimmberechtigten löschen")
+    await says(page, "Stimmberechtigten wurden am")
+    await press(page, "Ins Archiv verschieben")
+    await says(page, "Sie liegt im Archiv.")
+    await page.goto(f"{url}/manage/#archive")
+    await says(page, "Zum Zurückholen", "Test 1")
+    await look(page, "archive")
+
+
+async def test_the_alumni_erase_tidy_up_and_hand_over(server):  # noqa: F811
+    url = server.cluster.nodes[0].url
+    secretary, vote = await held_votes(server)
+    async with browser() as chromium:
+        async with device(chromium, "phone", url, locale="de") as page:
+            await follow(page, "Meine Daten löschen")
+            await sign_in(server, page, MEMBERS[1].email)
+            await says(page, "Jonas Weber", "Das Konto")
+            await look(page, "erase-own")
+            await erase_for_good(page)
+        async with device(chromium, "desktop", f"{url}/manage/", locale="de") as page:
+            await sign_in(server, page, secretary.email)
+            await the_admin_erases_by_address_and_on_the_roll(page, url, vote)
+            await the_secretary_tidies_her_test_away(page, url)
+            await page.goto(f"{url}/manage/#")
+            await follow(page, "An die Nachfolge übergeben")
+            await page.fill("#email", server.organiser_account.email)
+            await press(page, "Alles übergeben")
+            await confirm(page, "Alles übergeben")
+            await says(page, "Übergeben an")
+    assert [election["title"] async for election in server.organiser.elections()] == ["Vorstandswahl"]

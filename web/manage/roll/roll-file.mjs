@@ -1,0 +1,22 @@
+// @ts-check
+// The roll as a spreadsheet.
+
+import { saveFile } from "../../ui/files.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { label, sheet } from "../result/sheet.mjs";
+import { wholeRoll } from "./roll-pages.mjs";
+
+/**
+ * The same rows as `ballot organiser voters --csv` has, in the reader's language.
+ * @param {import("../desk.mjs").Desk} desk
+ */
+export async function saveRoll(desk) {
+  const headings = ["number", "name", "email", "group", "weight", "took_part"].map((name) => t(`attendance.${name}`));
+  const rows = (await wholeRoll(desk)).map(({ number, name, email, group, weight, status }) => {
+    const tookPart = t(status === "began" ? "attendance.yes" : "attendance.no");
+    return [label(number), label(name), email, label(group), weight, tookPart];
+  });
+  // Nobody votes on a meeting's list.
+  const table = [headings, ...rows].map((row) => (desk.meeting ? row.slice(0, -1) : row));
+  saveFile(`${desk.election.title} - ${t("stage.voters")}.csv`, sheet(table), "text/csv");
+}

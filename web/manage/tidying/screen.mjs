@@ -1,0 +1,98 @@
+// @ts-check
+// Tidying up after a vote or a meeting: the archive, and erasing the voters' details.
+
+import { api } from "../../ui/api.mjs";
+import { asWritten, button, notice } from "../../ui/components.mjs";
+import { moment, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { awaitsNames } from "../codes/names.mjs";
+import { Component } from "../component.mjs";
+import { confirmStep } from "../dashboard/confirmation.mjs";
+import { Minutes } from "../minutes/minutes.mjs";
+import { saveRoll } from "../roll/roll-file.mjs";
+
+/** @typedef {import("#api").Schemas["VotersErasurePreview"]} Preview */
+
+export class Screen extends Component {
+  /** @type {Preview | null} */
+  #preview = null;
+  /** @type {Minutes | null} */
+  #minutes = null;
+
+  async load() {
+    const { election, meeting, path } = this.desk;
+    this.#preview = await api.get(`${path}/erasure`);
+    if (election.status === "tallied" || meeting?.began_at) {
+      this.#minutes = new Minutes(this.desk);
+      if (meeting) this.#minutes.attendance = true;
+      await this.#minutes.load();
+    }
+  }
+
+  view() {
+    return html`<div class="no-print">
+        <h1>${t("stage.tidy")}</h1>
+        ${this.desk.problems()}
+        <section><h2>${t("archive")}</h2>${this.#archive()}</section>
+        <section><h2>${t("tidy.erase")}</h2>${this.#preview ? this.#erasure(this.#preview) : nothing}</section>
+      </div>
+      ${this.#minutes?.view() ?? nothing}`;
+  }
+
+  #archive() {
+    const { desk } = this;
+    const { archived } = desk.election;
+    const toggle = async () => {
+      await (archived ? api.delete(`${desk.path}/archive`) : api.put(`${desk.path}/archive`, {}));
+      await desk.reload();
+    };
+    const label = t(archived ? "archive.undo" : "archive.go");
+    return html`${archived ? notice({ kind: "good", text: t("archive.done") }) : nothing}
+      <p>${t("archive.text")}</p>
+      <p>${button(label, { kind: archived ? "plain" : "main", busy: desk.busy, onClick: () => desk.try(toggle) })}</p>`;
+  }
+
+  /** @param {Preview} preview */
+  #erasure(preview) {
+    const { erased_at: erasedAt, refusal, possible_from: possibleFrom } = preview;
+    if (erasedAt)
+      return notice({ kind: "good", title: t("tidy.erased", { time: moment(erasedAt) }), text: t("erase.files") });
+    const about = html`<p>${t("tidy.erase.text")}</p><p>${t("tidy.erase.stays")}</p>`;
+    if (!refusal) return html`${about}${this.#steps(preview)}`;
+    const isMatterOfTime = possibleFrom && ["RecordsKept", "CountTooRecent"].includes(refusal);
+    const when = isMatterOfTime ? t("tidy.from", { time: moment(possibleFrom) }) : "";
+    return html`${about}${notice({ text: `${t(`tidy.not.${refusal}`)} ${when}` })}`;
+  }
+
+  /** @param {Preview} preview */
+  #steps({ elections, losing_access: losing }) {
+    const { desk } = this;
+    const others = desk.meeting ? [] : elections.filter(({ id }) => id !== desk.election.id);
+    const lines = others.map(({ id, title }) => html`<li><a href="#${id}/voters">${asWritten(title)}</a></li>`);
+    const losers = html`<details class="rare"><summary>${t("tidy.losing", { count: losing.length })}</summary>
+      <p>${asWritten(losing.join(", "))}</p></details>`;
+    return html`${lines.length ? html`<p>${t("tidy.related")}</p><ul>${lines}</ul>` : nothing}
+      ${losing.length ? losers : nothing}
+      <p>${t("tidy.save")}</p>
+      <p class="actions">
+        ${this.#minutes?.buttons("plain") ?? nothing}
+        ${button(t("tidy.save.list"), { onClick: () => desk.try(() => this.#saveList()) })}
+      </p>
+      <p>${button(t("tidy.erase"), { kind: "danger", busy: desk.busy, onClick: () => this.#confirm() })}</p>`;
+  }
+
+  async #saveList() {
+    if (awaitsNames(this.desk)) await this.desk.codes.need();
+    await saveRoll(this.desk);
+  }
+
+  #confirm() {
+    const { desk } = this;
+    const erase = async () => {
+      this.#preview = await api.post(`${desk.path}/erasure`, {});
+      await this.#minutes?.refresh();
+    };
+    const text = html`<p><strong>${asWritten(desk.election.title)}</strong></p><p>${t("tidy.sure")}</p>`;
+    return confirmStep(desk, { yes: t("tidy.erase"), kind: "danger", text, onYes: () => desk.try(erase) });
+  }
+}
