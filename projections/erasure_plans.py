@@ -43,7 +43,7 @@ MOST_PASSES = 5
 
 
 @dataclass
-class Person:
+class PersonalData:
     """What the server knows of somebody. `names` are by the organiser whose rolls have them.
 
     The `shared` addresses are also another member's, and stay. The person has or had a part in the `elections`.
@@ -80,8 +80,8 @@ class Plan:
     effects: dict[bytes, Effect] = field(default_factory=dict)
 
 
-async def person_with(connection: Connection, private: PrivateReader, tags: Sequence[bytes]) -> Person:
-    person = Person()
+async def person_with(connection: Connection, private: PrivateReader, tags: Sequence[bytes]) -> PersonalData:
+    person = PersonalData()
     rows = await select(connection, _LISTED, {"tags": list(tags)})
     members = await private.members(connection, {(address_at, voter) for _, _, voter, address_at, _ in rows})
     for election, organiser, voter, _, is_shared in rows:
@@ -107,7 +107,7 @@ async def members_of(connection: Connection, private: PrivateReader, election: b
     return [member async for _, members in private.rolls(connection, entries) for member in members]
 
 
-async def plan_for_person(connection: Connection, private: PrivateReader, person: Person, now_us: int) -> Plan:
+async def plan_for_person(connection: Connection, private: PrivateReader, person: PersonalData, now_us: int) -> Plan:
     plan = Plan()
     texts = await texts_by_election(connection)
     own_texts = [part for election in person.elections for part in texts.get(election, ())]
@@ -123,7 +123,7 @@ async def plan_for_person(connection: Connection, private: PrivateReader, person
 
 
 async def _add_to_plan(
-    plan: Plan, texts: ElectionTexts, host: queries.ElectionRow, person: Person, candidate_ids: set[str]
+    plan: Plan, texts: ElectionTexts, host: queries.ElectionRow, person: PersonalData, candidate_ids: set[str]
 ) -> None:
     """`host` is the election itself, or its meeting. Its roll is read only if a text may name the person."""
     has_part = host.election in person.elections
@@ -150,7 +150,7 @@ async def _add_to_plan(
         whole.public |= effect.public
 
 
-async def public_mentions(connection: Connection, private: PrivateReader, person: Person) -> dict[bytes, Effect]:
+async def public_mentions(connection: Connection, private: PrivateReader, person: PersonalData) -> dict[bytes, Effect]:
     """Only what the person's elections have published. It reads no notes."""
     mentions = Mentions(person.all_names, person.addresses)
     effects = {}

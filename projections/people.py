@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from .committee import ROLES, SEATED, roles_of
-from .rows import Connection, column, first
+from .rows import BytesArray, Connection, column, first
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +43,18 @@ select {_HAS_ROLE}
                   (select user_id from trustee_tags where election = elections.election and tag = %(tag)b)) is not null)
     )"""
 
+_MAILBOXES_ROLLS = f"""from roll_tags as listed where mailbox = asked.tag
+    and (select weight from roll where election = listed.election and voter = listed.voter) is not null
+    and (select {NOT_DELETED} from elections where election = listed.election)"""
+_MEMBERS_ONLY_BY = f"""
+select tag from unnest(%(tags)b::bytea[]) as asked (tag)
+left join lateral (select user_id as account from accounts where tag = asked.tag offset 0) as known on true
+where (select true {_MAILBOXES_ROLLS} and election <> all(%(elections)b::bytea[]) limit 1) is null
+  and (select true {_MAILBOXES_ROLLS} limit 1)
+  and (account is null or cardinality({roles_of("account")}) = 0)
+  and tag not in (select tag from trustee_tags join invited_trustees using (election, user_id)
+                  join elections using (election) where invited_at is not null and {NOT_DELETED})"""
+
 _HAS_OFFICE = f"""
 select {_HAS_ROLE}
     or exists (select from trustee_tags join invited_trustees using (election, user_id)
@@ -58,6 +70,11 @@ async def person(connection: Connection, user: bytes) -> Person:
 async def is_member(connection: Connection, tag: bytes) -> bool:
     """Whether the address with this tag has a role, is on a roll, or is a trustee. Deleted drafts do not count."""
     return bool((await column(connection, _IS_MEMBER, {"tag": tag}))[0])
+
+
+async def members_only_by(connection: Connection, tags: list[bytes], elections: list[bytes]) -> list[bytes]:
+    """Those of the addresses that are members by the rolls of these elections, and by nothing else."""
+    return await column(connection, _MEMBERS_ONLY_BY, {"tags": BytesArray(tags), "elections": BytesArray(elections)})
 
 
 async def have_members(connection: Connection, elections: list[bytes]) -> bool:

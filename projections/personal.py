@@ -12,6 +12,7 @@ from .identities import tags_of
 from .nominations import texts_about
 from .private import IS_READABLE, PrivateReader, named_in
 from .queries import tag_of
+from .redacting import notes_of
 from .rows import Connection, column, select
 
 
@@ -27,7 +28,6 @@ _PEOPLE = _parts_of("kind in ('UserRegistered', 'PasswordChanged')")
 _INVITED = _parts_of("kind = 'TrusteeInvited'")
 _DRAFTS = _parts_of("kind in ('ElectionDrafted', 'ElectionAmended')")
 _CALLS = _parts_of("kind = 'NominationsCalled'")
-_AGENDAS = _parts_of("(kind = 'AgendaWritten' or kind = 'RemarksWritten')")
 _ABOUT_A_MEMBER = _parts_of("kind in ('ExclusionChanged', 'HolderInstructed')")
 _ACCOUNT = "select user_id from accounts where tag = %b"
 _ROLLS = """
@@ -76,7 +76,7 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
     for election in await column(connection, _NEVER_HELD, (found.organises,)):
         found.parts.extend(await _naming(connection, _DRAFTS, "election", election))
         found.parts.extend(await _naming(connection, _CALLS, "election", election))
-        found.parts.extend(await _naming(connection, _AGENDAS, "election", election))
+        found.parts.extend(await notes_of(connection, election))
         found.parts.extend(c.Part(index, "AttachmentStored") for index in await unerased_entries(connection, election))
     for election, user in await select(connection, _INVITATIONS, (tag,)):
         found.trustee_of.append((election, user))

@@ -38,6 +38,10 @@ _TEXTS = f"""
 select index, kind, public from ledger_entry
 where index > %b and index <= (select index from ledger_applied) and kind = any(%s) and {IS_READABLE}
 order by index limit {LISTED_AT_ONCE}"""
+_NOTES = f"""
+select index, kind, public from ledger_entry
+where (kind = 'AgendaWritten' or kind = 'RemarksWritten') and position(%b in public) > 0
+  and index <= (select index from ledger_applied) and {IS_READABLE} order by index"""
 _NEWEST_NOTES = """
 select written_at from meetings where election = %(election)b
 union all select written_at from remarks where election = %(election)b"""
@@ -56,6 +60,12 @@ async def texts_by_election(connection: Connection, after: int = 0) -> dict[byte
                 found.setdefault(election, []).append(Part(index, kind))
         after = rows[-1][0]
     return found
+
+
+async def notes_of(connection: Connection, election: bytes) -> list[Part]:
+    """All versions of its agenda and its remarks that are left."""
+    rows = await select(connection, _NOTES, (election,))
+    return [Part(index, kind) for index, kind, public in rows if named_in(public, "election") == election]
 
 
 def _is_all_sent(report: bytes) -> bool:

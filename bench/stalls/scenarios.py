@@ -187,6 +187,7 @@ class Club:
         corrected = await act("reissueElection")
         await act("eraseNominations")
         await act("cancelElection", {"mail": False}, election=corrected["id"])
+        await act.each("archive unarchive previewVotersErasure eraseVoters")
 
     async def given_up(self) -> None:
         await self._create("draftElection", questions=[CHAIR], scheme="mixnet")
@@ -266,5 +267,7 @@ class Club:
         self.values |= {"index": 2, "size": 5, "old": 2, "new": 5}
         await act("revokeApiKey", key=(await act("createApiKey"))["id"])
         await act.read(f"(?!{ELECTION}|{MEETING}|{NOMINATIONS})")
+        await act("findPeople", {"email": self.bo.email}, by=self.admin)
+        await act("previewErasure", by=self.admin, user=b64(self.bo.id))
         await act("eraseUser", by=self.admin, user=b64(self.bo.id))
         await act("handEverythingOver", {"email": self.treasurer.email})

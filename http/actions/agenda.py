@@ -18,6 +18,7 @@ from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import meeting_row, own_meeting
 from .amending import on_newest_draft
+from .earlier_notes import erase_earlier_notes
 from .texts import tidy_line, tidy_text
 
 
@@ -44,6 +45,7 @@ async def change_agenda(
                 "AgendaFull", f"an agenda has at most {MAX_ITEMS} items, and {MAX_AGENDA_BYTES} bytes of text"
             )
         await services.record(c.WriteAgenda(secrets.token_bytes(16), election, user, encoded, meeting.written_at, part))
+        await erase_earlier_notes(services, election)
         return after
 
     return await on_newest_draft(services, attempt)

@@ -12,6 +12,7 @@ from ...voting.remarks import MAX_REMARKS_BYTES, Remarks, Signatory
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..views.minutes import election_with_minutes
+from .earlier_notes import erase_earlier_notes
 from .texts import tidy_line, tidy_text
 
 
@@ -36,3 +37,4 @@ async def write_remarks(services: Services, user: bytes, election: bytes, remark
     saved, _ = await services.ask(newest_remarks, services.private, election)
     if tidied != saved:  # A request that is sent again has nothing left to do.
         await services.record(WriteRemarks(secrets.token_bytes(16), election, user, encoded, version))
+        await erase_earlier_notes(services, election)

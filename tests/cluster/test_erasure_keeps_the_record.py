@@ -22,6 +22,7 @@ from tests.cluster.test_erasure import mailed, private_parts
 from tests.cluster.test_meetings import motion
 from tests.cluster.test_rebuild_and_purge import query, tables
 from tests.support.in_process import InProcessCluster
+from tests.support.mail import text_of
 from tests.support.minutes import minutes_text
 from tests.support.nominating import Society
 from tests.support.postgres import files_with, postgres_tool
@@ -182,7 +183,7 @@ async def assert_nowhere(club, members):
     details = [detail for member in members for detail in (member.name, member.email)]
     for text in (await club.answers(), stored(club.server), dump.decode()):
         assert [detail for detail in details if detail in text] == []
-    await until(lambda: not query(node, "select from ledger_cleared where cleared_at > purged_at"))
+    await until(lambda: not query(node, "select 1 from ledger_cleared where cleared_at > purged_at"))
     assert files_with(node.folder, [detail.encode() for detail in details]) == []
 
 
@@ -190,12 +191,12 @@ async def assert_audit_and_rebuild_pass(server):
     [node] = server.cluster.nodes
     assert (await server.audit()).findings == []
     await asyncio.to_thread(node.stop)
-    before = tables(node), private_parts(node)
+    before = tables(node) | {"private": private_parts(node)}
     await rebuild(node.settings.dsn, node.settings.vault(), lambda *progress: None)
-    after = tables(node), private_parts(node)
+    after = tables(node) | {"private": private_parts(node)}
     node.start()
     await asyncio.to_thread(server.cluster.wait_ready)
-    assert after == before
+    assert {name: {*rows} ^ {*after[name]} for name, rows in before.items() if rows != after[name]} == {}
 
 
 @pytest.mark.parametrize("seed", [1, 2])
@@ -259,10 +260,17 @@ async def test_the_committee_is_asked_about_namesakes_and_parts_of_a_name(server
     assert "Ida Holm and [erased] spoke. Mr Lund left with Per Lund Ek." in await minutes_text(
         server.organiser, chair.meeting
     )
-    title = (await chair.show())["title"]
-    await until(lambda: len(server.letters(title, server.organiser_account.email)) == 2)
-    texts = " ".join(letter.get_body(("plain",)).get_content() for letter in server.letters(title))
-    assert "else: Ida Holm" in " ".join(texts.split()) and "else: Lund" in " ".join(texts.split())
+
+    def asked():
+        mails = server.letters(to=server.organiser_account.email)
+        texts = [" ".join(text_of(mail).split()) for mail in mails if b64(chair.meeting) in text_of(mail)]
+        return sorted(re.findall("somebody else: (.*?) Please", " ".join(texts)))
+
+    await until(lambda: len(asked()) == 2)
+    assert asked() == ["Ida Holm", "Lund"]
+    [item] = (await chair.show())["agenda"]["items"]
+    await chair.write_notes(unb64(item["id"]), "Two members spoke.")
+    assert "Mr Lund" not in stored(server)
 
 
 async def test_two_erasures_at_once_bring_no_name_back(server):
@@ -288,7 +296,10 @@ async def test_an_organiser_and_a_teller_go_and_their_meeting_keeps_its_document
     assert "[erased] counted." in await minutes_text(server.organiser, chair.meeting)
     [budget] = (await server.organiser.election(chair.meeting))["attachments"]
     assert (
-        b"the budget" in (await server.organiser_account.api.ask("GET", f"{path}/attachments/{budget['sha256']}")).body
+        b"the budget"
+        in (
+            await server.organiser_account.api.ask("GET", f"{path}/attachments/{b64(bytes.fromhex(budget['sha256']))}")
+        ).body
     )
 
 
@@ -339,6 +350,6 @@ async def test_a_request_that_had_to_wait_keeps_the_record_too(server):
     soon = (datetime.now(UTC) + timedelta(seconds=3)).isoformat()
     await ask(server.organiser_account, "PUT", f"/api/elections/{b64(chair.meeting)}/retention", {"until": soon})
     await ask(admin, "POST", f"/api/users/{voter}/erase", {})
-    await until(lambda: not query(server.cluster.nodes[0], "select from roll_tags where voter = %s", unb64(voter)))
+    await until(lambda: not query(server.cluster.nodes[0], "select 1 from roll_tags where voter = %s", unb64(voter)))
     assert member.email not in stored(server)
     assert "[erased] spoke." in await minutes_text(server.organiser, chair.meeting)

@@ -9,6 +9,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.node.operator import OperatorError, record
 from ballot.voting import voters_erasure
 from ballot.voting.election.erasing_voters import EraseVoters
+from tests.cluster.test_api_keys import create, script
 from tests.cluster.test_erasure_keeps_the_record import ask, stored
 from tests.support.in_process import InProcessCluster
 from tests.support.town import refusal, running_town
@@ -30,7 +31,7 @@ class Vote:
         self.title = f"Vote {next(server.numbers)}"
         self.voters = [await server.voter() for _ in range(2)]
         self.addresses = sorted(voter.account.email for voter in self.voters)
-        self.id = await server.organiser.draft(self.title, [CHAIR | {"rules": rules}], scheme="open", paper=True)
+        self.id = await server.organiser.draft(self.title, [CHAIR | {"rules": rules}], scheme="open")
         roll = [{"name": f"Member {address[::-1]}", "email": address} for address in self.addresses]
         await self.ask("POST", "/roll", {"voters": roll})
         await server.organiser.open(self.id)
@@ -38,7 +39,7 @@ class Vote:
 
     async def count(self, election, *options):
         for voter, option in zip(self.voters, options, strict=True):
-            await voter.vote(await voter.fetch_election(election), [[option]])
+            await self.server.vote(voter, await voter.fetch_election(election), [option])
         await self.server.counted(election)
 
     async def ask(self, method, path, body=None, account=None):
@@ -50,7 +51,9 @@ class Vote:
         assert (await self.ask("GET", "/erasure", account=account))["refusal"] == name
         assert await refusal(self.ask("POST", "/erasure", {}, account)) == name
         with pytest.raises(OperatorError, match=name):
-            await record(self.server.cluster.nodes[0].settings, EraseVoters(secrets.token_bytes(16), self.id, account.id))
+            await record(
+                self.server.cluster.nodes[0].settings, EraseVoters(secrets.token_bytes(16), self.id, account.id)
+            )
 
     async def is_listed(self, query="", account=None):
         listed = await ask(account or self.server.organiser_account, "GET", f"/api/elections{query}")
@@ -90,7 +93,7 @@ async def test_a_meeting_is_archived_and_erased_as_a_whole(server):
 
 
 async def test_voters_are_erased_with_all_rounds_once_nothing_needs_them(server, monkeypatch):
-    vote = await Vote().open(server, ties="runoff")
+    vote = await Vote().open(server, ties="decide")
     await vote.assert_refused("NotOver")
     await vote.count(vote.id, 0, 1)
     await vote.assert_refused("RoundDue")
@@ -126,7 +129,7 @@ async def test_a_correction_takes_the_replaced_vote_along_unless_that_keeps_its_
     for is_kept in (False, True):
         vote = await Vote().open(server)
         original = vote.id
-        vote.id = unb64((await vote.ask("POST", "/reissue", {"reason": "A name was misspelt."}))["id"])
+        vote.id = unb64((await vote.ask("POST", "/reissue", {"send": False, "mail": False}))["id"])
         await server.organiser.cancel(vote.id)
         if is_kept:
             date = {"until": (datetime.now(UTC) + timedelta(days=9)).isoformat()}
@@ -140,7 +143,7 @@ async def test_a_correction_takes_the_replaced_vote_along_unless_that_keeps_its_
 async def test_a_limited_key_erases_nobody(server):
     vote = await Vote().open(server)
     await server.organiser.cancel(vote.id)
-    script = await KEY
+    limited = script(server, await create(server.organiser_account, "limited"))
     voter = b64(vote.voters[0].account.id)
     for path in (f"/api/elections/{b64(vote.id)}/erasure", f"/api/users/{voter}/erase", "/api/auth/erase"):
-        assert await refusal(script.ask("POST", path, {})) == "OutOfScope"
+        assert await refusal(limited.ask("POST", path, {})) == "OutOfScope"

@@ -34,6 +34,7 @@ VALUES = {
     "positions": "Chair\nBoard",
     "position": "Treasurer",
     "news": "Ada stands.",
+    "words": "Berg, Ada",
     "outcome": "Who?\nAda",
 }
 

@@ -3,12 +3,12 @@
 import pytest
 from playwright.async_api import expect
 
+from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64
 from ballot.lists.members import RollMember
 from tests.cluster.test_meetings import motion
 from tests.cluster.test_tidying import server  # noqa: F401
 from tests.stories.people import confirm, look, press, says
-from ballot.client.organiser import Organiser
 from tests.support.waiting import PATIENCE_S
 from tests.web.shots import MISSING, PROGRAM, browser, device
 
