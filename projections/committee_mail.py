@@ -33,7 +33,7 @@ class CommitteeMail:
     ) -> None:
         draft = await stored_draft(connection, self._private, row)
         head = letterhead(draft, await current_branding(connection))
-        values |= {"title": draft.title, "link": f"{self._site}/manage/#{b64(row.election)}"}
+        values["link"] = f"{self._site}/manage/#{b64(row.election)}"
         for user in dict.fromkeys([row.organiser, *ids_in(row.organisers or b""), *observers]):
             if address := await address_of(connection, self._private, user):
                 self._outbox.post(address, kind, draft.language, head=head, unsent=None, **values)

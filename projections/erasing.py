@@ -14,8 +14,8 @@ from ..ledger.turns import take_turn
 from ..voting.commands import EraseUser
 from ..voting.election.mail import REPEATED
 from ..voting.election.nominations import TEXT_KIND
-from ..voting.election.redaction import REDACTION, may_redact
-from ..voting.events import EventError, ListedAddress, PrivateErased, person_erased, read_event
+from ..voting.election.redaction import REDACTION, CopiedPart, may_redact
+from ..voting.events import EventError, ListedAddress, PrivateErased, person_erased, read_event, read_private
 from ..voting.life_cycle import Status
 from .attachments import is_in_use
 from .nominations import copies, is_text_in_use
@@ -115,7 +115,7 @@ class Erasures:
                 self._found[entry.index] = await self._erased(connection, entry)
             elif entry.kind == "VotersErased":
                 parts = await _about_voters(connection, named_in(entry.public, "election"), entry.index)
-                self._found[entry.index] = await _with_copies(connection, parts, entry.index)
+                self._found[entry.index] = await self._with_copies(connection, parts, entry.index)
 
     async def _erased(self, connection: Connection, entry: Entry) -> list[Erased]:
         try:
@@ -129,7 +129,9 @@ class Erasures:
             return []
         if event.reason == REDACTION and not (gone.ids or gone.elections):
             # The entry before it may have the new copy.
-            return await _with_copies(connection, await _redactable(connection, gone.parts, entry), entry.index - 1)
+            return await self._with_copies(
+                connection, await _redactable(connection, gone.parts, entry), entry.index - 1
+            )
         tags = await column(connection, _HOLDERS, [gone.ids] * 3)
         is_kept = bool(tags) and await kept_until_us(connection, tags[0]) > entry.time_us
         others_mail = set(gone.elections) - set(await column(connection, _PART_IN, [gone.ids] * 2))
@@ -141,7 +143,14 @@ class Erasures:
         found = await self._theirs(connection, gone.ids, named, await self._kept(connection, entry.index))
         if stays := sorted(index for index, _ in named - found):
             log.error("an erasure named others' private parts", extra={"index": entry.index, "named": stays})
-        return await _with_copies(connection, found, entry.index)
+        return await self._with_copies(connection, found, entry.index)
+
+    async def _with_copies(self, connection: Connection, parts: set[Part], before: int) -> list[Erased]:
+        """A part takes its redacted copies along, as far as they were made `before` this entry."""
+        indexes = await column(connection, _COPIES, ([index for index, _ in parts], before))
+        entries = (await self._private.entries(connection, indexes)).values()
+        copied = {(entry.index, "AddressesKept") for entry in entries if read_private(entry, CopiedPart)}
+        return [Erased(index, index, kind) for index, kind in sorted(parts | copied)]
 
     async def takes_others(self, connection: Connection, command: EraseUser) -> bool:
         """Whether the command names a private part that others need, without keeping what it says about them; or does
@@ -230,12 +239,6 @@ async def _about_voters(connection: Connection, election: bytes | None, before: 
         if named_in(public, "election") == election:
             found.add((index, kind))
     return found
-
-
-async def _with_copies(connection: Connection, parts: set[Part], before: int) -> list[Erased]:
-    """A part takes its redacted copies along, as far as they were made `before` this entry."""
-    copied = await column(connection, _COPIES, ([index for index, _ in parts], before))
-    return [Erased(index, index, kind) for index, kind in sorted(parts | {(at, "AddressesKept") for at in copied})]
 
 
 def _listed(entry: Entry) -> list[Listed]:

@@ -67,6 +67,11 @@ def copied() -> list[NewEvent]:
     return [said("VotersKept", one.private_fields, election=one.fields["election"]) for one in rolls]
 
 
+LIVE_DRAFTS = [
+    [entry.index, entry.kind]
+    for entry in MADE.entries
+    if entry.kind == "ElectionDrafted" and entry.fields["election"] != OVER.election
+]
 CHEATS = {
     "a command's key that no index holds": [said("PagesPublished", digest=bytes(32), command=LONG)],
     "such a role": [said("RoleGranted", user=NEW, role=LONG.hex(), by=b"")],
@@ -86,6 +91,17 @@ CHEATS = {
         of_casts(),
     ],
     "rolls erased with nobody": [*copied(), of_person(parts=ROLLS)],
+    "rolls and a live draft erased as if they were texts": [
+        said(
+            "PrivateErased",
+            {"ids": [], "elections": [], "parts": ROLLS + LIVE_DRAFTS},
+            kind="",
+            first=0,
+            last=0,
+            reason="redaction",
+            command=NEW,
+        )
+    ],
     "mail erased with nobody": [of_person(elections=[OPEN.election])],
 }
 

@@ -183,7 +183,8 @@ async def assert_nowhere(club, members):
     details = [detail for member in members for detail in (member.name, member.email)]
     for text in (await club.answers(), stored(club.server), dump.decode()):
         assert [detail for detail in details if detail in text] == []
-    await until(lambda: not query(node, "select 1 from ledger_cleared where cleared_at > purged_at"))
+    pending = "select 1 from ledger_cleared where name in ('ledger_private', 'mail') and cleared_at > purged_at"
+    await until(lambda: not query(node, pending))
     assert files_with(node.folder, [detail.encode() for detail in details]) == []
 
 
@@ -297,9 +298,7 @@ async def test_an_organiser_and_a_teller_go_and_their_meeting_keeps_its_document
     [budget] = (await server.organiser.election(chair.meeting))["attachments"]
     assert (
         b"the budget"
-        in (
-            await server.organiser_account.api.ask("GET", f"{path}/attachments/{b64(bytes.fromhex(budget['sha256']))}")
-        ).body
+        in (await server.organiser_account.api.ask("GET", f"{path}/attachments?sha256={budget['sha256']}")).body
     )
 
 

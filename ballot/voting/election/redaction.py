@@ -59,11 +59,17 @@ class Redact(Command, frozen=True):
     mail: MailStates | None = None
 
 
-class CopiedPart(PrivatePart, frozen=True):
+class CopiedPart(PrivatePart, frozen=True, forbid_unknown_fields=True):
     source: Count
     election: bytes
     content: bytes
     mail: MailStates | None = None
+
+
+class ReplacedPart(PrivateErased.Private, frozen=True):
+    """The entry before this erasure has a copy of its first part."""
+
+    election: bytes
 
 
 @needs_version(7)
@@ -93,11 +99,13 @@ def redact(view: View, cmd: Redact, now_us: int) -> Decided:
     require_not_kept(election, now_us)
     if not cmd.parts or not all(may_redact(part.kind, election.status) for part in cmd.parts):
         raise Denied("MalformedCommand", "a part is no text, or its election still needs it")
+    parts = [(part.index, part.kind) for part in cmd.parts]
+    erasure = PrivateErased(command=cmd.command, reason=REDACTION, kind="", first=0, last=0)
+    if not cmd.copy:
+        return happens(erasure, PrivateErased.Private([], [], parts))
     mail = _as_they_are(view, cmd.election, cmd.mail) if cmd.mail else None
     copied = CopiedPart(cmd.parts[0].index, cmd.election, cmd.copy, mail)
-    erased = PrivateErased.Private([], [], [(part.index, part.kind) for part in cmd.parts])
-    erasure = happens(PrivateErased(command=cmd.command, reason=REDACTION, kind="", first=0, last=0), erased)
-    return happens(AddressesKept(), copied) + erasure if cmd.copy else erasure
+    return happens(AddressesKept(), copied) + happens(erasure, ReplacedPart([], [], parts, cmd.election))
 
 
 @change
@@ -109,3 +117,10 @@ def part_copied(event: AddressesKept, entry: Entry) -> Changes:
         yield clear(t.Mail, claim=entry.private_digest)  # It hits no row, but has the overwritten reasons purged.
         for voter, state, reason, retry_us in copied.mail.outcomes:
             yield put(t.Mail, copied.election, copied.mail.kind, voter, state=state, reason=reason, retry_us=retry_us)
+
+
+@change
+def part_replaced(event: PrivateErased, entry: Entry) -> Changes:
+    """The copy's row once more, so that a rebuild finds it even after the copy has been erased in its turn."""
+    if (replaced := read_private(entry, ReplacedPart)) and replaced.parts:
+        yield put(t.RedactedCopy, entry.index - 1, source=replaced.parts[0][0], election=replaced.election)
