@@ -10,6 +10,8 @@ from playwright.async_api import Locator, Page, expect
 from tests.stories.people import Person, confirm, press, says
 from tests.support.paper import poppler
 
+SEND = ".review [type=submit]"
+
 
 class CodeFile:
     """Answers the console when it asks for one."""
@@ -38,6 +40,32 @@ async def go(page: Page, screen: str) -> None:
     link = page.get_by_role("navigation").get_by_role("link").filter(has=page.get_by_text(screen))
     await link.click()
     await link.and_(page.locator("[aria-current=page]")).wait_for()
+
+
+async def to_summary(page: Page) -> None:
+    """From any screen of a draft."""
+    if not page.url.endswith("/summary"):
+        await page.locator("main a[href$='/summary']").click()
+    await page.wait_for_selector(".draft-summary")
+
+
+async def change(page: Page, screen: str) -> None:
+    """Follows the summary's link to this screen of a draft, such as "voters"."""
+    await to_summary(page)
+    await page.click(f".draft-summary a[href$='/{screen}']")
+    await page.wait_for_selector("a.back")
+
+
+async def save(page: Page) -> None:
+    """Saves a part of a draft, which leads back to its summary."""
+    await page.locator("main .actions button.main").click()
+    await page.wait_for_selector(".draft-summary")
+
+
+async def review(page: Page) -> None:
+    await to_summary(page)
+    await page.click(".draft-summary button.main")
+    await page.wait_for_selector(".review")
 
 
 async def begin(page: Page, title: str, organisation: str, contact: str) -> None:
@@ -127,7 +155,7 @@ async def count_by(summary: Locator, method: str) -> None:
 
 
 async def appoint(page: Page, seat: str, *emails: str) -> None:
-    await go(page, "Committee and records")
+    await change(page, "committee")
     for email in emails:
         await page.get_by_label("Email address").fill(email)
         await page.get_by_role("radio", name=seat).check()
@@ -150,21 +178,25 @@ async def confirm_the_fingerprint(page: Page) -> None:
 
 async def set_dates(page: Page, *by_itself: str) -> None:
     """It "opens" tomorrow, or "closes" in a week, as the page proposes."""
-    await go(page, "Dates")
+    await change(page, "dates")
     for what in by_itself:
         await page.get_by_role("group", name=f"When does it {what[:-1]}?").get_by_label("By itself").check()
-    await press(page, "Save and go on")
-    await says(page, "Try it yourself")
-    await go(page, "Open")
+    await save(page)
+    await review(page)
 
 
-async def open_vote(page: Page, title: str, button: str = "Open the vote") -> None:
-    await page.get_by_label("To open the vote, type its name").fill(title)
-    shows_mail = await page.locator("[name=invites]:checked, [name=dates]:checked").count()
-    await press(page, button)
-    if shows_mail:
-        await expect(page.locator("dialog .letter")).to_contain_text(title)
-        await confirm(page, button)
+async def open_vote(page: Page) -> None:
+    """Presses the review's one button, beside the mail that it sends."""
+    await page.wait_for_selector(SEND)
+    if await page.locator("[name=invites]:checked").count():
+        await expect(page.locator(".review .letter")).to_be_visible()
+    await page.click(SEND)
+
+
+async def send_and_follow(page: Page) -> None:
+    """Opens a vote whose voters all get a mail, and goes on to its dashboard."""
+    await open_vote(page)
+    await page.click(".sent a.main")
 
 
 async def close(page: Page, signed_with: CodeFile | None = None, warning: str = "") -> None:

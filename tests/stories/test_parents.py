@@ -105,8 +105,8 @@ class Association:
         await console.retype(secretary, de("part.people"), "#option-0-1", "Timo Lang")
         await console.retype(treasurer, de("part.people"), "#option-1-2", "Carla", 1)
         for page in (secretary, treasurer):
-            await page.locator("main .actions button.main").click()
-            await page.get_by_label(de("voters.file")).wait_for(state="attached")
+            await console.save(page)
+            await console.change(page, "voters")
         chair, assessors, _ = (await self.organiser.election(unb64(self.id)))["questions"]
         assert (chair["options"][1], assessors["options"][2]) == ("Timo Lang", "Carla")
 
@@ -117,14 +117,12 @@ class Association:
         await page.locator("#on-paper summary").click()
         async with page.expect_response(lambda response: response.request.method == "PATCH"):
             await page.get_by_label(de("paper.allow")).check()
-        await self.go(page, "about")
+        await console.change(page, "documents")
         budget = {"name": "Haushalt.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4\n%%EOF\n"}
         await page.locator("#attachment").set_input_files(budget)
         await says(page, "Haushalt.pdf")
-        await self.go(page, "open")
-        await page.get_by_label(de("open.type")).fill(TITLE)
+        await console.review(page)
         await press(page, de("open.go"))
-        await confirm(page, de("open.go"))
         await says(page, de("live.open"))
 
     async def an_invitation_bounces_a_member_joins_and_one_leaves(self, page):
@@ -228,7 +226,7 @@ class Association:
     async def next_year_the_election_is_copied_and_gets_the_new_list(self, page):
         await self.go(page, "copy")
         await press(page, de("copy.go"))
-        await page.wait_for_selector("#title")
+        await page.wait_for_selector(".draft-summary")
         self.id = console.election_on(page)
         staying = [*MEMBERS[:2], ["Hana Novak", MENDED], NEWCOMER, ONLINE[0], *ON_PAPER[3:]]
         moved, new = ["Ingo Roth", "roth@neu.example"], [[name, f"{name}@neu.example"] for name in ("Sam", "Tom")]

@@ -69,7 +69,8 @@ class Club:
     async def the_secretary_begins_on_tuesday(self) -> None:
         async with self.secretary.sitting("at home", self.console) as page:
             await console.begin(page, TITLE, "Rowing club Blue Heron", self.secretary.email)
-            await console.ask(page, 0, "Who shall chair the club?", ["Ada", "Grace", "Cathrine"])
+            chair = await console.ask(page, 0, "Who shall chair the club?", ["Ada", "Grace", "Cathrine"])
+            await console.count_by(chair, "irv")
             board = await console.ask(page, 1, "Who shall sit on the board?", BOARD, seats=4)
             await console.count_by(board, "approval")
             statutes = await console.move(page, 2, "Shall the statutes be changed?", "\n\n".join(STATUTES))
@@ -80,13 +81,14 @@ class Club:
                 await page.get_by_label("How many must take part?").fill("1/4")
             await console.move(page, 3, "Do you accept the accounts?")
             await press(page, "Save and go on")
-            await says(page, "Who may vote?")
+            await says(page, "Say who may vote.")
             self.id = console.election_on(page)
             await console.appoint(page, "Organiser", self.treasurer.email)
 
     async def and_goes_on_on_wednesday_on_another_computer(self) -> None:
         async with self.secretary.sitting("at the club", self.console) as page:
             await page.get_by_role("link", name=TITLE).click()
+            await console.change(page, "voters")
             await page.get_by_label("Open a file").set_input_files(MEMBERS)
             await says(page, "2 share an address", "3 have no address")
             await press(page, "Put 60 voters on the roll")
@@ -94,6 +96,7 @@ class Club:
             await press(page, "Make 3 codes for letters")
             await self.code_file.make(page)
             await press(page, "Go on")
+            await console.change(page, "trustees")
             await says(page, "whoever runs this server holds every key")
             await console.invite(page, self.trustees)
             await says(page, "2 of 3 trustees")
@@ -105,23 +108,26 @@ class Club:
                 await trustee.makes_a_key(page)
             [fingerprint] = {await fingerprint_on(page) for page in pages}
         async with self.treasurer.sitting("laptop", await self.stage.link(self.treasurer.email, "manage")) as page:
+            await page.wait_for_url("**/summary")
             await console.set_dates(page, "opens", "closes")
             assert await fingerprint_on(page) == fingerprint
             await console.confirm_the_fingerprint(page)
-            await console.open_vote(page, TITLE, "Set it to open")
+            await console.open_vote(page)
             await says(page, "Everything is set")
 
     async def the_secretary_corrects_a_name_opens_at_once_and_prints_three_letters(self) -> None:
         async with self.secretary.sitting("at home", f"{self.console}#{self.id}") as page:
             await press(page, "Back to a draft")
             await confirm(page, "Back to a draft")
+            await page.wait_for_url("**/summary")
+            await console.change(page, "questions")
             await console.retype(page, "Candidates", "#option-0-2", "Katherine")
-            await press(page, "Save and go on")
-            await says(page, "The roll: 60 voters")
-            await console.go(page, "Open")
+            await console.save(page)
+            await says(page, "60 voters")
+            await console.review(page)
             await says(page, "Katherine", "2 of 3 trustees")
             await console.confirm_the_fingerprint(page)
-            await console.open_vote(page, TITLE, "Set it to open")
+            await console.open_vote(page)
             await press(page, "Open it now")
             await confirm(page, "Open it now")
             await says(page, "The vote is open")

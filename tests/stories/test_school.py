@@ -33,13 +33,13 @@ async def test_twelve_classes_are_checked_on_two_screens_and_a_warning_appears_o
     election = await town.organiser.draft("Parents' council", QUESTIONS, organised_by="Linden School", paper=True)
     await town.organiser.upload_roll(election, PARENTS)
     await town.caught_up()
-    url = f"{stage.url}/manage/#{b64(election)}/open"
+    url = f"{stage.url}/manage/#{b64(election)}/review"
     async with device(stage.chromium, "desktop", url, script=signed_in(town.organiser_account)) as page:
-        await says(page, "To open the vote", *(name for question in QUESTIONS for name in question.options))
+        await says(page, "Open the vote", *(name for question in QUESTIONS for name in question.options))
         size = await measure(page)
         print(f"\nready to open: {size}")
         assert size.height <= 2 * LAPTOP_HEIGHT, str(size)
-        assert size.labels.index("Change") <= 14, "the header and the menu come first"
+        assert size.labels.index("Open the vote") <= 14, "few controls come before it"
         await look(page, "school-open")
 
         await town.organiser.amend(election, {"questions": msgspec.to_builtins(QUESTIONS[:1])})

@@ -51,10 +51,10 @@ class Society:
             await console.begin(page, TITLE, "Society of Surveyors", self.secretary.email)
             await self._present_the_candidates(page)
             await self._give_everybody_a_code(page)
-            await console.go(page, "Dates")
+            await console.change(page, "dates")
             await page.select_option("#publish", label="When I announce it, for anyone with the link")
             await console.set_dates(page, "closes")
-            await console.go(page, "Trustees")
+            await console.change(page, "trustees")
             await console.invite(page, self.trustees)
             await says(page, "2 of 3 trustees", "one visit to their page if all come at the same time")
             await self._hold_the_call(page)
@@ -62,6 +62,7 @@ class Society:
 
     async def _present_the_candidates(self, page: Page) -> None:
         board = await console.ask(page, 0, "Who shall sit on the board?", CANDIDATES, seats=3)
+        await console.count_by(board, "stv")
         photo = {"name": "portrait.png", "mimeType": "image/png", "buffer": picture()}
         async with console.changing(board, "Candidates"):
             for place, name in enumerate(CANDIDATES, 1):
@@ -69,7 +70,8 @@ class Society:
                 await page.fill("#statement-0", STATEMENT)
                 await page.set_input_files("#photo-0", photo)
                 await expect(page.locator(".example .photo")).to_have_count(place)
-        await press(page, "Save and go on")
+        await console.save(page)
+        await console.change(page, "voters")
 
     async def _give_everybody_a_code(self, page: Page) -> None:
         members = self.stage.folder / "members.csv"
@@ -103,13 +105,13 @@ class Society:
         page.on("request", lambda request: self.sent_by_trustees.append(request.post_data_buffer or b""))
 
     async def _sign_the_opening(self, page: Page) -> None:
-        await console.go(page, "Open")
+        await console.review(page)
         await page.get_by_label("Send the invitations").uncheck()
-        await console.open_vote(page, TITLE)
+        await console.open_vote(page)
         await says(page, "Please compare the fingerprint with the trustees first.")
         await console.confirm_the_fingerprint(page)
         await look(page, "console-open")
-        await console.open_vote(page, TITLE)
+        await console.open_vote(page)
         await says(page, f"All {SIZE} voters on the roll")
         await confirm(page, "Sign and open")
         await says(page, "The vote is open")

@@ -70,14 +70,18 @@ class Club:
 
     async def she_corrects_the_typo(self, page: Page) -> str:
         await look(page, "sent")
+        await taps(page)
         await page.get_by_role("link", name="Correct and send again").click()
-        await says(page, "1 person has voted, and must vote again.")
-        await page.get_by_label("Your question").fill(MEANT)
-        await page.get_by_label("What was wrong?").fill("It is £45, not £54.")
+        await page.get_by_label("The question", exact=True).click()
+        await page.get_by_label("The question", exact=True).fill(MEANT)
         await look(page, "correction")
+        await press(page, "Review")
+        await says(page, "1 person has voted, and must vote again.")
+        await page.get_by_label("What was wrong?").fill("It is £45, not £54.")
+        await expect(page.locator(".letter")).to_contain_text("It is £45, not £54.")
+        await look(page, "correction-review")
         await press(page, "Send the corrected vote")
-        await expect(page.locator("dialog .letter")).to_contain_text("It is £45, not £54.")
-        await confirm(page, "Send the corrected vote")
+        assert await taps(page) == 4
         await expect(page.locator("h1")).to_have_text("7 invitations sent")
         assert "Please vote again." in await self.mail(ALAN, "It is £45, not £54.")
         assert "vote again" not in await self.mail(BETH, "It is £45, not £54.")

@@ -51,7 +51,7 @@ async def enter_the_statutes(page):
     await expect(committee).to_contain_text("1 siège pour « Première année ».")
     await look(page, "students-rules")
     await page.click("form .button.main")
-    await page.wait_for_url("**/voters")
+    await page.wait_for_url("**/summary")
 
 
 async def hold(stage, election, ballots):
@@ -91,7 +91,7 @@ async def test_one_decision_says_who_holds_each_office(stage):
         await page.goto(f"{stage.url}/manage/#{b64(first)}/results")
         await record_that_alice_declines(page)
         await press(page, "Préparer un second tour")
-        await page.wait_for_url("**/open")
+        await page.wait_for_url("**/summary")
         await hold(stage, unb64(console.election_on(page)), [[["Zoé"]], [["Zoé"]], [["Noé"]]])
         await page.goto(f"{stage.url}/e/#{b64(first)}")
         await says(

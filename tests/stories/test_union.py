@@ -100,16 +100,15 @@ class Union:
             await console.begin(page, TITLE, "Harbour Union", self.officer.email)
             await self._write_the_questions(page)
             await self._give_everybody_a_code(page)
-            await console.go(page, "Questions")
+            await console.change(page, "questions")
             for number, name in enumerate(BRANCHES, 2):
                 async with console.changing(console.question(page, number), "Who votes"):
                     await page.get_by_role("checkbox", name=name).check()
-            await press(page, "Save and go on")
-            await says(page, "Who may vote?")
+            await console.save(page)
             await console.appoint(page, "Observer", *OBSERVERS)
             await console.set_dates(page, "closes")
             await says(page, f"{SIZE:,} invitations", "3 days")
-            await self._sign_the_opening(page, TITLE)
+            await self._sign_the_opening(page)
             await page.get_by_text("Letters and lost codes").click()
             merge = await console.download(page, "Save a file for mail merge", self.stage.folder / "letters.csv")
         self.letters = {row["email"]: row["link"] for row in csv.DictReader(merge.read_text("utf-8-sig").splitlines())}
@@ -125,7 +124,8 @@ class Union:
         for number, (name, candidates) in enumerate(DELEGATES.items(), 2):
             delegate = await console.ask(page, number, f"Who shall speak for the {name}?", candidates)
             await console.count_by(delegate, "plurality")
-        await press(page, "Save and go on")
+        await console.save(page)
+        await console.change(page, "voters")
 
     async def _give_everybody_a_code(self, page: Page) -> None:
         lines = [f"{at + 1},Member {at},{address(at)},{branch(at)},Quay {at},Oxbridge" for at in range(SIZE)]
@@ -141,8 +141,8 @@ class Union:
         await self.code_file.make(page)
         await says(page, f"The roll: {SIZE:,} voters")
 
-    async def _sign_the_opening(self, page: Page, title: str) -> None:
-        await console.open_vote(page, title)
+    async def _sign_the_opening(self, page: Page) -> None:
+        await console.open_vote(page)
         await says(page, f"All {SIZE:,} voters on the roll are as your code file has them.")
         await confirm(page, "Sign and open")
         await says(page, "The vote is open")
@@ -177,9 +177,10 @@ class Union:
         await golden.compare_page("union", page, tied="Dana Emil Fay")
         assert f"Only for Docks: 8 of {len(range(0, SIZE, len(BRANCHES))):,} took part." in minutes
         await press(page, "Prepare a second round")
-        await says(page, "Ready to open?")
+        await says(page, SECOND_TITLE, "In this round")
+        await console.review(page)
         await page.get_by_label("Send the invitations").uncheck()
-        await self._sign_the_opening(page, SECOND_TITLE)
+        await self._sign_the_opening(page)
 
     async def the_same_letters_serve_and_boris_wins(self, office: Page) -> None:
         member = BackWithTheFirstLetter(self.stage, self.provider, address(0))

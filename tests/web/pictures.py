@@ -85,14 +85,16 @@ async def take_questions(page: Page) -> None:
     await page.evaluate("document.activeElement.blur(), scrollTo(0, 0)")
     await crop(page, ".desk > div", FOLDER / "questions.png")
     await press(page, "Save and go on")
-    await page.wait_for_url("**/voters")
+    await page.wait_for_url("**/summary")
+    await crop(page, ".draft-summary", FOLDER / "summary.png")
 
 
 async def take_codes(stage: Stage, page: Page) -> None:
     """Drafts an election with voting codes, and leaves the console in it."""
     await console.begin(page, "Election of the treasurer", CLUB, SECRETARY)
     await console.ask(page, 0, "Who shall be treasurer?", ["Ada Berg", "Joon Park"])
-    await press(page, "Save and go on")
+    await console.save(page)
+    await console.change(page, "voters")
     await choose_way(page, "code")
     await says(page, "This list is read on this computer")
     await crop(page, "#way", FOLDER / "sign-in.png")
@@ -101,7 +103,7 @@ async def take_codes(stage: Stage, page: Page) -> None:
     await console.CodeFile(stage.folder).make(page)
     await page.wait_for_selector(".roll .people li")
     await console.set_dates(page, "closes")
-    await go(page, "letters")
+    await console.change(page, "letters")
     await print_letters(page, "text=Print 3 letters")
     await page.emulate_media(media="print")
     await page.locator("#printed article").first.screenshot(path=FOLDER / "letter.png")
@@ -112,7 +114,7 @@ async def take_trustee(stage: Stage, page: Page) -> None:
     """Invites three trustees to the draft that the console shows."""
     tess = Person(stage, "tess@club.example", "Tess Teller")
     others = [Person(stage, address_of(name), name) for name in ("Theo", "Tina")]
-    await go(page, "trustees")
+    await console.change(page, "trustees")
     await console.invite(page, [tess, *others])
     async with tess.sitting("laptop", f"{stage.url}/trustee/#{console.election_on(page)}") as hers:
         await hers.wait_for_selector("#passphrase")

@@ -16,6 +16,7 @@ from ballot.voting.definitions.definition import decode_definition
 from ballot.voting.definitions.question import About, Question
 from tests.cluster.test_committee import seated
 from tests.cluster.test_meetings import motion
+from tests.stories.console import change
 from tests.support.town import FRUIT, refusal
 from tests.web.polls import Polls
 from tests.web.test_drafts import look
@@ -139,12 +140,12 @@ async def test_an_organiser_attaches_a_file_and_a_voter_reads_it(pages, console)
     async with console.at(f"{b64(election)}/about") as hands:
         page = hands.page
         await page.fill("#contact", "Sue")
-        await page.click("summary >> text=Attach a PDF")
+        await change(page, "documents")
         await page.set_input_files("#attachment", file("Budget.xlsx", b"PK"))
         await expect(page.locator("#attachment-error")).to_contain_text("Budget.xlsx is not a PDF")
         await page.set_input_files("#attachment", file("Budget.pdf", BUDGET))
         await expect(page.locator(".attachments")).to_contain_text("Budget.pdf PDF, 525 kB")
-        await expect(page.locator("#contact")).to_have_value("Sue")
+        assert (await town.organiser.election(election))["contact"] == "Sue"
         await expect(page.locator(".attachments")).to_contain_text("Voters only")
         await look(page, "attached")
         for label, tag in (("Publish", "Public"), ("Keep for voters", "Voters only")):

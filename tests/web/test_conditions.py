@@ -39,7 +39,7 @@ async def test_the_editor_keeps_a_files_rules_and_the_result_gives_each_conditio
         await retype(page, "Question and seats", "#text-1", "Bishop?", 1)
         await look(page, "conditions-editor")
         await page.click("form .button.main")
-        await page.wait_for_url("**/voters")
+        await page.wait_for_url("**/summary")
     saved = (await town.organiser.open(election))["questions"]
     assert (saved[1]["text"], [own["rules"] for own in saved]) == (
         "Bishop?",
@@ -60,7 +60,7 @@ async def test_the_editor_keeps_a_files_rules_and_the_result_gives_each_conditio
 
 async def test_a_low_majority_gets_a_warning_and_the_least_yes_votes_may_be_a_share(club, console):
     election = await club.town.organiser.draft("Referendum", [motion(needs=">=8%", of="roll")])
-    async with console.at(f"{b64(election)}/open") as sue:
+    async with console.at(f"{b64(election)}/review") as sue:
         await expect(sue.page.get_by_text(OUTVOTED)).to_be_visible()
         await look(sue.page, "conditions-warning")
     async with console.at(f"{b64(election)}/questions") as sue:
@@ -72,6 +72,6 @@ async def test_a_low_majority_gets_a_warning_and_the_least_yes_votes_may_be_a_sh
             await expect(page.locator(".example")).to_contain_text("at least 8% of all eligible votes")
         await expect(page.get_by_text(OUTVOTED)).to_be_hidden()
         await page.click("form .button.main")
-        await page.wait_for_url("**/voters")
+        await page.wait_for_url("**/summary")
     [saved] = (await club.town.organiser.election(election))["questions"]
     assert saved["rules"] == {"conditions": [{"needs": ">=2/25", "of": "roll"}, {"needs": ">1/2"}]}

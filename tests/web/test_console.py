@@ -13,6 +13,7 @@ from playwright.async_api import Route, expect
 
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.question import Question
+from tests.stories.console import SEND
 from tests.support.lists import CASES, A, B, workbook
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.console import LOADED, Console, Hands, signed_in
@@ -21,7 +22,7 @@ from tests.web.shots import SMALL, Pages, flaws
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 CHAIR = Question("Who shall chair?", "irv", ["=Ada", "Grace", "Katherine"], 3)
-DRAFT = ["about", "questions", "voters", "trustees", "dates", "try", "open"]
+DRAFT = ["about", "questions", "voters", "trustees", "dates", "documents", "summary", "review"]
 PASSPHRASE = "four words nobody guesses"  # noqa: S105
 
 numbers = itertools.count(1)
@@ -64,11 +65,11 @@ async def test_a_new_election_is_written_down(club: Club, console: Console) -> N
         await sue.press("main .actions button.main")
         await sue.page.wait_for_selector(".contest")
         await sue.press("main .actions button.main")
-        await sue.page.wait_for_selector("#roll")
+        await sue.page.wait_for_selector(".summary :text('Say who may vote.')")
         name = sue.page.url.partition("#")[2].partition("/")[0]
     fields = await club.town.organiser.election(unb64(name))
     (question,) = fields["questions"]
-    assert (fields["title"], question["method"]) == ("Board of the rowing club", "stv")
+    assert (fields["title"], question["method"]) == ("Board of the rowing club", "approval")
     assert (question["options"], question["rules"]) == (["Ada", "Grace", "Katherine"], {"seats": 2})
 
 
@@ -147,15 +148,18 @@ async def test_a_far_closing_date_is_asked_about_and_any_address_leads_to_a_scre
     club: Club, console: Console
 ) -> None:
     name = await club.draft("ada@example.org")
-    title = (await club.town.organiser.amend(unb64(name), {"closes_at": "2207-06-18T12:00:00Z"}))["title"]
+    await club.town.organiser.amend(unb64(name), {"closes_at": "2207-06-18T12:00:00Z"})
     await club.town.caught_up()
     async with console.at(f"{name}/constructor") as sue:
-        await sue.write("#typed", title)
-        await sue.press("main .actions button.main")
+        await sue.page.wait_for_url("**/summary")
+        for earlier in ("try", "open"):
+            await sue.show(f"{name}/{earlier}")
+            await sue.page.wait_for_url("**/review")
+        await sue.press(SEND)
         await sue.page.wait_for_selector("text=Please confirm that")
         await sue.page.get_by_label("close in the year 2207").check()
         await sue.press("main .actions button.main")
-        await sue.press("dialog[open]:has(.letter) button.main")
+        await sue.press(".sent a.main")
         await sue.page.wait_for_selector("h1:has-text('The vote is open')")
         await sue.show(f"{name}/result")
         await sue.page.wait_for_selector("h1:has-text('The result')")
@@ -168,11 +172,11 @@ async def test_a_slow_screen_does_not_cover_the_one_that_was_asked_for_after_it(
         await sue.page.route("**/acts", lambda route: held.append(route), times=1)
         await sue.page.goto(f"{club.url}/manage/#{name}/committee")
         await until(lambda: bool(held))
-        await sue.show(f"{name}/open")
-        await sue.page.wait_for_selector("#typed")
+        await sue.show(f"{name}/review")
+        await sue.page.wait_for_selector(SEND)
         async with sue.page.expect_request_finished(lambda request: request.url.endswith("/acts")):
             await held[0].continue_()
-        await sue.write("#typed", "still here")
+        await sue.reach(SEND)
 
 
 async def test_more_keys_than_there_are_trustees_are_named_and_can_be_lowered(club: Club) -> None:
@@ -213,19 +217,12 @@ async def test_a_roll_above_8_mib_goes_in_pieces_and_goes_on_after_a_lost_networ
         await sue.page.wait_for_selector("text=The roll: 600 voters")
 
 
-async def test_the_vote_opens_when_its_name_is_typed_and_voters_can_be_reminded_at_once(
-    club: Club, console: Console
-) -> None:
+async def test_the_vote_opens_with_one_button_and_voters_can_be_reminded_at_once(club: Club, console: Console) -> None:
     name = await club.draft("late@example.org")
-    title = (await club.town.organiser.election(unb64(name)))["title"]
-    async with console.at(f"{name}/open") as sue:
-        await sue.write("#typed", "something else")
-        await sue.press("main .actions button.main")
-        await sue.page.wait_for_selector("#typed-error")
-        await sue.page.fill("#typed", "")
-        await sue.write("#typed", title.lower())
-        await sue.press("main .actions button.main")
-        await sue.press("dialog[open]:has(.letter) button.main")
+    async with console.at(f"{name}/review") as sue:
+        await sue.page.wait_for_selector(".letter")
+        await sue.press(SEND)
+        await sue.press(".sent a.main")
         await sue.page.wait_for_selector("h1:has-text('The vote is open')")
         assert await flaws(sue.page) == []
         await sue.page.wait_for_selector("text=Send a reminder")
@@ -278,7 +275,7 @@ async def test_a_trustee_holds_the_key_and_the_result_is_told_and_taken_along(
         await sue.page.wait_for_selector("text=trustees only keep the votes locked until the close")
         await sign_in(club, tess, email)
         await hold_a_key(tess, tmp_path)
-        await sue.show(f"{name}/open")
+        await sue.show(f"{name}/review")
         await sue.page.click("form .notice.warn:has-text('One lost key would end this election') a")
         await organiser.open(election)
         await club.town.caught_up()
@@ -317,7 +314,8 @@ async def test_every_screen_of_a_draft_is_without_flaws_narrow_and_in_the_dark(c
         await sue.page.emulate_media(color_scheme="dark")
         for screen in DRAFT:
             await sue.show(f"{name}/{screen}")
-            await sue.page.wait_for_selector(f"[aria-current=page][href$={screen}]", state="attached")
+            await sue.page.wait_for_selector("a.back, .draft-summary, .review")
+            assert sue.page.url.endswith(screen)
             found[screen] = await flaws(sue.page)
     assert found == {screen: [] for screen in DRAFT}
 
@@ -360,7 +358,7 @@ async def test_the_organiser_sees_how_long_the_mail_takes_what_it_says_and_gets_
         await sue.page.select_option("#time_zone", "Asia/Tokyo")
         assert await flaws(sue.page) == []
         await sue.press("main .actions button.main")
-        await sue.page.press("summary:has-text('See the invitation')", "Enter")
+        await sue.press(".draft-summary button.main")
         await sue.page.wait_for_selector(".letter:has-text('(Japan Standard Time)')")
         await sue.page.press("button:has-text('as a test')", "Enter")
         await sue.page.wait_for_selector("text=It is on its way")

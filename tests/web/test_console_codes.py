@@ -17,7 +17,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.client.trustee import Trustee
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import decode_definition
-from tests.stories.console import open_vote
+from tests.stories.console import change, open_vote, review
 from tests.support.coded import in_days
 from tests.support.paper import scanned
 from tests.support.town import FRUIT
@@ -167,9 +167,9 @@ async def make_codes_for_the_list(page):
 
 
 async def open_and_print_the_letters(page):
-    await go(page, "open")
+    await review(page)
     await page.wait_for_selector("text=You print and send the letters yourself")
-    await open_vote(page, "Board")
+    await open_vote(page)
     await page.wait_for_selector("text=All 12 voters on the roll are as your code file has them")
     assert await flaws(page) == []
     await page.click("#prompt button.main")
@@ -241,13 +241,13 @@ async def test_letters_are_offered_for_just_the_members_without_an_address(club,
         await page.click("text=Make 2 codes for letters")
         await make_file(page)
         await page.wait_for_selector("#codeless", state="detached")
-        await go(page, "letters")
+        await change(page, "letters")
         letters = await print_letters(page, "text=Print 2 letters")
         assert ["Quay 0" in letters[0], "Quay 1" in letters[1]] == [True, True]
         await page.pdf(path=(pdf := tmp_path / "letters.pdf"), prefer_css_page_size=True)
         _, link = scanned(pdf)
         assert link == (await links(page))["Zofia Quist1"]
-        await go(page, "open")
+        await review(page)
         await page.wait_for_selector("text=Sending 10 invitations takes")
     await club.town.organiser.open(unb64(name))
     await vote(club.town, name, link)
@@ -269,10 +269,10 @@ async def test_an_opening_that_is_not_what_was_shown_is_not_signed_and_a_correct
         await make_file(page)
         await page.wait_for_selector("text=2 members have no email address, and so cannot vote")
         await take_one_off_and_correct_another(page)
-        await go(page, "open")
+        await review(page)
         await no_forged_opening_is_signed(page)
         await page.uncheck("[name=invites]")
-        await open_vote(page, "Board")
+        await open_vote(page)
         await page.click("#prompt button.main")
         await page.wait_for_selector("#prompt >> text=Please confirm who is left out")
         assert "7000 Zofia Quist0" in await page.inner_text("#prompt .notice.warn")
@@ -318,7 +318,7 @@ async def no_forged_opening_is_signed(page):
         ("another roll", lambda said: said["registrars"].pop()),
     ]:
         forgeries.append(forgery)
-        await open_vote(page, "Board")
+        await open_vote(page)
         await page.wait_for_selector(f"text=The servers prepared {words}")
     await page.unroute("**/opening")
 

@@ -18,7 +18,7 @@ async def test_typed_text_outlasts_a_lost_network_and_an_upgrade(club: Club) -> 
         page = sue.page
         await page.fill("#title", "Board of the rowing club")
         await page.context.set_offline(True)
-        await page.click(".stages-wide >> text=Questions")
+        await page.evaluate("location.hash = '#new/questions'")
         await page.wait_for_selector(".notice.bad")
         await page.context.set_offline(False)
         await page.fill("#text-0", "Who shall chair?")

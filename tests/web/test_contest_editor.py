@@ -89,7 +89,7 @@ async def test_limits_have_columns_and_follow_a_corrected_name(club, console):
         page = sue.page
         await ask(page, 0, "Chair", ["Ada", "Muller"])
         council = await ask(page, 1, "Council", ["Muller", "Bo", "Cy", "Di"], seats=2)
-        await expect(council).to_contain_text("Scottish STV")
+        await expect(council).to_contain_text("They tick several")
         await expect(page.get_by_text("Standing for more than one office: Muller.")).to_be_visible()
         await page.get_by_role("checkbox", name="One office each").check()
         async with adding(council, "Limit"):
@@ -109,6 +109,7 @@ async def test_limits_have_columns_and_follow_a_corrected_name(club, console):
         await sue.show(f"{b64(election)}/questions")
         async with changing(council, "Candidates"):
             await page.get_by_label("Option 1", exact=True).fill("Müller")
+            await press(page, "The same person")
             await page.get_by_label("Option 4", exact=True).press("Enter")
             await page.keyboard.type("Ed")
         async with changing(council, "Method"):
@@ -127,7 +128,7 @@ async def test_limits_have_columns_and_follow_a_corrected_name(club, console):
         {"name": "Employer: ACME", "candidates": ["Bo", "Müller"], "at_most": 1},
         {"name": "Student", "candidates": ["Di"], "at_least": 1},
     ]
-    assert draft["one_office"] == [["Muller", "Müller"]]
+    assert (draft["one_office"], draft["questions"][0]["options"]) == (True, ["Ada", "Müller"])
 
 
 async def test_a_contest_is_repeated_for_each_group_and_one_without_candidates_stays_vacant(club, console):
@@ -141,13 +142,10 @@ async def test_a_contest_is_repeated_for_each_group_and_one_without_candidates_s
         await first.get_by_role("button", name="Change: Who votes").click()
         await press(page, "Repeat it for each of 3 groups")
         await press(page, "Save and go on")
-        await expect(page.get_by_text("Please give at least two options.")).to_be_visible()
+        await expect(page.get_by_text("Please name a candidate.")).to_be_visible()
         await page.get_by_label("Hold no vote on this").check()
         await list_candidates(page, ["Di", "Ed"])
-        await press(page, "Done")
-        await press(page, "Save and go on")
-        await expect(page.get_by_text("Only a vote can say who gets which office")).to_be_visible()
-        await page.get_by_label("Hold no vote on this").click()
+        await expect(page.get_by_label("Hold no vote on this")).to_be_hidden()  # Only a vote says who is the deputy.
         await page.set_viewport_size({"width": 320, "height": 640})
         assert await page.locator(".candidates").evaluate("(box) => box.scrollWidth <= box.clientWidth")
         await page.set_viewport_size({"width": 1280, "height": 720})

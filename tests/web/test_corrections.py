@@ -25,16 +25,14 @@ def in_days(days):
 async def test_a_vote_is_scheduled_again_begun_at_once_and_made_longer(club, console):  # noqa: F811
     name, organiser = await club.draft("cora@example.org"), club.town.organiser
     await organiser.amend(unb64(name), {"opens_at": in_days(2).isoformat(), "closes_at": in_days(4).isoformat()})
-    title = (await organiser.open(unb64(name)))["title"]
+    await organiser.open(unb64(name))
     await organiser.mail(unb64(name), "invitation")
     await organiser.back_to_draft(unb64(name))
     await club.town.caught_up()
-    async with console.at(f"{name}/open") as sue:
+    async with console.at(f"{name}/review") as sue:
         page = sue.page
         assert await page.is_checked("[name=dates]") and await flaws(page) == []
-        await page.fill("#typed", title)
         await page.click("text=Set it to open")
-        await page.click("dialog[open] button.main")
         await page.wait_for_selector("h1:has-text('Everything is set')")
         assert await flaws(page) == []
         await page.click("section button:has-text('Open it now')")
@@ -92,7 +90,7 @@ async def test_skipped_times_are_refused_and_a_colleagues_changes_are_shown_and_
         assert page.url.endswith("/dates") and await flaws(page) == []
         await page.fill("#closes_at", f"{in_days(4):%Y-%m-%d}T18:00")
         await page.click("main [type=submit]")
-        await page.wait_for_url("**/try")
+        await page.wait_for_url("**/summary")
         await sue.show("meeting")
         await page.fill("#title", "Spring meeting")
         await refused("#opens_at")

@@ -8,7 +8,7 @@ import pytest
 from playwright.async_api import Page, expect
 
 from ballot.ledger.format.base64url import b64, unb64
-from tests.stories.console import adding, done, retype
+from tests.stories.console import SEND, adding, change, done, retype
 from tests.stories.console import question as summary_of
 from tests.web.console import Console
 from tests.web.shots import SIZES, Pages, flaws
@@ -46,14 +46,14 @@ async def test_two_tabs_edit_one_draft_and_nobody_opens_what_they_have_not_read(
         await retype(first, "Candidates", "#option-0-0", "Ada Lovelace")
         for page in (first, second):
             await page.click(SAVE)
-            await page.wait_for_url("**/voters")
+            await page.wait_for_url("**/summary")
         await first.go_back()
         await hands.show(f"{name}/questions")
         await expect(second.locator(".contest")).to_contain_text("Ada Lovelace, Grace Hopper")
 
         await retype(second, "Question and seats", "#text-0", "Who shall lead?")
         await second.click(SAVE)
-        await second.wait_for_url("**/voters")
+        await second.wait_for_url("**/summary")
         await retype(first, "Question and seats", "#text-0", "Who shall preside?")
         await first.click(SAVE)
         await first.wait_for_selector(".conflicts >> text=Who shall lead?")
@@ -71,19 +71,19 @@ async def test_two_tabs_edit_one_draft_and_nobody_opens_what_they_have_not_read(
             "Katherine",
         ]
 
-        await first.goto(f"{club.url}/manage/#{name}/open")
-        await first.fill("#typed", shown["title"])
+        await first.goto(f"{club.url}/manage/#{name}/review")
+        await first.wait_for_selector(SEND)
         await organiser.amend(unb64(name), {"description": "Slipped in"})
-        await first.click(SAVE)
+        await first.locator(SEND).evaluate_all("(buttons) => buttons[0]?.click()")  # Unless the page has noticed.
         await first.wait_for_selector(".trial >> text=Slipped in")
-        assert await first.input_value("#typed") == ""
+        await expect(first.locator(SAVE)).to_have_text("Review it again")
     assert (await organiser.election(unb64(name)))["status"] == "draft"
 
 
-async def test_the_checklist_learns_that_the_vote_is_open(club: Club, console: Console) -> None:
+async def test_the_review_learns_that_the_vote_is_open(club: Club, console: Console) -> None:
     name = await club.draft("ada@example.org")
-    async with console.at(f"{name}/open") as sue:
-        await sue.page.wait_for_selector("#typed")
+    async with console.at(f"{name}/review") as sue:
+        await sue.page.wait_for_selector(SEND)
         await club.town.organiser.open(unb64(name))
         await sue.page.wait_for_url(f"**/#{name}/live")
 
@@ -108,16 +108,16 @@ async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_delet
     file, statement = tmp_path / "election.json", "I have rowed for thirty years. " * 200
     async with console.at("") as hands:
         page = hands.page
-        for text, outcome in (("name,email", "text=cannot be read as an election"), (json.dumps(fields), "#title")):
+        for text, outcome in (("name,email", "text=cannot be read as an election"), (json.dumps(fields), ".summary")):
             file.write_text(text)
             async with page.expect_file_chooser() as chooser:
                 await page.click("text=Open an election file")
             await (await chooser.value).set_files(file)
             await page.wait_for_selector(outcome)
-            if outcome != "#title":
+            if outcome != ".summary":
                 await look(page, "file-refused")
         election = unb64(page.url.partition("#")[2].partition("/")[0])
-        await page.click(SAVE)
+        await change(page, "questions")
         await page.get_by_role("button", name="Change: Candidates").click()
         await page.get_by_role("button", name="Statement, link and photo: Ada").click()
         await page.focus("#statement-0")
@@ -134,11 +134,10 @@ async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_delet
         async with adding(summary_of(page, 1), "Quorum"):
             await page.fill("#quorum-1", "25 %")
         await page.click(SAVE)
-        await page.wait_for_selector("#roll")
+        await page.wait_for_selector(".summary")
         first, second = (await club.town.organiser.election(election))["questions"]
         assert (first["about"][0]["text"], second["rules"]) == ("I row.\n\nI steer.", {"quorum": "1/4"})
 
-        await hands.show(f"{b64(election)}/about")
         await page.click("text=Delete this draft")
         await page.click("dialog[open] button.danger")
         await page.wait_for_selector("text=Open an election file")
@@ -187,7 +186,7 @@ async def test_one_answer_says_when_and_for_whom_the_result_is_published(club, c
         }.items():
             await page.get_by_label("How is the result published?").select_option(label=answer)
             await page.click("main .actions button.main")
-            await page.wait_for_selector("h1:text-is('Try it yourself')")
+            await page.wait_for_selector(".summary")
             saved = await club.town.organiser.election(unb64(name))
             assert (saved["count_waits"], bool(saved["counts_at"]), saved["audience"]) == settings
             await sue.show(f"{name}/dates")

@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 async def save(page):
     await page.get_by_role("button", name="Save and go on").click()
-    await page.wait_for_url("**/voters")
+    await page.wait_for_url("**/summary")
 
 
 async def test_a_runoff_tells_a_respelled_candidate_from_new_ones(town, console):

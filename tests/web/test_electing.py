@@ -51,14 +51,13 @@ async def test_the_console_asks_what_statutes_ask_and_copies_the_election(club, 
         await page.fill("#quorum-0", "2")
         await done(page)
         await page.click("form .button.main")
-        await page.wait_for_url("**/voters")
+        await page.wait_for_url("**/summary")
 
-        await page.click(".stages-wide a[href$='/about']")
         await page.get_by_role("link", name="Copy this election").click()
         await page.get_by_label("The name of the copy").fill("Next year")
         assert await flaws(page) == []
         await page.get_by_role("button", name="Make the copy").click()
-        await page.wait_for_url("**/about")
+        await page.wait_for_url("**/summary")
         copy = await club.town.organiser.election(unb64(page.url.partition("#")[2].partition("/")[0]))
     [saved] = copy["questions"]
     assert (copy["title"], copy["roll_size"], saved["shuffle"]) == ("Next year", 2, True)
@@ -130,7 +129,7 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
         await expect(page.locator(".minutes")).to_contain_text("One seat, by majority vote.")
         assert await flaws(page) == []
         await page.get_by_role("button", name="Prepare a second round").click()
-        await expect(page.locator(".checklist")).to_contain_text("In this round: Ada, Bo, None of these")
+        await expect(page.locator(".summary")).to_contain_text("In this round: Ada, Bo, None of these")
         second = await town.organiser.election(unb64(page.url.partition("#")[2].partition("/")[0]))
     assert [question["options"] for question in second["questions"]] == [["Ada", "Bo", "None of these"]]
     assert (second["first_round"], second["roll_size"]) == (b64(polls.id), 2)

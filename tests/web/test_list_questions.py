@@ -69,7 +69,7 @@ async def test_a_parent_votes_in_two_classes_online_and_on_paper(
         await press(page, "Put 3 voters on the roll")
         await says(page, "1 member would vote more than once", "hold a separate vote: Outing?")
         await look(page, "voters-draft")
-        await sue.show(f"{b64(election)}/open")
+        await sue.show(f"{b64(election)}/review")
         await says(page, "1 member would vote more than once")
         await organiser.open(election)
         await organiser.mail(election, "invitation")

@@ -97,3 +97,11 @@ def test_console_and_nodes_read_the_same_share_in_a_percentage() -> None:
     for wrong in ("0%", "101%", "66.67%"):
         with pytest.raises(DefinitionError, match=wrong):
             as_fraction(wrong)
+
+
+def test_a_share_may_be_typed_as_statutes_word_it() -> None:
+    shares = {"more than 50%": ">1/2", "Mehr als 50 %": ">1/2", "plus de 2/3": ">2/3", "at least 20": 20}
+    [in_the_console] = node.evaluate(f"""
+        const {{ typedAmount }} = await import("./web/manage/contests/amounts.mjs");
+        console.log(JSON.stringify({json.dumps(list(shares))}.map(typedAmount)));""")
+    assert in_the_console == list(shares.values())

@@ -14,7 +14,8 @@ from ballot.cli import main
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.people import trustee_cli
 from tests.cluster.test_meetings import called, motion
-from tests.stories.console import confirm_the_fingerprint, download, go, open_vote
+from tests.stories.console import confirm_the_fingerprint, download, open_vote
+from tests.stories.console import review as review_draft
 from tests.stories.people import confirm, press, says
 from tests.stories.trustees import agree_to_count, fingerprint_on
 from tests.support.waiting import PATIENCE_S, until
@@ -81,7 +82,7 @@ async def test_the_first_trustee_brings_the_mixnet_and_it_goes_with_the_last(clu
         await press(sue.page, "Remove")
         await sue.page.click("dialog[open] button.danger")
         await press(sue.page, "Go on without trustees")
-        await sue.page.wait_for_url("**/dates")
+        await sue.page.wait_for_url("**/summary")
     assert await scheme() == "blind"
 
 
@@ -190,9 +191,9 @@ async def open_and_be_shown_another_key(page, name, title):
     await confirm_the_fingerprint(page)
     await says(page, "It is always more than half", HOLDERS)
     await look(page, "console-compare")
-    await go(page, "Open")
+    await review_draft(page)
     await page.route(f"**/{name}/open", open_with_another_key)
-    await open_vote(page, title)
+    await open_vote(page)
     await says(page, "opened with another key than the one that you compared")
     await expect(page.get_by_role("link", name="Manage this vote")).to_be_visible(timeout=PATIENCE_S * 1000)
     await says(page, "opened with another key than the one that you compared")

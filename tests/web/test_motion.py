@@ -53,7 +53,7 @@ async def test_the_console_asks_in_plain_words_and_refuses_the_impossible_at_its
         await expect(page.get_by_text("That is 1 of 2 members.")).to_be_visible()
         await done(page)
         await page.click("form .button.main")
-        await page.wait_for_url("**/voters")
+        await page.wait_for_url("**/summary")
     [saved] = (await club.town.organiser.election(unb64(name)))["questions"]
     assert [saved[key] for key in ("method", "options", "rules", "full_text")] == ["motion", ANSWERS, RULES, WORDING]
 

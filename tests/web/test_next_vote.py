@@ -66,12 +66,11 @@ async def test_the_opening_asks_for_the_organisation_and_paper_is_offered_in_its
     roll = [RollMember(number=str(1000 + at), email=f"{at}@paper.example" if at < 40 else "") for at in range(42)]
     await organiser.upload_roll(election, roll)
     await club.town.caught_up()
-    async with console.at(f"{b64(election)}/open") as sue:
+    async with console.at(f"{b64(election)}/review") as sue:
         page = sue.page
         await expect(page.locator("#codeless")).to_contain_text("They can vote on paper.")
         await expect(page.locator("#codeless button")).to_be_hidden()
         await page.fill("#organised_by", "Chor")
-        await page.fill("#typed", "Elections d'ete 2027-28 'A-B' \"Chor\"")
         await page.uncheck("[name=invites]")
         await page.click("main form button.main")
         await page.wait_for_url("**/live")
@@ -163,11 +162,10 @@ async def test_a_late_statement_and_an_own_label_reach_the_ballot_and_the_result
         async with adding(summary_of(page, 0), "None of these"):
             await page.fill("#none-0", label)
         await page.click("form .button.main")
-        await page.wait_for_url("**/voters")
-        await sue.show(f"{b64(election)}/open")
-        await page.fill("#typed", "Officers")
+        await page.wait_for_url("**/summary")
+        await sue.show(f"{b64(election)}/review")
         await page.click("main form button.main")
-        await page.click("dialog[open] button.main")
+        await page.click(".sent a.main")
         await page.click("#correct summary")
         await page.get_by_label("A statement came late").check()
         await page.select_option("#statement-of", label="Bo")

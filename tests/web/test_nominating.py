@@ -11,7 +11,8 @@ from ballot.ledger.format.base64url import b64
 from ballot.voting import codes
 from ballot.voting.definitions.question import Question
 from ballot.voting.definitions.way import Way
-from tests.stories.console import retype
+from tests.stories.console import changing, retype
+from tests.stories.console import question as summary_of
 from tests.stories.effort import measure
 from tests.stories.people import look, press, says
 from tests.support.coded import Coded, in_days, signed_in
@@ -202,8 +203,8 @@ async def test_the_committee_confirms_limits_waives_support_and_rewords_the_ball
         await sue.show(f"{society.id}/questions")
         await retype(page, "Question and seats", "#text-0", "Who shall lead us?")
         await page.locator("form [type=submit]").click()
-        await page.wait_for_url("**/voters")
-        await sue.show(f"{society.id}/open")
+        await page.wait_for_url("**/summary")
+        await sue.show(f"{society.id}/review")
         await says(page, "has left the roll")
         await look(page, "vacancy")
     after = await society.election()
@@ -222,12 +223,14 @@ async def test_a_respelled_candidate_keeps_his_limit_and_his_other_candidacy(clu
     ]
     election = await club.town.organiser.draft("AGM", questions, one_office=True)
     async with console.at(f"{b64(election)}/questions") as sue:
-        await retype(sue.page, "Candidates", "#option-0-0", "Müller")
+        async with changing(summary_of(sue.page, 0), "Candidates"):
+            await sue.page.fill("#option-0-0", "Müller")
+            await press(sue.page, "The same person")
         await sue.page.locator("form [type=submit]").click()
-        await sue.page.wait_for_url("**/voters")
+        await sue.page.wait_for_url("**/summary")
     saved = await club.town.organiser.election(election)
     assert saved["questions"][0]["rules"]["limits"][0]["candidates"] == ["Müller", "Ada"]
-    assert [*map(sorted, saved["one_office"])] == [["Muller", "Müller"]]
+    assert (saved["one_office"], saved["questions"][1]["options"]) == (True, ["Müller", "Di"])
 
 
 async def test_a_meetings_agenda_shows_what_its_nominations_bring(club, console):

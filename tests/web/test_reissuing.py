@@ -7,7 +7,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.voting.definitions.question import About, Question
 from tests.stories.console import election_on
-from tests.stories.people import confirm, look, press, says
+from tests.stories.people import look, press, says
 from tests.support.coded import in_days
 from tests.support.mail import text_of
 from tests.support.waiting import until
@@ -37,14 +37,22 @@ async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(c
         page = sue.page
         for line, name in (("0-0", "Ada Berg"), ("0-3", "Di Fox"), ("1-1", "Ed Lee")):
             await page.fill(f"#option-{line}", name)
+        await look(page, "correction-who")
+        for name in ("Ada Berg", "Di Fox"):
+            await page.get_by_role("group", name=f"“{name}” was").get_by_role("button", name="The same person").click()
         await page.get_by_role("link", name="Elections").click()
         await sue.show(f"{b64(election)}/reissue")
         await expect(page.locator("#option-0-0")).to_have_value("Ada Berg")
+        await press(page, "Review")
+        await says(page, "“Acme” applies to Ada Berg, Bo, Di Fox.", "Ada Berg can win only one of these")
         await town.organiser_account.api.ask("POST", f"{path}/statement", statement)
         await town.organiser_account.api.ask("POST", f"{path}/withdraw", {"question": 0, "name": "Di"})
         await town.organiser_account.api.ask("POST", f"{path}/deadline", {"closes_at": later.isoformat()})
         await press(page, "Send the corrected vote")
-        await confirm(page, "Send the corrected vote")
+        await says(page, "Nothing was sent", "“Acme” applies to Ada Berg, Bo.")
+        await look(page, "correction-merged")
+        await press(page, "Review it again")
+        await press(page, "Send the corrected vote")
         await page.wait_for_url("**/sent")
         shown = await organiser.election(unb64(election_on(page)))
     async with club.at(f"/e/#{b64(election)}") as public:
@@ -57,7 +65,7 @@ async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(c
         ["Ada Berg", "Bo"],
     )
     assert board["about"][0]["text"] == "Employer: Acme\n\nI can add."
-    assert (chair["rules"]["ratios"], shown["one_office"]) == ({"Ed Lee": 2}, [["Ada Berg", "Ada Breg"]])
+    assert (chair["rules"]["ratios"], chair["options"][0], shown["one_office"]) == ({"Ed Lee": 2}, "Ada Berg", True)
     assert shown["closes_at"][:16] == later.isoformat()[:16]
 
 
@@ -78,16 +86,16 @@ async def test_a_vote_that_is_secret_from_the_server_is_corrected_in_one_step(cl
         async with page.expect_download():
             await press(page, "Send 1 invitation")
         await page.get_by_role("link", name="Correct and send again").click()
+        await page.get_by_label("The question", exact=True).fill("Shall we sell the boat?")
+        await press(page, "Review")
         await page.get_by_label("What was wrong?").fill("It is the boat.")
-        await page.get_by_label("Your question").fill("Shall we sell the boat?")
         await look(page, "new-key")
         await choose_a_passphrase(page)
-        await press(page, "Send the corrected vote")
         for words in ("Corrected vote: Shall we sell the boat?", "The reason: It is the boat."):
-            await expect(page.locator("dialog .letter")).to_contain_text(words)
+            await expect(page.locator(".letter")).to_contain_text(words)
         await look(page, "corrected-mail")
         async with page.expect_download():
-            await confirm(page, "Send the corrected vote")
+            await press(page, "Send the corrected vote")
         await says(page, "1 invitation sent")
         shown = await club.town.organiser.election(unb64(election_on(page)))
     assert (shown["scheme"], shown["status"], shown["title"]) == ("mixnet", "open", "Shall we sell the boat?")

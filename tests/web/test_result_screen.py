@@ -37,7 +37,7 @@ async def first_round(town, questions, terms, ballots, scheme="open"):
 async def prepare(page, label):
     """Returns the id of the draft."""
     await page.get_by_role("button", name=label).click()
-    await page.wait_for_url("**/open")
+    await page.wait_for_url("**/summary")
     return unb64(page.url.split("#")[1].split("/")[0])
 
 

@@ -42,7 +42,7 @@ async def record(page, preview, picture):
 
 async def prepare_round(town, page, first):
     await page.get_by_role("button", name="Prepare a second round").click()
-    await page.wait_for_url("**/open")
+    await page.wait_for_url("**/summary")
     return await town.organiser.election(unb64((await town.organiser.election(first))["second_round"]))
 
 
@@ -125,7 +125,7 @@ async def test_organiser_and_voters_see_before_the_count_that_a_ruling_has_outda
         await expect(page.locator(".notice", has_text="This round differs")).to_contain_text("Left off the ballot")
         await look(page, picture)
 
-    async with console.at(f"{second}/open") as sue:
+    async with console.at(f"{second}/review") as sue:
         await warns(sue.page, "outdated-draft")
     await organiser.open(unb64(second))
     async with console.pages.at(f"/vote/#{second}") as page:

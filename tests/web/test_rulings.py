@@ -44,7 +44,7 @@ async def test_the_editor_takes_counting_options_and_subtracts_sitting_members(t
         async with changing(board, "Limit"):
             await page.get_by_label("those who keep their seats").fill("Acme")
         await page.click("form .button.main")
-        await sue.page.wait_for_url("**/voters")
+        await sue.page.wait_for_url("**/summary")
     saved = (await town.organiser.election(election))["questions"]
     limits = [{"name": "Employer: Acme", "candidates": ["Ada", "Bo"], "at_most": 1}]
     assert saved[0]["rules"] == {"seats": 2, "unranked": "no_opinion", "limits": limits, "terms": ["2 years", "1 year"]}
@@ -105,7 +105,7 @@ async def test_a_stale_page_records_nothing_and_a_seat_that_nobody_wants_gets_ne
         await page.get_by_label("New candidates").fill("Cy\nDi")
         await look(page, "ruling-nobody-left")
         await page.get_by_role("button", name="Prepare a second round").click()
-        await page.wait_for_url("**/open")
+        await page.wait_for_url("**/summary")
         await expect(page.locator("main")).to_contain_text("Di")
 
 
@@ -146,7 +146,7 @@ async def test_one_office_each_is_read_back_before_the_opening_and_on_the_public
     questions = [Question(office, "plurality", ["Ada", "Bo"], 1) for office in ("Chair?", "Treasurer?")]
     election = await town.organiser.draft("Club", questions, one_office=True, audience="everyone")
     await town.organiser.upload_roll(election, ["ada@example.org"])
-    async with console.at(f"{b64(election)}/open") as sue:
+    async with console.at(f"{b64(election)}/review") as sue:
         await expect(sue.page.locator(".trial")).to_contain_text("Nobody can hold two offices")
     await town.organiser.open(election)
     async with console.pages.at(f"/e/#{b64(election)}") as page:

@@ -86,7 +86,7 @@ async def test_lost_answers_a_reload_and_double_taps_leave_one_election_and_one_
     assert [len(club.town.letters(to=voter)) for voter in voters] == [1, 1]
 
 
-async def test_starting_points_and_the_full_editor_lose_no_typing(club: Club, console: Console) -> None:
+async def test_starting_points_and_the_summary_lose_no_typing(club: Club, console: Console) -> None:
     members = {"name": "members.csv", "mimeType": "", "buffer": b"E-mail\nann@kept.example\nbo@kept.example\n"}
     async with console.at(FORM) as sue:
         page = sue.page
@@ -106,13 +106,13 @@ async def test_starting_points_and_the_full_editor_lose_no_typing(club: Club, co
         await look(page, "annual")
         await page.get_by_role("radio", name="Election").check()
         await press(page, "More options")
-        await expect(page.locator(".contest")).to_contain_text("Katherine")
-        await page.click("main .actions button.main")
-        await expect(page.get_by_text("2 voters found").first).to_be_visible()
+        await expect(page.locator(".summary")).to_contain_text("2 voters")
+        await look_at(page, "summary")
         name = page.url.partition("#")[2].partition("/")[0]
     draft = (await club.town.organiser_account.api.ask("GET", f"/api/elections/{name}")).json()
     [question] = draft["questions"]
     assert (draft["title"], question["method"], question["rules"]) == ("Who conducts?", "approval", {"seats": 2})
+    assert (question["options"], draft["roll_size"]) == (["Ada", "Grace", "Katherine"], 2)
     assert draft["personal_links"]
 
 
@@ -221,7 +221,7 @@ async def test_a_welcome_link_signs_in_once_and_the_login_follows_her_tabs_and_h
         await elsewhere.get_by_label("This is my own computer").check()
         await look(elsewhere, "signin")
         await sign_in(elsewhere, town, email)
-        await expect(elsewhere.locator(".contest h2")).to_have_text("Typed elsewhere")
+        await expect(elsewhere.locator("h1")).to_have_text("Typed elsewhere")
         next_day = await elsewhere.context.new_page()
         await elsewhere.close()
         await next_day.goto(f"{club.url}/manage/")

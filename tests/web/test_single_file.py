@@ -9,6 +9,7 @@ from ballot.http.pages.single_file import PackError, single_file
 from ballot.http.pages.static import FOLDER
 from ballot.ledger.format.base64url import b64
 from ballot.node.pages_cli import pages as command
+from tests.stories.console import change, review
 from tests.support.lists import A, B, workbook
 from tests.web.shots import Pages
 from tests.web.test_console import Club
@@ -82,11 +83,11 @@ async def test_the_console_from_a_disk_reads_a_workbook_and_never_leaves_its_fil
     _, file = made(tmp_path, "manage", *(node.url for node in club.town.cluster.nodes))
     members = {"name": "members.xlsx", "mimeType": "", "buffer": workbook(Members=[["E-mail"], [A], [B]])}
     async with club.hands(f"{file.as_uri()}#{await club.draft()}/next") as sue:
+        await change(sue.page, "voters")
         await sue.page.set_input_files("input[type=file]", members)
         await sue.page.click("main .card button.main")
         await sue.page.wait_for_selector("text=2 voters were added")
-        await sue.page.click(".stages-wide a[href$='/open']")
-        await sue.page.wait_for_selector(".checklist")
+        await review(sue.page)
         await sue.page.click("header nav a")
         await sue.page.wait_for_selector(".elections")
         assert sue.page.url.startswith(file.as_uri())

@@ -54,7 +54,7 @@ async def choose_that_the_count_waits(page):
     await look(page, "dates")
     await page.select_option("#publish", label="When I announce it, for anyone with the link")
     await page.click("main .actions button.main")
-    await page.wait_for_url("**/try")
+    await page.wait_for_url("**/summary")
 
 
 async def two_withdraw_and_ada_stands_again(page):

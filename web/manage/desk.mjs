@@ -10,22 +10,34 @@ import { Keyring } from "./codes/keyring.mjs";
 import { loadCodeTools, usesCodes } from "./codes/loading.mjs";
 import { Stopped } from "./codes/prompt.mjs";
 import { createElection, newRequest } from "./draft/creating.mjs";
-import { blank, draftOf } from "./draft/draft.mjs";
-import { Edit } from "./draft/edit.mjs";
+import { blank, bodyOf, draftOf } from "./draft/draft.mjs";
+import { Edit, requireKnownPeople } from "./draft/edit.mjs";
 import { forget, forgetList, keep, kept, moveNewList } from "./draft/keep.mjs";
-import { address, NEW } from "./route.mjs";
+import { address, CORRECTION, CORRECTION_SCREENS, NEW } from "./route.mjs";
 import { TrusteeKeys } from "./trustee-keys.mjs";
 
 /**
  * @import { Schemas } from "#api"
  * @import { Request } from "./draft/creating.mjs"
  * @import { Draft } from "./draft/draft.mjs"
- * @typedef {Schemas["ElectionView"]} Election
+ * @typedef {Schemas["ElectionView"] & {basis?: string, converted?: boolean}} Election While a vote is being corrected,
+ *   it also has the fields of GET …/reissue.
  * @typedef {Draft & {request: Request, isSignedIn?: boolean}} NewDraft
  */
 
 const BASE = "base:";
 const QUIET_MS = 10_000;
+
+/** Where this browser keeps what is typed about it. @param {Election} election */
+const keyOf = ({ id, basis }) => (basis ? `${CORRECTION}:${id}` : id);
+
+/** @param {Election} election */
+const canBeCorrected = ({ eid, status, meeting, seat, replaced_by: replacement }) =>
+  Boolean(eid) &&
+  !meeting &&
+  !replacement &&
+  seat !== "observer" &&
+  ["scheduled", "open", "cancelled"].includes(status);
 
 export class Desk extends Work {
   /** @type {Edit | null} */
@@ -78,6 +90,20 @@ export class Desk extends Work {
     return `/api/meetings/${this.election.id}`;
   }
 
+  /** Whether the draft is a correction of the election. That stays in this browser until it is sent. */
+  get isCorrecting() {
+    return Boolean(this.election?.basis);
+  }
+
+  /** Whether the nodes have the draft. */
+  get isStored() {
+    return this.election.id !== NEW && !this.isCorrecting;
+  }
+
+  get hasConflicts() {
+    return Boolean(this.#edit?.conflicts.length);
+  }
+
   /** An observer sees all, and is offered no change. */
   get isObserver() {
     return this.election?.seat === "observer";
@@ -118,12 +144,12 @@ export class Desk extends Work {
 
   /** Below every screen. */
   meanwhile() {
-    const decided = () => this.try(() => this.save());
+    const decided = async () => (await this.try(() => this.save())) && this.isCorrecting && this.redirect("summary");
     return html`${this.#edit?.view(decided) ?? nothing}${this.#doing ? html`<div class="doing">${progress(this.#doing)}</div>` : nothing}${this.prompt?.view() ?? nothing}`;
   }
 
   /** Throws Refused, NoAnswer. @param {string} id */
-  async open(id) {
+  async open(id, isToCorrect = false) {
     this.problem = null;
     this.#wanted = id;
     if (!id || id === NEW) this.meeting = null;
@@ -137,34 +163,38 @@ export class Desk extends Work {
       // Whoever came by the link in her mail began to type before she was signed in.
       if (api.user && !(/** @type {NewDraft} */ (this.draft).isSignedIn))
         Object.assign(this.draft, { contact: this.draft.contact || api.user.email, isSignedIn: true });
-      // The full editor has no dates before the first save, which refuses a past one.
+      // The summary has no dates before the first save, which refuses a past one.
       if (Date.parse(this.draft.closes_at ?? "") <= Date.now()) this.draft.closes_at = inAWeek();
     } else {
-      await this.#read(id);
+      await this.#read(id, isToCorrect);
     }
   }
 
   /** The election as a node answered it. What is typed stays. @param {Election} election */
   take(election) {
-    const { id, status } = election;
-    this.#wanted = id;
-    if (status !== "draft") this.#edit = new Edit(election);
-    else if (id === this.election?.id) this.#edit?.take(election);
+    const key = keyOf(election);
+    this.#wanted = election.id;
+    if (election.status !== "draft" && !election.basis) this.#edit = new Edit(election);
+    else if (this.#edit && key === keyOf(this.election)) this.#edit.take(election);
     else {
       const stored = (/** @type {string} */ name) => ({ ...draftOf(election), ...kept(name) });
-      this.#edit = new Edit(election, stored(id), kept(id) && stored(BASE + id));
+      this.#edit = new Edit(election, stored(key), kept(key) && stored(BASE + key));
     }
-    if (this.isUnsaved) this.#keep();
+    if (this.#edit.base) this.#keep();
   }
 
   reload() {
-    return this.#read(this.election.id);
+    return this.#read(this.election.id, this.isCorrecting);
   }
 
-  /** @param {string} id */
-  async #read(id) {
+  /** @param {string} id @param {boolean} isToCorrect */
+  async #read(id, isToCorrect) {
     /** @type {Election} */
     const election = await api.get(`/api/elections/${id}`);
+    if (isToCorrect && canBeCorrected(election)) {
+      Object.assign(election, await api.get(`/api/elections/${id}/reissue`));
+      election.contact = election.current_contact ?? election.contact;
+    }
     const meeting = election.meeting === id ? await shortForm(`/api/meetings/${id}`, "votes=brief") : null;
     if (usesCodes(election)) await loadCodeTools(); // So that no later step waits for it, or fails without it.
     if (id !== this.#wanted) return;
@@ -187,10 +217,11 @@ export class Desk extends Work {
   }
 
   /** With what it was typed over, so that it never undoes later work on another computer. */
-  #keep({ election: { id }, draft, base } = /** @type {Edit} */ (this.#edit)) {
-    if (!base && id !== NEW) return this.#forget(id);
-    keep(id, draft);
-    if (base) keep(BASE + id, base);
+  #keep({ election, draft, base } = /** @type {Edit} */ (this.#edit)) {
+    const key = keyOf(election);
+    if (!base && key !== NEW) return this.#forget(key);
+    keep(key, draft);
+    if (base) keep(BASE + key, base);
   }
 
   /** @param {string} id */
@@ -202,7 +233,7 @@ export class Desk extends Work {
   /** Drops what was typed and is not saved. */
   discard() {
     if (this.#edit) this.#edit.base = null;
-    this.#forget(this.election.id);
+    this.#forget(keyOf(this.election));
     forgetList(this.election.id);
   }
 
@@ -211,7 +242,14 @@ export class Desk extends Work {
     clearTimeout(this.#timer);
     await this.#saving;
     this.#edit = new Edit(this.election);
-    this.#forget(this.election.id);
+    this.#forget(keyOf(this.election));
+  }
+
+  /** The ballot that the draft makes, and what its rules will do. Throws Refused, NoAnswer. @returns {Promise<Schemas["Review"]>} */
+  review() {
+    const { contests, one_office, language } = bodyOf(this.draft);
+    if (this.election.id === NEW) return api.post("/api/review", { contests, one_office, language });
+    return api.post(`${this.path}/review`, this.isCorrecting ? { contests, one_office } : {});
   }
 
   /** Records the draft: a new election is made, an older one amended. Returns it. Throws Stopped, Refused, NoAnswer. */
@@ -220,13 +258,15 @@ export class Desk extends Work {
     await this.#saving;
     const edit = /** @type {Edit} */ (this.#edit);
     if (edit.election.id === NEW) return this.#create(edit);
-    await this.#amend(edit);
+    if (this.isCorrecting) this.#keep(edit);
+    else await this.#amend(edit);
     edit.take(edit.election);
     return edit.election;
   }
 
   /** @param {Edit} edit */
   async #create(edit) {
+    await requireKnownPeople(edit.draft);
     const saved = await createElection(/** @type {NewDraft} */ (edit.draft), () => this.#keep(edit));
     this.#forget(NEW);
     moveNewList(saved.id);
@@ -254,7 +294,7 @@ export class Desk extends Work {
 
   /** Whether something was typed that no node has. */
   get isUnsaved() {
-    return Boolean(this.#edit?.base);
+    return Boolean(this.#edit?.base) && !this.isCorrecting;
   }
 
   /** Saves what was typed when its screen is left by another way than its button. What cannot be saved yet stays. */
@@ -263,13 +303,19 @@ export class Desk extends Work {
   }
 
   /** @param {string} screen */
+  addressOf(screen) {
+    const isOfCorrection = this.isCorrecting && CORRECTION_SCREENS.includes(screen);
+    return address(this.election.id, isOfCorrection ? `${CORRECTION}/${screen}` : screen);
+  }
+
+  /** @param {string} screen */
   go(screen) {
-    location.hash = address(this.election.id, screen);
+    location.hash = this.addressOf(screen);
   }
 
   /** As `go`, but the browser's Back does not lead to the screen that is left. @param {string} screen */
   redirect(screen) {
-    replaceHash(address(this.election.id, screen));
+    replaceHash(this.addressOf(screen));
     dispatchEvent(new HashChangeEvent("hashchange"));
   }
 

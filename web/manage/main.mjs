@@ -12,7 +12,7 @@ import { outdatedNote } from "./codes/notes.mjs";
 import { Desk } from "./desk.mjs";
 import { forgetAll, stopKeeping } from "./draft/keep.mjs";
 import { nextStep } from "./next.mjs";
-import { address, NEW, readRoute, welcomeIn } from "./route.mjs";
+import { address, CORRECTION, CORRECTION_SCREENS, NEW, readRoute, welcomeIn } from "./route.mjs";
 import { isOver, mayDraft, meetingStages, meetingStep, stages } from "./stages.mjs";
 
 const SCREENS = {
@@ -22,15 +22,15 @@ const SCREENS = {
   keys: () => import("./account/api-keys.mjs"),
   successor: () => import("./account/hand-over.mjs"),
   start: () => import("./simple/form.mjs"),
-  review: () => import("./simple/review.mjs"),
-  sent: () => import("./simple/sent.mjs"),
+  review: () => import("./review/screen.mjs"),
+  sent: () => import("./review/sent.mjs"),
+  summary: () => import("./draft/summary.mjs"),
   about: () => import("./draft/about.mjs"),
   questions: () => import("./contests/list.mjs"),
   voters: () => import("./roll/voters.mjs"),
   trustees: () => import("./trustees.mjs"),
   dates: () => import("./draft/dates.mjs"),
-  try: () => import("./draft/trial.mjs"),
-  open: () => import("./draft/open.mjs"),
+  documents: () => import("./draft/documents.mjs"),
   live: () => import("./dashboard/live.mjs"),
   letters: () => import("./codes/letters.mjs"),
   committee: () => import("./committee.mjs"),
@@ -39,7 +39,6 @@ const SCREENS = {
   paper: () => import("./paper/screen.mjs"),
   results: () => import("./result/results.mjs"),
   copy: () => import("./draft/copy.mjs"),
-  reissue: () => import("./dashboard/reissue.mjs"),
 };
 const OF_MEETINGS = {
   meeting: () => import("./meeting/about.mjs"),
@@ -49,14 +48,15 @@ const OF_MEETINGS = {
   minutes: () => import("./meeting/record.mjs"),
 };
 
-/** The screens of a simple vote, each with the elections that it can show. */
-const SIMPLE = {
-  start: ({ id }) => id === NEW,
-  review: ({ status }) => status === "draft",
-  sent: ({ status }) => status === "open",
-  reissue: ({ status, eid, replaced_by: next }) =>
-    Boolean(eid) && !next && ["scheduled", "open", "cancelled"].includes(status),
-};
+/** The screens of a vote that is not saved yet. */
+const OF_NEW_VOTES = ["start", "about", "questions", "summary", "review"];
+/** Earlier addresses, and where they lead now. */
+const MOVED = new Map([
+  ["attendance", "voters/began"],
+  ["try", "review"],
+  ["open", "review"],
+  ["result", "results"],
+]);
 
 /** `isAlone`: it is shown without the election's menu. @type {{view: () => unknown, end?: () => void, isAlone?: boolean, announcements?: () => unknown[]} | null} */
 let shown = null;
@@ -106,9 +106,9 @@ await turn();
 
 function view() {
   if (!shown) return html`<h1>${t("manage.title")}</h1>${progress({ label: t("manage.loading") })}`;
-  return desk.election && api.user && !shown.isAlone
-    ? html`<div class="desk">${stages(desk)}<div>${outdatedNote(desk, turn)}${shown.view()}${desk.meanwhile()}${desk.isUnsaved ? unsavedNote() : nothing}</div></div>`
-    : html`${shown.view()}${desk.meanwhile()}`;
+  if (!desk.election || !api.user) return html`${shown.view()}${desk.meanwhile()}`;
+  const screen = html`${outdatedNote(desk, turn)}${shown.view()}${desk.meanwhile()}${desk.isUnsaved ? unsavedNote() : nothing}`;
+  return shown.isAlone ? screen : html`<div class="desk">${stages(desk)}<div>${screen}</div></div>`;
 }
 
 /** Changes outlive a reload, so there must be a way to drop those that are refused. */
@@ -179,18 +179,18 @@ function followOtherTab() {
   location.reload();
 }
 
-async function load({ id, screen }, isOvertaken) {
-  if (screen === "attendance") {
-    replaceHash(address(id, "voters/began")); // The earlier address of those who took part.
-    return load({ id, screen: "voters" }, isOvertaken);
+async function load({ id, screen, part = "" }, isOvertaken) {
+  if (MOVED.has(screen)) {
+    replaceHash(address(id, MOVED.get(screen)));
+    return load(readRoute(location.hash), isOvertaken);
   }
   try {
-    await Promise.all([desk.open(id), mayDraft() || readRoles()]);
+    await Promise.all([desk.open(id, screen === CORRECTION), mayDraft() || readRoles()]);
     if (isOvertaken()) return null;
     // A vote that waits is handled on its meeting's agenda.
     if (desk.election?.meeting && !desk.meeting && !desk.election.eid)
       return load({ id: desk.election.meeting, screen: "" }, isOvertaken);
-    const { Screen } = await { ...SCREENS, ...OF_MEETINGS }[id ? found(id, screen) : screen]();
+    const { Screen } = await { ...SCREENS, ...OF_MEETINGS }[id ? found(id, screen, part) : screen]();
     const next = new Screen(desk);
     await next.load?.();
     return next;
@@ -210,11 +210,12 @@ async function readRoles() {
 }
 
 /** An address that names no screen, or one that is over, leads to what the election needs next. */
-function found(id, screen) {
+function found(id, screen, part) {
+  if (desk.isCorrecting) return CORRECTION_SCREENS.includes(part) ? part : "summary";
   if (desk.election.meeting) return foundInMeeting(id, screen);
   const isKnown = !["home", "archive", "keys", "successor"].includes(screen) && Object.keys(SCREENS).includes(screen);
-  if (isKnown && (SIMPLE[screen]?.(desk.election) ?? true) && !isOver(desk.election, screen)) return screen;
-  const next = id === NEW ? "about" : screen === "result" ? "results" : nextStep(desk.election, moment).screen;
+  if (id === NEW ? OF_NEW_VOTES.includes(screen) : isKnown && !isOver(desk.election, screen)) return screen;
+  const next = id === NEW ? "about" : nextStep(desk.election, moment).screen;
   replaceHash(address(id, next));
   return next;
 }

@@ -28,11 +28,16 @@ export function missing(election) {
   const isShort = election.trustees.length > 0 && election.keys_needed > election.trustees.length;
   const isHigh = ({ rules }) => rules.quorum_by !== "weight" && rules.quorum > election.roll_size;
   const { questions, trustees, roll_size: size } = election;
+  const awaitsCall = !election.nominations && election.contests?.some(({ nominations }) => nominations);
+  const decidedOn = election.nominations ? "nominations" : "questions";
   const keyless = holdsTheOnlyKey(election) ? "own.missing" : "next.trustees";
   return [
     election.nominations === "pending" && { screen: "nominations", key: "next.nominations" },
-    election.unopposed?.length && !questions.length && { screen: "nominations", key: "next.unopposed" },
-    !questions.length && { screen: "questions", key: "next.questions" },
+    awaitsCall && { screen: "nominations", key: "cause.nominations_not_called" },
+    election.unopposed?.length && !questions.length && { screen: decidedOn, key: "next.unopposed" },
+    !questions.length &&
+      !awaitsCall &&
+      election.nominations !== "pending" && { screen: "questions", key: "next.questions" },
     !size && { screen: "voters", key: "next.voters" },
     size && questions.some(isHigh) && { screen: "questions", key: "next.quorum" },
     wanted === "required" && !trustees.length && { screen: "trustees", key: "next.nobody" },
@@ -59,7 +64,7 @@ export function nextStep(election, moment) {
   if (keys && holdsTheOnlyKey(election)) return { kind: "warn", screen: "results", key: "own.count.next" };
   switch (status) {
     case "draft":
-      return { kind: "warn", ...(missing(election)[0] ?? { screen: "open", key: "next.open" }) };
+      return { kind: "warn", key: "next.open", ...missing(election)[0], screen: "summary" };
     case "scheduled":
       return { screen: "live", key: "next.scheduled", values: { time: moment(election.opens_at) } };
     case "open":

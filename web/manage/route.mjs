@@ -3,6 +3,9 @@
 
 export const NEW = "new";
 export const NEW_MEETING = "meeting";
+/** The screens of a correction are parts of this one: #ID/reissue/review. */
+export const CORRECTION = "reissue";
+export const CORRECTION_SCREENS = ["summary", "about", "dates", "review"];
 export const API_KEYS = "#keys";
 export const ARCHIVE = "#archive";
 export const SUCCESSOR = "#successor";
@@ -21,7 +24,7 @@ export function readRoute(hash) {
     : [API_KEYS, ARCHIVE, SUCCESSOR].includes(hash)
       ? hash.slice(1)
       : "home";
-  return { first: first ?? "", id, screen: id ? (screen ?? "about") : general, part };
+  return { first: first ?? "", id, screen: id ? (screen ?? "next") : general, part };
 }
 
 /** The secret of the link in the mail to a new organiser, or "". @param {string} hash */

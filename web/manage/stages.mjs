@@ -1,32 +1,22 @@
-// The way through one election or meeting: which screens there are now, and which of them are done.
+// The menu of an election or a meeting. A draft has none: each of its screens leads back to its summary.
 
 import { isNamed } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html } from "../ui/page.mjs";
-import { hasPassed } from "./draft/keep.mjs";
-import { holdsTheOnlyKey, trusteesWithoutKey } from "./next.mjs";
-import { address, NEW, readRoute } from "./route.mjs";
+import { holdsTheOnlyKey } from "./next.mjs";
+import { address, readRoute } from "./route.mjs";
 
-const BEFORE = ["about", "questions", "voters", "trustees", "dates", "try", "open"];
+const OF_DRAFTS = ["summary", "about", "questions", "dates", "documents", "review"];
 const AFTER = ["live", "voters", "trustees", "results"];
 const OBSERVED = ["live", "voters", "results"];
 
-/** Screens that count as done when nothing is missing on them, or once the organiser was there. */
-const DONE = {
-  about: (_, draft) => draft.title.trim() !== "" && draft.organised_by.trim() !== "",
-  questions: ({ contests }) => contests?.length > 0,
-  voters: ({ roll_size: size }) => size > 0,
-  trustees: (election) => election.trustees.length > 0 && !trusteesWithoutKey(election),
-  dates: ({ id }) => hasPassed("dates", id),
-  try: ({ id }) => hasPassed("try", id),
-};
-
 /** Whether this screen would tell of a draft that is none any more, or is not for an observer. */
-export function isOver({ eid, seat, paper }, screen) {
+export function isOver({ eid, status, seat, paper }, screen) {
+  if (screen === "start" || (screen === "sent" && status !== "open")) return true;
   if (screen === "paper") return !(paper && eid);
   if (seat === "observer") return ![...observed(eid), "nominations", "proxies", "committee"].includes(screen);
-  return Boolean(eid) && BEFORE.includes(screen) && !AFTER.includes(screen);
+  return status !== "draft" && OF_DRAFTS.includes(screen);
 }
 
 const observed = (eid) => (eid ? OBSERVED : ["voters"]);
@@ -66,34 +56,27 @@ export function meetingStep({ election, meeting, isObserver }) {
 /** A seat on a committee is not enough to make a new election. */
 export const mayDraft = () => Boolean(api.user?.roles.includes("organiser"));
 
-/** A named vote has none. A meeting may need them for its secret votes. */
-export const skipsTrustees = (election) => isNamed(election) && !election.meeting && !election.trustees.length;
-
-export const stageName = (election, name) =>
-  t(name === "trustees" && holdsTheOnlyKey(election) ? "own" : `stage.${name}`);
-
 export function stages(desk) {
   const { election, draft, isObserver } = desk;
   const now = readRoute(location.hash).screen;
   if (election.meeting) return ofMeeting(desk, now);
-  const isDraft = election.status === "draft";
-  const own = [...(isDraft ? BEFORE : AFTER), ...(election.organiser_key ? ["letters"] : [])];
-  const hasNoOthers = !isDraft && (holdsTheOnlyKey(election) || election.trustees.every(({ node }) => node));
-  const names = isObserver
-    ? observed(election.eid)
-    : own.filter((name) => name !== "trustees" || !(skipsTrustees(election) || hasNoOthers));
-  const asides = election.id === NEW ? [] : [...sides(desk), ...(isDraft || isObserver || !mayDraft() ? [] : ["copy"])];
-  const at = names.indexOf(now);
-  const list = html`<ol>${names.map((name) => stage(election, draft, name, name === now))}</ol>
+  if (desk.isCorrecting || (election.status === "draft" && !isObserver)) return backToSummary(desk);
+  const hasTrustees = !holdsTheOnlyKey(election) && election.trustees.some(({ node }) => !node);
+  const own = [...AFTER, ...(election.organiser_key ? ["letters"] : [])];
+  const names = isObserver ? observed(election.eid) : own.filter((name) => name !== "trustees" || hasTrustees);
+  const asides = [...sides(desk), ...(isObserver || !mayDraft() ? [] : ["copy"])];
+  const list = html`<ol>${names.map((name) => html`<li>${link(election, name, name === now)}</li>`)}</ol>
     ${asides.map((name) => link(election, name, name === now, "aside"))}`;
-  const short =
-    isDraft && at >= 0 && !isObserver
-      ? t("stage.of", { number: at + 1, count: names.length, name: stageName(election, now) })
-      : t(`stage.${now}`);
-  return menu(draft, list, short);
+  return menu(draft, list, t(`stage.${now}`));
 }
 
-/** A meeting is prepared in any order, so nothing is marked as done. */
+function backToSummary(desk) {
+  return html`<nav class="stages" aria-label=${t("stage.all")}>
+    <p class="stages-title">${desk.draft.title || t("home.new")}</p>
+    <a class="back" href=${desk.addressOf("summary")} ?hidden=${!desk.draft.title}>${t("summary.back")}</a>
+  </nav>`;
+}
+
 function ofMeeting(desk, now) {
   const { election, draft, meeting } = desk;
   const line = (name) => html`<li>${link(election, name, name === now)}</li>`;
@@ -112,15 +95,6 @@ function menu(draft, list, short) {
   `;
 }
 
-/** `kind` is "aside" for a screen beside the way, which most elections never need. @param {unknown} label */
-const link = ({ id }, name, isNow, kind = "", label = t(`stage.${name}`)) =>
-  html`<a class="stage ${kind}" href=${address(id, name)} aria-current=${isNow ? "page" : "false"}>${label}</a>`;
-
-function stage(election, draft, name, isNow) {
-  const isDraft = election.status === "draft";
-  const isDone = isDraft && DONE[name]?.(election, draft);
-  const isLater = election.id === NEW && !["about", "questions"].includes(name);
-  const mark = html`<span class="stage-mark ${isDone ? "done" : ""}" aria-hidden="true">${isDone ? "✓" : ""}</span>`;
-  const label = html`${isDraft ? mark : ""}<span>${stageName(election, name)}${isDone ? html`<span class="unseen"> (${t("stage.done")})</span>` : ""}</span>`;
-  return html`<li>${isLater ? html`<span class="stage later">${label}</span>` : link(election, name, isNow, "", label)}</li>`;
-}
+/** `kind` is "aside" for a screen beside the way, which most elections never need. */
+const link = ({ id }, name, isNow, kind = "") =>
+  html`<a class="stage ${kind}" href=${address(id, name)} aria-current=${isNow ? "page" : "false"}>${t(`stage.${name}`)}</a>`;

@@ -11,6 +11,7 @@ import { confirmStep } from "./dashboard/confirmation.mjs";
 import { IN_TAB } from "./draft/keep.mjs";
 import { Form } from "./form.mjs";
 import { holdsTheOnlyKey, trusteesWithoutKey } from "./next.mjs";
+import { electionNamingField } from "./questions/naming.mjs";
 import { lostKeys } from "./result/giving-up.mjs";
 import { loadOwnKey } from "./scheme.mjs";
 import { isOneServer } from "./servers.mjs";
@@ -102,7 +103,8 @@ export class Screen extends Component {
       ${count ? html`<ul class="people">${this.#list.invited.map((invited) => this.#line(invited))}</ul>` : this.#nobody()}
       ${count ? this.#threshold() : nothing} ${count && this.#isEditable ? this.#advice() : nothing}
       ${trusteeKeys.waiting(election)} ${this.#reminder()} ${this.#isDraft ? trusteeKeys.comparison(election) : nothing}
-      ${this.#isEditable && count < MAX_TRUSTEES ? this.#invitation() : nothing} ${this.desk.problems()}
+      ${this.#isEditable && count < MAX_TRUSTEES && (meeting || !isNamed(election)) ? this.#invitation() : nothing}
+      ${this.#isDraft && !meeting ? electionNamingField(this.desk) : nothing} ${this.desk.problems()}
       ${this.#isDraft ? html`<div class="actions">${mayBeAlone ? alone : nothing} ${this.#onward("plain")}</div>` : nothing}
     `;
   }
@@ -199,7 +201,7 @@ export class Screen extends Component {
   #onward(kind) {
     const { desk } = this;
     const onClick = async () =>
-      (await desk.try(() => this.#settleScheme())) && desk.go(desk.meeting ? "agenda" : "dates");
+      (await desk.try(() => this.#settleScheme())) && desk.go(desk.meeting ? "agenda" : "summary");
     return button(t(this.#list.invited.length ? "onward" : "trustees.skip"), { kind, busy: desk.busy, onClick });
   }
 

@@ -4,6 +4,10 @@
 import { readShare } from "../../lib/counting/conditions.mjs";
 import { plainDigits } from "../../ui/i18n.mjs";
 
+/** As statutes put it in the languages of the console, without the spaces. */
+const MORE_THAN = /^(morethan|over|mehrals|über|plusde)/i;
+const AT_LEAST = /^(atleast|mindestens|aumoins|≥)/i;
+
 /** @param {number} a @param {number} b @returns {number} */
 const commonDivisor = (a, b) => (b ? commonDivisor(b, a % b) : a);
 
@@ -19,7 +23,7 @@ function asFraction(text) {
 
 /** A whole number, or else a text that may be a share. @param {string | number} typed */
 export function typedAmount(typed) {
-  const text = plainDigits(String(typed)).replace(/\s/g, "");
+  const text = plainDigits(String(typed)).replace(/\s/g, "").replace(MORE_THAN, ">").replace(AT_LEAST, "");
   return /^\d{1,15}$/.test(text) ? Number(text) : asFraction(text);
 }
 

@@ -5,11 +5,12 @@ import { pastedOptions } from "../../lists/items.mjs";
 import { asWritten, button, lengthError } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { tidyField, tidyText } from "../../ui/tidy.mjs";
+import { tidyField } from "../../ui/tidy.mjs";
 import { photoField } from "../questions/photo.mjs";
 import { MOST_CANDIDATES } from "./checks.mjs";
-import { linesOf, MAX_STATEMENT, newCandidate } from "./contest.mjs";
+import { kindOf, linesOf, MAX_STATEMENT, newCandidate } from "./contest.mjs";
 import { spliced } from "./form.mjs";
+import { confirmSamePerson, confirmSomebodyElse, isInDoubt, typeOver } from "./people.mjs";
 
 /**
  * @import { Candidate } from "./contest.mjs"
@@ -20,6 +21,8 @@ import { spliced } from "./form.mjs";
 const [MAX_NAME, MAX_DETAIL] = [200, 90];
 /** The ids of the election, the contest and the candidate whose statement is open. Only all three are unique. */
 let described = "";
+/** The field in which a name is being typed. Until it is left, that name is unfinished. @type {EventTarget | null} */
+let typingIn = null;
 
 /** @param {ContestForm} form @param {Candidate} candidate @param {Partial<Candidate>} changes */
 export const changeCandidate = (form, candidate, changes) => form.onChange(() => Object.assign(candidate, changes));
@@ -75,6 +78,8 @@ export function candidateTable(form, isBrief = false) {
   return html`<fieldset class="options"><legend>${t("options")}</legend>
     <p class="hint">${t(contest.nominations ? "options.nominees" : "options.hint")}</p>
     ${error ? html`<p class="error" role="alert">${error}</p>` : nothing} ${lines.length ? table : nothing}
+    ${lines.map((candidate, at) => (isInDoubt(candidate) ? whoQuestion(form, candidate, at) : nothing))}
+    ${kindOf(contest) === "people" && lines.some((line) => line.earlier_name) ? html`<p class="hint">${t("options.withdrawing")}</p>` : nothing}
     ${lines.length < MOST_CANDIDATES ? add : nothing}</fieldset>`;
 }
 
@@ -125,21 +130,37 @@ function nameField(form, candidate, at) {
     if (!candidate.name.trim()) changeCandidate(form, candidate, { name: names.shift() });
     insert(form, candidate, names);
   };
+  /** @param {Event} event */
+  const type = (event) => {
+    const name = tidyField(inputOf(event));
+    const wasFinished = typingIn !== event.target;
+    typingIn = event.target;
+    if (wasFinished) form.onChange(() => typeOver(form.draft, form.contest, candidate, name));
+    else changeCandidate(form, candidate, { name });
+  };
   return html`<input class="input" id=${id} aria-label=${t("options.number", { number: at + 1 })} data-limit=${MAX_NAME}
       autocomplete="off" aria-invalid=${error ? "true" : nothing} aria-describedby=${error ? `${id}-error` : nothing}
       .value=${candidate.name} @keydown=${nextLine} @paste=${paste}
-      @input=${(/** @type {Event} */ event) => changeCandidate(form, candidate, { name: tidyField(inputOf(event)) })} />
-    ${error ? html`<p class="error" id="${id}-error">${error}</p>` : nothing} ${samePersonNote(form, candidate)}`;
+      @input=${type} @blur=${() => (typingIn = null)} />
+    ${error ? html`<p class="error" id="${id}-error">${error}</p>` : nothing}`;
 }
 
-/** In a further round, a changed name keeps the candidate's earlier votes and other candidacies. @param {ContestForm} form @param {Candidate} candidate */
-function samePersonNote(form, candidate) {
-  const { candidates } = form.contest;
-  const { name, earlier_name: earlier } = candidate;
-  if (!earlier || ["", earlier].includes(tidyText(name))) return nothing;
-  const onClick = () =>
-    form.change({ candidates: spliced(candidates, candidates.indexOf(candidate), 1, newCandidate(name)) });
-  return html`<p class="hint">${t("options.same", { name: earlier })} ${button(t("options.other"), { kind: "quiet", onClick })}</p>`;
+/** @param {ContestForm} form @param {Candidate} candidate @param {number} at */
+function whoQuestion(form, candidate, at) {
+  /** @param {string} label @param {() => void} apply */
+  const answer = (label, apply) => {
+    const onClick = () => {
+      typingIn = null;
+      form.onChange(apply);
+      focusLine(form, at);
+    };
+    return button(label, { onClick });
+  };
+  return html`<fieldset class="doubt-question">
+    <legend>${t("options.who", { name: candidate.name, earlier: candidate.typedOver ?? "" })}</legend>
+    <div class="actions">${answer(t("options.same"), () => confirmSamePerson(form.draft, candidate))}
+      ${answer(t("options.other"), () => confirmSomebodyElse(form.contest, candidate))}</div>
+  </fieldset>`;
 }
 
 /** @param {ContestForm} form @param {Candidate} candidate */

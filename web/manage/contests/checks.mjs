@@ -3,9 +3,11 @@
 
 import { conditionsOf, hasSimpleMajority } from "../../lib/counting/conditions.mjs";
 import { MOST_POINTS } from "../../lib/counting/limits.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { isCount, typedAmount, typedShare } from "./amounts.mjs";
-import { seatsOf, standing } from "./contest.mjs";
+import { kindOf, seatsOf, standing } from "./contest.mjs";
+import { isInDoubt, sameKey } from "./people.mjs";
 import { pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
 
 /**
@@ -40,8 +42,21 @@ export function isUncontested(contest) {
   return !contest.nominations && count <= seatsOf(contest) && offices.size < 2;
 }
 
+/** Whether each candidate gets a Yes/No vote, as far as that can be told without the limits. @param {Contest} contest */
+export function facesYesOrNo(contest) {
+  const count = standing(contest).length;
+  const needsOrder = contest.write_ins > 0 || new Set(contest.rules.terms?.slice(0, count)).size > 1;
+  return (
+    contest.if_unopposed === "yes_no" &&
+    kindOf(contest) === "people" &&
+    count > 0 &&
+    isUncontested(contest) &&
+    !needsOrder
+  );
+}
+
 /** Whether "more than half, in each group" and the like can be stated. @param {Contest} contest */
-export const takesConditions = (contest) => ["motion", "plurality"].includes(contest.method) && seatsOf(contest) === 1;
+export const takesConditions = (contest) => traitsOf(contest.method).marking === "one" && seatsOf(contest) === 1;
 
 /** Whether one round may leave it undecided. @param {Contest} contest */
 export const canStayOpen = (contest) =>
@@ -58,15 +73,22 @@ function* inAnswers({ candidates }) {
 function* inCandidates(contest) {
   const [{ candidates }, count] = [tidyContest(contest), standing(contest).length];
   const where = /** @type {const} */ (["candidates", "option-0"]);
-  const needsRivals = !contest.nominations && !contest.unopposed;
-  if (needsRivals && candidates.length < 2) yield [...where, "options.few"];
-  else if (needsRivals && count < seatsOf(contest)) yield [...where, "electing.seats.many"];
+  for (const { name } of contest.candidates.filter(isInDoubt)) yield [...where, "options.who.missing", { name }];
+  if (!contest.nominations && !contest.unopposed) {
+    const isOffice = kindOf(contest) === "people";
+    if (isOffice && contest.if_unopposed) {
+      if (!count && contest.if_unopposed === "yes_no") yield [...where, "options.nobody"];
+    } else if (candidates.length < 2) yield [...where, isOffice ? "options.few.people" : "options.few"];
+    else if (count < seatsOf(contest)) yield [...where, "electing.seats.many"];
+  }
   if (contest.unopposed && !isUncontested(contest))
     yield [...where, count > seatsOf(contest) ? "options.contested" : "options.contested.offices"];
   if (count > MOST_CANDIDATES) yield [...where, "options.many", { count, limit: MOST_CANDIDATES }];
-  const names = candidates.map(({ name }) => name.normalize("NFC"));
-  const name = names.find((own, at) => !candidates[at].nominated && names.indexOf(own) < names.lastIndexOf(own));
-  if (name) yield [...where, "options.twice", { name }];
+  const keys = candidates.map(({ name }) => sameKey(name));
+  const twice = candidates.find(
+    ({ nominated }, at) => !nominated && keys.indexOf(keys[at]) < keys.lastIndexOf(keys[at]),
+  );
+  if (twice) yield [...where, "options.twice", { name: twice.name }];
   for (const { link } of candidates)
     if (link && (URL.canParse?.(link) === false || /\s/.test(link))) yield [...where, "options.badlink", { link }];
   if (contest.candidates.some(({ id, name }) => id === contest.rules.none_of_these && !name.trim()))

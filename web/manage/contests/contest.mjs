@@ -1,19 +1,22 @@
 // @ts-check
 // A contest as it is typed. It has the API's form, except that a number or a share may still be any text.
 
-import { CONDITIONS, RECOUNTED, SEAT_RULES, TOTALLED, WITH_MAJORITY } from "../../lib/counting/conditions.mjs";
+import { CONDITIONS, SEAT_RULES } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { tidyRules } from "./tidy.mjs";
 
 /**
  * @import { Schemas } from "#api"
- * @typedef {Omit<Schemas["DraftCandidate"], "details"> & {id: string, name: string, details?: Record<string, string>}} Candidate
+ * @typedef {Omit<Schemas["DraftCandidate"], "details"> & {id: string, name: string, details?: Record<string, string>,
+ *   typedOver?: string, isRespelled?: boolean}} Candidate `typedOver` is the earlier name, until the organiser has said who
+ *   is meant. `isRespelled`: the answer was that it is the same person.
  * @typedef {{id: string, label: string, at_most: string | number, at_least: string | number, sitting: string[],
  *   unfilled?: "release"}} Detail A column of the candidates' table. Unless `at_least` is 0, candidates are ticked in it.
  * @typedef {Record<string, any>} Rules
  * @typedef {{id: string, text: string, method: string, candidates: Candidate[], max_choices: number, rules: Rules,
  *   grades: string[], write_ins: number, full_text: string, shuffle: boolean, groups: string[], details: Detail[],
- *   nominations: Record<string, any> | null, unopposed: boolean, aside?: Contest}} Contest
+ *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot", aside?: Contest}} Contest
  *   `aside` is what it was before it became a motion, or stopped being one.
  * @typedef {"motion" | "people" | "things"} Kind
  */
@@ -23,7 +26,7 @@ export const MOST_CONTESTS = 50;
 export const MAX_STATEMENT = 12_000;
 
 const FOR_ANY_SEATS = ["approval", "schulze", "majority_judgement", "score", "star", "borda"];
-/** The first is proposed. @param {number} seats */
+/** The first is the API's default. @param {number} seats */
 export const methodsFor = (seats) => [...(seats > 1 ? ["stv", "meek"] : ["irv", "plurality"]), ...FOR_ANY_SEATS];
 
 export const newId = () => crypto.randomUUID().slice(0, 8);
@@ -61,7 +64,8 @@ export function typedContest(saved) {
   };
 }
 
-export const newElection = (text = "", method = "irv") => typedContest({ text, method, candidates: emptyLines() });
+export const newElection = (text = "") =>
+  typedContest({ text, method: "plurality", candidates: emptyLines(), if_unopposed: "yes_no" });
 
 export const usualAnswers = () => [...t("kind.motion.options").split("|"), t("motion.abstain.option")];
 
@@ -83,27 +87,27 @@ export function ofKind(contest, kind) {
   return { ...changed, rules: withRules(changed.rules, { things: kind === "things" || undefined }) };
 }
 
-/** @type {Record<string, string[]>} */
+/** @type {Record<string, (traits: import("../../lib/counting/traits.mjs").Traits) => boolean>} */
 const ONLY_FOR = {
-  needs: WITH_MAJORITY,
-  of: WITH_MAJORITY,
-  conditions: ["plurality"],
-  quota_required: ["stv"],
-  none_of_these_eliminated: [],
+  needs: ({ takesMajority }) => takesMajority,
+  of: ({ takesMajority }) => takesMajority,
+  conditions: ({ marking }) => marking === "one",
+  quota_required: ({ quota }) => quota === "fixed",
+  replacement: ({ independentTotals }) => !independentTotals,
+  none_of_these_eliminated: () => false,
 };
 
 /** It keeps the rules that mean the same with the other method. @param {Contest} contest @param {string} method @returns {Contest} */
 export function byMethod(contest, method) {
   if (method === contest.method) return contest;
+  const traits = traitsOf(method);
   /** @param {string} rule */
-  const fits = (rule) =>
-    ONLY_FOR[rule]?.includes(method) ??
-    (rule === "replacement" ? !TOTALLED.includes(method) : ["seats", ...CONDITIONS, ...SEAT_RULES].includes(rule));
+  const fits = (rule) => ONLY_FOR[rule]?.(traits) ?? ["seats", ...CONDITIONS, ...SEAT_RULES].includes(rule);
   const rules = Object.fromEntries(Object.entries(tidyRules(contest)).filter(([rule]) => fits(rule)));
-  if (rules.none_of_these && RECOUNTED.includes(method)) rules.none_of_these_eliminated = true;
-  if (method === "score") rules.max_score = 10;
-  const grades = method === "majority_judgement" ? t("way.grades").split("|") : [];
-  const ticks = method === "approval" && seatsOf(contest) > 1 ? seatsOf(contest) : 0;
+  if (rules.none_of_these && traits.transfers) rules.none_of_these_eliminated = true;
+  if (traits.sumsScores) rules.max_score = 10;
+  const grades = traits.marking === "grades" ? t("way.grades").split("|") : [];
+  const ticks = traits.marking === "some" && seatsOf(contest) > 1 ? seatsOf(contest) : 0;
   return { ...contest, method, rules, grades, max_choices: ticks };
 }
 
@@ -112,7 +116,7 @@ export function withSeats(contest, seats) {
   const { method, max_choices: ticks } = contest;
   const changed = { ...contest, rules: withRules(contest.rules, { seats: seats > 1 ? seats : undefined }) };
   if (!methodsFor(seats).includes(method))
-    return byMethod(changed, method === "plurality" ? "approval" : methodsFor(seats)[0]);
-  const isUsual = method === "approval" && ticks === (contest.rules.seats ?? 0);
+    return byMethod(changed, traitsOf(method).ticks ? "approval" : methodsFor(seats)[0]);
+  const isUsual = traitsOf(method).marking === "some" && ticks === (contest.rules.seats ?? 0);
   return isUsual ? { ...changed, max_choices: changed.rules.seats ?? 0 } : changed;
 }

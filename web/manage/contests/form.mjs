@@ -21,8 +21,10 @@ export class ContestForm {
   /**
    * @param {import("../desk.mjs").Desk} desk @param {Contest} contest @param {number} number From 0.
    * @param {(apply: () => unknown) => void} onChange It applies the change, and keeps and shows it.
+   * @param {Roll} [roll] @param {import("./people.mjs").Offices} [draft] What the contest is part of.
    */
-  constructor(desk, contest, number, onChange, roll = NO_ROLL) {
+  constructor(desk, contest, number, onChange, roll = NO_ROLL, draft = desk.draft) {
+    this.draft = draft;
     this.desk = desk;
     this.contest = contest;
     this.number = number;

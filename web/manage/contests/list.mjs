@@ -11,7 +11,8 @@ import { submitting } from "../form.mjs";
 import { Example } from "../questions/example.mjs";
 import { outvotedWarning } from "../questions/groups.mjs";
 import { Quorums } from "../roll/quorum.mjs";
-import { faultsOf } from "./checks.mjs";
+import { proposedTitle } from "../simple/starting-points.mjs";
+import { faultsOf, isUncontested } from "./checks.mjs";
 import {
   emptyLines,
   isBegun,
@@ -25,7 +26,8 @@ import {
 } from "./contest.mjs";
 import { ContestForm, NO_ROLL, numbers } from "./form.mjs";
 import { oneOfficeFields } from "./one-office.mjs";
-import { candidateFields, commonParts, questionFields } from "./parts.mjs";
+import { candidateFields, commonParts, questionFields, textField, wordingField } from "./parts.mjs";
+import { Preview } from "./preview.mjs";
 import { ruleParts, rulesToAdd, withNone } from "./rules.mjs";
 import { questionOf, tidyContest } from "./tidy.mjs";
 
@@ -46,15 +48,18 @@ export class Screen extends Component {
   #call = null;
   /** @type {Example[]} */
   #examples = [];
+  #preview = new Preview(this.desk);
+  /** Whether the list shows questions and names as fields. */
+  isUnfolded = false;
 
   async load() {
     const { election, path, meeting } = this.desk;
     if (election.roll_size) this.#roll = { ...(await api.get(`${path}/registrars`)), voters: election.roll_size };
     const { nominations } = meeting ? await api.get(path) : election; // A meeting's own answer leaves that out.
-    if (nominations) this.#call = (await api.get(`/api/nominations/${election.id}`)).call;
+    if (nominations && !this.desk.isCorrecting) this.#call = (await api.get(`/api/nominations/${election.id}`)).call;
   }
 
-  /** @returns {{contests: Contest[], one_office: boolean}} */
+  /** @returns {{contests: Contest[], one_office: boolean, title?: string}} */
   get draft() {
     return this.desk.draft;
   }
@@ -68,12 +73,20 @@ export class Screen extends Component {
     this.desk.typed();
   }
 
-  /** @param {() => unknown} apply */
+  /** A vote that is named after its only question stays so. @param {() => unknown} apply */
   #change = (apply) => {
+    const { draft } = this;
+    const isNamedAfterIt = draft.contests.length === 1 && draft.title === proposedTitle(draft.contests);
     apply();
+    if (isNamedAfterIt && draft.contests.length === 1) draft.title = proposedTitle(draft.contests);
     this.desk.problem = null;
     this.typed();
   };
+
+  /** What stands above the list. @returns {unknown} */
+  introduction() {
+    return nothing;
+  }
 
   /** What stands below the list. @returns {unknown} */
   settings() {
@@ -101,16 +114,17 @@ export class Screen extends Component {
   form() {
     const { contests } = this.draft;
     if (!contests.length) contests.push(newElection());
-    if (contests.length === 1 && !isBegun(contests[0]) && this.#editing.id !== contests[0].id) this.begin(contests[0]);
+    const isBlank = contests.length === 1 && !isBegun(contests[0]);
+    if (isBlank && !this.isUnfolded && this.#editing.id !== contests[0].id) this.begin(contests[0]);
     const forms = contests.map(
-      (contest, number) => new ContestForm(this.desk, contest, number, this.#change, this.#roll),
+      (contest, number) => new ContestForm(this.desk, contest, number, this.#change, this.#roll, this.draft),
     );
     const edited = forms.find(({ contest }) => contest.id === this.#editing.id);
     if (edited) return this.#editor(edited);
     const mayAdd = contests.length < MOST_CONTESTS && !this.election.first_round;
     return html`<form novalidate @submit=${submitting(() => this.#submit())}>
+      ${this.introduction()}
       ${forms.map((form) => this.#summary(form))} ${oneOfficeFields(this.draft, this.#change)} ${this.settings()}
-      ${contests.some((contest) => kindOf(contest) === "people") ? html`<p class="hint">${t("way.lacking")}</p>` : nothing}
       ${this.desk.problems()}
       <div class="actions">${this.actions()} ${mayAdd ? button(t("questions.more"), { onClick: () => this.#add() }) : nothing}</div>
     </form>`;
@@ -136,15 +150,27 @@ export class Screen extends Component {
         <dd>${link(name, t("open.change"), title)}</dd></div>`;
     };
     const count = seatsOf(contest);
+    const parts = this.#parts(form);
+    const candidates = this.isUnfolded ? parts.find(({ name }) => name === "candidates") : undefined;
+    const heading = this.isUnfolded ? t("questions.number", { number: number + 1 }) : asWritten(contest.text || "…");
     return html`<section class="card contest" aria-label=${t("questions.number", { number: number + 1 })}>
-      <div class="contest-head"><h2>${asWritten(contest.text || "…")}</h2>
+      <div class="contest-head"><h2>${heading}</h2>
         ${count > 1 ? html`<span class="soft">${t(`kind.${kindOf(contest)}.count`, { count })}</span>` : nothing}
         ${link("question", t("open.change"), t("part.question"))}</div>
-      ${fullText(contest.full_text)}
-      <dl>${this.#parts(form).map(row)}</dl>
+      ${this.isUnfolded ? this.#wordFields(form) : fullText(contest.full_text)} ${candidates?.fields() ?? nothing}
+      <dl>${parts.filter((part) => part !== candidates).map(row)}</dl>
       ${faults.length ? nothing : outvotedWarning(questionOf(contest), form.groups)}
       ${contest.unopposed ? nothing : html`<p class="contest-foot">${link(NEW_RULE, t("part.add"), contest.text)}</p>`}
     </section>`;
+  }
+
+  /** @param {ContestForm} form */
+  #wordFields(form) {
+    const saved = this.election.contests?.find(({ id }) => id === form.contest.id);
+    return [
+      textField(form, t("questions.text")),
+      form.contest.full_text || saved?.full_text ? wordingField(form) : nothing,
+    ];
   }
 
   /** @param {ContestForm} form */
@@ -182,12 +208,14 @@ export class Screen extends Component {
   }
 
   /**
-   * What voters are asked about it. If there are seats for all nominees, only a node can tell, once it is saved.
+   * What voters are asked about it. If there are seats for all, only a node can tell, and for nominees only once it is saved.
    * @param {Contest} contest
    */
   #questionsOf(contest) {
     const count = standing(contest).length;
     const isSample = !count && this.#call?.period !== "closed";
+    const hasFewCandidates = contest.if_unopposed && count > 0 && isUncontested(contest) && !this.election.first_round;
+    if (hasFewCandidates) return this.#preview.questionsOf(contest);
     if (!contest.nominations || isSample || count > seatsOf(contest)) return [questionOf(contest)];
     const { contests, questions, question_ids: ids } = this.election;
     const saved = contests?.find(({ id }) => id === contest.id);
@@ -311,12 +339,7 @@ export class Screen extends Component {
     if (!(await desk.try(() => desk.save().then(() => quorums.load())))) return;
     const { contests } = this.draft;
     const { fault } = quorums;
-    if (!fault)
-      return desk.go(
-        desk.election.roll_size && contests.some(({ nominations }) => nominations) && !this.#call
-          ? "nominations"
-          : "voters",
-      );
+    if (!fault) return desk.go("summary");
     const id = desk.election.question_ids?.[fault.question].contest;
     const number = id ? contests.findIndex((contest) => contest.id === id) : fault.question;
     this.#refuse(contests[number], { part: "quorum", field: `quorum-${number}`, text: fault.text });

@@ -5,27 +5,13 @@ import { asWritten, choice, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
-import { kindOf, newId, standing } from "./contest.mjs";
+import { kindOf, newId } from "./contest.mjs";
+import { repeatedIn, spellingsOf } from "./people.mjs";
 
 /** @import { Candidate, Contest } from "./contest.mjs" */
 
-/** The candidacies of everybody who seems to stand more than once, by a recorded person or by name. @param {Contest[]} offices */
-function repeated(offices) {
-  /** @type {Candidate[][]} */
-  const people = [];
-  for (const candidate of offices.flatMap(standing)) {
-    /** @param {Candidate} other */
-    const isAlike = ({ name, person }) =>
-      name.trim() === candidate.name.trim() || (person && person === candidate.person);
-    const known = people.find((candidacies) => candidacies.some(isAlike));
-    if (known) known.push(candidate);
-    else people.push([candidate]);
-  }
-  return people.filter((candidacies) => candidacies.length > 1);
-}
-
 /** @param {Candidate[]} candidacies */
-const namesOf = (candidacies) => [...new Set(candidacies.map(({ name }) => name.trim()))].join(" = ");
+const namesOf = (candidacies) => spellingsOf(candidacies.map(({ name }) => name.trim()));
 
 /**
  * It is asked only where several offices are filled.
@@ -34,7 +20,7 @@ const namesOf = (candidacies) => [...new Set(candidacies.map(({ name }) => name.
 export function oneOfficeFields(draft, onChange) {
   const offices = draft.contests.filter((contest) => kindOf(contest) === "people");
   if (offices.length < 2 && !draft.one_office) return nothing;
-  const people = repeated(offices);
+  const people = repeatedIn(offices);
   /** @param {Candidate[]} candidacies */
   const confirmation = (candidacies) => {
     const recorded = new Set(candidacies.flatMap(({ person }) => person || []));

@@ -1,13 +1,14 @@
 // @ts-check
 // The parts that every contest has: its question, its candidates or answers, who votes, and the method.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkboxes, menu, radioButtons } from "../choices.mjs";
 import { address, NEW } from "../route.mjs";
 import { candidateTable, changeCandidate } from "./candidates.mjs";
-import { isUncontested } from "./checks.mjs";
+import { facesYesOrNo, isUncontested } from "./checks.mjs";
 import { byMethod, emptyLines, kindOf, methodsFor, ofKind, seatsOf, standing, withSeats } from "./contest.mjs";
 import { inOrder, newPart, numbers } from "./form.mjs";
 
@@ -64,14 +65,28 @@ export function candidateFields(form, isFirstRound, isNew = false) {
     form.change({ nominations: isOn ? {} : null, unopposed: false, candidates });
   };
   const hasNominees = contest.candidates.some(({ nominated }) => nominated);
-  const mayChoose = isFirstRound && !hasNominees && (kindOf(contest) === "people" || contest.nominations);
-  const mayDeclare =
-    contest.unopposed || (kindOf(contest) === "people" && isUncontested(contest) && isFirstRound && !isNew);
-  const setUnopposed = (/** @type {boolean} */ unopposed) => form.change({ unopposed });
-  const about = t("options.unopposed.about");
-  const declare = form.checkbox("unopposed", t("options.unopposed"), contest.unopposed, setUnopposed, about);
+  const mayChoose =
+    isFirstRound && !hasNominees && !form.desk.isCorrecting && (kindOf(contest) === "people" || contest.nominations);
+  const hasSeatsForAll = kindOf(contest) === "people" && isUncontested(contest) && isFirstRound && !isNew;
   return html`${mayChoose ? form.checkbox("nominated", t("options.nominate"), Boolean(contest.nominations), toggle) : nothing}
-    ${candidateTable(form)} ${mayDeclare ? declare : nothing}`;
+    ${candidateTable(form)} ${contest.unopposed || hasSeatsForAll ? unopposedFields(form) : nothing}`;
+}
+
+/** What happens while there is a seat for every candidate. @param {ContestForm} form */
+function unopposedFields(form) {
+  const { contest, number } = form;
+  /** @type {import("../choices.mjs").Option[]} */
+  const options = [
+    ["yes_no", t("options.unopposed.yes_no")],
+    ["elected", t("options.unopposed"), t("options.unopposed.about")],
+  ];
+  const chosen = contest.unopposed ? "elected" : (contest.if_unopposed ?? "ballot");
+  if (standing(contest).length > 1 || contest.if_unopposed === "ballot")
+    options.push(["ballot", t("options.unopposed.ballot")]);
+  const buttons = radioButtons(`unopposed-${number}`, options, chosen, (rule) =>
+    form.change({ unopposed: false, if_unopposed: rule }),
+  );
+  return html`<fieldset><legend>${t("options.unopposed.what")}</legend>${buttons}</fieldset>`;
 }
 
 /** @param {ContestForm} form @param {import("#api").Schemas["CallView"] | null} call */
@@ -80,7 +95,8 @@ function candidateSummary({ contest, desk }, call) {
   const vacant = seatsOf(contest) - names.length;
   const listed =
     names.length > MOST_NAMES_SHOWN ? t("options.count", { count: names.length }) : asWritten(names.join(", "));
-  if (contest.unopposed)
+  if (facesYesOrNo(contest)) return html`${listed}<br /><span class="soft">${t("options.yes_no")}</span>`;
+  if (contest.unopposed || (contest.if_unopposed === "elected" && isUncontested(contest)))
     return html`${listed} ${names.length ? t("options.elected") : ""} ${vacant > 0 ? t("options.vacant", { count: vacant }) : ""}`;
   if (!contest.nominations) return listed;
   const count = contest.candidates.filter(({ nominated }) => nominated).length;
@@ -121,7 +137,7 @@ function methodFields(form) {
   const setTicks = (/** @type {string} */ most) => form.change({ max_choices: Number(most) });
   const ticks = html`<div class="telling">${form.select("ticks", t("way.ticks"), contest.max_choices || "", counts, setTicks)}</div>`;
   return html`<fieldset><legend>${t("way")}</legend><p class="hint">${t("way.lacking")}</p>
-    ${methods.map((method, at) => [buttons[at], method === "approval" && method === contest.method ? ticks : nothing])}</fieldset>`;
+    ${methods.map((method, at) => [buttons[at], traitsOf(method).marking === "some" && method === contest.method ? ticks : nothing])}</fieldset>`;
 }
 
 /** @param {ContestForm} form @param {import("#api").Schemas["CallView"] | null} call @param {boolean} isFirstRound @returns {Part[]} */
@@ -148,6 +164,6 @@ export function commonParts(form, call, isFirstRound) {
     kindOf(contest),
   );
   const how = () =>
-    `${methodName(method)}${most && method !== "plurality" ? `. ${t("way.most", { count: most })}` : ""}`;
+    `${methodName(method)}${most && traitsOf(method).marking !== "one" ? `. ${t("way.most", { count: most })}` : ""}`;
   return contest.unopposed ? [candidates] : [candidates, ...voters, part("method", how, methodFields)];
 }

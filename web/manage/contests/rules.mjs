@@ -1,15 +1,8 @@
 // @ts-check
 // The rules that a contest can have: when each fits, how it is added, what its fields are, and how it is read back.
 
-import {
-  conditionsOf,
-  hasSimpleMajority,
-  isRecounted,
-  MAJORITY_RULES,
-  RECOUNTED,
-  TOTALLED,
-  WITH_MAJORITY,
-} from "../../lib/counting/conditions.mjs";
+import { conditionsOf, hasSimpleMajority, isRecounted, MAJORITY_RULES } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { amount, conditions, majoritySentence, noneLabel, seatSentences, USUAL_NONE } from "../../ui/rules.mjs";
@@ -99,13 +92,13 @@ function defaultOptionFields(form) {
 const RULES = {
   majority: {
     keys: MAJORITY_RULES,
-    fits: ({ method }) => WITH_MAJORITY.includes(method),
+    fits: ({ method }) => traitsOf(method).takesMajority,
     isUsed: (contest) => conditionsOf(contest).length > 0,
     add: setting({ needs: ">1/2" }),
     fields: (form) => {
       const { contest, roll } = form;
       const hints = [
-        contest.method === "irv" && t("majority.irv"),
+        traitsOf(contest.method).transfers && t("majority.irv"),
         contest.method !== "motion" && contest.rules.needs && !contest.rules.further_rounds && t("majority.runoff"),
         seatsOf(contest) === 1 && !takesConditions(contest) && t("majority.ranked"),
         takesConditions(contest) && !roll.voters && t("majority.no_roll"),
@@ -151,12 +144,12 @@ const RULES = {
     summary: ({ contest }) => t("part.reserves.summary", { count: tidyRules(contest).reserves }),
   },
   replacement: {
-    fits: (contest) => isOffice(contest) && !TOTALLED.includes(contest.method),
+    fits: (contest) => isOffice(contest) && !traitsOf(contest.method).independentTotals,
     add: (form) => form.set({ replacement: isRecounted(form.contest) ? "next" : "recount" }),
     fields: (form) =>
       form.rule("replacement", {
         options: menu("seating.replacement", ["next", "recount"]),
-        hint: RECOUNTED.includes(form.contest.method) ? t("seating.replacement.hint") : "",
+        hint: traitsOf(form.contest.method).transfers ? t("seating.replacement.hint") : "",
       }),
   },
   none: {
@@ -173,7 +166,7 @@ const RULES = {
           }),
         ),
     summary: (form) =>
-      `${t("part.none.summary", { name: noneLabel(questionOf(form.contest)) })} ${sentences(form, ["none_of_these", "none_of_these_eliminated"], form.contest.method.replace("borda", ""))} ${form.contest.nominations ? t("part.none.unopposed") : ""}`,
+      `${t("part.none.summary", { name: noneLabel(questionOf(form.contest)) })} ${sentences(form, ["none_of_these", "none_of_these_eliminated"], traitsOf(form.contest.method).pointsByRank ? "" : form.contest.method)} ${form.contest.nominations ? t("part.none.unopposed") : ""}`,
     remove: ({ contest }) =>
       (contest.candidates = contest.candidates.filter(({ id }) => id !== contest.rules.none_of_these)),
   },
@@ -210,30 +203,30 @@ const RULES = {
     summary: () => t("part.shuffle.offer"),
     remove: ({ contest }) => (contest.shuffle = false),
   },
-  quota_required: { fits: ({ method }) => method === "stv", add: setting({ quota_required: true }) },
+  quota_required: { fits: ({ method }) => traitsOf(method).quota === "fixed", add: setting({ quota_required: true }) },
   unranked: {
-    fits: ({ method }) => method === "schulze",
+    fits: ({ method }) => traitsOf(method).family === "pairs",
     add: setting({ unranked: "no_opinion" }),
     summary: () => t("part.unranked.offer"),
   },
   default_option: {
     keys: ["default_option", "option_quorum", "ratios"],
-    fits: ({ method }) => method === "schulze",
+    fits: ({ method }) => traitsOf(method).family === "pairs",
     add: setting({ default_option: "" }),
     fields: defaultOptionFields,
   },
   points: {
-    fits: ({ method }) => method === "borda",
+    fits: ({ method }) => traitsOf(method).pointsByRank,
     add: setting({ points: "" }),
     fields: (form) => form.rule("points", { hint: t("electing.points.hint") }),
-    summary: (form) => sentences(form, ["points"], "borda"),
+    summary: (form) => sentences(form, ["points"], form.contest.method),
   },
 };
 
 /** With "none of these" as its last answer. A ranked count can eliminate that. @param {Contest} contest @returns {Contest} */
 export function withNone(contest, label = USUAL_NONE) {
   const none = newCandidate(label);
-  const rules = { none_of_these: none.id, none_of_these_eliminated: RECOUNTED.includes(contest.method) || undefined };
+  const rules = { none_of_these: none.id, none_of_these_eliminated: traitsOf(contest.method).transfers || undefined };
   return { ...contest, candidates: [...contest.candidates, none], rules: withRules(contest.rules, rules) };
 }
 

@@ -1,7 +1,8 @@
 // @ts-check
-// Brings what was typed into the form that the API wants, and converts between contests and questions.
+// Brings what was typed into the form that the API wants, and into a question for the editor's preview.
 
 import { conditionsOf, SHORT_FORM } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { tidyText } from "../../ui/tidy.mjs";
 import { typedAmount } from "./amounts.mjs";
 
@@ -98,7 +99,10 @@ function translated({ limits = [], ratios = {}, ...others }, replace) {
 }
 
 /** @param {Candidate} candidate @param {string[]} columns */
-function tidyCandidate({ name, statement = "", link = "", details = {}, ...rest }, columns) {
+function tidyCandidate(
+  { name, statement = "", link = "", details = {}, typedOver: _, isRespelled: __, ...rest },
+  columns,
+) {
   const answers = columns.map((id) => [id, tidyText(details[id] ?? "")]).filter(([, answer]) => answer);
   return {
     ...rest,
@@ -123,14 +127,17 @@ export function tidyContest({ aside: _, ...contest }) {
   const rules = translated(tidyRules(contest), (key) => candidates.find(({ id }) => id === key)?.id);
   const { rules: confirming, ...yesNo } = contest.nominations?.yes_no ?? {};
   if (confirming) yesNo.rules = tidyRules({ method: "motion", rules: confirming });
-  const most = contest.method === "borda" && rules.points ? rules.points.length : contest.max_choices;
+  const most = traitsOf(contest.method).pointsByRank && rules.points ? rules.points.length : contest.max_choices;
   return {
     ...contest,
     text: tidyText(contest.text),
     full_text: tidyText(contest.full_text),
     candidates,
     rules,
-    max_choices: contest.nominations ? most : Math.min(most, candidates.length + contest.write_ins),
+    max_choices:
+      contest.nominations || contest.if_unopposed || contest.unopposed
+        ? most
+        : Math.min(most, candidates.length + contest.write_ins),
     details: contest.nominations ? [] : details,
     nominations: contest.nominations && { ...contest.nominations, details, yes_no: yesNo },
   };
@@ -155,7 +162,7 @@ export function questionOf(typed) {
     text,
     method: /** @type {Schemas["Question"]["method"]} */ (method),
     options: listed.map(({ name }) => name),
-    max_choices: most || (["plurality", "motion"].includes(method) ? 1 : listed.length),
+    max_choices: Math.min(most, listed.length + write_ins) || (traitsOf(method).marking === "one" ? 1 : listed.length),
     rules: translated(rules, reference),
     grades,
     write_ins,
@@ -165,25 +172,4 @@ export function questionOf(typed) {
     groups,
     ...(shuffle && { shuffle }),
   };
-}
-
-/** The contest of an opened question, as the API would have it. Ids are the numbers of the options. @param {Schemas["Question"]} question */
-export function contestOf({ options, declared = [], about = [], rules = {}, max_choices: most, ...rest }) {
-  const names = [...options, ...declared];
-  const candidates = names.map((name, at) => {
-    const { text, ...others } = about[at] ?? {};
-    return { id: String(at), name, statement: text, ...others, declared: at >= options.length };
-  });
-  const isAll = most === (["plurality", "motion"].includes(rest.method) ? 1 : options.length);
-  /** @param {string | number} key */
-  const reference = (key) => String(typeof key === "number" ? key : names.indexOf(key));
-  return { ...rest, candidates, max_choices: isAll ? 0 : most, rules: translated(rules, reference) };
-}
-
-/** For a new vote. If plain questions say it all, its draft is stored as earlier versions store it. @param {Contest[]} contests */
-export function ballotFields(contests) {
-  /** @param {Contest} contest */
-  const isPlain = ({ nominations, unopposed, details, candidates }) =>
-    !(nominations || unopposed || details.length || candidates.some(({ person }) => person));
-  return contests.every(isPlain) ? { questions: contests.map(questionOf) } : { contests: contests.map(tidyContest) };
 }

@@ -190,6 +190,6 @@ export class Screen extends Component {
     /** @param {string} route @param {object} [body] */
     const send = (route, body) => desk.try(async () => desk.take(await act(desk, route, body)));
     return html`${offer("correct.start", { mail: { kind: "dates", start: true }, isMailOptional: true, onYes: (mail) => send("start", { mail }) })}
-      ${offer("correct.back", { onYes: async () => (await send("back-to-draft")) && desk.go("questions") })}`;
+      ${offer("correct.back", { onYes: async () => (await send("back-to-draft")) && desk.go("summary") })}`;
   }
 }

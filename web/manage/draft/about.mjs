@@ -5,10 +5,7 @@ import { LANGUAGES, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { submitting } from "../form.mjs";
-import { electionNamingField } from "../questions/naming.mjs";
-import { address, NEW } from "../route.mjs";
-import { mayDraft } from "../stages.mjs";
-import { attachmentsField } from "./attachments.mjs";
+import { NEW } from "../route.mjs";
 import { deleting } from "./deleting.mjs";
 
 export class Screen extends Component {
@@ -20,19 +17,17 @@ export class Screen extends Component {
       <form novalidate @submit=${submitting(() => this.#next())}>
         ${textField(desk, "title")} ${textField(desk, "organised_by")} ${textField(desk, "contact")}
         ${textField(desk, "description", { lines: true, maxlength: 5000 })}
-        ${attachmentsField(desk)} ${electionNamingField(desk)}
         ${languageField(desk)} ${desk.problems()}
         <div class="actions">${button(t("next"), { kind: "main", type: "submit", busy: desk.busy })}</div>
       </form>
-      ${id !== NEW && mayDraft() ? html`<p class="under"><a class="button quiet" href=${address(id, "copy")}>${t("stage.copy")}</a></p>` : nothing}
-      ${deleting(desk)}
+      ${id === NEW ? deleting(desk) : nothing}
     `;
   }
 
   async #next() {
     const { desk } = this;
     if (!desk.draft.title.trim()) return desk.refuse("title", t("about.title.missing"));
-    if (await desk.try(() => desk.save())) desk.go("questions");
+    if (await desk.try(() => desk.save())) desk.go(desk.draft.contests.length ? "summary" : "questions");
   }
 }
 

@@ -23,28 +23,30 @@ async function fault(file, attached) {
   return attached.some(({ name, size }) => name === file.name && size !== file.size) ? "attach.taken" : "";
 }
 
-/** A new election is saved first. @param {Desk} desk @param {File} file */
+/** @param {Desk} desk @param {File} file */
 async function attach(desk, file) {
   const wrong = await fault(file, desk.election.attachments ?? []);
   if (wrong) return desk.refuse(FIELD, t(wrong, { name: file.name }));
-  if (!desk.draft.title.trim()) return desk.refuse("title", t("about.title.missing"));
   const send = async () => {
     const path = `${desk.path}/attachments?name=${encodeURIComponent(file.name)}&private=1`;
     const headers = { "Content-Type": "application/pdf" };
     desk.take(await (await api.ask("POST", path, undefined, headers, { body: file, signal: null })).json());
   };
-  const isSent = await desk.try(async () => {
-    if (!desk.election.attachments) await desk.save();
+  await desk.try(async () => {
     await desk.showing(t("attach.sending"), send).catch((error) => {
       throw error.refusal === "BadDefinition" ? new Stopped(desk.explain(error).text, FIELD) : error;
     });
   });
-  const isSaved = isSent || desk.errorAt(FIELD);
-  if (isSaved && !desk.meeting && !location.hash.includes(desk.election.id)) desk.go("about");
 }
 
 /** @param {Desk} desk */
 export function attachmentsField(desk) {
+  const isOpen = desk.election.attachments.length > 0 || Boolean(desk.errorAt(FIELD));
+  return html`<details class="rare" ?open=${isOpen}><summary>${t("attach")}</summary>${attachmentFields(desk)}</details>`;
+}
+
+/** @param {Desk} desk */
+export function attachmentFields(desk) {
   const { id, attachments = [], private_attachments: hidden = [] } = desk.election;
   const error = desk.errorAt(FIELD);
   /** @param {string} key @param {() => Promise<any>} request */
@@ -63,14 +65,12 @@ export function attachmentsField(desk) {
     if (file) await attach(desk, file);
     target.value = "";
   };
-  return html`<details class="rare" ?open=${attachments.length > 0 || Boolean(error)}><summary>${t("attach")}</summary>
-    ${attachmentList(desk.page, id, attachments, tools)}
+  return html`${attachmentList(desk.page, id, attachments, tools)}
     <div class="field">
       <label for=${FIELD}>${t("attach.file")}</label>
       <p class="hint" id="${FIELD}-hint">${t("attach.hint")}</p>
       <input class="input" id=${FIELD} type="file" accept="application/pdf,.pdf" aria-describedby="${FIELD}-hint"
         ?disabled=${desk.busy} @change=${picked} />
       ${error ? html`<p class="error" id="${FIELD}-error" role="alert">${error}</p>` : nothing}
-    </div>
-  </details>`;
+    </div>`;
 }

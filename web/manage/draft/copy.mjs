@@ -1,6 +1,7 @@
 // A new draft from an election: a copy of it, or its second round.
 
 import { DEFAULT_SCHEME } from "../../lib/scheme/name.mjs";
+import { api } from "../../ui/api.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -24,14 +25,12 @@ import { mayDraft } from "../stages.mjs";
 import { draftOf } from "./draft.mjs";
 import { keep, keepList, kept } from "./keep.mjs";
 
-/** Makes the draft, and goes to this screen of it. One whose deadline has passed gets the usual week. */
-function draftFrom(desk, what, fields, screen) {
+/** Makes the draft, and goes to its summary. One whose deadline has passed gets the usual week. */
+async function draftFrom(desk, what, fields) {
   const { closes_at: closes } = desk.election;
   const dates = closes && Date.parse(closes) <= Date.now() ? { closes_at: inAWeek() } : {};
-  return desk.try(async () => {
-    const { id } = await patiently(`${desk.path}/${what}`, { ...fields, ...dates }); // A long roll takes a while.
-    location.hash = address(id, screen);
-  });
+  const { id } = await patiently(`${desk.path}/${what}`, { ...fields, ...dates }); // A long roll takes a while.
+  location.hash = address(id, "summary");
 }
 
 export class Screen extends Component {
@@ -54,29 +53,29 @@ export class Screen extends Component {
   #copy(title, hasVoters) {
     if (!title) return this.form.refuse("title", t("copy.title.missing"));
     const { desk } = this;
+    const fields = { title, voters: hasVoters };
+    return desk.try(() => (isItsOwnTitle(desk.election) ? this.#askAgain(fields) : draftFrom(desk, "copy", fields)));
+  }
+
+  /** Copies a vote of one question, with the new title as that question. */
+  async #askAgain(fields) {
+    const { desk } = this;
     const { election } = desk;
-    if (!isItsOwnTitle(election)) return draftFrom(desk, "copy", { title, voters: hasVoters }, "about");
-    const questions = [{ ...election.questions[0], text: title }];
-    const onServer = () => draftFrom(desk, "copy", { title, questions, voters: hasVoters }, "questions");
+    const copy = await api.get(`${desk.path}/file`);
+    const contests = copy.contests.map((contest) => ({ ...contest, text: fields.title }));
     // Another vote that is begun in this browser must not be lost.
-    if (!fitsSimpleForm(election) || kept(NEW)?.title) return onServer();
-    return desk.try(async () => {
-      const voters = hasVoters ? await votersOf(election) : [];
-      const contact = election.current_contact ?? election.contact;
-      const draft = draftOf({ ...election, title, questions, contests: null, contact });
-      keep(NEW, { ...draft, opens_at: null, counts_at: null, closes_at: election.closes_at ?? inAWeek() });
-      keepList(NEW, { source: asList(voters), file: "", chosen: {} });
-      location.hash = address(NEW, "start");
-    });
+    if (!fitsSimpleForm(election) || kept(NEW)?.title) return draftFrom(desk, "copy", { ...fields, contests });
+    const voters = fields.voters ? await votersOf(election) : [];
+    const draft = draftOf({ ...election, ...copy, title: fields.title, contests });
+    keep(NEW, { ...draft, opens_at: null, counts_at: null, closes_at: election.closes_at ?? inAWeek() });
+    keepList(NEW, { source: asList(voters), file: "", chosen: {} });
+    location.hash = address(NEW, "start");
   }
 }
 
-/** A vote from the simple form is named after its one question. A copy without withdrawn candidates is not made here. */
-const isItsOwnTitle = ({ title, questions, withdrawn, nominations, unopposed, vacancies }) =>
-  !(nominations || unopposed?.length || vacancies?.length) &&
-  questions.length === 1 &&
-  questions[0].text === title &&
-  !withdrawn.flat().length;
+/** A vote from the simple form is named after its one question. */
+const isItsOwnTitle = ({ title, questions, nominations, unopposed, vacancies }) =>
+  !(nominations || unopposed?.length || vacancies?.length) && questions.length === 1 && questions[0].text === title;
 
 /** Whether the simple form loses nothing of it. */
 const fitsSimpleForm = (election) =>
@@ -96,7 +95,7 @@ export function secondRound(desk, results) {
       ? html`<p class="actions no-print">${link(second, "second.open")}${link(first, "second.first")}</p>`
       : nothing;
   if (desk.isObserver || status === "draft" || !leavesSeatOpen(results) || results.annulled) return links;
-  const draft = () => draftFrom(desk, "second-round", roundBody(desk.election.id), "open");
+  const draft = () => desk.try(() => draftFrom(desk, "second-round", roundBody(desk.election.id)));
   const number = nextRoundNumber(results);
   const subjects = undecidedQuestions(results).map((at) => results.questions[at].text);
   const label = t(number > 2 ? "second.go.numbered" : "second.go", { number });

@@ -2,8 +2,6 @@
 // Creates a new election exactly once, however often an answer is lost, the page is reloaded or a button is pressed.
 
 import { api, Refused } from "../../ui/api.mjs";
-import { isBegun } from "../contests/contest.mjs";
-import { ballotFields } from "../contests/tidy.mjs";
 import { bodyOf, changes } from "./draft.mjs";
 
 /**
@@ -20,8 +18,7 @@ export const newRequest = () => ({ key: crypto.randomUUID() });
  * @returns {Promise<Election>}
  */
 export async function createElection(draft, keep) {
-  const { contests: _, ...fields } = bodyOf(draft);
-  const body = { ...fields, ...ballotFields(draft.contests.filter(isBegun)) };
+  const body = bodyOf(draft);
   const first = draft.request.body ?? body;
   const changed = changes(first, body);
   const isChanged = Object.keys(changed).length > 0;

@@ -10,7 +10,6 @@ import { Component } from "../component.mjs";
 import { Forecast } from "../dashboard/mail.mjs";
 import { submitting } from "../form.mjs";
 import { AUDIENCES, textField } from "./about.mjs";
-import { pass } from "./keep.mjs";
 
 /** @typedef {"opens_at" | "closes_at" | "counts_at"} TimeName */
 
@@ -118,8 +117,6 @@ export class Screen extends Component {
     if (closes && Date.parse(closes) <= begins) return desk.refuse("closes_at", t("dates.order"));
     if (counts && Date.parse(counts) < (closes ? Date.parse(closes) : begins))
       return desk.refuse("counts_at", t("count.at.early"));
-    if (!(await desk.try(() => desk.save()))) return;
-    pass("dates", desk.election.id);
-    desk.go("try");
+    if (await desk.try(() => desk.save())) desk.go("summary");
   }
 }

@@ -6,7 +6,7 @@ import { currentLanguage } from "../../ui/i18n.mjs";
 import { tidyText } from "../../ui/tidy.mjs";
 import { inAWeek, ownZone } from "../clock.mjs";
 import { isBegun, typedContest } from "../contests/contest.mjs";
-import { contestOf, tidyContest } from "../contests/tidy.mjs";
+import { tidyContest } from "../contests/tidy.mjs";
 
 /**
  * @import { Contest } from "../contests/contest.mjs"
@@ -44,13 +44,12 @@ export function blank(contact = "") {
 /** What can be typed about an election, from what a node says of it. @returns {Draft} */
 export function draftOf(election) {
   const fields = Object.fromEntries([...TEXTS, ...RULES].map((name) => [name, election[name]]));
-  const contests = election.contests ?? election.questions.map((own, at) => ({ ...contestOf(own), id: `c${at + 1}` }));
   return {
     .../** @type {Draft} */ (fields),
     ...(election.meeting && { named: election.named }),
     time_zone: election.time_zone ?? ownZone(),
     one_office: Boolean(election.one_office),
-    contests: contests.map(typedContest),
+    contests: (election.contests ?? []).map(typedContest),
   };
 }
 
@@ -65,6 +64,13 @@ export function bodyOf(draft) {
     time_zone: draft.time_zone ?? ownZone(),
     contests: draft.contests.filter(isBegun).map(tidyContest),
   };
+}
+
+/** The fields of POST …/reissue. What was not edited is left out, so a colleague's change to it stands. */
+export function correctionBody(original, draft) {
+  const body = bodyOf(draft);
+  const edited = changes(bodyOf(draftOf(original)), body);
+  return { ...edited, contests: body.contests, one_office: body.one_office, basis: original.basis };
 }
 
 const differ = (one, other) => JSON.stringify(one) !== JSON.stringify(other);

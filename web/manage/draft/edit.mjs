@@ -19,6 +19,15 @@ const ATTEMPTS = 5;
 /** The fields whose saved value a conflict quotes. */
 const TEXTS = ["title", "organised_by", "contact", "description", "text", "full_text", "statement", "link", "item"];
 
+/** Until the organiser has said whom a changed name means, the draft is not saved. Throws Stopped. @param {Draft} draft */
+export async function requireKnownPeople({ contests }) {
+  const changed = contests.flatMap(({ candidates }) => candidates).filter(({ typedOver }) => typedOver);
+  if (!changed.length) return;
+  const { isInDoubt } = await import("../contests/people.mjs");
+  const doubtful = changed.find(isInDoubt);
+  if (doubtful) throw new Stopped(t("options.who.missing", { name: doubtful.name }));
+}
+
 export class Edit {
   /** What collides with the saved draft. Until that is decided, `base` stays the older one. @type {import("./merge.mjs").Conflict[]} */
   conflicts = [];
@@ -57,6 +66,7 @@ export class Edit {
   /** Records what was typed. The fields stay as they are, but for what others have saved. Throws Stopped, Refused, NoAnswer. */
   async save() {
     const path = `/api/elections/${this.election.id}`;
+    await requireKnownPeople(this.draft);
     for (let attempt = 1; ; attempt++) {
       try {
         if (!this.conflicts.length && (await this.#send(path))) return;

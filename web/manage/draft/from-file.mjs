@@ -69,6 +69,6 @@ export class FromFile extends Component {
     }
     for (const { name, email } of trustees)
       await api.post(`/api/elections/${this.#id}/trustees/invite`, { name, email });
-    location.hash = address(this.#id, "about");
+    location.hash = address(this.#id, "summary");
   }
 }

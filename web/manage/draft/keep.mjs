@@ -35,12 +35,6 @@ export const kept = IN_BROWSER.kept;
 export const keep = IN_BROWSER.keep;
 export const forget = IN_BROWSER.forget;
 
-/** Notes that the organiser has been through a step of this election. @param {string} screen @param {string} id */
-export const pass = (screen, id) => keep(`${screen}:${id}`, true);
-
-/** @param {string} screen @param {string} id */
-export const hasPassed = (screen, id) => kept(`${screen}:${id}`) !== null;
-
 /**
  * A list of voters that is not sent yet: its text or file, and the answers to the questions about it.
  * @typedef {{source: import("../../lists/roll.mjs").Source, file: string, chosen: import("../../lists/columns.mjs").Chosen}} List
@@ -49,14 +43,23 @@ export const hasPassed = (screen, id) => kept(`${screen}:${id}`) !== null;
 /** The list of a new election moves from screen to screen with it, even if it is a file. @type {Map<string, List>} */
 const carried = new Map();
 
+/** @param {string} id Of the election. */
+export const isCarried = (id) => carried.has(id);
+
+/** Notes that Send was pressed for this election's list, so that the review can go on after a reload. @param {string} id */
+export const noteSending = (id) => IN_TAB.keep(`sending:${id}`, true);
+
+/** @param {string} id */
+export const hasBegunSending = (id) => Boolean(IN_TAB.kept(`sending:${id}`) && keptList(id));
+
 /** @param {string} id Of the election. @returns {List | null} */
 export const keptList = (id) => carried.get(id) ?? IN_TAB.kept(id);
 
 /** Addresses of people outlive neither the tab nor the sending. @param {string} id @param {List} list */
-export function keepList(id, list, isCarried = id === NEW || carried.has(id)) {
+export function keepList(id, list, isToCarry = id === NEW || isCarried(id)) {
   forgetList(id);
   if (!list.source) return;
-  if (isCarried) carried.set(id, list);
+  if (isToCarry) carried.set(id, list);
   if (!list.file) IN_TAB.keep(id, list);
 }
 
@@ -64,6 +67,7 @@ export function keepList(id, list, isCarried = id === NEW || carried.has(id)) {
 export function forgetList(id) {
   carried.delete(id);
   IN_TAB.forget(id);
+  IN_TAB.forget(`sending:${id}`);
 }
 
 /** When the new election has got this id. @param {string} id */

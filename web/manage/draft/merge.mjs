@@ -13,6 +13,8 @@
 
 /** The items of these lists have ids. */
 const LISTS = ["contests", "candidates", "details"];
+/** These fields only serve the editor. */
+const UNSAVED = ["aside", "typedOver", "isRespelled"];
 const FOR_ANY_METHOD = /^(quorum|abstention|ties|limits|terms|seat_names|reserves|things)/;
 
 /** Spaces at the ends are not saved, and neither is the difference between empty and missing. @param {unknown} value @returns {unknown} */
@@ -21,7 +23,9 @@ function normal(value) {
   if (Array.isArray(value)) return value.length ? value.map(normal) : "";
   if (typeof value !== "object" || value === null) return value ?? "";
   const entries = Object.entries(value).map(([name, inner]) => [name, normal(inner)]);
-  return { ...Object.fromEntries(entries.filter(([name, inner]) => inner !== "" && name !== "aside").sort()) };
+  return {
+    ...Object.fromEntries(entries.filter(([name, inner]) => inner !== "" && !UNSAVED.includes(String(name))).sort()),
+  };
 }
 
 /** @param {unknown} first @param {unknown} second */
@@ -47,6 +51,7 @@ export function mergeDrafts(base, mine, theirs, preferred = "mine") {
     const [before, own, saved] = sides;
     if (same(before, saved) || same(own, saved)) return own;
     if (same(before, own)) return saved;
+    if (own?.isRespelled && !saved) return saved; // A candidate who has left stays out, however the name is spelled.
     if (sides.every(Array.isArray)) return LISTS.includes(place.field) ? list(sides, place) : conflict(sides, place);
     if (!sides.every((side) => side && typeof side === "object")) return conflict(sides, place);
     return isRedefined(sides) ? conflict(sides, place) : fields(sides, place.name);
@@ -80,7 +85,7 @@ export function mergeDrafts(base, mine, theirs, preferred = "mine") {
  * @param {any[]} sides
  */
 function isRedefined([base, mine, theirs]) {
-  if (mine.method === theirs.method) return !same(mine.name, theirs.name);
+  if (mine.method === theirs.method) return !same(mine.isRespelled ? base.name : mine.name, theirs.name);
   const unchanged = mine.method === base.method ? mine : theirs;
   const rules = Object.keys({ ...base.rules, ...unchanged.rules }).filter((rule) => !FOR_ANY_METHOD.test(rule));
   return (

@@ -14,5 +14,5 @@ export async function readReaders() {
 /** @param {{contact?: string}} draft */
 export function readersRow({ contact }) {
   const readers = forMembers ? "readers.members" : "readers.anybody";
-  return { name: t("readers"), text: t(contact ? `${readers}.contact` : readers) };
+  return { label: t("readers"), text: t(contact ? `${readers}.contact` : readers) };
 }

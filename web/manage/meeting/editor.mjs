@@ -7,7 +7,7 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { newMotion, usualAnswers } from "../contests/contest.mjs";
 import { Screen as ContestList } from "../contests/list.mjs";
-import { ballotFields } from "../contests/tidy.mjs";
+import { tidyContest } from "../contests/tidy.mjs";
 import { Edit } from "../draft/edit.mjs";
 import { forget, keep, kept } from "../draft/keep.mjs";
 import { namingField } from "../questions/naming.mjs";
@@ -115,7 +115,11 @@ export class Editor extends ContestList {
     if (saved?.length && edit?.election.title === titleOf(saved[0])) draft.title = titleOf(draft.contests[0]);
     let added;
     const add = async () => {
-      const fields = { ...ballotFields(draft.contests), one_office: draft.one_office, ...ownNaming(desk, draft) };
+      const fields = {
+        contests: draft.contests.map(tidyContest),
+        one_office: draft.one_office,
+        ...ownNaming(desk, draft),
+      };
       added = await api.post(`${desk.meetingPath}/votes`, fields);
     };
     if (await desk.try(edit ? () => edit.save() : add)) this.#leave(added);

@@ -9,7 +9,7 @@ import { firstFault } from "../contests/checks.mjs";
 import { ContestForm, NO_ROLL } from "../contests/form.mjs";
 import { majorityFields } from "../contests/majority.mjs";
 import { answerFields } from "../contests/parts.mjs";
-import { questionOf } from "../contests/tidy.mjs";
+import { tidyContest } from "../contests/tidy.mjs";
 import { Form } from "../form.mjs";
 import { blankMotion } from "./editor.mjs";
 import { itemsOf } from "./items.mjs";
@@ -66,7 +66,7 @@ export class Floor extends Component {
     const fault = firstFault([motion]);
     if (fault) return desk.refuse(fault.field, fault.text);
     await desk.try(async () => {
-      const vote = await api.post(`${desk.meetingPath}/votes`, { questions: [questionOf(motion)], amends });
+      const vote = await api.post(`${desk.meetingPath}/votes`, { contests: [tidyContest(motion)], amends });
       form.clear();
       document.getElementById("floor")?.removeAttribute("open");
       await putFirst(desk, [vote]);

@@ -27,7 +27,10 @@ export function electionNamingField(desk) {
   if (draft.scheme === TRUSTEE_SCHEME && election.scheme === TRUSTEE_SCHEME) return nothing;
   const gainsTrustees = isNamed(election) && election.trustees?.length;
   const secret = gainsTrustees ? TRUSTEE_SCHEME : DEFAULT_SCHEME;
-  return namingField(isNamed(draft), (named) => desk.type({ scheme: named ? NAMED_SCHEME : secret }));
+  return namingField(isNamed(draft), (named) => {
+    desk.type({ scheme: named ? NAMED_SCHEME : secret });
+    desk.try(() => desk.save());
+  });
 }
 
 /** @param {Desk} desk @param {{id: string, scheme: string}} vote An election, a meeting's list, or one of its votes. */

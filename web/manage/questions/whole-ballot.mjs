@@ -6,8 +6,6 @@ import { html, nothing } from "../../ui/page.mjs";
 import { prose } from "../../ui/text.mjs";
 import { namedNotice } from "../../vote/marking.mjs";
 import { Component } from "../component.mjs";
-import { questionOf } from "../contests/tidy.mjs";
-import { NEW } from "../route.mjs";
 import { Example } from "./example.mjs";
 
 export class WholeBallot extends Component {
@@ -18,11 +16,9 @@ export class WholeBallot extends Component {
     return this.#examples.every(({ isAnswered }) => isAnswered);
   }
 
-  /** @param {string} [label] @param {unknown} [actions] @param {string} [unanswered] Is shown at each such question. */
-  view(label = t("whole.mark"), actions = nothing, unanswered = "") {
-    const { title, description, contests, one_office: oneOffice } = this.desk.draft;
-    const { id, questions: saved } = this.desk.election;
-    const questions = id === NEW ? contests.map(questionOf) : saved;
+  /** @param {any[]} questions @param {string} label @param {unknown} [actions] @param {string} [unanswered] Is shown at each such question. */
+  view(questions, label, actions = nothing, unanswered = "") {
+    const { title, description, one_office: oneOffice } = this.desk.draft;
     if (!questions.length) return nothing;
     const shown = (question, at) => {
       this.#examples[at] ??= new Example(this.desk);

@@ -1,4 +1,4 @@
-// What an organiser takes along: the result for a spreadsheet, the election as a file for the next time.
+// The result for a spreadsheet.
 
 import { blankMeansAbstain } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
@@ -9,17 +9,7 @@ import { idle } from "../../ui/charts/story.mjs";
 import { textOf } from "../../ui/charts/wording.mjs";
 import { storiesOf } from "../../ui/charts.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { bodyOf, draftOf } from "../draft/draft.mjs";
 import { sheet } from "./sheet.mjs";
-
-/** The election as `ballot organiser draft` reads it. */
-export function electionFile(election) {
-  const { opens_at, closes_at, counts_at, ...body } = bodyOf(draftOf(election));
-  const { one_office: __, needs_quorum: _, contests, ...rest } = body;
-  const { questions, one_office: oneOffice } = election;
-  const dates = election.status === "draft" ? { opens_at, closes_at, counts_at } : {};
-  return `${JSON.stringify({ ...rest, questions, ...(oneOffice && { one_office: oneOffice }), ...dates }, null, 2)}\n`;
-}
 
 const COLUMNS = [
   "question",

@@ -19,7 +19,7 @@ import { namedVotesOf, whoVotedHow } from "../questions/naming.mjs";
 import { address } from "../route.mjs";
 import { takesTurns } from "../trustee-keys.mjs";
 import { heldCount, isCountHeld } from "./count-wait.mjs";
-import { electionFile, resultSheet } from "./files.mjs";
+import { resultSheet } from "./files.mjs";
 import { GivingUp, lostKeys } from "./giving-up.mjs";
 import { Rulings } from "./rulings.mjs";
 
@@ -127,7 +127,7 @@ export class Screen extends Component {
       <section class="files no-print"><h2>${t("results.files")}</h2>
         <ul>
           <li>${button(t("results.csv"), { kind: "quiet", onClick: () => saveFile(`${title}.csv`, resultSheet(this.#results), "text/csv") })}</li>
-          <li>${button(t("results.again"), { kind: "quiet", onClick: () => saveFile(`${title}.json`, electionFile(this.desk.election), "application/json") })}</li>
+          <li>${button(t("results.again"), { kind: "quiet", onClick: () => this.desk.try(() => saveElection(this.desk)) })}</li>
           <li><a class="button quiet" href="/e/#${id}">${t("results.page")}</a></li>
           <li><a class="button quiet" href="/check/#${id}">${t("results.check")}</a></li>
         </ul>
@@ -141,4 +141,10 @@ export class Screen extends Component {
     const title = t("results.tell.title");
     return confirmStep(this.desk, { title, yes: t("results.tell"), mail: { kind: "result" }, onYes });
   }
+}
+
+/** The file opens as the same draft that a copy would be. @param {import("../desk.mjs").Desk} desk */
+async function saveElection({ path, election }) {
+  const copy = await api.get(`${path}/file`);
+  saveFile(`${election.title}.json`, `${JSON.stringify(copy, null, 2)}\n`, "application/json");
 }

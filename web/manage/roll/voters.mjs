@@ -10,8 +10,8 @@ import { lettersNote, savedNote } from "../codes/notes.mjs";
 import { wayQuestion } from "../codes/way.mjs";
 import { Component } from "../component.mjs";
 import { unusedGroups } from "../questions/groups.mjs";
+import { readRoute } from "../route.mjs";
 import { readRoundSecrecy } from "../secrecy.mjs";
-import { skipsTrustees } from "../stages.mjs";
 import { ListUpload } from "./list-upload.mjs";
 import { saveRoll } from "./roll-file.mjs";
 import { RollList } from "./roll-list.mjs";
@@ -48,7 +48,7 @@ export class Screen extends Component {
     const { eid, status, title, late_voters: isLate, roll_size: size, issued, on_paper: onPaper } = desk.election;
     const mayPrepare = status === "draft" && !desk.isObserver;
     const mayAdd = mayPrepare || (isLate && status === "open" && !desk.isObserver && !desk.election.meeting);
-    const next = () => desk.go(skipsTrustees(desk.election) ? "dates" : "trustees");
+    const next = () => desk.go(desk.meeting ? "trustees" : "summary");
     const onward = button(t("onward"), { kind: upload.list.voters.length ? "plain" : "main", onClick: next });
     return html`
       <h1>${t(eid ? "stage.voters" : "voters")}</h1>
@@ -89,7 +89,7 @@ export class Screen extends Component {
       return choice({ name, value: name, type: "checkbox", label: t(key), about: t(`${key}.hint`), checked, onChange });
     };
     return html`${setting("late_voters", "voters.late")}
-      <details class="rare" id="on-paper" ?open=${desk.election.paper}>
+      <details class="rare" id="on-paper" ?open=${desk.election.paper || readRoute(location.hash).part === "on-paper"}>
         <summary>${t("stage.paper")}</summary>${setting("paper", "paper.allow")}
       </details>
       <p><a class="button quiet" href="#${desk.election.id}/proxies">${t("stage.proxies")}</a></p>`;

@@ -4,6 +4,7 @@
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { candidateTable } from "../contests/candidates.mjs";
+import { facesYesOrNo } from "../contests/checks.mjs";
 import { byMethod, methodsFor, seatsOf } from "../contests/contest.mjs";
 import { methodName, seatsField } from "../contests/parts.mjs";
 
@@ -18,5 +19,5 @@ export function candidateFields(form) {
     options: [...new Set([...methods, contest.method])].map((name) => [name, methodName(name)]),
   });
   const lacking = html`<p class="hint">${t("way.lacking")}</p>`;
-  return html`<div class="halves">${candidateTable(form, true)}<div>${seatsField(form)}${method}${seatsOf(contest) > 1 ? lacking : nothing}</div></div>`;
+  return html`<div class="halves"><div>${candidateTable(form, true)}${facesYesOrNo(contest) ? html`<p class="hint">${t("options.yes_no")}</p>` : nothing}</div><div>${seatsField(form)}${method}${seatsOf(contest) > 1 ? lacking : nothing}</div></div>`;
 }

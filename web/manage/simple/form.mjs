@@ -1,12 +1,12 @@
 // @ts-check
-// A simple vote on one screen: the question, who votes, and until when. It edits the same draft as the full editor.
+// A simple vote on one screen: the question, who votes, and until when. It edits the same draft as the summary does.
 
 import { api, shortForm } from "../../ui/api.mjs";
 import { button, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, svg } from "../../ui/page.mjs";
 import { firstFault } from "../contests/checks.mjs";
-import { isBegun, MOST_CONTESTS } from "../contests/contest.mjs";
+import { isBegun, MOST_CONTESTS, newElection, newMotion } from "../contests/contest.mjs";
 import { ContestForm } from "../contests/form.mjs";
 import { textField } from "../contests/parts.mjs";
 import { deleting } from "../draft/deleting.mjs";
@@ -16,8 +16,8 @@ import { ListField } from "../roll/list-field.mjs";
 import { MEETING_FROM_START } from "../route.mjs";
 import { candidateFields } from "./candidates.mjs";
 import { Deadline } from "./deadline.mjs";
-import { obstacleIn } from "./sending.mjs";
-import { election, motion, proposedTitle, startFrom, startingPointOf } from "./starting-points.mjs";
+import { obstacleIn } from "./obstacle.mjs";
+import { proposedTitle, startFrom, startingPointOf } from "./starting-points.mjs";
 
 /** @import { Contest } from "../contests/contest.mjs" */
 
@@ -41,7 +41,7 @@ export class Screen {
     this.desk = desk;
     this.list = new ListField(desk);
     this.deadline = new Deadline(desk);
-    if (this.#isEmpty) desk.draft.contests = [motion()];
+    if (this.#isEmpty) desk.draft.contests = [newMotion()];
   }
 
   /** The form does not wait for the last election, and works without it. */
@@ -82,7 +82,7 @@ export class Screen {
           ${obstacle ? notice({ text: t(`simple.obstacle.${obstacle}`) }) : nothing} ${desk.problems()}
           <div class="actions">
             ${button(t(obstacle ? "onward" : "simple.review"), { kind: "main", type: "submit" })}
-            ${button(t("simple.more"), { kind: "quiet", onClick: () => this.#openEditor() })}
+            ${button(t("simple.more"), { kind: "quiet", onClick: () => this.#openSummary() })}
           </div>
         </div>
       </form>
@@ -120,7 +120,7 @@ export class Screen {
       };
       return button(t(key), { kind: "quiet", onClick: add });
     };
-    const more = html`<div class="tools">${adding("simple.add.motion", motion)}${adding("simple.add.people", election)}</div>`;
+    const more = html`<div class="tools">${adding("simple.add.motion", newMotion)}${adding("simple.add.people", newElection)}</div>`;
     return html`${isSingle && title === proposedTitle(desk.draft.contests) ? nothing : titleField}
       ${contests.map((contest, number) => this.#question(contest, number))}
       ${isSingle || contests.length >= MOST_CONTESTS ? nothing : more}`;
@@ -150,10 +150,10 @@ export class Screen {
     desk.type(isProposed ? { title: proposedTitle(desk.draft.contests) } : {});
   }
 
-  #openEditor() {
+  #openSummary() {
     const isEmpty = this.#isEmpty;
     if (isEmpty) this.desk.draft.contests = [];
-    this.desk.go(isEmpty ? "about" : "questions");
+    this.desk.go(isEmpty ? "about" : "summary");
   }
 
   #review() {

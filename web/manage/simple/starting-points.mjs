@@ -13,11 +13,6 @@ import { isBegun, newElection, newMotion } from "../contests/contest.mjs";
 
 const MAX_TITLE = 200;
 
-/** The ballot adds "Abstain" in each voter's language. */
-export const motion = (text = "") => newMotion(text, t("kind.motion.options").split("|"));
-
-export const election = (text = "") => newElection(text, "plurality");
-
 /** @param {Draft} draft @returns {StartingPoint} */
 export function startingPointOf({ contests }) {
   if (contests.length > 1) return "annual";
@@ -29,13 +24,13 @@ export function startFrom(draft, point) {
   const before = startingPointOf(draft);
   const typed = before === "annual" ? [] : draft.contests.filter(isBegun);
   const fresh = {
-    motion: () => [motion(typed[0]?.text)],
-    people: () => [election(typed[0]?.text)],
+    motion: () => [newMotion(typed[0]?.text)],
+    people: () => [newElection(typed[0]?.text)],
     annual: () => [
       ...structuredClone(typed),
-      motion(t("simple.annual.accounts")),
-      motion(t("simple.annual.discharge")),
-      election(t("simple.annual.chair")),
+      newMotion(t("simple.annual.accounts")),
+      newMotion(t("simple.annual.discharge")),
+      newElection(t("simple.annual.chair")),
     ],
   };
   const earlier = draft.aside?.[point];

@@ -10,7 +10,6 @@ import { html, nothing } from "../../ui/page.mjs";
 import { worded } from "../../ui/rules.mjs";
 import { prose } from "../../ui/text.mjs";
 import { namedNotice } from "../../vote/marking.mjs";
-import { address } from "../route.mjs";
 
 /** @typedef {import("#api").Schemas["Question"]} Question */
 
@@ -30,13 +29,13 @@ function row(question, number, all) {
         ${asWritten(worded(question).options.join(" · "))} ${fullText(wording)}</div>`;
 }
 
-/** @param {import("../desk.mjs").Desk} desk */
-export function ballotSummary({ page, election }) {
-  const { id, description, questions, one_office: oneOffice, attachments } = election;
+/** @param {import("../desk.mjs").Desk} desk @param {Question[]} questions */
+export function ballotSummary({ page, election, draft }, questions) {
+  const { id, attachments } = election;
+  const { description, one_office: oneOffice } = draft;
   return html`<section class="card ballot-summary"><h2>${t("open.ballot")}</h2>
-    ${namedNotice(election)} ${description ? prose(description) : nothing}
+    ${namedNotice(draft)} ${description ? prose(description) : nothing}
     ${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing} ${attachmentList(page, id, attachments)}
     ${questions.map(row)}
-    <a href=${address(id, "try")}>${t("open.ballot.try")}</a>
   </section>`;
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// The end of the simple way: what became of the invitations, and what happens next.
+// After the review: what became of the invitations, and what happens next.
 
 import { progress } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
@@ -7,7 +7,9 @@ import { html, nothing } from "../../ui/page.mjs";
 import { staySignedIn } from "../account/staying.mjs";
 import { Component } from "../component.mjs";
 import { Report } from "../dashboard/mail.mjs";
+import { holdsTheOnlyKey } from "../next.mjs";
 import { address } from "../route.mjs";
+import { mayDraft } from "../stages.mjs";
 
 export class Screen extends Component {
   isAlone = true;
@@ -20,10 +22,12 @@ export class Screen extends Component {
 
   view() {
     const { mail } = this;
-    const { id, closes_at: closes, trustees } = this.desk.election;
+    const { id, closes_at: closes, trustees, count_waits: waits } = this.desk.election;
     const [sent, total] = [mail.count({ kind: "invitation", state: "sent" }), mail.count({ kind: "invitation" })];
     const isDone = !mail.isMoving && total > 0 && sent === total;
-    const isKeyHolder = trustees.some(({ node }) => !node);
+    const isCountedAtOnce = !waits && trustees.every(({ node }) => node);
+    const usual = isCountedAtOnce ? "simple.next" : "open.closes";
+    const next = holdsTheOnlyKey(this.desk.election) ? "simple.next.key" : usual;
     const heading = mail.isMoving ? t("simple.sending") : t("simple.sent", { count: sent });
     return html`<div class="narrow sent">
       <div class="card">
@@ -31,10 +35,10 @@ export class Screen extends Component {
         <h1 aria-live="polite">${heading}</h1>
         ${mail.isMoving ? html`${progress({ label: t("simple.sending.count", { sent, total }), value: sent, max: total })}${mail.forecast.during()}` : nothing}
         ${mail.isMoving || isDone ? nothing : mail.view()} ${this.desk.problems()}
-        <p>${closes ? t(isKeyHolder ? "simple.next.key" : "simple.next", { time: moment(closes) }) : t("open.byhand")}</p>
+        <p>${closes ? t(next, { time: moment(closes) }) : t("open.byhand")}</p>
         <a class="button main" href=${address(id, "live")}>${t("overview.follow")}</a>
       </div>
-      <p>${t("reissue.typo")} <a href=${address(id, "reissue")}>${t("live.again")}</a></p>
+      <p ?hidden=${!mayDraft()}>${t("reissue.typo")} <a href=${address(id, "reissue")}>${t("live.again")}</a></p>
       ${staySignedIn()}
     </div>`;
   }

@@ -1,0 +1,96 @@
+// @ts-check
+// A draft in a few rows. Each says what holds or what is missing, and leads to the screen that changes it.
+
+import { countSentence } from "../../e/state.mjs";
+import { isNamed } from "../../lib/scheme/name.mjs";
+import { asWritten } from "../../ui/components.mjs";
+import { moment, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { worded } from "../../ui/rules.mjs";
+import { closing } from "../dashboard/figures.mjs";
+import { holdsTheOnlyKey } from "../next.mjs";
+import { keptList } from "./keep.mjs";
+
+/**
+ * @import { Desk, Election } from "../desk.mjs"
+ * @import { Step } from "../next.mjs"
+ * @typedef {{screen?: string, label: string, text: unknown}} Row One that cannot be changed has no `screen`.
+ */
+
+/** @param {Election["questions"][number]} question */
+const contenders = (question) => (question.method === "motion" ? question.text : worded(question).options.join(", "));
+
+/** @param {Desk} desk @returns {Row} */
+export function questionsRow({ election, draft }) {
+  const text = election.first_round
+    ? t("second.between", { names: election.questions.map(contenders).join("; ") })
+    : asWritten(draft.contests.map((contest) => contest.text).join(" · "));
+  return { screen: "questions", label: t("stage.questions"), text };
+}
+
+/** @param {Desk} desk @returns {Row} */
+export function votersRow({ election }) {
+  const facts = [t("open.voters", { count: election.roll_size })];
+  if (election.way !== "mail") facts.push(t(`codes.way.${election.way}`));
+  if (election.paper) facts.push(t("stage.paper"));
+  if (election.proxies) facts.push(t("stage.proxies"));
+  if (keptList(election.id)) facts.push(t("summary.list"));
+  return { screen: "voters", label: t("stage.voters"), text: facts.join(" · ") };
+}
+
+/** When voting will begin, or null if it begins at once. @param {{opens_at: string | null}} draft */
+export const laterOpening = ({ opens_at: opens }) => (opens && Date.parse(opens) > Date.now() ? opens : null);
+
+/** @param {Desk} desk @returns {Row} */
+export function datesRow({ election, draft }) {
+  const opens = laterOpening(draft);
+  const sentences = [
+    opens && t("open.opens", { time: moment(opens) }),
+    closing(draft),
+    countSentence({ ...election, count_waits: draft.count_waits, counts_at: draft.counts_at }),
+  ];
+  return { screen: "dates", label: t("stage.dates"), text: sentences.filter(Boolean).join(" ") };
+}
+
+/** @param {Election} election */
+function secrecySentence(election) {
+  const count = election.trustees.filter(({ node }) => !node).length;
+  if (isNamed(election)) return t("summary.named");
+  if (!count) return t("summary.no_trustees");
+  return holdsTheOnlyKey(election) ? t("own.only") : t("trustees.needed", { needed: election.keys_needed, count });
+}
+
+/** @param {Desk} desk @returns {Row} */
+export function secrecyRow({ election, isCorrecting }) {
+  return { screen: isCorrecting ? "" : "trustees", label: t("summary.secrecy"), text: secrecySentence(election) };
+}
+
+/** @param {Desk} desk @returns {Row} */
+export function documentsRow({ election, isCorrecting }) {
+  const names = election.attachments.map(({ name }) => name).join(" · ");
+  const text = names ? asWritten(names) : t("summary.none");
+  return { screen: isCorrecting ? "" : "documents", label: t("summary.documents"), text };
+}
+
+/** @param {Desk} desk @returns {Row} */
+export function nominationsRow({ election }) {
+  const positions = (election.contests ?? []).filter(({ nominations }) => nominations).map(({ text }) => text);
+  return { screen: "nominations", label: t("stage.nominations"), text: asWritten(positions.join(" · ")) };
+}
+
+/** @param {Desk} desk @param {string} screen @param {string} name */
+export const changeLink = (desk, screen, name) =>
+  html`<a class="change" href=${desk.addressOf(screen)} aria-label=${t("open.change.of", { name })}>${t("open.change")}</a>`;
+
+/** @param {Desk} desk @param {Row[]} rows @param {Step[]} faults What is missing. Each is shown in the row of its screen. */
+export function summaryRows(desk, rows, faults) {
+  /** @param {Row} row */
+  const line = ({ screen, label, text }) => {
+    const fault = faults.find((step) => step.screen === screen);
+    const content = fault
+      ? html`<span class="tag warn">${t("summary.missing")}</span> ${t(fault.key, fault.values)}`
+      : text;
+    return html`<div><dt>${label}</dt><dd>${content}</dd>${screen ? html`<dd>${changeLink(desk, screen, label)}</dd>` : nothing}</div>`;
+  };
+  return html`<dl class="card summary">${rows.map(line)}</dl>`;
+}

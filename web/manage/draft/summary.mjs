@@ -1,0 +1,114 @@
+// @ts-check
+// The one page of a draft, whether it is new, a copy, a further round or a correction.
+
+import { asWritten, button } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { Component } from "../component.mjs";
+import { missing } from "../next.mjs";
+import { enrol } from "../review/sending.mjs";
+import { ListField } from "../roll/list-field.mjs";
+import { address, NEW } from "../route.mjs";
+import { mayDraft } from "../stages.mjs";
+import { deleting } from "./deleting.mjs";
+import { forgetList, isCarried, keptList } from "./keep.mjs";
+import { readersRow, readReaders } from "./readers.mjs";
+import {
+  changeLink,
+  datesRow,
+  documentsRow,
+  nominationsRow,
+  questionsRow,
+  secrecyRow,
+  summaryRows,
+  votersRow,
+} from "./summary-rows.mjs";
+
+export class Screen extends Component {
+  isAlone = true;
+  /** A correction shows its contests on this page. @type {import("./unfolded-contests.mjs").UnfoldedContests | undefined} */
+  #contests;
+
+  async load() {
+    const { desk } = this;
+    if (desk.isCorrecting) {
+      const { UnfoldedContests } = await import("./unfolded-contests.mjs");
+      this.#contests = new UnfoldedContests(desk, () => this.#rows());
+      await this.#contests.load();
+    } else if (desk.election.id === NEW) {
+      await this.#create();
+    } else {
+      await this.#enrolCarriedList().catch(desk.report);
+    }
+    await readReaders();
+  }
+
+  /** What keeps it from being saved can be mended on the screen that this leads to. */
+  async #create() {
+    const { desk } = this;
+    if (!desk.draft.title.trim()) return desk.redirect("about");
+    const screen = location.hash;
+    const saved = await desk.save().catch(() => null);
+    if (location.hash === screen) desk.redirect(saved ? "summary" : "questions");
+  }
+
+  /** The list from the short form was confirmed there. Only letters and refused lines still need the organiser. */
+  async #enrolCarriedList() {
+    const { desk } = this;
+    const { election } = desk;
+    if (!isCarried(election.id) || election.roll_size || election.way !== "mail") return;
+    const { voters, reading } = new ListField(desk);
+    if (!voters.length || voters.some(({ email }) => !email)) return;
+    const refused = await enrol(desk, election, voters);
+    if (!refused.length && !reading.refused.length) forgetList(election.id);
+    if (desk.election?.id === election.id) await desk.reload();
+  }
+
+  view() {
+    const { desk } = this;
+    if (desk.election.id === NEW) return nothing;
+    const title = desk.isCorrecting ? t("live.again") : asWritten(desk.draft.title);
+    return html`<div class="list draft-summary">
+      <div class="headline"><h1>${title}</h1>${desk.isCorrecting ? nothing : changeLink(desk, "about", t("stage.about"))}</div>
+      ${this.#contests?.form() ?? this.#ofSavedDraft()}
+    </div>`;
+  }
+
+  #ofSavedDraft() {
+    const { desk } = this;
+    const copy = html`<p class="under"><a class="button quiet" href=${desk.addressOf("copy")}>${t("stage.copy")}</a></p>`;
+    return html`${this.#rows()} ${this.#extras()} ${desk.problems()}
+      <div class="actions">${button(t("simple.review"), { kind: "main", onClick: () => desk.go("review") })}</div>
+      <div class="tools">${mayDraft() ? copy : nothing} ${deleting(desk)}</div>`;
+  }
+
+  get #takesNominations() {
+    const { election, draft } = this.desk;
+    return Boolean(election.nominations) || draft.contests.some(({ nominations }) => nominations);
+  }
+
+  #rows() {
+    const { desk } = this;
+    const { election, draft } = desk;
+    const common = [votersRow(desk), datesRow(desk), secrecyRow(desk), readersRow(draft), documentsRow(desk)];
+    if (desk.isCorrecting) {
+      const name = { screen: "about", label: t("stage.about"), text: asWritten(draft.title) };
+      return summaryRows(desk, [name, ...common], []);
+    }
+    const faults = missing(election);
+    if (!election.roll_size && keptList(election.id)) faults.unshift({ screen: "voters", key: "summary.list" });
+    const nominations = this.#takesNominations ? [nominationsRow(desk)] : [];
+    return summaryRows(desk, [questionsRow(desk), ...nominations, ...common], faults);
+  }
+
+  /** What most votes do without. */
+  #extras() {
+    const { id, first_round: isFurtherRound, organiser_key: hasCodes } = this.desk.election;
+    /** @param {string} name */
+    const link = (name, screen = name) => html`<li><a href=${address(id, screen)}>${t(`stage.${name}`)}</a></li>`;
+    return html`<ul class="extras" aria-label=${t("simple.more")}>
+      ${hasCodes ? link("letters") : nothing} ${this.#takesNominations || isFurtherRound ? nothing : link("nominations")}
+      ${link("committee")} ${link("paper", "voters/on-paper")} ${link("proxies")}
+    </ul>`;
+  }
+}

@@ -1,0 +1,117 @@
+// @ts-check
+// Sends a correction, which replaces the vote that it corrects.
+
+import { timeLimit } from "../../lib/client/nodes.mjs";
+import { api, Refused } from "../../ui/api.mjs";
+import { notice } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { loadCodeTools } from "../codes/loading.mjs";
+import { Component } from "../component.mjs";
+import { correctionBody } from "../draft/draft.mjs";
+import { Form } from "../form.mjs";
+import { holdsTheOnlyKey } from "../next.mjs";
+import { address } from "../route.mjs";
+import { OwnKey } from "../simple/own-key.mjs";
+import { openAndInvite } from "./sending.mjs";
+
+/** A long roll takes a while to copy and to open. */
+const PATIENCE_MS = 600_000;
+
+export class Correcting extends Component {
+  /** After a lost answer, the same request goes on where it stopped. */
+  #key = crypto.randomUUID();
+  form = new Form(this.desk, "", `reissue:${this.desk.election.id}`, { reason: "" });
+  ownKey = new OwnKey(this.desk);
+  scheme = this.desk.election.scheme;
+
+  /** A key serves one vote, so an organiser who holds the only one makes a new one. */
+  async load() {
+    const { election } = this.desk;
+    if (holdsTheOnlyKey(election) && election.way === "mail" && !election.first_round) await this.ownKey.require();
+  }
+
+  /** @returns {import("../next.mjs").Step[]} */
+  get faults() {
+    const isLate = Date.parse(this.desk.draft.closes_at ?? "") <= Date.now();
+    return isLate ? [{ screen: "dates", key: "next.dates" }] : [];
+  }
+
+  /** Trustees must make new keys, and a code file must sign the opening. */
+  get #needsMoreSteps() {
+    const { trustees, way } = this.desk.election;
+    return !this.ownKey.isChosen && (way !== "mail" || trustees.some(({ node }) => !node));
+  }
+
+  get label() {
+    return t(this.#needsMoreSteps ? "reissue.continue" : "reissue.send");
+  }
+
+  /** @returns {import("#api").Schemas["TrialBody"]} */
+  get mail() {
+    const { reason } = this.form.values;
+    const { basis: _, ...reissue } = correctionBody(this.desk.election, this.desk.draft);
+    return this.#needsMoreSteps ? { kind: "cancellation", reason } : { kind: "invitation", reason, reissue };
+  }
+
+  voters() {
+    return html`<p class="voters">${t("open.voters", { count: this.desk.election.roll_size })}</p>`;
+  }
+
+  fields() {
+    const { election, mails } = this.desk;
+    return html`${mails ? this.form.field("reason", { label: t("reissue.reason"), maxlength: 1000 }) : nothing}
+      ${election.converted ? notice({ kind: "warn", text: t("reissue.converted") }) : nothing}
+      ${this.ownKey.isChosen ? html`<h2>${t("reissue.key")}</h2><p>${t("reissue.key.text")}</p>${this.ownKey.view()}` : nothing}`;
+  }
+
+  consequences() {
+    const { issued, on_paper: onPaper, proxies_given: proxies, withdrawn } = this.desk.election;
+    const count = issued + onPaper;
+    const sentences = [
+      t(this.#needsMoreSteps ? "reissue.later" : "reissue.links"),
+      withdrawn.flat().length > 0 && t("reissue.withdrawn"),
+      proxies && t("reissue.proxies"),
+    ];
+    const title = count ? t("reissue.voted", { count }) : t("reissue.nobody");
+    return notice({ kind: count ? "warn" : "info", title, text: sentences.filter(Boolean).join(" ") });
+  }
+
+  /** Returns the address that follows. Throws Stopped, Refused, NoAnswer. */
+  async send() {
+    const { desk } = this;
+    const original = desk.election.id;
+    let corrected = await this.#replace();
+    if (this.ownKey.isChosen) {
+      corrected = await api.get(`/api/elections/${corrected.id}?consistency=linearizable`);
+      await this.ownKey.enrol(corrected);
+      corrected = await openAndInvite(desk, corrected, { reason: this.form.values.reason });
+    }
+    this.form.clear();
+    if (desk.election?.id === original) desk.discard();
+    return address(corrected.id, corrected.status === "open" ? "sent" : "next");
+  }
+
+  /** Returns the corrected election. @returns {Promise<import("../desk.mjs").Election>} */
+  async #replace() {
+    const { desk } = this;
+    const { election, draft, path } = desk;
+    const isSigned = election.way !== "mail" && election.status !== "cancelled";
+    const query = isSigned ? `?order=${await (await loadCodeTools()).orderFor(desk, election, "cancel", {})}` : "";
+    const body = { ...correctionBody(election, draft), reason: this.form.values.reason };
+    if (this.ownKey.isChosen) Object.assign(body, { send: false, mail: false });
+    try {
+      const headers = { "Idempotency-Key": this.#key };
+      return await (
+        await api.ask("POST", `${path}/reissue${query}`, body, headers, { signal: timeLimit(PATIENCE_MS) })
+      ).json();
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      this.#key = crypto.randomUUID();
+      // If only the opening failed, the corrected draft shows what it lacks.
+      const { replaced_by: replacement } = await api.get(path);
+      if (!replacement || error.refusal === "CannotReissue") throw error;
+      return api.get(`/api/elections/${replacement}`);
+    }
+  }
+}

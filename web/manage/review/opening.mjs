@@ -1,0 +1,187 @@
+// @ts-check
+// Opens a draft and invites its voters. A vote from the short form is recorded only now, with its list.
+
+import { isNamed } from "../../lib/scheme/name.mjs";
+import { labelOf } from "../../lists/members.mjs";
+import { api, shortForm } from "../../ui/api.mjs";
+import { asWritten, field } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing, replaceHash } from "../../ui/page.mjs";
+import { checkbox } from "../choices.mjs";
+import { Stopped } from "../codes/prompt.mjs";
+import { Component } from "../component.mjs";
+import { wasInvited } from "../dashboard/invitations.mjs";
+import { Forecast } from "../dashboard/mail.mjs";
+import { forgetList, hasBegunSending, noteSending } from "../draft/keep.mjs";
+import { prepareOpening } from "../draft/opening.mjs";
+import { laterOpening } from "../draft/summary-rows.mjs";
+import { holdsTheOnlyKey, missing, trusteesWithoutKey } from "../next.mjs";
+import { ListField } from "../roll/list-field.mjs";
+import { firstItems, refusals } from "../roll/list-preview.mjs";
+import { address, NEW } from "../route.mjs";
+import { OwnKey } from "../simple/own-key.mjs";
+import { enrol, openAndInvite } from "./sending.mjs";
+
+const MAX_LISTED = 500;
+const KEY_MAKING = ["enrol", "deal", "confirm"];
+
+export class Opening extends Component {
+  /** The short form's list, until it is on the roll. @type {ListField | null} */
+  #list = null;
+  /** The lines that the nodes refused, although this page accepted them. @type {import("../../lists/reading.mjs").Refused[]} */
+  #refused = [];
+  #invites = this.desk.mails;
+  /** Whether everybody is mailed the dates; null where nobody was invited with others. @type {boolean | null} */
+  #mailsDates = null;
+  #offersKey = false;
+  /** The organisation's name as it is typed here; null if it is not asked for. @type {string | null} */
+  sender = null;
+  /** @type {import("#api").Schemas["TrialBody"]} */
+  mail = { kind: "invitation" };
+  ownKey = new OwnKey(this.desk);
+  forecast = new Forecast(this.desk);
+
+  async load() {
+    const { desk } = this;
+    const { election, draft, path } = desk;
+    if (election.id === NEW || hasBegunSending(election.id)) {
+      this.#list = new ListField(desk);
+      this.#offersKey = !isNamed(draft) && !election.trustees.length;
+    }
+    if (election.id === NEW) {
+      draft.organised_by ||= await lastSender();
+      this.sender = draft.organised_by;
+      return;
+    }
+    if (!election.organised_by) this.sender = "";
+    if (holdsTheOnlyKey(election) && trusteesWithoutKey(election)) await this.ownKey.require();
+    await Promise.all([this.forecast.load(), prepareOpening(desk, election), desk.trusteeKeys.load(election)]);
+    if (election.corrections.length && (await wasInvited(path))) this.#mailsDates = true;
+  }
+
+  get #voterCount() {
+    return this.#list ? this.#list.voters.length - this.#refused.length : this.desk.election.roll_size;
+  }
+
+  /** @returns {import("../next.mjs").Step[]} */
+  get faults() {
+    const { election, trusteeKeys, isUnsaved } = this.desk;
+    if (election.id === NEW) return [];
+    const faults = missing({ ...election, roll_size: this.#voterCount });
+    if (isUnsaved) faults.unshift({ screen: "questions", key: "next.unsaved" });
+    if (KEY_MAKING.includes(trusteeKeys.of(election)?.progress.stage ?? ""))
+      faults.push({ screen: "trustees", key: "prints.unready" });
+    return faults.filter(({ screen }) => screen !== "trustees" || !(this.#offersKey || this.ownKey.isChosen));
+  }
+
+  /** The ballot scheme that the vote will have. */
+  get scheme() {
+    return this.#offersKey ? this.ownKey.scheme : this.desk.draft.scheme;
+  }
+
+  get label() {
+    if (laterOpening(this.desk.draft)) return t("open.schedule");
+    return this.#isAllByMail ? t("simple.send", { count: this.#voterCount }) : t("open.go");
+  }
+
+  /** Whether nothing is left to do once the invitations are sent. */
+  get #isAllByMail() {
+    const { organiser_key: hasCodes, paper } = this.desk.election;
+    return this.#invites && !hasCodes && !paper;
+  }
+
+  voters() {
+    const count = t("open.voters", { count: this.#voterCount });
+    if (!this.#list) return html`<p class="voters">${count}</p>`;
+    const names = firstItems(this.#list.voters, MAX_LISTED, (voter) => asWritten(labelOf(voter)));
+    return html`<details class="voters"><summary>${count}</summary><ul tabindex="0">${names}</ul></details>
+      ${refusals([...this.#list.reading.refused, ...this.#refused])}`;
+  }
+
+  fields() {
+    const { desk } = this;
+    const setInvites = desk.updating((isChecked) => (this.#invites = isChecked));
+    const setDates = desk.updating((isChecked) => (this.#mailsDates = isChecked));
+    return html`${this.#senderField()} ${this.#offersKey || this.ownKey.isChosen ? this.ownKey.view() : nothing}
+      ${desk.mails && !this.#list ? [checkbox("invites", t("open.invite"), this.#invites, setInvites), this.forecast.before(desk.draft)] : nothing}
+      ${this.#mailsDates === null ? nothing : checkbox("dates", t("correct.dates"), this.#mailsDates, setDates)}`;
+  }
+
+  #senderField() {
+    if (this.sender === null) return nothing;
+    const { desk } = this;
+    const { contact } = desk.draft;
+    const onInput = desk.updating((name) => {
+      this.sender = name;
+      if (desk.election.id === NEW) desk.type({ organised_by: name });
+    });
+    const hint = contact ? t("simple.sender.hint", { contact }) : t("about.organised_by.hint");
+    return field({
+      name: "organised_by",
+      label: t("simple.sender"),
+      hint,
+      value: this.sender,
+      maxlength: 200,
+      onInput,
+    });
+  }
+
+  consequences() {
+    return html`<p class="small">${t("simple.final")} ${this.#list ? "" : t(whatStays(this.desk.election))}</p>`;
+  }
+
+  /** Returns the address that follows. It can be repeated. Throws Stopped, Refused, NoAnswer. */
+  async send() {
+    const { desk } = this;
+    const isAllByMail = this.#isAllByMail;
+    const shown = await this.#record();
+    const current = await api.get(`/api/elections/${shown.id}?consistency=linearizable`);
+    await this.#enrolList(current);
+    await this.ownKey.enrol(current);
+    if (!current.eid && !this.ownKey.isChosen) await desk.trusteeKeys.requireCompared(shown);
+    const opened = await openAndInvite(desk, current.eid ? current : shown, { invites: this.#invites });
+    if (this.#mailsDates) await api.post(`/api/elections/${shown.id}/mail`, { kind: "dates" });
+    forgetList(shown.id);
+    return address(shown.id, isAllByMail && opened.status === "open" ? "sent" : "live");
+  }
+
+  /** Returns the draft that was shown, with what was chosen here. It takes over nobody else's changes. */
+  async #record() {
+    const { desk } = this;
+    const { election } = desk;
+    const screen = location.hash;
+    const { scheme } = this;
+    if (election.id === NEW) {
+      desk.type({ scheme });
+      const saved = await desk.save();
+      noteSending(saved.id);
+      if (location.hash === screen) replaceHash(address(saved.id, "review"));
+      return saved;
+    }
+    const sender = this.sender?.trim() || election.organised_by;
+    if (sender === election.organised_by && scheme === election.scheme) return election;
+    const saved = await api.patch(desk.path, { organised_by: sender, scheme, version: election.version });
+    if (location.hash === screen) desk.take(saved);
+    return saved;
+  }
+
+  /** Nobody is left out without the organiser seeing it. @param {import("../desk.mjs").Election} election */
+  async #enrolList(election) {
+    if (!this.#list) return;
+    const known = this.#refused.length;
+    this.#refused = await enrol(this.desk, election, this.#list.voters);
+    if (this.#refused.length > known) throw new Stopped(t("simple.refused"));
+  }
+}
+
+/** The organisation of the organiser's latest election. @returns {Promise<string>} */
+async function lastSender() {
+  const { elections } = await shortForm("/api/elections?role=organiser&limit=1", "brief=1");
+  return elections[0]?.organised_by ?? "";
+}
+
+/** Where a code and a mailbox belong together, an address cannot be corrected. @param {import("../desk.mjs").Election} election */
+function whatStays({ late_voters: takesLateVoters, way }) {
+  if (!takesLateVoters) return "open.freezes.text";
+  return way === "both" ? "open.freezes.both" : "open.freezes.late";
+}

@@ -1,0 +1,81 @@
+// @ts-check
+// What the rules will do: who stands for several offices, who shares each limit, and which spellings are in doubt.
+
+import { asWritten, button } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { spellingsOf } from "../contests/people.mjs";
+import { keep, kept } from "../draft/keep.mjs";
+import { address } from "../route.mjs";
+import { candidatesWith, spellAlike, tellApart } from "./near-matches.mjs";
+
+/**
+ * @import { Contest } from "../contests/contest.mjs"
+ * @import { NearMatch } from "./near-matches.mjs"
+ * @typedef {import("#api").Schemas["Review"]} Review
+ */
+
+/** @param {Review["people"][number]} candidacies @param {boolean} hasOneOffice */
+function personSentence(candidacies, hasOneOffice) {
+  const name = spellingsOf(candidacies.map(({ text }) => text));
+  const offices = candidacies.map(({ title }) => title).join(" · ");
+  return t(hasOneOffice ? "effects.one_office" : "effects.several_offices", { name, offices });
+}
+
+/** @param {Review["limits"][number]} limit */
+function limitSentence({ name, at_most: most, at_least: least, candidates, restricts }) {
+  const names = candidates.join(", ");
+  const sentences = [t(names ? "effects.members" : "effects.nobody", { name, names })];
+  if (least) sentences.push(t("effects.at_least", { count: least }));
+  if (!restricts) sentences.push(t("effects.idle"));
+  else if (most !== null) sentences.push(t("effects.at_most", { count: most }));
+  return sentences.join(" ");
+}
+
+/** @param {Review} review */
+export function ruleEffects({ one_office: hasOneOffice, people, limits }) {
+  const offices = people.map((candidacies) => personSentence(candidacies, hasOneOffice));
+  if (hasOneOffice && !people.length) offices.push(t("effects.one_office.idle"));
+  if (!offices.length && !limits.length) return nothing;
+  const list = (/** @type {string[]} */ lines) => html`<ul>${lines.map((line) => html`<li>${line}</li>`)}</ul>`;
+  const titles = new Map(limits.map(({ contest, title }) => [contest, title]));
+  const contests = [...titles].map(([id, title]) => {
+    const sentences = limits.filter(({ contest }) => contest === id).map(limitSentence);
+    return html`<h3>${asWritten(title)}</h3>${list(sentences)}`;
+  });
+  return html`<section class="effects"><h2>${t("effects")}</h2>${offices.length ? list(offices) : nothing}${contests}</section>`;
+}
+
+/** A draft has no place to note that two texts differ on purpose, so this browser does. @param {string} id @param {NearMatch} match */
+const keyOf = (id, { mentions }) => `different:${id}:${JSON.stringify(mentions.map(({ text }) => text).sort())}`;
+/** For a browser that keeps nothing. @type {Set<string>} */
+const answered = new Set();
+
+/** The first near match that the organiser has not been asked about. @param {{id: string}} election @param {Review} review */
+export const openNearMatch = ({ id }, review) =>
+  review.near_matches.find((match) => !answered.has(keyOf(id, match)) && !kept(keyOf(id, match)));
+
+/**
+ * Asks whether two texts mean the same. A nomination or another vote of the meeting cannot be respelled from here.
+ * @param {{id: string, meeting?: string | null}} election @param {Contest[]} contests @param {NearMatch} match
+ * @param {(apply: () => unknown) => void} onChange It applies the answer, and saves it.
+ */
+export function nearMatchQuestion({ id, meeting }, contests, match, onChange) {
+  const [first, second] = match.mentions;
+  const isFixed = (/** @type {typeof first} */ { election, text }) =>
+    (meeting && election !== id) || candidatesWith(contests, match, text).some(({ nominated }) => nominated);
+  const spellings = [...(isFixed(second) ? [] : [first.text]), ...(isFixed(first) ? [] : [second.text])];
+  const same = spellings.map((text) =>
+    button(t("near.same", { text }), { onClick: () => onChange(() => spellAlike(contests, match, text)) }),
+  );
+  const elsewhere = html`<a class="button" href=${address(meeting || id, "nominations")}>${t("near.nominations")}</a>`;
+  const noteDifference = () => {
+    answered.add(keyOf(id, match));
+    keep(keyOf(id, match), true);
+    if (!match.detail && !meeting) tellApart(contests, match);
+  };
+  return html`<fieldset class="doubt-question">
+    <legend>${t(match.detail ? "near.answers" : "near.names", { first: first.text, second: second.text })}</legend>
+    <div class="actions">${same.length ? same : elsewhere} ${button(t("near.different"), { onClick: () => onChange(noteDifference) })}</div>
+  </fieldset>`;
+}

@@ -1,0 +1,131 @@
+// @ts-check
+// The ballot in the review. It can be tried out there, and by colleagues in a vote of their own.
+
+import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../../lib/scheme/name.mjs";
+import { ALL } from "../../lists/columns.mjs";
+import { readRoll } from "../../lists/roll.mjs";
+import { api } from "../../ui/api.mjs";
+import { button, notice } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { unopposedView } from "../../ui/unopposed.mjs";
+import { Work } from "../../ui/work.mjs";
+import { Component } from "../component.mjs";
+import { bodyOf } from "../draft/draft.mjs";
+import { IN_TAB } from "../draft/keep.mjs";
+import { Form } from "../form.mjs";
+import { WholeBallot } from "../questions/whole-ballot.mjs";
+import { address } from "../route.mjs";
+import { ballotSummary } from "./ballot-summary.mjs";
+
+/** @typedef {import("#api").Schemas["Question"]} Question */
+
+/** A ballot with more questions is summarised until it is tried. */
+const MAX_SHOWN_WHOLE = 3;
+const MOST_COLLEAGUES = 10;
+const LASTS_MS = 3 * 86_400_000;
+
+/**
+ * No election opens with a quorum above its roll, or with a question for nobody. Colleagues are few, and in no group.
+ * @param {Question} question @param {number} voters
+ */
+const forFew = (question, voters) => ({
+  ...question,
+  groups: [],
+  rules: Number(question.rules?.quorum) > voters ? { ...question.rules, quorum: voters } : question.rules,
+});
+
+export class Trial extends Component {
+  #copy = "";
+  #cast = false;
+  #isMissing = false;
+  ballot = new WholeBallot(this.desk);
+  work = new Work(this.desk.page);
+  form = new Form(this.work, "", `trial:${this.desk.election.id}`, { colleagues: "" }, IN_TAB);
+  #isTrying = this.form.isResumed;
+
+  /** @param {import("./rule-effects.mjs").Review} review */
+  view(review) {
+    const { questions } = review;
+    if (!questions.length) return unopposedView(review);
+    if (this.#isTrying)
+      return html`<p id="trial" tabindex="-1">${t("try.text")}</p>
+        ${this.#cast ? this.#recorded() : this.#booth(questions)} ${unopposedView(review)} ${this.#colleagues(questions)}`;
+    const isLong = questions.length > MAX_SHOWN_WHOLE;
+    return html`${isLong ? ballotSummary(this.desk, questions) : this.ballot.view(questions, t("questions.example"))}
+      ${unopposedView(review)} ${button(t("try"), { onClick: () => this.#begin() })}`;
+  }
+
+  #begin() {
+    this.#isTrying = true;
+    this.#cast = false;
+    this.ballot = new WholeBallot(this.desk);
+    this.desk.page.update();
+    document.getElementById("trial")?.focus();
+  }
+
+  /** @param {Question[]} questions */
+  #booth(questions) {
+    const cast = html`<div class="actions">${button(t("try.cast"), { onClick: () => this.#finish() })}</div>`;
+    return this.ballot.view(questions, t("try.mark"), cast, this.#isMissing ? t("vote.unanswered") : "");
+  }
+
+  #finish() {
+    this.#isMissing = !this.ballot.isAnswered;
+    this.#cast = !this.#isMissing;
+    this.desk.page.update();
+    document.querySelector(".trial [role=alert], .trial-done")?.scrollIntoView({ block: "center" });
+  }
+
+  #recorded() {
+    return html`<div class="trial-done">${notice({ kind: "good", title: t("try.done"), text: t("try.done.text") })}
+      ${button(t("try.again"), { kind: "quiet", onClick: () => this.#begin() })}</div>`;
+  }
+
+  /** @param {Question[]} questions */
+  #colleagues(questions) {
+    const done = html`${t("try.copy.done")} <a href=${address(this.#copy, "live")}>${t("try.copy.see")}</a>`;
+    const emails = this.form.field("colleagues", {
+      label: t("try.copy.emails"),
+      hint: t("try.copy.hint"),
+      lines: true,
+    });
+    return html`
+      <details class="card" ?open=${Boolean(this.#copy) || this.form.isResumed}><summary><strong>${t("try.copy")}</strong></summary>
+        <p>${t("try.copy.text")}</p>
+        ${this.#copy ? notice({ kind: "good", text: done }) : nothing} ${emails} ${this.work.problems()}
+        ${button(t("try.copy.send"), { busy: this.work.busy, onClick: () => this.#send(questions) })}
+      </details>
+    `;
+  }
+
+  /** @param {Question[]} questions */
+  #send(questions) {
+    const { members: voters, refused } = readRoll(this.form.values.colleagues, { email: ALL });
+    if (!voters.length || refused.length) return this.form.refuse("colleagues", t("try.copy.bad"));
+    if (voters.length > MOST_COLLEAGUES) return this.form.refuse("colleagues", t("try.copy.many"));
+    return this.work.try(() => this.#open(questions, voters));
+  }
+
+  /** A vote of its own, whose title says what it is. @param {Question[]} questions @param {{email: string}[]} voters */
+  async #open(questions, voters) {
+    const { contests: _, ...draft } = bodyOf(this.desk.draft);
+    const title = t("try.copy.title", { title: draft.title }).slice(0, 200);
+    const closes_at = new Date(Date.now() + LASTS_MS).toISOString();
+    const { id } = await api.post("/api/elections", {
+      ...draft,
+      questions: questions.map((question) => forFew(question, voters.length)),
+      title,
+      closes_at,
+      opens_at: null,
+      k: 0,
+      scheme: isNamed(draft) ? NAMED_SCHEME : DEFAULT_SCHEME,
+      audience: "signed-in",
+    });
+    await api.post(`/api/elections/${id}/roll`, { voters: voters.map(({ email }) => ({ email })) });
+    await api.post(`/api/elections/${id}/open`, {});
+    await api.post(`/api/elections/${id}/mail`, { kind: "invitation" });
+    this.#copy = id;
+    this.form.clear();
+  }
+}
