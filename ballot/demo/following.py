@@ -79,6 +79,8 @@ class Narrator:
                 yield "refused", f"{refusal} ({record['status']}) at POST {route.replace(':b64(16)', '')}"
             case {"event": "request", "method": "POST", "route": route} if route in SIGN_INS:
                 yield "sign-in", f"with {SIGN_INS[route]}"
+            case {"event": "unavailable"}:
+                pass  # Every probe of a node that is starting says so, and a refused ballot has its own line.
             case {"level": level} if level not in ("debug", "info"):
                 details = (f"{name}={value}" for name, value in record.items() if name not in _HEADING)
                 yield level, " ".join((record["event"], *details))

@@ -110,6 +110,7 @@ async def test_nomination_mail_that_waits_survives_a_crash_and_is_sent_once(serv
 def tables(node):
     """Without those that a node's own jobs go on changing, and `enrolled_keys`, which every start fills anew."""
     moving = {"commands", "ledger_applied", "ledger_tile", "offered_keys", "known_keys", "cluster_members"}
+    moving.add("event_index")  # It grows with every entry, also with the one that a restart appends.
     names = {*FOLDED, *SUMS} - moving - {"enrolled_keys"}
     return {name: query(node, f"select row::text from {name} as row order by 1") for name in names}
 
