@@ -1,15 +1,17 @@
 """Applies committed entries to the Merkle tree and the tables.
 
 An entry goes into the tree first: a receipt needs no more. The tables follow at once if somebody waits for that on this
-node. Otherwise the entries of a moment share one transaction. The tree does not grow during a transaction, so the
+node. Otherwise the entries of a moment share one transaction. After a large action, the tree goes on growing between
+the transactions, so a receipt waits for only one of them. Each stores the tiles that its own entries completed, so the
 stored tree, the tables and the position always change together (rule R4 in docs/develop/architecture.md).
 """
 
 import asyncio
 import logging
+from collections import deque
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from hashlib import sha256
-from typing import Any
+from typing import Any, NamedTuple
 
 from psycopg import AsyncConnection
 
@@ -17,6 +19,7 @@ from ..format.entry import ZERO_HASH, Entry, EntryError, prev_hash_of
 from ..format.members import CONF_KINDS
 from ..format.merkle import TILE_WIDTH, TileId, Tree, edge_tiles, leaf_hash
 from ..machine import StateMachine
+from ..turns import take_turn
 from .lane import Lane, Statement, array, with_options
 from .takeover import APPLIER_LOCK, take_over
 from .watermark import Watermark
@@ -31,6 +34,8 @@ REST_S = 0.05
 """So long the tables rest after a transaction, unless somebody waits."""
 MAX_BATCH, MAX_BATCH_BYTES = 200, 256 << 10
 """A transaction is full with so many entries, or bytes. More would hold the event loop for too long."""
+MAX_BACKLOG = 32
+"""The tree may be so many transactions ahead. Their tiles are not stored yet, so they must be among its recent ones."""
 
 _KEEP_TILE = "insert into ledger_tile values ($1::bigint, $2, $3)"
 _NOTE_ERASED = """
@@ -59,6 +64,11 @@ def note_cleared(tables: Mapping[str, int]) -> Statement:
     return _NOTE_CLEARED, (array("text", names), array("bigint", [tables[name] for name in names]))
 
 
+class _Transaction(NamedTuple):
+    entries: list[Entry]
+    tiles: list[tuple[int, int, bytes]]
+
+
 class Applier:
     """`read(first, last)` returns committed entries. Of each batch, `on_grown(entries)` is called when it is in the
     tree, and `on_applied(entries)` when it is in the tables. `grown` is the last entry in the tree.
@@ -73,6 +83,7 @@ class Applier:
         self._more = asyncio.Event()
         self._batch: list[Entry] = []
         self._batch_bytes = 0
+        self._backlog: deque[_Transaction] = deque()
         self._resting: asyncio.TimerHandle | None = None
         self.grown, self._applied = Watermark(), Watermark()
         self.tree = Tree()
@@ -149,29 +160,35 @@ class Applier:
         while True:
             await self._more.wait()
             self._more.clear()
-            while self.tree.size < self._target:
-                await self._grow(await self._read(self.tree.size + 1, self._target))
+            while self.tree.size < self._target or self._backlog:
+                if self.tree.size < self._target:
+                    await self._grow(await self._read(self.tree.size + 1, self._target), MAX_BACKLOG)
+                else:
+                    await self._apply(self._backlog.popleft())
             if self._resting is None or self._applied.is_awaited(self.tree.size):
-                await self._apply()
+                await self._end_batch(may_wait=0)
 
     async def catch_up(self, target: int) -> None:
         """Instead of `run`: applies the entries up to `target`, and returns."""
         while self.tree.size < target:
-            await self._grow(await self._read(self.tree.size + 1, target))
-        await self._apply()
+            await self._grow(await self._read(self.tree.size + 1, target), may_wait=0)
+        await self._end_batch(may_wait=0)
 
-    async def _grow(self, entries: Sequence[Entry]) -> None:
+    async def _grow(self, entries: Sequence[Entry], may_wait: int) -> None:
         for entry in entries:
             if entry.kind in ERASURES:
-                await self._apply()  # An erasure begins a batch: it depends on everything before it.
+                await self._end_batch(may_wait)  # An erasure begins a batch: it depends on everything before it.
             self._check_follows(entry.index, entry.prev_hash)
             self.tree.append(leaf_hash(entry.header))
             log.debug("entry committed", extra={"index": entry.index, "kind": entry.kind, "term": entry.term})
             self._head = entry.hash
             self._batch.append(entry)
             self._batch_bytes += entry.size
-            if entry.kind in URGENT or len(self._batch) == MAX_BATCH or self._batch_bytes >= MAX_BATCH_BYTES:
-                await self._apply()
+            if entry.kind in URGENT:
+                await self._end_batch(may_wait=0)
+            elif len(self._batch) == MAX_BATCH or self._batch_bytes >= MAX_BATCH_BYTES:
+                await self._end_batch(may_wait)
+                await take_turn()
         self._tell_grown()
 
     def _tell_grown(self) -> None:
@@ -179,18 +196,24 @@ class Applier:
             self._on_grown(self._batch[-new:])
             self.grown.rise(self.tree.size)
 
-    async def _apply(self) -> None:
-        """Brings the tables as far as the tree is."""
+    async def _end_batch(self, may_wait: int) -> None:
+        """Makes a transaction of the batch, and carries out the oldest ones until at most `may_wait` are left."""
+        if self._batch:
+            self._tell_grown()
+            self._backlog.append(_Transaction(self._batch, self.tree.completed_tiles()))
+            self._batch = []
+            self._batch_bytes = 0
+        while len(self._backlog) > may_wait:
+            await self._apply(self._backlog.popleft())
+
+    async def _apply(self, transaction: _Transaction) -> None:
         assert self._lane is not None
-        if not self._batch:
-            return
-        self._tell_grown()
-        entries, self._batch, self._batch_bytes = self._batch, [], 0
+        entries = transaction.entries
         await asyncio.sleep(0)  # A signature for the leader leaves first.
         last = entries[-1].index
         # This comes first: if an older process of this node still applies entries, the second one fails here.
         move: Statement = "select ledger_apply($1, $2)", (self.applied, last)
-        tiles = [(_KEEP_TILE, tile) for tile in self.tree.completed_tiles()]
+        tiles = [(_KEEP_TILE, tile) for tile in transaction.tiles]
         changes = await self._machine.apply(entries)
         await self._lane.run([move, *changes, *self._erasing(entries), *tiles])
         self._applied.rise(last)

@@ -152,6 +152,25 @@ async def test_a_long_run_of_entries_is_applied_in_short_batches(dsn: str) -> No
     assert (await applied(dsn, await log(dsn, texts(250)), 251)).told == [1, 201, 251]
 
 
+async def test_a_ballot_behind_a_large_action_waits_for_one_transaction_only(dsn: str) -> None:
+    async with applying(dsn, await log(dsn, texts(900))) as bench:
+        bench.machine.applied = lambda entries: entries[-1].index == 201 and bench.applier.advance(901)
+        bench.applier.advance(900)
+        await bench.applier.reached(901)
+    assert bench.grown[-1] == (901, 901, 201)
+
+
+async def test_a_crash_while_the_tree_is_far_ahead_leaves_only_the_tiles_of_applied_entries(dsn: str) -> None:
+    entries = await log(dsn, texts(900))
+    with pytest.raises(psycopg.errors.DivisionByZero):
+        async with applying(dsn, entries) as bench:
+            bench.machine.fail_at = 500
+            bench.applier.advance(901)
+            await asyncio.wait([bench.running])
+    assert (bench.applier.tree.size, bench.stored()) == (901, (401, 401, 0))
+    assert (await applied(dsn, entries, 901)).applier.tree.root() == root_of([entry.header for entry in entries])
+
+
 @pytest.mark.parametrize("size", [1, 255, 256, 257, 600])
 async def test_a_restart_goes_on_where_it_stopped_with_the_same_tree(dsn: str, size: int) -> None:
     entries = await log(dsn, texts(700))
