@@ -2,6 +2,7 @@
 
 import os
 import resource
+import time
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
@@ -12,6 +13,13 @@ def cpu_s(pids: Iterable[int]) -> float:
     """Seconds that these processes and all they started and that still run have used so far."""
     table = _table()
     return sum(table[pid][1] for pid in _with_children(table, pids) if pid in table)
+
+
+def cpu_with_ended_children_s(pid: int) -> float:
+    """The same for PostgreSQL, whose sessions end a moment after their connections."""
+    time.sleep(0.5)
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return cpu_s([pid]) + (int(fields[13]) + int(fields[14])) / TICKS
 
 
 def _table() -> dict[int, tuple[int, float]]:

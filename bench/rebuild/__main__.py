@@ -17,7 +17,7 @@ from ballot.replay.export.source import open_source
 from ballot.replay.rebuild.memory import entries_of
 from bench import goals
 from bench.audit.__main__ import made_export
-from bench.processes import cpu_s, memory_mib, own_cpu_s
+from bench.processes import cpu_with_ended_children_s, memory_mib, own_cpu_s
 from bench.report import Row, numbers, show
 from tests.support.postgres import running_postgres
 
@@ -55,17 +55,11 @@ def measure(export: Path) -> Row:
     """`cpu_us` is the processor time for one entry, of the rebuild and of PostgreSQL."""
     with running_postgres() as postgres, ProcessPoolExecutor(1, mp_context=get_context("spawn")) as pool:
         _store_log(postgres.dsn, export)
-        before = _cpu_with_ended_children_s(postgres.pid)
+        before = cpu_with_ended_children_s(postgres.pid)
         entries, seconds, own_s, peak_mib = pool.submit(_rebuild, postgres.dsn).result()
-        postgres_s = _cpu_with_ended_children_s(postgres.pid) - before
+        postgres_s = cpu_with_ended_children_s(postgres.pid) - before
     cpu_us = (own_s + postgres_s) / entries * 1e6
     return {"entries": entries, "seconds": seconds, "cpu_us": cpu_us, "peak_mib": peak_mib}
-
-
-def _cpu_with_ended_children_s(pid: int) -> float:
-    time.sleep(0.5)  # The sessions end a moment after their connections.
-    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return cpu_s([pid]) + (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
 
 
 def _store_log(dsn: str, export: Path) -> None:

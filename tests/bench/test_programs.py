@@ -21,11 +21,12 @@ WITH_SERVERS = {
     "console": ("--voters", "50"),
     "events": ("--lengths", "1000,2000", "--ballots", "20", "--pairs", "1", "--subscribers", "3"),
     "growth": ("--sizes", "10,20", "--json"),
+    "history": ("--elections", "1,2", "--voters", "5"),
     "mail": ("--voters", "50"),
     "meeting": ("--voters", "10", "--json"),
     "rebuild": ("--lengths", "200,400"),
     "roll": ("--lines", "200"),
-    "stalls": ("--sizes", "300"),
+    "stalls": ("--sizes", "300", "--earlier", "2"),
     "ledger": (
         "--clients",
         "1",

@@ -1,0 +1,1 @@
+"""What earlier elections cost a server and its readers."""

@@ -1,0 +1,106 @@
+"""Backups, purges and the pages that read the whole log, after few and many elections: `python -m bench.history`."""
+
+import asyncio
+import os
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import click
+import psycopg
+
+from ballot.client.voter import Voter
+from ballot.demo.crowd import each
+from ballot.host.dumps import dump_command
+from ballot.ledger.format.base64url import b64
+from ballot.ledger.store.applier import PRIVATE_TABLE
+from ballot.ledger.store.purge import purge
+from ballot.local.cluster import ClusterNode
+from ballot.voting.state import Scope
+from ballot.voting.tables import TABLES
+from bench.processes import cpu_with_ended_children_s
+from bench.report import Row, numbers, show
+from tests.support import node as javascript
+from tests.support.town import Town, running_town
+
+AT_ONCE = 8
+MB = 1e6
+NEVER_S = 10**6
+PRIVATE_TABLES = [PRIVATE_TABLE, *(name for name, table in TABLES.items() if table.scope is Scope.NODES)]
+
+
+async def hold_election(town: Town, voters: list[Voter], attachment_kb: int) -> bytes:
+    election = await town.draft(voters)
+    if attachment_kb:
+        pdf = b"%PDF-1.4\n" + os.urandom(1000 * attachment_kb) + b"\n%%EOF\n"
+        await town.organiser.attach(election, "report.pdf", pdf)
+    await town.organiser.open(election)
+    trusted = await voters[0].fetch_election(election)
+
+    async def vote(number: int) -> None:
+        await town.ready_to_cast(voters[number], trusted)
+        await town.cast(voters[number], trusted)
+
+    await each(range(len(voters)), vote, AT_ONCE)
+    await town.counted(election)
+    return election
+
+
+@contextmanager
+def timed(node: ClusterNode, figures: Row, name: str) -> Iterator[None]:
+    """Notes the processor time of PostgreSQL, of this process, and of the programs that it runs."""
+
+    def used_s() -> float:
+        server_s = cpu_with_ended_children_s(node.postgres.pid)
+        return server_s + time.process_time() + os.times().children_user + os.times().children_system
+
+    before = used_s()
+    yield
+    figures[name] = used_s() - before
+
+
+def upkeep_costs(node: ClusterNode) -> Row:
+    dsn = node.settings.dsn
+    figures: Row = {}
+    with timed(node, figures, "purge, s"):
+        purged = asyncio.run(purge(dsn, PRIVATE_TABLES, node.folder))
+    with psycopg.connect(dsn) as connection:
+        sizes = "select sum(pg_total_relation_size(name::regclass)), pg_database_size(current_database())"
+        [(rewritten, database)] = connection.execute(f"{sizes} from unnest(%s::text[]) as name", (purged,))
+    with timed(node, figures, "backup, s"):
+        dump = subprocess.check_output(dump_command(node.postgres.programs, dsn))
+    return figures | {"purge, MB": int(rewritten) / MB, "backup, MB": len(dump) / MB, "database, MB": database / MB}
+
+
+def reading_costs(town: Town, election: bytes) -> Row:
+    export = town.cluster.folder / "log.ballots"
+    figures: Row = {"download, MB": export.write_bytes(town.run(town.export())) / MB}
+    for page in ("check", "trustee"):
+        [read] = javascript.run("bench/history/read.mjs", page, export, town.cluster.genesis.hash.hex(), b64(election))
+        figures |= {"entries": read["entries"], f"{page}, s": read["cpu_s"], f"{page}, MB held": read["held_mb"]}
+    return figures
+
+
+@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.option("--elections", default="10,100", show_default=True, callback=numbers, help="Measure after so many.")
+@click.option("--voters", default=40, show_default=True, type=click.IntRange(1), help="Of each election.")
+@click.option("--attachment", default=500, show_default=True, type=click.IntRange(0), help="Its size in kB.")
+@click.option("--json", "as_json", is_flag=True, help="Print one JSON document.")
+def main(elections: list[int], voters: int, attachment: int, as_json: bool) -> None:
+    """Hold elections with blind signatures on one node, and print what their history costs in size and processor time.
+
+    The pages' code runs in Node.js, and follows the newest election.
+    """
+    rows: list[Row] = []
+    with contextmanager(running_town)(nodes=1, BALLOT_PURGE_S=str(NEVER_S)) as town:
+        people = [town.run(town.voter()) for _ in range(voters)]
+        for held in range(1, max(elections, default=0) + 1):
+            election = town.run(hold_election(town, people, attachment))
+            if held in elections:
+                rows.append({"elections": held} | reading_costs(town, election) | upkeep_costs(town.cluster.nodes[0]))
+    show({f"after so many elections of {voters} voters": rows}, as_json)
+
+
+if __name__ == "__main__":
+    main()
