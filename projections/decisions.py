@@ -17,6 +17,7 @@ from ..voting.counting.traits import traits_of
 from ..voting.definitions.definition import decode_definition
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.unopposed import vacancies_in
+from ..voting.further_rounds.advice import SkippedOfficer, skipped_officers
 from ..voting.further_rounds.round_changes import ComparedRoll, RoundChange
 from ..voting.further_rounds.rounds import END_OF_LOG, Chain, CountedRound, chained, decide_rounds
 from ..voting.further_rounds.standing import ContestStanding, changes_before_count, standings
@@ -103,6 +104,20 @@ async def previewed(
         for own in await _chain_of(connection, row)
     ]
     return await _computed(connection, rounds, decide_rounds)
+
+
+async def skipped_by(connection: Connection, row: ElectionRow, ruling: Ruling) -> list[SkippedOfficer]:
+    """See `skipped_officers`."""
+    return await _computed(connection, await _chain_of(connection, row), partial(_skipped, b64(row.election), ruling))
+
+
+def _skipped(election: str, ruling: Ruling, rounds: Sequence[CountedRound]) -> list[SkippedOfficer]:
+    chain = Chain(rounds)
+    places = chain.places[election]
+    if ruling.question >= len(places):  # Nobody moves up to an unopposed position.
+        return []
+    ruling = replace(ruling, question=places[ruling.question])
+    return skipped_officers(chain.contests, chain.steps(), chain.one_office, ruling, chain.edition)
 
 
 async def running_changes(connection: Connection, election: bytes) -> list[list[RoundChange]]:

@@ -1,6 +1,6 @@
 """What is asked about meetings: how far they are, and who is present. `queries.votes_seen` has their votes."""
 
-from collections.abc import Set
+from collections.abc import Iterable, Set
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
@@ -134,6 +134,15 @@ async def entitled(connection: Connection, election: bytes, barred: Set[bytes] =
     return {*present, *represented} - barred
 
 
+async def headcount_for(connection: Connection, election: bytes, vote: bytes) -> tuple[Headcount, Headcount]:
+    """Those who would be entitled if this vote opened now, and all members who are not excluded from it."""
+    barred = await excluded(connection, vote)
+    voters = await entitled(connection, election, barred)
+    query = f"""select roll.voter = any(%b::bytea[]), count(*), sum(weight)::bigint, decimals
+                from {_MEMBERS} and guest is not true and roll.voter <> all(%b::bytea[]) group by 1, decimals"""
+    return _headcounts(await select(connection, query, (list(voters), election, list(barred))))
+
+
 async def attendance(connection: Connection, election: bytes, only: list[bytes] | None = None) -> list[AttendanceRow]:
     """Of the members who ever came, in the order in which they last came or went."""
     query = f"""select voter, present, since_us,
@@ -161,8 +170,12 @@ async def headcount(connection: Connection, election: bytes, *, ever: bool = Fal
                        count(*), sum(weight)::bigint, decimals
                 from {_MEMBERS} and guest is not true group by 1, decimals"""
     represented = await proxies.represented(connection, election)
+    return _headcounts(await select(connection, query, (represented, election)))
+
+
+def _headcounts(rows: Iterable[tuple[bool, int, int, int | None]]) -> tuple[Headcount, Headcount]:
     present = everybody = Headcount(0, 0)
-    for is_present, voters, weight, decimals in await select(connection, query, (represented, election)):
+    for is_present, voters, weight, decimals in rows:
         these = Headcount(voters, joined(weight, decimals))
         present, everybody = present.plus(these) if is_present else present, everybody.plus(these)
     return present, everybody

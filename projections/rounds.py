@@ -32,7 +32,7 @@ with recursive family (election) as (
         where own.election = family.election and own.across_meeting and other.across_meeting
     ) as relative (election)
 )
-select {_COLUMNS}, elections.at, election, first_round, next_round, fixed_rules, across_meeting, coalesce(rounds.at, 0)
+select {_COLUMNS}, elections.at, {", ".join(_ROUNDS.columns)}, coalesce(rounds.at, 0)
 from family join elections using (election) left join rounds using (election)
 where eid is not null order by opened_at"""
 _FOLLOWING = "select election from rounds where first_round = %b"

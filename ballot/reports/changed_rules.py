@@ -8,7 +8,7 @@ from ..voting.counting.traits import traits_of
 from .catalogue import Catalogue
 from .statements.names import requirement
 
-QUALIFIERS = ("quorum_by", "quorum_of", "abstentions_of")
+QUALIFIERS = ("quorum_by", "quorum_of", "abstentions_of", "half_suffices")
 STRUCTURED = (
     "conditions",
     "limits",

@@ -31,7 +31,7 @@ from .further_rounds.rounds import FixedRules, matched_by_text
 from .further_rounds.standing import ContestStanding
 from .rounds import OpenedRound, being_voted_on, require_due, require_electable, require_recognisable
 from .rulings import fixed_rules_of, misfit
-from .seating.decision_types import Decision, RoundLink, Ruling
+from .seating.decision_types import SEAT_KEEPING, Decision, RoundLink, Ruling
 from .seating.editions import editions_can_differ
 from .state import Place, View
 from .voters_erasure import Related, erasures_of
@@ -180,11 +180,14 @@ def require_fitting(family: Family, election: bytes, ruling: Ruling) -> None:
     if problem := misfit(ruling, decisions[ruling.question]):
         raise Denied("BadRuling", problem)
     require_harmless(family, election, ruling.question, ruling.kind)
+    if ruling.new_vote and ruling.question < len(questions) and (winners := questions[ruling.question].displaced):
+        detail = f"a new vote was already held, and {winners[0]} won it: record the ruling without another one"
+        raise Denied("BadRuling", detail, cause="new_vote_held", values={"name": winners[0]})
 
 
 def require_harmless(family: Family, election: bytes, question: int, kind: str) -> None:
     """Raises Denied if making such a ruling, or taking it back, could settle what a running round is about."""
-    if kind != "accepted" and question in family.in_open_round(election):
+    if kind not in SEAT_KEEPING and question in family.in_open_round(election):
         raise Denied("RoundRunning", "this could settle what a further round is about: wait for it, or cancel it")
 
 

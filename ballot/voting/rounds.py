@@ -68,8 +68,8 @@ class OpenedRound:
         )
 
     def with_withdrawals(self, earlier: CountedRound, rows: Iterable[t.Withdrawal]) -> CountedRound:
-        """The round before this one, which was dropped. Whoever withdrew from it stays out."""
-        if (fixed := self.fixed) is None:
+        """The round before this one, which was dropped. Its withdrawals last, unless they were annulled too."""
+        if (fixed := self.fixed) is None or (self.row.annulled_at and self.link.withdrawals_annulled):
             return earlier
         questions, lasting = definition_of(self.row.definition).questions, list(earlier.withdrawals)
         for row in rows:

@@ -11,7 +11,7 @@ from .counting.seat_rules import candidates_of
 from .definitions.definition import Definition
 from .further_rounds.rounds import FixedRules
 from .seating.decision import Decision, Ruling
-from .seating.decision_types import DEPARTURES
+from .seating.decision_types import DEPARTURES, SEAT_KEEPING
 from .state import View
 
 
@@ -70,6 +70,10 @@ def misfit(ruling: Ruling, decision: Decision) -> str:
     seat = next((seat for seat in decision.seats if seat.name == name), None)
     if any(gone.name == name and gone.reason in DEPARTURES for gone in decision.passed_over):
         return f"{name} is out already: take that ruling back first"
+    if ruling.kind == "conceded" and not any(tie.can_be_conceded_by(name) for tie in decision.ties):
+        return f"{name} is in no tie about terms or named seats"
+    if ruling.new_vote and ruling.kind in SEAT_KEEPING:
+        return "only a vacancy leads to a new vote"
     if seat is None and (ruling.kind in ("accepted", "resigned") or ruling.new_vote):
         return f"{name} holds no seat"
     if seat and seat.accepted and ruling.kind in ("accepted", "declined"):

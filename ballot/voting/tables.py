@@ -293,6 +293,7 @@ class Round(TableRow, frozen=True):
     next_round: bytes = b""  # The newest one that was opened and names this one.
     fixed_rules: bytes = b""  # `counting.rounds.FixedRules` in JSON.
     across_meeting: bool = False
+    withdrawals_annulled: bool = False
 
 
 @table("history", Scope.RULES)

@@ -2,16 +2,21 @@
 
 import dataclasses
 import secrets
+from collections.abc import Sequence
 from functools import partial
 
 from falcon.asgi import Request
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ...projections import agenda, queries, replacements
+from ...projections import agenda, corrections, queries, replacements
 from ...voting import commands as c
+from ...voting.counting.seat_rules import candidates_of
+from ...voting.counting.withdrawal import Withdrawn
 from ...voting.definitions.calling import VoteBody
+from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.draft import DraftChange, ElectionDraft
+from ...voting.definitions.question import Question
 from ...voting.election.annulment import repeat_of
 from ...voting.life_cycle import DRAFT, OPEN, Status
 from ...voting.vote_links import linked_id
@@ -49,21 +54,33 @@ async def change_exclusion(services: Services, user: bytes, election: bytes, vot
 
 
 async def annul_and_repeat(
-    services: Services, user: bytes, election: bytes, reason: str, wording: VoteBody | None, order: bytes | None
+    services: Services,
+    user: bytes,
+    election: bytes,
+    reason: str,
+    wording: VoteBody | None,
+    order: bytes | None,
+    *,
+    reinstate: bool | None = None,
 ) -> bytes:
     """Returns the id of the repeat, which is the next vote. Sent again, it goes on where it stopped."""
     vote, meeting = await _own_vote(services, user, election)
     if vote.eid is None:
         raise Refused("NotClosed", "this vote was not held: amend it or drop it")
     reason, listed = _reason(reason), await services.ask(own_election, meeting, user)
-    words = await _words_of_repeat(services, vote, wording)
+    definition = decode_definition(vote.definition or b"")
+    withdrawn = await services.ask(corrections.withdrawn, election)
+    is_round_with_withdrawals = bool(definition.first_round) and any(withdrawn.values())
+    if reinstate is None:
+        reinstate = is_round_with_withdrawals and _leaves_no_choice(definition.questions, withdrawn)
+    words = await _words_of_repeat(services, vote, wording, reinstate=reinstate)
     draft = in_meeting(await services.ask(services.draft, listed), words)
     await encoded(draft)
     if vote.status is OPEN:
         if words.way is not UNSET and order:
             raise Refused("NotClosed", "with voting codes an open vote is cancelled first, by an order of its own")
         await services.record(c.CancelElection(election, user))
-    await services.record(c.AnnulVote(election, user, meeting, reason, order))
+    await services.record(c.AnnulVote(election, user, meeting, reason, order, reinstate and is_round_with_withdrawals))
     repeat = repeat_of(election)
 
     async def record(readable: ElectionDraft) -> None:
@@ -73,6 +90,13 @@ async def annul_and_repeat(
     await _copy_to_agenda(services, user, listed, election, repeat)
     await _drop_second_round(services, user, meeting, election)
     return repeat
+
+
+def _leaves_no_choice(questions: Sequence[Question], withdrawn: Withdrawn) -> bool:
+    return any(
+        gone and len(candidates_of(questions[number])) - len(gone) <= questions[number].seats
+        for number, gone in withdrawn.items()
+    )
 
 
 async def repeat_cancelled(services: Services, req: Request, user: bytes, election: bytes) -> bytes:
@@ -88,9 +112,13 @@ async def repeat_cancelled(services: Services, req: Request, user: bytes, electi
     return repeat
 
 
-async def _words_of_repeat(services: Services, vote: queries.ElectionRow, wording: VoteBody | None) -> ElectionDraft:
-    """Candidates who withdrew are left out, also of a new wording."""
+async def _words_of_repeat(
+    services: Services, vote: queries.ElectionRow, wording: VoteBody | None, *, reinstate: bool = False
+) -> ElectionDraft:
+    """Candidates who withdrew are left out, also of a new wording, unless they are reinstated."""
     original = await read_original(services, vote)
+    if reinstate:
+        original = dataclasses.replace(original, withdrawn={})
     held = replace(original.held, closes_us=0)
     change = DraftChange()
     if wording:

@@ -223,7 +223,7 @@ async def check_opening(
         given = await proxies.in_force(connection, row.meeting or row.election)
     refuse_past(drafted)
     check_questions(drafted.questions)
-    check_workable(drafted.questions, is_further_round=bool(drafted.first_round))
+    check_workable(drafted.questions)
     _check_codes(drafted, on_roll.total(), keyed)
     with as_the_leader_would():
         if scheme_named(drafted.scheme or DEFAULT_SCHEME).enrols_in_each_election:

@@ -15,10 +15,11 @@ from ...projections.rows import Connection, column
 from ...voting import commands as c
 from ...voting.definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, decode_definition
 from ...voting.election.corrections import MOST_LETTERS
-from ...voting.election.rulings import MAX_RULINGS, DecisionVersion, Kind
+from ...voting.election.rulings import MAX_RULINGS, DecisionVersion
+from ...voting.further_rounds.advice import SkippedOfficer
 from ...voting.leading_rounds import Family, require_fitting, require_harmless
 from ...voting.rulings import nominees_of, yes_no_nominees
-from ...voting.seating.decision import Decision, Ruling
+from ...voting.seating.decision import Decision, Ruling, RulingKind
 from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -38,12 +39,13 @@ class RulingBody(Input, frozen=True):
     """For a `tie`, `candidates` are all who are tied, and those `chosen` come first; a motion's are its yes and no.
     Any other kind names one candidate. With `new_vote`, the seat waits for a further round instead of being filled by
     the rules. `question` counts from 0, and goes on through the `unopposed` positions. The `reason` is public for good;
-    a preview needs none.
+    a preview needs none. Somebody who has `conceded` a tie about terms or named seats comes last in it, and keeps
+    her seat when she then withdraws from its runoff.
 
     With the results' `decision_version`, it is refused if the decision has changed since they were read.
     """
 
-    kind: Kind
+    kind: RulingKind
     candidates: Names
     question: Annotated[int, msgspec.Meta(ge=0, lt=2 * MAX_QUESTIONS)] = 0
     chosen: Names = msgspec.field(default_factory=list)
@@ -76,10 +78,12 @@ class DecisionPreview(msgspec.Struct, frozen=True):
     """The `decision` of each question, and then of each unopposed position, as it would then be.
 
     `others` are the questions of other rounds, or of the meeting's other votes, whose seats would change too.
+    Those `skipped` would get the vacant seat if they gave up their other office before this ruling.
     """
 
     decision: list[Decision]
     others: list[OtherDecision] = []
+    skipped: list[SkippedOfficer] = []
 
 
 async def preview_ruling(services: Services, user: bytes, election: bytes, body: RulingBody) -> DecisionPreview:
@@ -177,7 +181,8 @@ async def _preview(
                 OtherDecision(decode_definition(other.definition or b"").questions[link.question].text, after)
             )
     positions = await decisions.unopposed_of(connection, row, adding=adding, without=without)
-    return DecisionPreview([*own, *(seats.decision for seats in positions)], others)
+    skipped = await decisions.skipped_by(connection, row, adding) if adding else []
+    return DecisionPreview([*own, *(seats.decision for seats in positions)], others, skipped)
 
 
 def _require_fit(family: Family, row: queries.ElectionRow, ruling: Ruling) -> None:

@@ -12,6 +12,7 @@ from ...voting import commands as c
 from ...voting.definitions.calling import Detail, VoteBody
 from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_FULL_TEXT, MAX_TITLE
 from ...voting.election.corrections import MOST_LETTERS
+from ...voting.presence import Presence
 from ..actions.agenda import (
     drop_item,
     note_printed_agenda,
@@ -26,7 +27,7 @@ from ..plumbing.describe import ELECTION, MEETING, route
 from ..plumbing.order_parameter import OrderParameter, order_in
 from ..plumbing.parse import B64, Input, Nothing
 from ..services import Routes, derive_id
-from ..views.agenda import ExclusionList, NotesView, exclusion_list, notes_view
+from ..views.agenda import ExclusionList, NotesView, exclusion_list, notes_view, presence_for
 from ..views.elections import ElectionView
 from ..views.meetings import MeetingView, meeting_view, vote_view
 
@@ -72,9 +73,14 @@ class ReasonBody(Input, frozen=True):
 
 
 class AnnulBody(ReasonBody, frozen=True):
-    """The `reason` is public for good. `repeat`: the wording of the new vote; by default that of the annulled one."""
+    """The `reason` is public for good. `repeat`: the wording of the new vote; by default that of the annulled one.
+
+    `reinstate`: those who withdrew from it stand again. By default they do only if it is a further round in which
+    their withdrawal left nothing to choose.
+    """
 
     repeat: VoteBody | None = None
+    reinstate: bool | None = None
 
 
 class Agendas(Routes):
@@ -169,6 +175,11 @@ class Agendas(Routes):
         """Who may not take part in which vote, and why."""
         return await exclusion_list(self._services, user, election, only_own=False)
 
+    @route(f"GET {ELECTION}/presence", "organiser", "UnknownMeeting", etag=True)
+    async def presence_for_vote(self, user: bytes, election: bytes) -> Presence:
+        """How many would count towards the meeting's quorum if this vote opened now. The excluded do not."""
+        return await self._services.ask(presence_for, user, election)
+
     @route(f"GET {MEETING}/exclusions/own", "user", etag=True, by_code=True)
     async def own_exclusions(self, user: bytes, election: bytes) -> ExclusionList:
         """The votes in which the user's own members may not take part, and why."""
@@ -204,7 +215,9 @@ class Agendas(Routes):
 
         An open vote is cancelled. With voting codes, cancel it yourself first.
         """
-        repeat = await annul_and_repeat(self._services, user, election, body.reason, body.repeat, order_in(order))
+        repeat = await annul_and_repeat(
+            self._services, user, election, body.reason, body.repeat, order_in(order), reinstate=body.reinstate
+        )
         return await self._ask(vote_view, self._services, repeat, user)
 
     @route(

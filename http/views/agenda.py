@@ -9,15 +9,17 @@ from ...ledger.format.base64url import b64
 from ...projections import queries
 from ...projections.agenda import agenda_at, exclusions
 from ...projections.electors import own_electors
-from ...projections.meetings import MeetingRow
+from ...projections.meetings import MeetingRow, headcount_for
 from ...projections.rows import Connection
 from ...voting.agenda import Agenda
 from ...voting.definitions.question import Question
 from ...voting.life_cycle import DRAFT
+from ...voting.presence import Presence, presence
 from ...voting.vote_links import amendments_among, links_among
 from ..plumbing.parse import B64, doc
+from ..plumbing.problems import Refused
 from ..services import Services
-from ..signin.permissions import meeting_row, own_meeting
+from ..signin.permissions import meeting_row, own_election, own_meeting
 from .elections import ElectionView
 from .members import MemberView, member_views
 
@@ -119,3 +121,13 @@ async def exclusion_list(services: Services, user: bytes, election: bytes, *, on
             found = [exclusion for exclusion in found if exclusion.voter in own]
         members = await member_views(services, connection, election, {exclusion.voter for exclusion in found})
     return ExclusionList([ExclusionView(B64(vote), members[voter], reason) for vote, voter, reason in found])
+
+
+async def presence_for(connection: Connection, user: bytes, election: bytes) -> Presence:
+    """Raises Refused."""
+    vote = await own_election(connection, election, user)
+    if vote.meeting is None or vote.is_meeting:
+        raise Refused("UnknownMeeting", "this is no vote of a meeting")
+    meeting = await meeting_row(connection, vote.meeting)
+    entitled, members = await headcount_for(connection, vote.meeting, election)
+    return presence(entitled, members, meeting.quorum, meeting.quorum_by)

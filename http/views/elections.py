@@ -154,6 +154,10 @@ class ElectionView(msgspec.Struct, frozen=True):
     unopposed: Annotated[list[Unopposed], doc("Who is elected without a vote.")] = []
     vacancies: Annotated[list[Vacancy], doc("The seats for which nobody stood.")] = []
     question_ids: Annotated[list[QuestionIds] | None, doc("If its `questions` follow from contests.")] = None
+    continues: Annotated[
+        list[int | None], doc("For each question of a further round, its number in `first_round`.")
+    ] = []
+    respelled: Annotated[list[dict[str, str]], doc("For each of them, the earlier spellings by the new ones.")] = []
     contests: Annotated[list[DraftContest] | None, doc("Of a draft, for its committee; not in lists.")] = None
     nominations: Annotated[
         Literal["pending", "done"] | None, doc("For the committee, if it has any. Not in lists.")
@@ -214,6 +218,8 @@ def _drafted(draft: ElectionDraft) -> dict[str, Any]:
         "unopposed": draft.unopposed or [],
         "vacancies": draft.vacancies or [],
         "question_ids": None if draft.question_ids is msgspec.UNSET else draft.question_ids,
+        "continues": draft.continues or [],
+        "respelled": draft.respelled or [],
         "needs_quorum": bool(draft.needs_quorum),
         "proxies": draft.proxies or 0,
         "time_zone": draft.time_zone or None,

@@ -12,7 +12,7 @@ from ...voting.further_rounds.next_round import can_continue
 from ...voting.further_rounds.rounds import Chain
 from ...voting.rounds import OpenedRound, being_voted_on
 from ...voting.rulings import fixed_rules_of, misfit
-from ...voting.seating.decision_types import RoundLink
+from ...voting.seating.decision_types import SEAT_KEEPING, RoundLink
 from .state import AuditState, NotedAct, checks
 
 
@@ -34,7 +34,7 @@ def ruled(state: AuditState, event: AfterCount | RulingTakenBack, entry: Entry) 
     if fixed_rules_of(state.tables, event.election):
         _check_committee(state, entry.index, event.election, event.by)
     ruling = event if isinstance(event, RulingMade) else state.tables.get(t.Ruling, event.election, event.number)
-    if ruling and ruling.kind != "accepted":
+    if ruling and ruling.kind not in SEAT_KEEPING:
         state.elections[event.election].acts.append(NotedAct(entry.index, "ruling", ruling.question, _voted_on(state)))
 
 

@@ -30,7 +30,7 @@ from ballot.voting.seating.courses import VotingRound
 from ballot.voting.seating.decision import Proceedings, decide_election
 from ballot.voting.seating.decision_types import LaterRound, NewContest, Ruling, Withdrawal
 from ballot.voting.seating.editions import CURRENT, questions_can_differ
-from ballot.voting.seating.look_ahead import SeatLimits
+from ballot.voting.seating.look_ahead import LookAhead, SeatLimits
 from ballot.voting.seating.ties import TieRuling
 from ballot.voting.seating.workable import check_limits
 from tests.support import node, seating_reference
@@ -313,6 +313,10 @@ def everybody_on_a_ballot_could_win_it(history):
         try:
             check_limits(counts[0].question)
         except DefinitionError:
+            return
+        standing = set(nominees(counts[0]))
+        ahead = LookAhead(SeatLimits(limits_of(counts[0].question), counts[0].question.seats), standing)
+        if not all(ahead.is_eligible(name, []) for name in standing):  # The console warns of these.
             return
     question = again or counts[0].question
     names = nominees(Contest(question, {}, ()))

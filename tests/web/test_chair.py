@@ -48,6 +48,12 @@ async def hold(page, members, options):
     await page.wait_for_selector(f"text=Voted: {len(members)} of {len(members)}")
 
 
+async def annul(page):
+    await page.click("#annul summary")
+    await page.fill("#annul-reason", "Something went wrong.")
+    await page.click("#annul [type=submit]")
+
+
 async def add_vote(page, text):
     await page.click("text=Add a vote")
     await page.fill("#text-0", text)
@@ -290,9 +296,7 @@ async def test_with_codes_each_opening_is_compared_before_it_is_signed(club):
         await page.click("text=Open the vote for 1 member")
         await page.wait_for_selector("text=Close the vote")
         assert [voter["weight"] async for voter in club.town.organiser.voters(by_heads)] == [1]
-        await page.click("button:visible:text('Cancel this vote')")
-        await page.click("dialog[open] button.danger")
-        await page.click("text=Hold this vote again next")
+        await annul(page)
         await page.wait_for_selector("text=Open the vote for 1 member")
         await an_older_copy_is_out_of_date(page, file)
     await chair.end()

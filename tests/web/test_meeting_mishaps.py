@@ -18,6 +18,7 @@ from tests.support.coded import Coded
 from tests.support.node import audits
 from tests.support.town import Town, refusal
 from tests.web.test_booth import END_LOGIN
+from tests.web.test_chair import annul
 from tests.web.test_chair import look as look_at_console
 from tests.web.test_console import PASSPHRASE, Club
 from tests.web.test_console import club as club
@@ -66,9 +67,7 @@ async def a_phone_dies_and_the_chair_is_asked(club: Club, meeting: str, bob: Vot
         await desk.click("text=Close the vote")
         await desk.wait_for_selector("dialog[open]:has-text('1 started, but not finished')")
         await desk.click("text=Keep it open")
-        await desk.click("button:visible:text('Cancel this vote')")
-        await desk.click("dialog[open] button.danger")
-        await desk.click("text=Hold this vote again next")
+        await annul(desk)
         await desk.click("text=Open the vote for 3 members")
         await vote(borrowed, "Yes")
         await borrowed.wait_for_selector(RECORDED)

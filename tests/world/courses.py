@@ -94,7 +94,7 @@ def everything() -> list[c.Command]:
             *(vote.register("teller"), vote.appoint_teller()),
             *(vote.tick(vote.voters[0], slips=True), vote.tick(vote.voters[0], undo=True)),
             vote.close(),
-            c.AnnulVote(vote.election, vote.organiser, vote.meeting.election, "The sum was wrong."),
+            c.AnnulVote(vote.election, vote.organiser, vote.meeting.election, "The sum was wrong.", reinstate=True),
             *(c.AbandonCount(vote.election), c.EraseNodeKeys(vote.election, 1, 1)),
             vote.retract(vote.voters[0]),
             vote.adjourn(),

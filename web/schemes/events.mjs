@@ -16,6 +16,7 @@ export const KINDS = {
   AgendaWritten: { election: id },
   CountAbandoned: { election: id, eid: hash },
   VoteAnnulled: { order: optional(bytes(112)), election: id, eid: hash, meeting: id, by: blob, reason: statement },
+  WithdrawalsAnnulled: { election: id, eid: hash, by: blob },
   ApiKeyCreated: { key: id, user: id, name: label, scope: oneOf(["manage", "read"]), expires_us: count, digest: hash },
   ApiKeyRevoked: { key: id, user: id },
   ApiKeyUsed: { election: id, key: id, user: id, entries: count },
@@ -94,6 +95,7 @@ export const KINDS = {
   NomineeRulingMade: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, question: uint32, kind: oneOf(["accepted", "declined", "ineligible", "resigned", "tie"]), candidates: list(statement, 200), chosen: list(statement, 200), new_vote: truth, reason: statement },
   RulingMade: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, question: uint32, kind: oneOf(["accepted", "declined", "ineligible", "resigned", "tie"]), candidates: list(statement, 200), chosen: list(statement, 200), new_vote: truth, reason: statement },
   RulingTakenBack: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, reason: statement },
+  TieConceded: { order: optional(bytes(112)), election: id, eid: hash, by: blob, number: uint32, question: uint32, kind: oneOf(["conceded"]), candidates: list(statement, 200), chosen: list(statement, 200), new_vote: truth, reason: statement },
   UnopposedRulingMade: { election: id, by: blob, number: uint32, question: uint32, kind: oneOf(["accepted", "declined", "ineligible", "resigned", "tie"]), candidates: list(statement, 200), chosen: list(statement, 200), new_vote: truth, reason: statement },
   UnopposedRulingTakenBack: { election: id, by: blob, number: uint32, reason: statement },
   StatementAdded: { order: optional(bytes(112)), election: id, eid: hash, by: blob, question: uint32, option: uint32, name: statement, casts: uint32, text: essay },
@@ -144,6 +146,7 @@ export const LIFE_CYCLE = {
   AgendaWritten: when(["draft", "cancelled"], "ballots", "UnknownMeeting"),
   CountAbandoned: when(["closed", "published"], "ballots", "AnnulledWrongly"),
   VoteAnnulled: when(["closed", "published", "tallied", "cancelled"], "ballots", "AnnulledWrongly"),
+  WithdrawalsAnnulled: when(["closed", "published", "tallied", "cancelled"], "ballots", "AnnulledWrongly"),
   AttachmentStored: when(["draft"], "ballots", "ChangedAfterFreeze"),
   ElectionCancelled: when(["draft", "frozen", "scheduled", "open"], "ballots", "CancelledAfterClose"),
   ElectionClosed: when(["open"], "ballots", "ClosedWrongly"),
@@ -197,6 +200,7 @@ export const LIFE_CYCLE = {
   NomineeRulingMade: when(["tallied"], "count", "RuledTooEarly"),
   RulingMade: when(["tallied"], "count", "RuledTooEarly"),
   RulingTakenBack: when(["tallied"], "count", "RuledTooEarly"),
+  TieConceded: when(["tallied"], "count", "RuledTooEarly"),
   UnopposedRulingMade: when(["draft", "cancelled"], "count", "RuledWrongly"),
   UnopposedRulingTakenBack: when(["draft", "cancelled"], "count", "RuledWrongly"),
   StatementAdded: when(["scheduled", "open"], "ballots", "CorrectedTooLate"),
@@ -286,4 +290,4 @@ export const SCHEME_OF = {
 };
 
 /** The organisers' events that say in `by` who caused them. */
-export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "CandidateReinstated", "CandidateWithdrawn"];
+export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "CandidateReinstated", "CandidateWithdrawn"];

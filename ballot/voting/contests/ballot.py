@@ -15,6 +15,7 @@ from ..counting.conditions import MOTION
 from ..counting.method import Form
 from ..counting.seat_rules import SeatLimit, limits_of, terms_of
 from ..definitions.definition import MAX_NAME
+from ..definitions.exact_half import with_exact_half
 from ..definitions.language import Language
 from ..definitions.one_office import OneOffice, person_of, unopposed_twice
 from ..definitions.question import About, DefinitionError, Question
@@ -65,7 +66,7 @@ class DerivedBallot:
 
     def ask(self, contest: DraftContest, question: Question, nominee: DraftCandidate | None = None) -> None:
         candidates = [] if nominee else [candidate.id for candidate in contest.candidates]
-        self.questions.append(question)
+        self.questions.append(with_exact_half(question) if contest.continues is None else question)
         self.ids.append(QuestionIds(contest.id, candidates, nominee.id if nominee else ""))
         self.continues.append(contest.continues)
         self.nominees.append(nominee.name if nominee else contest.nominee)

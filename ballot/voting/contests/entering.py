@@ -9,6 +9,7 @@ from ..counting.conditions import MOTION
 from ..counting.seat_rules import check_seat_labels
 from ..definitions.definition import MAX_NAME, MAX_OPTIONS, check_questions
 from ..definitions.entering import as_defined
+from ..definitions.exact_half import without_exact_half
 from ..definitions.looks import check_apart, check_looks
 from ..definitions.question import DefinitionError, checking
 from .ballot import (
@@ -57,6 +58,8 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
         raise DefinitionError("a nominated candidate has no nomination for this contest", field="/candidates")
     candidates = [replace(own, nominated=True, declared=False) if own.id in known else own for own in candidates]
     rules = translated(as_defined(as_question(contest.rules)).rules, {key: key for key in (*ids, *known)})
+    if contest.continues is None:
+        rules = without_exact_half(rules)
     contest = replace(contest, candidates=sorted(candidates, key=lambda candidate: candidate.declared), rules=rules)
     if contest.nominee and contest.method != MOTION:
         raise DefinitionError("only a motion has a nominee", field="/nominee")

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from ..counting.conditions import MOTION
 from ..counting.seat_rules import SeatLimit, limits_of
+from ..definitions.exact_half import without_exact_half
 from ..definitions.language import Language
 from ..definitions.one_office import OneOffice, person_of
 from ..definitions.question import About, DefinitionError, Question, Rules
@@ -443,6 +444,7 @@ class Revision:
             return contest
         if any(question.method != MOTION for question, _ in sent):
             raise _from_nominations(contest)
+        sent = [(replace(question, rules=without_exact_half(question.rules)), ids) for question, ids in sent]
         first = sent[0][0]
         if all((question.rules, question.groups) == (first.rules, first.groups) for question, _ in sent):
             yes_no = contest.terms.yes_no

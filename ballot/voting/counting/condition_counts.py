@@ -27,15 +27,19 @@ def expressed(counted: Result) -> int:
 def count_condition(
     question: Question, condition: Condition, votes: Mapping[str, Figure], whole: int, decimals: int
 ) -> ConditionCount:
-    """No condition is met without a vote. Where a motion needs half or more, a tie fails."""
+    """No condition is met without a vote. Where a motion needs half or more, a tie usually fails."""
     figures = {option: int(figure) for option, figure in votes.items()}
     if share := condition.share:
         needed = max(1, share.of(whole))
-        if question.method == MOTION and 2 * share.fraction >= 1 and 2 * needed == figures["0"] + figures["1"]:
+        if _tie_fails(question) and 2 * share.fraction >= 1 and 2 * needed == figures["0"] + figures["1"]:
             needed += 1
     else:
         needed = in_units(int(condition.needs), 0 if condition.by == "heads" else decimals)
     return {"votes": figures, "whole": whole, "needed": needed}
+
+
+def _tie_fails(question: Question) -> bool:
+    return question.method == MOTION and not question.rules.keys() >= {"conditions", "half_suffices"}
 
 
 def counts_in(question: Question, decided: Result) -> list[tuple[Condition, ConditionCount]]:

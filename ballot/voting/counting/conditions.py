@@ -3,8 +3,9 @@
 - `quorum`: how many must take part, as a number, or as a share of the roll: `1/4` (at least), `>1/2`.
 - `quorum_by`: whether the quorum counts `heads` (the default) or `weight`.
 - `quorum_of`: whether a share is of the `roll` (the default), or of all `members`.
-- `conditions`: all that a motion or a winner must meet, each a `Condition`. The next three and `min_yes` are a short
-  form of it, and `conditions_of` reads both.
+- `conditions`: all that a motion or a winner must meet, each a `Condition`. `needs`, `of`, `count_by` and `min_yes`
+  are a short form of it, and `conditions_of` reads both.
+- `half_suffices`: exactly half meets a listed condition of "at least half", even if the other half votes No.
 - `needs`: the share of the votes that a motion or a winner needs, as `>1/2` or `>=2/3`.
 - `of`: what that is a share of: `took_part` (with abstentions and blanks), `roll`, `members`, or by default the votes
   that say something: `yes_no` for a motion, else `counted`.
@@ -50,6 +51,7 @@ CONDITIONS = (
     "quota_required",
     "conditions",
     "none_of_these_eliminated",
+    "half_suffices",
 )
 SHORT_FORM = ("needs", "of", "count_by", "min_yes")
 MAJORITY_RULES = ("conditions", *SHORT_FORM)
@@ -361,6 +363,8 @@ def _check_further_thresholds(question: Question) -> None:
         read_share("min_yes", rules["min_yes"])
     if not 1 <= question.number("min_yes", 1) <= MOST_VOTES:
         raise rule_error("min_yes", "bad_value", f"rule 'min_yes' must be from 1 to {MOST_VOTES}")
+    if "half_suffices" in rules and not (question.method == MOTION and rules["half_suffices"] is True):
+        raise rule_error("half_suffices", "bad_value", "rule 'half_suffices' can only be true, and is for motions")
     if "abstention_ceiling" in rules:
         read_share("abstention_ceiling", rules["abstention_ceiling"])
     elif "abstentions_of" in rules:

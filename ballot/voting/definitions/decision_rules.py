@@ -1,8 +1,9 @@
 """Recognises the rules that earlier versions do not know. A definition that is too new for 0.3 says `decision_rules`,
-and one that is too new for 0.4 says `rules_version`. So those answer "written by a newer version", and not "wrong".
+and one that is too new for 0.4 or 0.5 says `rules_version`.
+So those answer "written by a newer version", and not "wrong".
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 import msgspec
@@ -16,7 +17,7 @@ SHORT_STATEMENT = 2000
 _NEWER_RULES = frozenset(
     (*SEAT_RULES, "min_yes", "abstention_ceiling", "quota_required", "unranked", "default_option", "points")
 )
-RULES_VERSION = 6
+RULES_VERSION = 7
 _RULES_OF_6 = frozenset(("conditions", "none_of_these_eliminated", "reserves", "seat_names", "things"))
 
 
@@ -57,6 +58,12 @@ def needs_version_6(question: Question | _Question) -> bool:
     )
 
 
+def rules_version_of(questions: Sequence[Question | _Question]) -> int | msgspec.UnsetType:
+    if any("half_suffices" in question.rules for question in questions):
+        return 7
+    return 6 if any(map(needs_version_6, questions)) else msgspec.UNSET
+
+
 def _has_newer_limits(limits: list[dict[str, Any]]) -> bool:
     """Version 0.4 wants enough candidates for each reservation, and nobody who counts for two."""
     try:
@@ -83,6 +90,10 @@ def has_rules_of_version_6(document: bytes) -> bool:
     """As `has_decision_rules`."""
     read = _read(document)
     return bool(read.rules_version) or any(map(needs_version_6, read.questions))
+
+
+def has_rules_of_version_7(document: bytes) -> bool:
+    return b'"half_suffices":' in document
 
 
 def has_decision_rules(document: bytes) -> bool:

@@ -262,8 +262,8 @@ def _check_words(definition: Definition) -> None:
     for name in ("late_voters", "attested", "paper", "needs_quorum", "decision_rules"):
         if getattr(definition, name) is False:
             raise DefinitionError(f"{name} is true or left out")
-    if definition.rules_version not in (msgspec.UNSET, RULES_VERSION):
-        raise DefinitionError(f"rules_version is {RULES_VERSION} or left out")
+    if definition.rules_version not in (msgspec.UNSET, 6, RULES_VERSION):
+        raise DefinitionError(f"rules_version is 6, {RULES_VERSION} or left out")
     if definition.pages is not msgspec.UNSET:
         check_hex("the hash of the pages", definition.pages, 32)
     if definition.first_round is not msgspec.UNSET:

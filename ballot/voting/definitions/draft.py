@@ -30,9 +30,10 @@ from ..seating.workable import check_effects, check_workable
 from ..trustee import MOST_TRUSTEES, threshold
 from . import document
 from .attachment import Attachment
-from .decision_rules import RULES_VERSION, is_newer, needs_version_6
+from .decision_rules import is_newer, rules_version_of
 from .definition import CommonDefinition, DefinitionError, Question, Roll, check_definition, check_questions
 from .entering import as_defined
+from .exact_half import with_exact_half
 from .language import Language
 from .looks import check_looks, check_shown
 from .moment import from_time, offset_of, to_time, zone_of
@@ -415,7 +416,8 @@ def _with_fields(draft: ElectionDraft, change: DraftChange) -> ElectionDraft:
         if (value := getattr(change, name)) is not msgspec.UNSET:
             changes[name] = value
     if change.questions is not msgspec.UNSET:
-        changes["questions"] = list(map(as_defined, change.questions))
+        questions = map(as_defined, change.questions)
+        changes["questions"] = list(questions if draft.first_round else map(with_exact_half, questions))
     if change.description is not msgspec.UNSET:
         # Browsers end a line with two characters.
         changes["description"] = change.description.replace("\r\n", "\n").strip()
@@ -577,7 +579,7 @@ def common_definition(
         counts_us=draft.counts_us,
         one_office=draft.one_office,
         needs_quorum=draft.needs_quorum,
-        rules_version=RULES_VERSION if any(map(needs_version_6, draft.questions)) else msgspec.UNSET,
+        rules_version=rules_version_of(draft.questions),
         decision_rules=any(map(is_newer, draft.questions)) or msgspec.UNSET,
         unopposed=draft.unopposed,
     )

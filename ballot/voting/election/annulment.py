@@ -3,6 +3,8 @@
 If the ballots cannot be read yet, they never will be: two counts that differ by one voter would show that vote.
 """
 
+from typing import Annotated
+
 from msgspec import UNSET
 
 from ...ledger.decision import Known
@@ -12,6 +14,7 @@ from .. import orders
 from .. import tables as t
 from ..life_cycle import AFTER_CLOSE, CANCELLED, UNCOUNTED, Status, When
 from ..state import Place, View, put
+from ..versions import Since
 from .book import (
     Changes,
     Decided,
@@ -39,11 +42,14 @@ def repeat_of(vote: bytes) -> bytes:
 
 
 class AnnulVote(Command, frozen=True):
+    """With `reinstate`, those who withdrew from this further round stand again."""
+
     election: bytes
     organiser: bytes
     meeting: bytes
     reason: Statement
     order: OrderBytes | None = None
+    reinstate: Annotated[bool, Since(7)] = False
 
 
 @TOPIC.event(
@@ -65,6 +71,15 @@ class VoteAnnulled(OrderedEvent, frozen=True, kw_only=True):
         return orders.annulling(self.reason)
 
 
+@TOPIC.event(Cause.ORGANISER, VoteAnnulled.when, correction=None, since=7)
+class WithdrawalsAnnulled(Event, frozen=True, kw_only=True):
+    """The annulment that follows also undoes the withdrawals from this round, which would otherwise outlast it."""
+
+    election: Id
+    eid: Hash
+    by: bytes
+
+
 def _meeting_rows(request: AnnulVote | VoteAnnulled) -> list[Place]:
     return [t.Election.place(request.meeting)]
 
@@ -74,7 +89,10 @@ def annul_vote(view: View, cmd: AnnulVote, now_us: int) -> Decided:
     vote = organised_by(view, cmd.election, cmd.organiser)
     if vote.annulled_at:
         return Known(vote.annulled_at)
-    return happens(
+    undone = (
+        happens(WithdrawalsAnnulled(election=cmd.election, eid=vote.eid, by=cmd.organiser)) if cmd.reinstate else []
+    )
+    return undone + happens(
         VoteAnnulled(
             election=cmd.election,
             eid=vote.eid,
@@ -102,6 +120,18 @@ def an_annulled_vote_has_no_second_round(view: View, event: ElectionOpened, now_
     first = definition_of(event.definition).first_round
     if first is not UNSET and election_of(view, bytes.fromhex(first)).annulled_at:
         raise Violation("FirstRoundWrongly", "the first round was annulled", refusal="BadDefinition")
+
+
+@rule()
+def withdrawals_are_annulled_with_their_vote(view: View, event: WithdrawalsAnnulled, now_us: int) -> None:
+    vote = election_of(view, event.election)
+    if not (vote.eid and vote.meeting) or vote.annulled_at:
+        raise Violation("AnnulledWrongly", "this is no vote of a meeting that could still be annulled")
+
+
+@change
+def withdrawals_annulled(event: WithdrawalsAnnulled, entry: Entry) -> Changes:
+    yield put(t.Round, event.election, withdrawals_annulled=True)
 
 
 @change

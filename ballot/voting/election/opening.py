@@ -161,7 +161,7 @@ def open_election(view: View, cmd: OpenElection, now_us: int) -> Decided:
 
 def _require_workable(definition: Definition) -> None:
     try:
-        check_workable(definition.questions, is_further_round=bool(definition.first_round))
+        check_workable(definition.questions)
     except DefinitionError as error:
         raise Denied("BadDefinition", str(error), **error.grounds) from error
 

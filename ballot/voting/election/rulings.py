@@ -1,4 +1,4 @@
-"""Rulings after the count: a tie is decided, or a candidate accepts, declines, is ineligible or resigns.
+"""Rulings after the count: a tie is decided, or a candidate accepts, concedes, declines, is ineligible or resigns.
 
 A ruling changes no count. `counting/decision.py` derives the decision from the count and the rulings in force, and
 gives a ruling no effect where it does not fit. The rules here cannot tell who is tied, because that takes a recount.
@@ -21,10 +21,11 @@ from ..counting.motion import NO
 from ..counting.result_types import Result
 from ..counting.seat_rules import candidates_of, is_recounted
 from ..counting.traits import traits_of
-from ..definitions.decision_rules import has_decision_rules, has_rules_of_version_6
+from ..definitions.decision_rules import has_decision_rules, has_rules_of_version_6, has_rules_of_version_7
 from ..definitions.definition import MAX_OPTIONS
 from ..life_cycle import CANCELLED, DRAFT, TALLIED, When
 from ..rulings import fixed_rules_of, nominees_of, yes_no_nominees
+from ..seating.decision_types import SEAT_KEEPING, RulingKind
 from ..seating.finishing_order import finishing_order
 from ..state import Place, View, put
 from ..versions import needs_version
@@ -84,6 +85,12 @@ def has_newer_rules(message: DraftElection | AmendElection | OpenElection | Open
     return has_rules_of_version_6(document)
 
 
+@needs_version(7)
+def has_newest_rules(message: DraftElection | AmendElection | OpenElection | OpenMeetingVote) -> bool:
+    document = message.draft if isinstance(message, DraftElection | AmendElection) else message.definition
+    return has_rules_of_version_7(document)
+
+
 # -- the decision that was read
 
 
@@ -121,7 +128,7 @@ class MakeRuling(Command, frozen=True):
     organiser: bytes
     version: DecisionVersion | None
     question: Position
-    kind: Kind
+    kind: RulingKind
     candidates: Names
     chosen: Names
     new_vote: bool
@@ -153,6 +160,18 @@ class NomineeRulingMade(RulingMade, frozen=True, kw_only=True):
     """One on the nominee of a Yes/No question. An audit of version 0.4 knows no such candidate."""
 
 
+@TOPIC.event(Cause.ORGANISER, AFTER_COUNT, correction=None, since=7)
+class TieConceded(RulingMade, frozen=True, kw_only=True):
+    """A holder lets the others go first in a tie about terms or named seats, whatever the rules say of ties."""
+
+    kind: Literal["conceded"]  # type: ignore[assignment]
+
+
+@needs_version(7)
+def is_concession(message: MakeRuling) -> bool:
+    return message.kind == "conceded"
+
+
 class RuleOnUnopposed(Command, frozen=True, kw_only=True):
     """`version`: the entry of the latest ruling that was read. With the first one, the `amendment` fixes the draft."""
 
@@ -182,7 +201,7 @@ class UnopposedRulingMade(Event, frozen=True, kw_only=True):
     reason: Statement
 
 
-AfterCount = RulingMade | NomineeRulingMade
+AfterCount = RulingMade | NomineeRulingMade | TieConceded
 
 
 @decision(lambda cmd: rows_for(cmd.amendment) if cmd.amendment else [])
@@ -201,11 +220,17 @@ def _ruling_fields(cmd: MakeRuling | RuleOnUnopposed) -> dict[str, Any]:
 def make_ruling(view: View, cmd: MakeRuling, now_us: int) -> Decided:
     election = organised_by(view, cmd.election, cmd.organiser)
     _require_unchanged(view, cmd.version)
-    is_on_nominee = cmd.kind != "tie" and cmd.question in yes_no_nominees(election.draft)
-    kind, number = NomineeRulingMade if is_on_nominee else RulingMade, election.rulings + 1
+    kind = _event_for(cmd, election)
+    number = election.rulings + 1
     return happens(
         kind(**_ruling_fields(cmd), eid=election.eid, by=cmd.organiser, number=number, order=cmd.order or UNSET)
     )
+
+
+def _event_for(cmd: MakeRuling, election: t.Election) -> type[RulingMade]:
+    if cmd.kind == "conceded":
+        return TieConceded
+    return NomineeRulingMade if cmd.kind != "tie" and cmd.question in yes_no_nominees(election.draft) else RulingMade
 
 
 def _wrong(detail: str, finding: str = "RuledWrongly") -> Violation:
@@ -249,8 +274,10 @@ def a_candidate_accepts_or_leaves(view: View, event: AfterCount, now_us: int) ->
     is_contested = event.question < len(definition.questions) and definition.questions[event.question].method != MOTION
     if event.new_vote and not is_contested:
         raise _wrong(NO_FURTHER_ROUND)
-    if event.chosen or (event.new_vote and event.kind == "accepted"):
+    if event.chosen or (event.new_vote and event.kind in SEAT_KEEPING):
         raise _wrong("the rules say who moves up, and only a vacancy leads to a new vote")
+    if isinstance(event, TieConceded) and not (is_contested and fixed_rules_of(view, event.election)):
+        raise _wrong("this question can have no tie about terms")
 
 
 @rule()

@@ -152,6 +152,17 @@ class Chain:
         decision = decide_election(self.contests, steps, self.one_office, edition=self.edition)[place]
         return replace(decision, rounds=self.links[place])
 
+    def displaced(self, place: int, decision: Decision) -> list[str]:
+        """Who won a vote on a vacancy, and is only a reserve in this decision because the vacancy was taken back."""
+        winners = []
+        for since, until, step in self._steps:
+            is_departure = isinstance(step, Ruling) and step.kind in DEPARTURES and step.question == place
+            if is_departure and until != END_OF_LOG:
+                rounds_before = len(self.counts(place, since))
+                if len(self.counts(place, until)) > rounds_before:
+                    winners += [seat.name for seat in self.decide(until)[place].seats if seat.round > rounds_before]
+        return [name for name in decision.reserves if name in winners]
+
     def counts(self, place: int, before: int = END_OF_LOG) -> list[Contest]:
         """The rounds of one contest that were counted before this entry."""
         steps = self.steps(before)

@@ -58,6 +58,7 @@ class ContestStanding(msgspec.Struct, frozen=True, kw_only=True):
 
     Those `barred` could not win a further round. A ruling on it can affect the `related` questions.
     With "one office each", `changed_since` has the further rounds that opened before it was decided as it is now.
+    Those `displaced` won a vote on a vacancy that was then taken back.
     """
 
     decision: Decision
@@ -68,6 +69,7 @@ class ContestStanding(msgspec.Struct, frozen=True, kw_only=True):
     limits: list[SeatLimit]
     related: list[RoundLink]
     changed_since: list[str] = []
+    displaced: list[str] = []
 
 
 def standings(chain: Chain, rolls: Mapping[str, ComparedRoll]) -> dict[str, list[ContestStanding]]:
@@ -117,6 +119,7 @@ def standings(chain: Chain, rolls: Mapping[str, ComparedRoll]) -> dict[str, list
             limits=all_limits(counts),
             related=related[place],
             changed_since=list(changed_since(place)),
+            displaced=chain.displaced(place, decision),
         )
 
     found = [standing(place, decision) for place, decision in enumerate(decisions)]

@@ -112,5 +112,7 @@ def _rule(matter: ElectedOffice | Resolution, ruling: Ruling) -> None:
         matter.decide_tie(ruling)
     elif ruling.kind == "accepted":
         matter.accepted |= set(ruling.candidates).intersection(matter.holders)
+    elif ruling.kind == "conceded":
+        matter.concede(ruling.candidates[0])
     else:
         matter.depart(PassedOver(ruling.candidates[0], ruling.kind), new_vote=ruling.new_vote)

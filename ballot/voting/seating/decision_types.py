@@ -11,7 +11,9 @@ from .contest import Contest
 
 Departure = Literal["declined", "ineligible", "resigned"]
 DEPARTURES: tuple[Departure, ...] = get_args(Departure)
-RulingKind = Literal["tie", "accepted"] | Departure
+RulingKind = Literal["tie", "accepted", "conceded"] | Departure
+SEAT_KEEPING: tuple[RulingKind, ...] = ("accepted", "conceded")
+"""These rulings neither give nor take a seat, so they may be made while a further round is running."""
 DecisionVerdict = VerdictName | Literal["new_vote", "waiting"]
 TieSubject = Literal["seats", "terms", "runoff", "reserves"]
 NextStep = Literal["ruling", "further_round", "nominate", "earlier_office", "new_election"]
@@ -33,7 +35,7 @@ OpenReason = Literal[
 
 @dataclass(frozen=True)
 class Ruling:
-    """A tie between `candidates` is decided for those `chosen`, or the one candidate accepts or leaves.
+    """A tie between `candidates` is decided for those `chosen`, or the one candidate accepts, concedes or leaves.
 
     With `new_vote` the seat that falls vacant stays open for a further round.
     """
@@ -109,6 +111,9 @@ class OpenTie(msgspec.Struct, frozen=True):
     decidable: bool
     round: int = 1
     about: TieSubject = "seats"
+
+    def can_be_conceded_by(self, name: str) -> bool:
+        return self.about == "terms" and name in self.candidates
 
 
 class Unfilled(msgspec.Struct, frozen=True):

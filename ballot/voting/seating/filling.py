@@ -3,6 +3,7 @@
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence, Set
 from functools import cached_property
 
+from ..counting.result_types import VerdictName
 from .board import AWAITING, Board
 from .courses import VotingRound
 from .decision_types import DecisionVerdict, NextStep, OpenReason, OpenTie, TieSubject, Unfilled
@@ -100,6 +101,13 @@ class Filling:
         return [name for name in self.eligible if name in going]
 
     @property
+    def _shortfall(self) -> VerdictName | None:
+        """A void round explains no open seat once it was repeated, unless somebody has yet to be voted on."""
+        end = self._fullest.end
+        was_repeated = end is not None and end[0].is_void and not self.vacancy.rounds[-1].is_void
+        return None if was_repeated and not self.eligible else self._fullest.shortfall
+
+    @property
     def verdict(self) -> DecisionVerdict:
         if self._waits:
             return "waiting"
@@ -107,7 +115,7 @@ class Filling:
             return "new_vote"
         if self._tie:
             return "tied"
-        if None in self.board.slots and (shortfall := self._fullest.shortfall) and shortfall != "nobody":
+        if None in self.board.slots and (shortfall := self._shortfall) and shortfall != "nobody":
             return shortfall
         return "elected" if self.board.places else "nobody"
 
@@ -122,7 +130,7 @@ class Filling:
 
     def _reasons(self) -> Iterator[tuple[int, OpenReason, NextStep, Iterable[str]]]:
         """In the order in which they claim the open seats, each with the most seats that it can explain."""
-        vacancy, limits, shortfall = self.vacancy, self.vacancy.limits, self._fullest.shortfall
+        vacancy, limits, shortfall = self.vacancy, self.vacancy.limits, self._shortfall
         if self._waits:
             yield limits.seats, "waiting", "earlier_office", self.others.pending.values()
         vote: NextStep = "further_round" if self.runoff else "nominate"

@@ -29,6 +29,7 @@ class ElectedOffice:
         self._limits = SeatLimits(limits_of(question), question.seats)
         self._board = self._confirmed = Board(terms_of(question) or [None] * question.seats, [None] * question.seats)
         self._filled_for: OtherOffices | None = None
+        self._conceded: set[str] = set()
 
     @property
     def holders(self) -> list[str]:
@@ -75,6 +76,9 @@ class ElectedOffice:
                 passed_over[name] = PassedOver(name, "other_office", office)
 
     def depart(self, leaver: PassedOver, *, new_vote: bool = False) -> None:
+        """Somebody who has conceded withdraws only from the runoff, and keeps her seat."""
+        if leaver.reason == "withdrawn" and leaver.name in self._conceded:
+            return
         self._filled_for = None
         self._out.add(leaver.name)
         self._board.passed_over[leaver.name] = self._confirmed.passed_over[leaver.name] = leaver
@@ -120,6 +124,14 @@ class ElectedOffice:
             self._board.reorder(tuple(tie.candidates), split([tuple(tie.candidates)], [parted]))
         else:
             self._rounds[tie.round - 1].rulings.append(parted)
+
+    def concede(self, name: str) -> None:
+        """She comes last in her tie about terms. It has no effect unless she is in one."""
+        if tie := next((tie for tie in self._ties() if tie.can_be_conceded_by(name)), None):
+            others = tuple(other for other in tie.candidates if other != name)
+            self._board.reorder(tuple(tie.candidates), [others, (name,)])
+            self._conceded.add(name)
+            self._filled_for = None
 
     def _ties(self) -> Iterator[OpenTie]:
         filling = self._filling

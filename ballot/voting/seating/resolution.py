@@ -47,6 +47,9 @@ class Resolution:
         if leaver.name in self.names:
             self._departure, self.holders = leaver, []
 
+    def concede(self, name: str) -> None:
+        """A motion has no tie about terms."""
+
     def add_round(self, contest: Contest) -> None:
         self._rounds += 1
         if self._verdict != "carried":

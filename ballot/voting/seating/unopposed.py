@@ -46,7 +46,7 @@ def _decide(unopposed: Unopposed, vacant: Vacancy, link: RoundLink, rulings: Seq
     gone = {
         ruling.candidates[0]: PassedOver(ruling.candidates[0], ruling.kind)
         for ruling in rulings
-        if ruling.kind != "accepted" and ruling.kind != "tie"
+        if ruling.kind != "accepted" and ruling.kind != "tie" and ruling.kind != "conceded"
     }
     names = [name for name in unopposed.names if name not in gone]
     seat_names = vacant.seat_names or []

@@ -1,4 +1,4 @@
-"""Rules that are refused before the opening: they have no effect, keep a candidate from winning, or cost too much.
+"""Rules that are refused before the opening: they have no effect, or cost too much.
 
 Earlier releases accepted them, so a definition may still have them. All checks raise DefinitionError.
 """
@@ -8,10 +8,10 @@ from collections.abc import Sequence
 from msgspec import UNSET
 
 from ..counting.conditions import MOTION, check_each_matters, conditions_of, rule_of
-from ..counting.seat_rules import candidates_of, is_recounted, limits_of
+from ..counting.seat_rules import is_recounted, limits_of
 from ..counting.traits import traits_of
 from ..definitions.question import DefinitionError, Question, checking, rule_error
-from .look_ahead import LookAhead, SeatLimits
+from .look_ahead import SeatLimits
 
 MAX_SEARCH = 50_000
 """The bound on `SeatLimits.search_size`."""
@@ -36,21 +36,15 @@ def _no_effect(rule: str, why: str) -> DefinitionError:
     return rule_error(rule, "no_effect", f"rule {rule!r} has no effect: {why}")
 
 
-def check_limits(question: Question, *, is_further_round: bool = False) -> None:
-    """For the final list of candidates. Who can win a further round depends on the earlier ones."""
-    limits, names = SeatLimits(limits_of(question), question.seats), candidates_of(question).values()
-    if limits.search_size() > MAX_SEARCH:
+def check_limits(question: Question) -> None:
+    """For the final list of candidates."""
+    if SeatLimits(limits_of(question), question.seats).search_size() > MAX_SEARCH:
         detail = "too many limits overlap with the reserved seats: remove some, or elect each list in its own question"
         raise rule_error("limits", "limits_too_entangled", detail)
-    ahead = LookAhead(limits, set(names))
-    for name in names if limits.all and not is_further_round else ():
-        if name != question.rules.get("default_option") and not ahead.is_eligible(name, []):
-            detail = f"the limits leave no seat that {name!r} could win: change them, or take the name off the ballot"
-            raise rule_error("limits", "cannot_win", detail, name=name)
 
 
-def check_workable(questions: Sequence[Question], *, is_further_round: bool = False) -> None:
+def check_workable(questions: Sequence[Question]) -> None:
     """For a ballot that is about to open."""
     for number, question in enumerate(questions):
         with checking(f"/questions/{number}", f"question {number + 1}"):
-            check_limits(question, is_further_round=is_further_round)
+            check_limits(question)

@@ -78,6 +78,11 @@ def annulled_while_open(log: ElectionLog) -> list[Record]:
     return seal_drafts([*log.drafts[: log.find("ElectionOpened") + 1], log.drafts[-1]])
 
 
+def withdrawals_annulled(log):
+    annulment = said(log, "VoteAnnulled")
+    return Draft("WithdrawalsAnnulled", {name: annulment[name] for name in ("election", "eid", "by")})
+
+
 def abandoned_unasked(log: ElectionLog) -> list[Record]:
     abandoned = Draft("CountAbandoned", {"election": ELECTION, "eid": said(log, "ElectionClosed")["eid"]})
     return seal_drafts([*log.drafts[: log.find("ElectionClosed") + 1], abandoned])
@@ -157,6 +162,9 @@ GUEST_ATTACKS: dict[str, Attack] = {
         "UnknownMeeting", edit("AgendaWritten", election=ELECTION), "AgendaWritten"
     ),
     "a vote is annulled without a reason": attack("AnnulledWrongly", edit("VoteAnnulled", reason=""), "VoteAnnulled"),
+    "withdrawals are annulled after their vote": attack(
+        "AnnulledWrongly", insert("VoteAnnulled", withdrawals_annulled), "WithdrawalsAnnulled"
+    ),
     "a stranger annuls a vote": attack("AnnulledWrongly", edit("VoteAnnulled", by=STRANGER), "VoteAnnulled"),
     "a vote is annulled twice": attack(
         "AnnulledWrongly", insert("VoteAnnulled", again("VoteAnnulled")), "VoteAnnulled"

@@ -120,6 +120,7 @@ RULING_ATTACKS = {
     "there are more terms than seats": asking("plurality", {"terms": ["long", "short"]}),
     "a further round needs a majority that its method lacks": asking("stv", {"further_rounds": [{"needs": ">1/2"}]}),
     "a casting vote stands in for two thirds": asking("motion", {"ties": "decide", "needs": ">=2/3"}),
+    "half suffices in an election": asking("plurality", {"half_suffices": True}),
     "a lower rank gets more points": asking("borda", {"points": [1, 2]}),
     "one office each takes two rivals for one person": Attack(
         "MalformedDefinition", defined(one_office=[["Ada", "Bo"]])

@@ -10,6 +10,7 @@ from ballot.voting.definitions.question import DefinitionError, Question
 from tests.support.decisions import limit
 from tests.world.life import Ledger, Life
 from tests.world.log import refused
+from tests.world.rounds import Rounds
 
 NAMES = [chr(0x4E00 + number) for number in range(144)]
 ROWS_AND_COLUMNS = [
@@ -25,8 +26,6 @@ def board(names="ABC", **rules):
 @pytest.mark.parametrize(
     ("question", "cause", "field"),
     [
-        (board(limits=[limit("A", at_most=0)]), "cannot_win", "limits"),
-        (board(limits=[limit("AB", at_least=2)]), "cannot_win", "limits"),
         (board(NAMES, seats=12, limits=ROWS_AND_COLUMNS), "limits_too_entangled", "limits"),
     ],
 )
@@ -76,10 +75,16 @@ def test_a_candidate_on_no_list_may_stand_if_a_seat_can_be_left_for_her(limits):
     assert draft_of(DraftBody(title="Club", questions=[board(limits=limits)])).questions == [board(limits=limits)]
 
 
-def test_the_leader_opens_no_ballot_with_a_candidate_who_cannot_win():
+def test_the_leader_opens_no_ballot_whose_limits_are_too_entangled():
     ledger, life = Ledger(), Life(voters=3, trustees=2)
     ledger.record_all([*life.people(), *life.drafting()])
-    definition = replace(decode_definition(life.definition), questions=[board(limits=[limit("A", at_most=0)])])
-    assert "no seat that 'A' could win" in refused(
-        ledger, life.open(definition=encode_definition(definition)), "BadDefinition"
-    )
+    question = board(NAMES, seats=12, limits=ROWS_AND_COLUMNS)
+    definition = encode_definition(replace(decode_definition(life.definition), questions=[question]))
+    assert "too many limits overlap" in refused(ledger, life.open(definition=definition), "BadDefinition")
+
+
+@pytest.mark.parametrize("barring", [limit("A", at_most=0), limit("BC", at_least=2)])
+def test_a_candidate_who_cannot_win_may_stand_and_is_passed_over(barring):
+    log = Rounds()
+    draft = draft_of(DraftBody(title="Club", questions=[board(limits=[barring])]))
+    assert log.seats(log.hold(draft.questions, {"A B": 2, "A C": 1})) == [["B", "C"]]

@@ -58,7 +58,7 @@ function roundOf(election, dropped) {
 /** Those of a further round that was dropped, as steps of the round before. @param {Election} round */
 function lastingWithdrawals(round) {
   const { fixed, withdrawals, candidacies } = round;
-  if (!fixed) return [];
+  if (!fixed || (isAnnulled(round) && round.areWithdrawalsAnnulled)) return [];
   return withdrawals.map(({ question, option }) => ({
     index: Math.max(
       ...candidacies.filter((own) => own.question === question && own.option === option).map(({ at }) => at),

@@ -54,6 +54,7 @@ export class Election {
   takenBackAt = new Map();
   /** @type {import("../further-rounds/rounds.mjs").FixedRules | null} */
   fixed = null;
+  areWithdrawalsAnnulled = false;
   /** The entry that opened it, or 0. */
   openedAt = 0;
   /** @type {import("../seating/unopposed.mjs").Vacancy[]} */

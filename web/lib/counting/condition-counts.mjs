@@ -36,15 +36,16 @@ export function baseOf({ of, by }, counted, { roll, members = roll }) {
 }
 
 /**
- * No condition is met without a vote. Where a motion needs half or more, a tie fails.
+ * No condition is met without a vote. Where a motion needs half or more, a tie usually fails.
  * @param {Conditional} question @param {Condition} condition @param {Record<string, number>} votes
  * @param {number} whole @returns {ConditionCount}
  */
-export function countCondition({ method }, { needs, by }, votes, whole, decimals = 0) {
+export function countCondition({ method, rules = {} }, { needs, by }, votes, whole, decimals = 0) {
   const share = readShare(needs);
   if (!share) return { votes, whole, needed: Number(needs) * 10 ** (by === "heads" ? 0 : decimals) };
   const least = Math.max(1, fewest(share, whole));
-  const isTie = method === "motion" && 2 * share.part >= share.whole && 2 * least === votes[0] + votes[1];
+  const tieFails = method === "motion" && !(rules.conditions && rules.half_suffices);
+  const isTie = tieFails && 2 * share.part >= share.whole && 2 * least === votes[0] + votes[1];
   return { votes, whole, needed: least + Number(isTie) };
 }
 

@@ -17,6 +17,7 @@ export const CONDITIONS = [
   "quota_required",
   "conditions",
   "none_of_these_eliminated",
+  "half_suffices",
 ];
 /** These rules are a short form of `conditions`. */
 export const SHORT_FORM = ["needs", "of", "count_by", "min_yes"];
@@ -169,6 +170,7 @@ export function conditionsFlaw(question) {
       isMotion && ["weight", "heads", "both"].includes(value) && !(value === "heads" && rules.quorum_by === "weight"),
     ties: (value) =>
       isMotion ? value === "decide" && hasSimpleMajority(question) : ["lot", "open", "decide"].includes(value),
+    half_suffices: (value) => isMotion && value === true,
     min_yes: (value) => isMotion && (isVotes(value) || readShare(value)),
     abstention_ceiling: (value) => readShare(value) && value.startsWith(">"),
     abstentions_of: (value) => "abstention_ceiling" in rules && wholes.includes(value),

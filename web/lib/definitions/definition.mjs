@@ -48,7 +48,7 @@ const LATER = [
   "needs_quorum",
   "unopposed",
 ];
-const RULES_VERSION = 6;
+const RULES_VERSION = 7;
 const OPTIONAL = {
   grades: (grades) => grades.length > 0,
   write_ins: (lines) => lines !== 0,
@@ -143,7 +143,7 @@ function checkWords({
   demand(lateVoters === true, "late_voters is written though nobody is added late");
   demand(paper === true, "paper is written though nobody may vote on paper");
   demand(hasDecisionRules === true, "decision_rules is written though there are none");
-  demand(rulesVersion === RULES_VERSION, "rules_version");
+  demand([6, RULES_VERSION].includes(rulesVersion), "rules_version");
   demand(needsQuorum === true, "needs_quorum is written though no quorum is needed");
   demand(attested === true, "attested is written though the nodes attest nothing");
   demand(pages === undefined || isHex(pages, 32), "the hash of the pages");

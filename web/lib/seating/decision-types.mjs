@@ -54,3 +54,6 @@ export const decides = ({ candidates, chosen }, tie) =>
   chosen.length > 0 &&
   !except(chosen, candidates).length &&
   except(candidates, chosen).length > 0;
+
+/** These rulings neither give nor take a seat, so they may be made while a further round is running. */
+export const SEAT_KEEPING = ["accepted", "conceded"];

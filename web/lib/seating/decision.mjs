@@ -47,6 +47,7 @@ function apply(matter, step) {
   else if ("name" in step) matter.depart({ name: step.name, reason: "withdrawn", detail: "" });
   else if (step.kind === "tie") matter.decideTie(step);
   else if (step.kind === "accepted") matter.accepted.push(...within(step.candidates, matter.holders));
+  else if (step.kind === "conceded") matter.concede(step.candidates[0]);
   else matter.depart({ name: step.candidates[0], reason: step.kind, detail: "" }, step.new_vote);
 }
 

@@ -116,8 +116,11 @@ export class Filling {
     return within(this.eligible, going);
   }
 
+  /** A void round explains no open seat once it was repeated, unless somebody has yet to be voted on. */
   get #shortfall() {
-    return this.#fullest.end?.course.shortfall ?? "";
+    const { end } = this.#fullest;
+    const wasRepeated = end?.voting.isVoid && !this.vacancy.rounds.at(-1)?.isVoid;
+    return wasRepeated && !this.eligible.length ? "" : (end?.course.shortfall ?? "");
   }
 
   get verdict() {

@@ -24,6 +24,8 @@ import { lucky } from "./walk.mjs";
 export class ElectedOffice {
   /** @type {string[]} */
   accepted = [];
+  /** @type {string[]} */
+  #conceded = [];
   #board;
   #confirmed;
   #filledFor = "";
@@ -93,8 +95,9 @@ export class ElectedOffice {
       if (earlier.includes(name) && !this.out.includes(name)) passedOver.set(name, { name, reason, detail });
   }
 
-  /** @param {PassedOver} leaver */
+  /** Somebody who has conceded withdraws only from the runoff, and keeps her seat. @param {PassedOver} leaver */
   depart(leaver, newVote = false) {
+    if (leaver.reason === "withdrawn" && this.#conceded.includes(leaver.name)) return;
     this.#filledFor = "";
     this.out.push(leaver.name);
     for (const board of [this.#board, this.#confirmed]) board.passedOver.set(leaver.name, leaver);
@@ -140,6 +143,15 @@ export class ElectedOffice {
     const parted = { chosen: ruling.chosen, others: except(tie.candidates, ruling.chosen) };
     if (tie.about === "terms") this.#board.reorder(tie.candidates, split([tie.candidates], [parted]));
     else this.rounds[tie.round - 1].rulings.push(parted);
+  }
+
+  /** She comes last in her tie about terms. It has no effect unless she is in one. @param {string} name */
+  concede(name) {
+    const tie = [...this.#ties()].find(({ about, candidates }) => about === "terms" && candidates.includes(name));
+    if (!tie) return;
+    this.#board.reorder(tie.candidates, [except(tie.candidates, [name]), [name]]);
+    this.#conceded.push(name);
+    this.#filledFor = "";
   }
 
   *#ties() {

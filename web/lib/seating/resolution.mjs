@@ -63,6 +63,9 @@ export class Resolution {
     this.holders = [];
   }
 
+  /** A motion has no tie about terms. */
+  concede() {}
+
   /** @param {Contest} contest */
   addRound(contest) {
     this.#rounds += 1;

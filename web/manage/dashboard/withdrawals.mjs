@@ -5,10 +5,12 @@ import { canWithdraw } from "../../lib/counting/withdrawal.mjs";
 import { asWritten, button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
 import { submitting } from "../form.mjs";
 import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
 import { isRunning } from "./action.mjs";
+import { readConcession } from "./concession.mjs";
 import { confirmStep } from "./confirmation.mjs";
 
 /**
@@ -83,9 +85,20 @@ export class Withdrawals {
     const election = this.#election;
     const key = undo ? "withdraw.undo" : "withdraw.go";
     const standing = candidatesOf(election).filter((other) => other.question === question && !other.isWithdrawn);
+    /** @type {import("./concession.mjs").Concession} */
+    let concession = {};
+    let extent = "runoff";
+    const consequence = () => {
+      if (undo || !(concession.record || concession.takeBack))
+        return html`<p>${t(`${key}.text`)} ${!undo && standing.length === 1 ? t("withdraw.last") : ""}</p>`;
+      const options = menu("withdraw.extent", ["runoff", "seat"]);
+      return html`<fieldset><legend>${t("withdraw.extent", { name })}</legend>
+        ${radioButtons("withdraw-extent", options, extent, (chosen) => (extent = chosen))}</fieldset>`;
+    };
     const text = async () => {
+      concession = await readConcession(desk, election, { question, name });
       const warnings = await readSecrecy(election, { after: "withdraw", question, option });
-      return html`<p>${t(`${key}.text`)} ${!undo && standing.length === 1 ? t("withdraw.last") : ""}</p>
+      return html`${consequence()}
         ${secrecyNotice(warnings.filter(({ cause }) => cause === "withdrawal"))}`;
     };
     return confirmStep(desk, {
@@ -96,8 +109,12 @@ export class Withdrawals {
       isMailOptional: true,
       onYes: (mail) =>
         desk.tryAt("candidate", async () => {
+          // In this order, no failure in between costs anybody a seat.
+          const concedes = !undo && extent === "runoff";
+          if (concedes) await concession.record?.();
           const changed = await act(desk, "withdraw", { question, name, undo, mail }, election);
           if (!this.vote) desk.take(changed);
+          if (!concedes) await concession.takeBack?.();
           this.#chosen = "";
           await this.onChange?.();
         }),

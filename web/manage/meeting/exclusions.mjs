@@ -13,6 +13,8 @@ import { keyed } from "../keyed.mjs";
 import { nameIn, readProxies } from "../roll/proxy-list.mjs";
 import { wholeRoll } from "../roll/roll-pages.mjs";
 import { MemberList, nameOf } from "./member-list.mjs";
+import { VoteQuorum } from "./vote-quorum.mjs";
+import { waiting } from "./votes.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -28,11 +30,14 @@ export class Exclusions extends Component {
   #roll = [];
   /** By vote. @type {Record<string, Entry>} */
   #entries = {};
+  quorum = new VoteQuorum(this.desk);
 
   async load() {
     const { exclusions } = await api.get(`${this.desk.meetingPath}/exclusions`);
     this.#proxies = (exclusions.length && (await readProxies(this.desk))?.proxies) || [];
     this.#all = exclusions;
+    const [next] = waiting(this.desk.meeting);
+    await this.quorum.load(this.from(next?.id)[0]?.vote);
   }
 
   /** @param {string} vote */

@@ -12,7 +12,7 @@ import { Withdrawals } from "../dashboard/withdrawals.mjs";
 import { leavesSeatOpen } from "../draft/copy.mjs";
 import { openVote } from "../draft/opening.mjs";
 import { keyed } from "../keyed.mjs";
-import { roundBody, roundFields } from "../result/next-round.mjs";
+import { departedFrom, roundBody, roundFields, withdrawalButton } from "../result/next-round.mjs";
 import { Rulings } from "../result/rulings.mjs";
 import { hasQuorumRule, Quorums } from "../roll/quorum.mjs";
 import { address } from "../route.mjs";
@@ -86,7 +86,7 @@ export class Voting {
 
   /** @param {boolean} mayBeRuled Whether somebody else's ruling may have changed the decision since it was read. */
   async load(mayBeRuled) {
-    await Promise.all([this.#loadQuorums(), this.hands.load(this.#last), this.#loadRound()]);
+    await Promise.all([this.#loadQuorums(), this.hands.load(this.#last), this.#loadRound(), this.#loadLimitChecks()]);
     if (!this.isOpen) await this.exclusions.load();
     const { id, status } = this.#last ?? {};
     if (status === "tallied" && (mayBeRuled || id !== this.#counted.id)) await this.#readResults(id);
@@ -109,6 +109,14 @@ export class Voting {
   async #loadRound() {
     const [next] = waiting(this.desk.meeting);
     this.#round = next?.first_round && !this.isOpen ? await api.get(`/api/elections/${next.id}`) : null;
+  }
+
+  /** They take the seating rules, so only an agenda with limits loads them. */
+  #limitChecks = null;
+
+  async #loadLimitChecks() {
+    const hasLimits = waiting(this.desk.meeting).some(({ questions }) => questions.some(({ rules }) => rules?.limits));
+    if (hasLimits) this.#limitChecks ??= await import("../contests/unelectable.mjs");
   }
 
   async #readResults(id) {
@@ -172,7 +180,7 @@ export class Voting {
 
   #next(vote, warnings) {
     const { desk, controls } = this;
-    const { present, has_quorum: hasQuorum } = desk.meeting.presence;
+    const { present } = desk.meeting.presence;
     const keyless = takesTurns(vote) ? [] : vote.trustees.filter(({ status }) => status === "invited");
     const open = () => desk.trusteeKeys.requireCompared(vote).then(() => openVote(desk, vote));
     const label = this.exclusions.from(vote.id).length ? t("agenda.open") : t("chair.open", { count: present });
@@ -180,13 +188,13 @@ export class Voting {
     const go = html`${controls.button(label, open, this.#unsettled ? "plain" : "main")}
       ${controls.button(t(isShown ? "agenda.hide" : "agenda.show"), () => showForDebate(desk, isShown ? null : vote.id))}`;
     const doubts = html`
-      ${this.#round?.id === vote.id ? roundChangeNotices(this.#round) : nothing}
+      ${this.#round?.id === vote.id ? (this.#outdatedRound(this.#round) ?? roundChangeNotices(this.#round)) : nothing}
       ${present ? nothing : notice({ text: t("chair.nobody") })}
-      ${present && hasQuorum === false ? notice({ kind: "warn", text: t(desk.election.needs_quorum ? "chair.inquorate.binding" : "chair.inquorate") }) : nothing}
+      ${this.exclusions.quorum.view(vote.id)} ${vote.first_round ? nothing : this.#limitChecks?.unelectableNotice(vote.questions)}
       ${keyless.length ? notice({ kind: "warn", title: t("chair.keys.make", { names: names(keyless) }), text: t("chair.keys.make.text") }) : nothing}
       ${desk.trusteeKeys.waiting(vote)} ${desk.isObserver || desk.trusteeKeys.isCompared(vote) ? nothing : desk.trusteeKeys.comparison(vote)}
     `;
-    const isElection = vote.questions.some(({ method }) => method !== "motion");
+    const isElection = vote.questions.some(({ method }, at) => method !== "motion" || vote.question_ids?.[at]?.nominee);
     const amending = t(isElection ? "chair.amend.candidates" : "chair.amend");
     const amend = desk.isObserver
       ? nothing
@@ -216,11 +224,8 @@ export class Voting {
     const voted = cast + this.hands.count;
     const label = t("chair.turnout", { cast: voted, count: vote.roll_size });
     const bar = progress({ label, value: voted, max: vote.roll_size });
-    const cancel = this.controls.confirmed("chair.void", t("chair.void.text"), () => act(desk, "cancel", {}, vote), {
-      kind: "quiet",
-    });
     const actions = html`<div class="actions next-action"><p class="reminder" aria-hidden="true" data-title=${label}></p>
-      ${this.closing.button(vote, false)} ${cancel}</div> ${this.closing.dialog}`;
+      ${this.closing.button(vote, false)}</div> ${this.closing.dialog}`;
     // The note stands below the buttons, which must not move while ballots come in.
     const content = html`${wording(vote)} ${bar} ${desk.isObserver ? nothing : actions} ${unfinishedNote(issued - cast)}`;
     return this.#card("chair.running", vote, content);
@@ -238,7 +243,7 @@ export class Voting {
 
   #uncounted(vote) {
     const { id, status, keys_missing: count, trustees } = vote;
-    if (status === "cancelled") return html`${notice({ text: t("chair.void.done") })} ${this.#again(vote)}`;
+    if (status === "cancelled") return notice({ text: t("chair.void.done") });
     if (!count || trustees.some(({ node }) => node)) return progress({ label: t("next.counting") });
     const never = html`<a href=${address(id, "results")}>${t("chair.keys.never")}</a>`;
     if (takesTurns(vote)) return this.desk.trusteeKeys.waiting(vote, never);
@@ -247,17 +252,26 @@ export class Voting {
     return notice({ kind: "warn", title: t("next.keys", { count }), text });
   }
 
-  /** The way out for a member whose ballot can no longer arrive. */
-  #again({ id }) {
-    if (itemsOf(this.desk).some(({ repeats }) => repeats === id)) return nothing;
-    return html`<p>${this.controls.button(t("chair.again"), () => api.post(`/api/elections/${id}/repeat`, {}))}</p>`;
+  /** Somebody has withdrawn since the round was prepared, so the rules may let another candidate go on. */
+  #outdatedRound(round) {
+    const { id, results } = this.#counted;
+    const name = round.first_round === id && departedFrom(round, results);
+    if (!name || this.desk.isObserver) return null;
+    const prepare = () => act(this.desk, "cancel", {}, round).then(() => leavesSeatOpen(results) && this.#addRound(id));
+    return html`${notice({ kind: "warn", text: t("chair.round.outdated", { name }) })}
+      <p>${this.controls.button(t("chair.round.again"), prepare)}</p>`;
+  }
+
+  async #addRound(id) {
+    await putFirst(this.desk, [await api.post(`/api/elections/${id}/second-round`, roundBody(id))]);
   }
 
   #secondRound({ id, first_round: isFurther }) {
     const { desk } = this;
-    if (this.#hasSecondRound(id) || desk.isObserver) return nothing;
+    if (desk.isObserver) return nothing;
+    if (this.#hasSecondRound(id)) return withdrawalButton(this.#counted.results);
     const isNext = this.#unsettled === "round";
-    const add = async () => putFirst(desk, [await api.post(`/api/elections/${id}/second-round`, roundBody(id))]);
+    const add = () => this.#addRound(id);
     return html`${roundFields(desk, id, this.#counted.results)}
       <div class="actions ${isNext ? "next-action" : ""}">${this.controls.button(t(isFurther ? "chair.further" : "chair.second"), add, isNext ? "main" : "plain")}</div>`;
   }

@@ -2,23 +2,24 @@
 // Who stands in a further round and what it takes to win it. Statutes differ, so the organiser is shown the usual choice.
 
 import { WITH_MAJORITY } from "../../lib/counting/conditions.mjs";
-import { asWritten, field } from "../../ui/components.mjs";
+import { asWritten, button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkboxes, menu } from "../choices.mjs";
 import { Form } from "../form.mjs";
+import { beginWithdrawal } from "./rulings.mjs";
 
 /**
  * @typedef {import("#api").Schemas["ResultsView"]} Results
  * @typedef {import("#api").Schemas["Decision"]} Decision
- * @typedef {{field: string, needs: string, of: string, names: Record<number, string>, limits: Record<string, string[]>}} Plan
+ * @typedef {{field: string, needs: string, names: Record<number, string>, limits: Record<string, string[]>}} Plan
  */
 
 const NEEDS = [">1/2", ">=3/5", ">=2/3", ">=3/4"];
 const REPEATED = ["no_quorum", "undecided"];
 const HELD_AGAIN = ["no_majority", "tied", "new_vote", ...REPEATED];
 /** @type {Plan} */
-const BLANK = { field: "", needs: "", of: "", names: {}, limits: {} };
+const BLANK = { field: "", needs: "", names: {}, limits: {} };
 
 /** What was chosen, by the id of the election on whose result it was. @type {Map<string, Form<Plan>>} */
 const plans = new Map();
@@ -72,9 +73,7 @@ export function roundFields(desk, id, results) {
   const { questions, decision } = results;
   const open = undecidedQuestions(results).filter((number) => questions[number].method !== "motion");
   const [subject, earlier] = [`${id}:${open.length && nextRoundNumber(results)}`, plans.get(id)];
-  const [base = "", ...others] = new Set(open.map((number) => String(questions[number].rules?.of ?? "")));
-  const blank = { ...BLANK, of: others.length ? "" : base }; // A majority is of the same votes as in the round before.
-  const form = earlier?.subject === subject ? earlier : new Form(desk, "round-", subject, blank);
+  const form = earlier?.subject === subject ? earlier : new Form(desk, "round-", subject, BLANK);
   plans.set(id, form);
   if (!open.length) return nothing;
   const lacksCandidates = open.some((number) => decision && needsNominations(decision[number]));
@@ -116,20 +115,41 @@ export function roundFields(desk, id, results) {
     const title = questions.length > 1 ? html`${asWritten(questions[number].text)} → ` : nothing;
     return names && !isChanged ? html`<p>${title}${t("rulings.preview.runoff", { names })}</p>` : nothing;
   };
-  return html`${open.map(announced)}<details class="rare" id="round" ?open=${lacksCandidates}><summary>${t(summary)}</summary>
+  return html`${open.map(announced)}${withdrawalButton(results)}<details class="rare" id="round" ?open=${lacksCandidates}><summary>${t(summary)}</summary>
     ${standing} ${asksMajority ? majority : nothing} ${open.map((number) => [nominations(number), limitFields(form, results, number)])}
     <p class="soft small">${t("round.public")}</p></details>`;
 }
 
+/** A withdrawal between two rounds is a ruling, so this leads to that form. @param {Results} results */
+export function withdrawalButton(results) {
+  const question = undecidedQuestions(results).find((number) => results.decision?.[number].runoff?.length);
+  if (question === undefined) return nothing;
+  return html`<p>${button(t("round.withdraw"), { kind: "quiet", onClick: () => beginWithdrawal(question) })}</p>`;
+}
+
+/**
+ * Somebody on the draft of a further round who has left since. The `results` are those of the round before.
+ * @param {import("#api").Schemas["ElectionView"]} round @param {Results} results
+ */
+export function departedFrom({ contests }, { rulings = [] }) {
+  const departures = rulings.filter(
+    ({ kind, taken_back: takenBack }) => !takenBack && !["tie", "accepted"].includes(kind),
+  );
+  return (contests ?? []).flatMap(({ continues, candidates = [] }) => {
+    const gone = departures.flatMap((ruling) => (ruling.question === continues ? ruling.candidates : []));
+    return candidates.filter(({ name = "", earlier_name: earlier }) => gone.includes(earlier || name));
+  })[0]?.name;
+}
+
 /** The fields of POST …/second-round. @param {string} id */
 export function roundBody(id) {
-  const { field: standing, needs, of, names, limits } = plans.get(id)?.values ?? BLANK;
+  const { field: standing, needs, names, limits } = plans.get(id)?.values ?? BLANK;
   const nominated = Object.entries(names).flatMap(([question, typed]) =>
     namesIn(typed).map((name) => ({ question: Number(question), name, limits: limits[`${question} ${name}`] ?? [] })),
   );
   return {
     ...(standing && { field: standing }),
-    ...(needs && { needs, of }),
+    ...(needs && { needs }),
     ...(nominated.length > 0 && { nominated }),
   };
 }

@@ -30,6 +30,10 @@ const BLANK = { question: "", kind: "", who: "", chosen: /** @type {string[]} */
 /** The field's name, where it does not ask for a person. @type {Record<string, string>} */
 const WHICH = { take_back: "which", tie: "tie.which" };
 
+/** Opens the page's form for rulings at a withdrawal from this question's next round. @param {number} question */
+export const beginWithdrawal = (question) =>
+  document.getElementById("rulings")?.dispatchEvent(new CustomEvent("withdrawal", { detail: question }));
+
 export class Rulings {
   #election = { id: "" };
   /** Of the decision that is shown. @type {number | undefined} */
@@ -71,8 +75,15 @@ export class Rulings {
     const titles = contests.map(({ id, text }) => [id, text]);
     const isOpen = this.#isOpen || Boolean(tied);
     const toggle = this.desk.updating(({ target }) => (this.#isOpen = target.open));
+    const withdraw = (/** @type {CustomEvent<number>} */ { detail: number }) => {
+      const kinds = possibleRulings(results, number).map(({ kind }) => kind);
+      this.#isOpen = true;
+      this.#change({ question: String(number), kind: kinds.includes("withdrew") ? "withdrew" : "conceded" });
+      this.desk.page.update();
+      document.getElementById("ruling-who")?.focus();
+    };
     return html`
-      <details class="card no-print" id="rulings" ?open=${isOpen} @toggle=${toggle}>
+      <details class="card no-print" id="rulings" ?open=${isOpen} @toggle=${toggle} @withdrawal=${withdraw}>
         <summary>${t(tied ? "rulings.tie" : "rulings")}</summary>
         ${this.#isRecorded ? notice({ kind: "good", text: t("rulings.recorded") }) : nothing} ${waiting}
         ${isOpen && titles.length > 1 ? this.#select("question", "question", contest.id, titles) : nothing}
@@ -140,8 +151,7 @@ export class Rulings {
     if (tie && [0, tie.candidates.length].includes(chosen.length))
       return this.desk.refuse("ruling-chosen", t("rulings.chosen.wrong"));
     if (this.#preview && !reason) return this.desk.refuse("ruling-reason", t("rulings.reason.missing"));
-    const answers =
-      kind === "take_back" ? {} : { kind, chosen, new_vote: Boolean(freesSeat) && this.#entry.values.newVote };
+    const answers = kind === "take_back" ? {} : { chosen, new_vote: Boolean(freesSeat) && this.#entry.values.newVote };
     const body = { ...fields, ...answers, decision_version: results.decision_version };
     const path = `/api/elections/${election}/${route}`;
     const preview = async () => this.#change({}, differences(results, await api.post(`${path}/preview`, body)));
@@ -180,20 +190,32 @@ function possibleRulings(results, number) {
     [...new Set(names)].map((name) => {
       const stoodIn = results.rounds?.[number]?.find(({ candidates }) => candidates.includes(name));
       const { election, question } = stoodIn ?? rounds[0];
-      const freesSeat = hasBallot && kind !== "accepted" && holders.includes(name);
-      return { kind, label: name, election, body: { question, candidates: [name] }, freesSeat };
+      const freesSeat = hasBallot && !["accepted", "conceded"].includes(kind) && holders.includes(name);
+      // To withdraw between two rounds is to decline the office before winning it.
+      const body = { kind: kind === "withdrew" ? "declined" : kind, question, candidates: [name] };
+      return { kind, label: name, election, body, freesSeat };
     });
   if (results.in_open_round?.includes(number)) return about("accepted", silent);
+  const advancing = runoff.filter((name) => !holders.includes(name));
+  const tiedForTerms = ties.flatMap((open) => (open.about === "terms" ? open.candidates : []));
   const personal = [
     ...about("accepted", silent),
-    ...about("declined", [...silent, ...reserves, ...runoff]),
+    ...about("withdrew", advancing),
+    ...about("conceded", tiedForTerms),
+    ...about("declined", [...silent, ...reserves.filter((name) => !advancing.includes(name))]),
     ...about("ineligible", [...holders, ...reserves, ...runoff]),
     ...about("resigned", holders),
   ];
   const decidable = (tie && !ties.length ? [tie] : ties).filter((open) => open.decidable);
   const onTies = decidable.map((open) => {
     const [{ candidates }, { election, question }] = [open, rounds[(open.round ?? 1) - 1]];
-    return { kind: "tie", label: candidates.join(", "), election, body: { question, candidates }, tie: open };
+    return {
+      kind: "tie",
+      label: candidates.join(", "),
+      election,
+      body: { kind: "tie", question, candidates },
+      tie: open,
+    };
   });
   const inForce = (results.rulings ?? []).filter((made) => made.question === number && !made.taken_back);
   const takingBack = inForce.map((made) => {
@@ -204,22 +226,17 @@ function possibleRulings(results, number) {
 }
 
 /** Every decision that would be another, in sentences. @param {Results} results @param {any} preview A `DecisionPreview`. */
-function differences(results, { decision: decisions, others = [] }) {
+function differences(results, { decision: decisions, others = [], skipped = [] }) {
   const sentences = contestsOf(results).flatMap((before) => {
     const rounds = JSON.stringify(before.decision.rounds);
     const decision = decisions.find((/** @type {Decision} */ other) => JSON.stringify(other.rounds) === rounds);
     const after = inWords({ ...before, decision: decision ?? before.decision });
-    return after === inWords(before) ? [] : [after, ...skipped(before.decision, decision)];
+    return after === inWords(before) ? [] : [after];
   });
-  return [...sentences, ...others.map(inWords)].join(" ") || t("rulings.preview.same");
-}
-
-/** The holders of other offices who would otherwise move up into a vacancy. @param {Decision} before @param {Decision} after */
-function skipped({ seats: held = [] }, { seats = [], passed_over: passedOver = [] }) {
-  const leaving = held.map(({ name }) => name).filter((name) => !seats.some((seat) => seat.name === name));
-  return passedOver
-    .filter(({ name, reason }) => leaving.length && reason === "other_office" && !leaving.includes(name))
-    .map(({ name, detail = "" }) => t("rulings.preview.skips", { name, office: detail }));
+  const advice = skipped.map((/** @type {Schemas["SkippedOfficer"]} */ { name, office }) =>
+    t("rulings.preview.skips", { name, office }),
+  );
+  return [...sentences, ...others.map(inWords), ...advice].join(" ") || t("rulings.preview.same");
 }
 
 /** @param {Contest} contest */

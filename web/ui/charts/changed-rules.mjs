@@ -5,7 +5,7 @@ import { traitsOf } from "../../lib/counting/traits.mjs";
 import { has, t } from "../i18n.mjs";
 import { amount, conditionPhrases, seatSentences, thresholdSentences } from "../rules.mjs";
 
-const QUALIFIERS = ["quorum_by", "quorum_of", "abstentions_of"];
+const QUALIFIERS = ["quorum_by", "quorum_of", "abstentions_of", "half_suffices"];
 const STRUCTURED = "conditions limits further_rounds terms seat_names points groups grades answers ratios".split(" ");
 
 /** @param {Record<string, any>} rules @param {boolean} inMeeting @returns {string[]} */

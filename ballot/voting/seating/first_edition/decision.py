@@ -76,7 +76,7 @@ class _Election:
             office.decide_tie(step.candidates, step.chosen)
         elif step.kind == "accepted":
             office.accept(step.candidates[0])
-        else:
+        elif step.kind != "conceded":
             self._has_taken_office |= step.kind == "resigned"
             office.depart(step.candidates[0], step.kind, new_vote=step.new_vote)
 

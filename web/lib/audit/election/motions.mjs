@@ -62,6 +62,17 @@ function exclusionChanged({ event, election }) {
   else election.excluded.delete(hex(event.voter));
 }
 
+/** @param {Step<"WithdrawalsAnnulled">} step */
+function withdrawalsAreAnnulledWithTheirVote({ election }) {
+  const canBeAnnulled = election.definition && election.meeting && !isAnnulled(election);
+  ensure(canBeAnnulled, "ballots", "AnnulledWrongly", "this is no vote of a meeting that could still be annulled");
+}
+
+/** @param {Step<"WithdrawalsAnnulled">} step */
+function withdrawalsAnnulled({ election }) {
+  election.areWithdrawalsAnnulled = true;
+}
+
 /** @param {Step<"CountAbandoned">} step */
 function onlyTheCountOfAnAnnulledVoteIsAbandoned({ election }) {
   ensure(isAnnulled(election), "ballots", "AnnulledWrongly", "the vote was not annulled");
@@ -77,5 +88,6 @@ export const MOTIONS = {
   ExclusionChanged: { rules: [anExclusionIsFromAVoteOfTheMeeting], changes: [exclusionChanged] },
   ElectionOpened: { rules: [theExcludedAreInTheDefinitionAndOffTheRoll, anAnnulledVoteHasNoSecondRound] },
   VoteAnnulled: { rules: [aVoteIsAnnulledOnceWhileItsMeetingRuns] },
+  WithdrawalsAnnulled: { rules: [withdrawalsAreAnnulledWithTheirVote], changes: [withdrawalsAnnulled] },
   CountAbandoned: { rules: [onlyTheCountOfAnAnnulledVoteIsAbandoned], changes: [countAbandoned] },
 };

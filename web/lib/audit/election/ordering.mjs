@@ -60,6 +60,7 @@ const ACTS = {
   VoteAnnulled: ({ event }) => orders.annulling(event.reason),
   RulingMade: ({ event }) => orders.ruling(event),
   NomineeRulingMade: ({ event }) => orders.ruling(event),
+  TieConceded: ({ event }) => orders.ruling(event),
   RulingTakenBack: ({ event }) => orders.takingRulingBack(event.number, event.reason),
   PaperVotersTicked: ({ event }) => orders.ticking(event.voters),
   PaperVotersUnticked: ({ event }) => orders.ticking(event.voters, true),

@@ -3,6 +3,7 @@
 
 import { canContinue } from "../../further-rounds/next-round.mjs";
 import { continues } from "../../further-rounds/rounds.mjs";
+import { SEAT_KEEPING } from "../../seating/decision-types.mjs";
 import { ensure } from "../book.mjs";
 import { definitionOf, table } from "../tables.mjs";
 import { isAnnulled } from "./motions.mjs";
@@ -88,11 +89,11 @@ function noteRound({ state, index, event, election }) {
     notedOf(named).acts.push({ index, isRound: true, question, votedOn });
 }
 
-/** @param {Step<"RulingMade" | "NomineeRulingMade" | "RulingTakenBack">} step */
+/** @param {Step<"RulingMade" | "NomineeRulingMade" | "TieConceded" | "RulingTakenBack">} step */
 function noteRuling({ state, index, event, election }) {
   if (election.fixed) checkCommittee(state, index, election, event.by);
   const { kind, question } = election.rulings[event.number - 1];
-  if (kind !== "accepted")
+  if (!SEAT_KEEPING.includes(kind))
     notedOf(election).acts.push({ index, isRound: false, question, votedOn: beingVotedOn(state, election) });
 }
 
@@ -149,5 +150,6 @@ export const ROUNDS = {
   },
   RulingMade: { checks: [noteRuling] },
   NomineeRulingMade: { checks: [noteRuling] },
+  TieConceded: { checks: [noteRuling] },
   RulingTakenBack: { checks: [noteRuling] },
 };

@@ -5,6 +5,7 @@ import { isRecounted } from "../../counting/conditions.mjs";
 import { candidatesOf } from "../../counting/seat-rules.mjs";
 import { traitsOf } from "../../counting/traits.mjs";
 import { fromUtf8 } from "../../format/bytes.mjs";
+import { SEAT_KEEPING } from "../../seating/decision-types.mjs";
 import { finishingOrder } from "../../seating/finishing-order.mjs";
 import { ensure } from "../book.mjs";
 import { definitionOf } from "../tables.mjs";
@@ -17,7 +18,7 @@ import { isAnnulled } from "./motions.mjs";
 
 const MAX_RULINGS = 1000;
 
-/** @param {Step<"RulingMade" | "NomineeRulingMade" | "UnopposedRulingMade">} step */
+/** @param {Step<"RulingMade" | "NomineeRulingMade" | "TieConceded" | "UnopposedRulingMade">} step */
 function anOrganiserRulesWithAReason({ event, election }) {
   const isOwn = event.reason && election.isOrganisedBy(event.by);
   ensure(isOwn, "count", "RuledWrongly", "a ruling needs an organiser and a reason");
@@ -36,13 +37,13 @@ function whatWasSettledWithoutAVoteIsNotOpened({ election }) {
   ensure(!election.rulings.length, "count", "RuledWrongly", "the election has rulings, so it cannot be opened");
 }
 
-/** @param {Step<"RulingMade" | "NomineeRulingMade">} step */
+/** @param {Step<"RulingMade" | "NomineeRulingMade" | "TieConceded">} step */
 function theQuestionExists({ event, election }) {
   const { questions, unopposed = [] } = definitionOf(election);
   ensure(event.question < questions.length + unopposed.length, "count", "RuledWrongly", "there is no such question");
 }
 
-/** @param {Step<"RulingMade" | "NomineeRulingMade" | "UnopposedRulingMade">} step */
+/** @param {Step<"RulingMade" | "NomineeRulingMade" | "TieConceded" | "UnopposedRulingMade">} step */
 function aCandidateAcceptsOrLeaves({ event, election }) {
   if (event.kind === "tie") return;
   const { questions, unopposed = [] } = definitionOf(election);
@@ -51,11 +52,14 @@ function aCandidateAcceptsOrLeaves({ event, election }) {
   const nominee = election.nominees[event.question];
   const isCandidate = event.candidates.length === 1 && (nominee ? [nominee] : names).includes(event.candidates[0]);
   ensure(isCandidate, "count", "RuledWrongly", "it must name one candidate of the question");
-  const saysMore = event.chosen.length > 0 || (event.new_vote && (event.kind === "accepted" || !question || nominee));
+  const saysMore =
+    event.chosen.length > 0 || (event.new_vote && (SEAT_KEEPING.includes(event.kind) || !question || nominee));
   ensure(!saysMore, "count", "RuledWrongly", "the rules say who moves up");
+  const canHaveTie = question && !nominee && election.fixed;
+  ensure(event.kind !== "conceded" || canHaveTie, "count", "RuledWrongly", "it can have no tie about terms");
 }
 
-/** @param {Step<"RulingMade" | "NomineeRulingMade" | "UnopposedRulingMade">} step */
+/** @param {Step<"RulingMade" | "NomineeRulingMade" | "TieConceded" | "UnopposedRulingMade">} step */
 function aTieIsDecidedAmongTheTied({ event, election }) {
   if (event.kind !== "tie") return;
   const { candidates: tied, chosen } = event;
@@ -91,7 +95,7 @@ function possibleTies(election, number) {
   }
 }
 
-/** @param {Step<"RulingMade" | "NomineeRulingMade" | "UnopposedRulingMade">} step */
+/** @param {Step<"RulingMade" | "NomineeRulingMade" | "TieConceded" | "UnopposedRulingMade">} step */
 function rulingMade({ index, event, election }) {
   const { question, kind, candidates, chosen, new_vote, reason } = event;
   election.rulings.push({ index, question, kind, candidates, chosen, new_vote, reason, taken_back: "" });
@@ -121,6 +125,7 @@ const TAKING_BACK = { rules: [aRulingInForceIsTakenBackWithAReason], changes: [r
 export const RULINGS = {
   RulingMade: AFTER_COUNT,
   NomineeRulingMade: AFTER_COUNT,
+  TieConceded: AFTER_COUNT,
   RulingTakenBack: TAKING_BACK,
   UnopposedRulingMade: { rules: [anOrganiserRulesWithAReason, theElectionWasNotOpened], changes: [rulingMade] },
   UnopposedRulingTakenBack: TAKING_BACK,

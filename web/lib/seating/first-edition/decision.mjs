@@ -77,7 +77,7 @@ class Election {
     if ("contest" in step) matter.addRound(step.contest);
     else if (step.kind === "tie") matter.decideTie(step.candidates, step.chosen);
     else if (matter instanceof Seating && step.kind === "accepted") matter.accept(step.candidates[0]);
-    else if (matter instanceof Seating) {
+    else if (matter instanceof Seating && step.kind !== "conceded") {
       this.#hasTakenOffice ||= step.kind === "resigned";
       matter.depart(step.candidates[0], step.kind, step.new_vote);
     }

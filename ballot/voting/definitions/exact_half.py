@@ -1,0 +1,40 @@
+"""Gives a new motion the rule `half_suffices` if it lists a condition of "at least half".
+
+Counts that were signed without the rule asked for one more vote there, and must stay as they are. Earlier programs
+cannot read it, so no other motion gets it. A further round keeps what its first round had.
+"""
+
+from msgspec.structs import replace
+
+from ..counting.conditions import MOTION, check_conditions, conditions_of
+from ..counting.seat_rules import check_seat_rules, further_rounds_of
+from .question import DefinitionError, Question, Rules
+
+
+def without_exact_half(rules: Rules) -> Rules:
+    return {rule: value for rule, value in rules.items() if rule != "half_suffices"}
+
+
+def with_exact_half(question: Question) -> Question:
+    """A question with a mistake stays as it is, for the checks to name."""
+    if question.method != MOTION:
+        return question
+    try:
+        check_conditions(question)
+        check_seat_rules(question)
+    except DefinitionError:
+        return question
+    later = [replace(question, rules=further.applied_to(question)) for further in further_rounds_of(question)]
+    rules = without_exact_half(question.rules)
+    if any(map(_lists_half, [question, *later])):
+        rules["half_suffices"] = True
+    return replace(question, rules=rules)
+
+
+def _lists_half(question: Question) -> bool:
+    """An even split that the rules leave to a casting vote must stay a tie."""
+    listed = conditions_of(question) if "conditions" in question.rules else []
+    halves = [condition.share for condition in listed if condition.share and 2 * condition.share.fraction == 1]
+    if "ties" in question.rules and not any(half.is_more for half in halves):
+        return False
+    return any(not half.is_more for half in halves)
