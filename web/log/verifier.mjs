@@ -50,6 +50,7 @@ export class Verifier {
   /** @param {LedgerEvent} event @param {string} [election] @returns {Promise<Verdict>} */
   async #prove(event, election) {
     const shown = await this.#account.get(/** @type {const} */ (`/api/ledger/events/${event.index}`));
+    /** @type {any} */
     const entry = read(shown);
     for (const [name, value] of Object.entries(headerOf(entry))) {
       demand(event[/** @type {keyof LedgerEvent} */ (name)] === value, `the listed ${name} is not that of the entry`);
@@ -57,7 +58,7 @@ export class Verifier {
     const { size, root, signers, servers } = await this.#signed(shown.checkpoint);
     const proof = shown.proof.map(unbase64url);
     demand(isIncluded(entry.leaf, event.index - 1, size, proof, root), "the entry is not in the signed log");
-    const fields = shownFields({ kind: event.kind, publicPart: unbase64url(shown.public) });
+    const fields = shownFields(entry);
     const named = fields?.find(({ name }) => name === "election")?.value;
     demand(!election || !fields || named === election, "the entry belongs to another election");
     return { state: "verified", proof: { size, steps: proof.length, signers, servers }, fields };
