@@ -3,11 +3,10 @@
 from typing import Annotated
 
 import msgspec
-from msgspec.structs import replace
 
 from ...projections.ballot_sources import read_sources
 from ...projections.queries import ElectionRow
-from ...voting.contests.ballot import standing
+from ...voting.contests.entering import as_listed
 from ...voting.contests.model import DraftContest
 from ..plumbing.parse import doc
 from ..services import Services
@@ -29,5 +28,4 @@ async def contest_list(services: Services, user: bytes, election: bytes) -> Cont
 async def contests_with_nominees(services: Services, row: ElectionRow) -> list[DraftContest]:
     """Raises DefinitionError."""
     sources = await services.ask(read_sources, services.private, row)
-    accepted = sources.nominations(row.election).accepted
-    return [replace(own, candidates=standing(own, accepted(own))) for own in sources.contests(row.election)]
+    return as_listed(sources.contests(row.election), sources.nominations(row.election))

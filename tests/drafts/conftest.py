@@ -3,6 +3,6 @@ import pytest
 from tests.support.drafting import Committee
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def committee(town):
     return town.run(Committee.of(town))

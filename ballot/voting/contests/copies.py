@@ -15,8 +15,8 @@ from ..counting.withdrawal import Withdrawn, rules_among
 from ..definitions.draft import DraftChange, ElectionDraft, amended, contests_of, with_contests, without_contests
 from ..definitions.one_office import OneOffice, among
 from ..definitions.question import DefinitionError
-from .ballot import derive_ballot, has_ordinary_ballot, introduced, people_of, standing, with_candidates, with_nominees
-from .entering import without_nominees
+from .ballot import derive_ballot, has_ordinary_ballot, introduced, with_candidates, with_nominees
+from .entering import as_listed, without_nominees
 from .model import NO_NOMINATIONS, DraftCandidate, DraftContest, Nominations, as_question, with_terms
 from .names import same_key
 from .renaming import CandidateId, check_withdrawals
@@ -143,23 +143,8 @@ def _with_nominees_typed(original: Original, purpose: Purpose) -> list[DraftCont
     contests = original.contests(purpose)
     if purpose == "copy":
         return contests
-    members = {
-        (candidacy.contest.id, candidacy.candidate.id): nominee.candidate.person
-        for person in people_of(derive_ballot(contests, original.nominations).candidacies)
-        for nominee in person
-        for candidacy in person
-        if nominee.candidate.nominated and nominee.candidate.person
-    }
-    typed = (_typed(contest, original.nominations) if contest.nominations else contest for contest in contests)
-    return [_with_people(contest, members) for contest in typed]
-
-
-def _with_people(contest: DraftContest, people: Mapping[CandidateId, str]) -> DraftContest:
-    candidates = [
-        replace(candidate, person=people.get((contest.id, candidate.id), candidate.person))
-        for candidate in contest.candidates
-    ]
-    return replace(contest, candidates=candidates)
+    listed = as_listed(contests, original.nominations)
+    return [_typed(contest, original.nominations) if contest.nominations else contest for contest in listed]
 
 
 def _typed(contest: DraftContest, nominations: Nominations) -> DraftContest:
@@ -178,7 +163,7 @@ def _typed(contest: DraftContest, nominations: Nominations) -> DraftContest:
     typed = replace(
         contest, text=text, nominations=None, details=contest.terms.details, if_unopposed=nominations.unopposed
     )
-    return _among(typed, list(map(listed, standing(contest, accepted))))
+    return _among(typed, list(map(listed, contest.candidates)))
 
 
 def _profiles(original: Original) -> dict[CandidateId, DraftCandidate]:

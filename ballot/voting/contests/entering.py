@@ -134,6 +134,13 @@ def _check_rules(contest: DraftContest) -> None:
     check_questions([yes_no_question(trial, people[0], BallotWords("Yes", "No", NAME))])
 
 
+def as_listed(contests: Sequence[DraftContest], nominations: Nominations) -> list[DraftContest]:
+    """The stored contests with their accepted nominees, each of whom is one person wherever she stands."""
+    return _with_people(
+        [replace(contest, candidates=standing(contest, nominations.accepted(contest))) for contest in contests]
+    )
+
+
 def _with_people(contests: Sequence[DraftContest]) -> list[DraftContest]:
     """Records who stands more than once, so that respelling a name cannot make two people of one."""
     offices = [contest for contest in contests if not contest.is_about_things]
