@@ -96,7 +96,7 @@ class Elections(Routes):
         """The contests, with the ids of their candidates."""
         return await contest_list(self._services, user, election)
 
-    @route(f"POST {ELECTION}/review", "organiser", "BadDefinition", long_body=True, example={}, by_limited_key=True)
+    @route(f"POST {ELECTION}/review", "organiser", "BadDefinition", long_body=True, example={})
     async def review_draft(self, user: bytes, election: bytes, body: ReviewBody) -> Review:
         """See what the rules will do.
 
@@ -104,14 +104,7 @@ class Elections(Routes):
         """
         return await review_draft(self._services, user, election, body)
 
-    @route(
-        "POST /api/review",
-        "user",
-        "RoleMissing BadDefinition",
-        long_body=True,
-        example={"contests": []},
-        by_limited_key=True,
-    )
+    @route("POST /api/review", "user", "RoleMissing BadDefinition", long_body=True, example={"contests": []})
     async def review_contests(self, req: Request, body: UnsavedBallot) -> Review:
         """See what the rules will do, before there is a draft."""
         return await review_unsaved(req, body)

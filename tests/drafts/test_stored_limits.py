@@ -19,9 +19,11 @@ ORBIS = {"name": "Firm: Orbis", "candidates": ["Ines", "Jon"], "at_most": 1}
 def stored(jons_firm, limits):
     firms = {"Ines": "Orbis", "Jon": jons_firm, "Kaja": "Quo"}
     about = [About(f"Firm: {firm}") for firm in firms.values()]
-    board = Question("Board", "approval", list(firms), 3, {"seats": 2, "limits": limits}, about=about)
+    rules = {"seats": 2, "limits": limits} if limits else {"seats": 2}
+    board = Question("Board", "approval", list(firms), 3, rules, about=about)
     nominees = [
-        (n.Nomination(ID, name.encode()), Nominee(name, name, details={"Firm": firm})) for name, firm in firms.items()
+        (n.Nomination(ID, 0, name.encode()), Nominee(name, name, details={"Firm": firm}))
+        for name, firm in firms.items()
     ]
     text = CallText([OpenPosition("Board", 2, [Detail("Firm", at_most=1)])], "elected")
     drafts = {ID: StoredDraft(replace(EMPTY, questions=[board]))}

@@ -387,11 +387,11 @@ def amended(draft: ElectionDraft, change: DraftChange, nominations: Nominations 
         changed = with_contests(changed, draft.contests, nominations)
     changed = changed if has_contests else without_contests(changed)
     if (change.contests or change.questions) and not changed.first_round:
-        _check_entered_rules(changed, as_contests=bool(change.contests))
+        _check_entered_rules(changed, contests_of(draft) if change.contests else [], as_contests=bool(change.contests))
     return changed
 
 
-def _check_entered_rules(draft: ElectionDraft, *, as_contests: bool) -> None:
+def _check_entered_rules(draft: ElectionDraft, before: Sequence[DraftContest], *, as_contests: bool) -> None:
     """Only when they are entered, so that earlier elections can still be copied and continued.
 
     Programs for 0.4.0 send `questions`, and may state rules there that are redundant but harmless.
@@ -399,7 +399,10 @@ def _check_entered_rules(draft: ElectionDraft, *, as_contests: bool) -> None:
     check = check_effects if as_contests else check_each_matters
     if draft.questions:
         check_questions(draft.questions)
+    accepted = {contest.id: (contest.method, contest.rules) for contest in before}
     for number, contest in enumerate(draft.contests or ()):
+        if accepted.get(contest.id) == (contest.method, contest.rules):
+            continue
         if contest.nominations or any(ids.contest == contest.id for ids in draft.question_ids or ()):
             with checking(f"/contests/{number}", repr(contest.title)):
                 check(replace(as_question(contest.rules), method=contest.method))
