@@ -163,7 +163,7 @@ class ElectionTexts:
     async def _for_drafts(self, redactor: Redactor, published: str) -> Redactor:
         """The minutes compare drafts with the ballot, so whoever stood on that stays in them."""
         mentions = await asyncio.to_thread(redactor.mentions.except_in, published)
-        return Redactor(mentions) if published else replace(redactor, mentions=mentions)
+        return replace(redactor, mentions=mentions, is_published=bool(published))
 
     async def _is_deleted_candidacy(self, redactor: Redactor) -> bool:
         """Whether it is a deleted draft in which they were nominated. Its ballot may show them under any name."""

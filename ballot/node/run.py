@@ -24,6 +24,7 @@ from ..projections.engine.upkeep import TableWatch, prepare_tables
 from ..projections.jobs.abandoning import Abandoning
 from ..projections.jobs.confirming import Confirming
 from ..projections.jobs.duties import Schedule
+from ..projections.jobs.duty import Duty
 from ..projections.jobs.mailing import Mailing
 from ..projections.jobs.notifying import Notifying
 from ..projections.jobs.reminding import Reminding
@@ -79,8 +80,8 @@ async def _run(settings: Settings) -> bool:
     await node.start()
     post = make_post(settings)
     mailing, notifying = Mailing(node, settings.dsn, post), Notifying(node, settings.dsn, post)
-    common = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding)]
-    common.append(WaitingErasures(node, settings.dsn, post))
+    by_the_clock = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding)]
+    common: list[Duty[Any]] = [*by_the_clock, WaitingErasures(node, settings.dsn, post)]
     of_schemes = [duty for scheme in node_schemes() for duty in scheme.jobs(node, settings.dsn, settings.spare_keys)]
     saved_usage = SavedUsage(post.provider, settings.state / "mail-usage.json")
     node.spawn(saved_usage.run())

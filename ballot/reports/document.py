@@ -15,7 +15,7 @@ class MemberCell(msgspec.Struct, frozen=True):
 
     id: str
     text: str
-    erased: bool = False
+    erased: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 Cell = str | MemberCell

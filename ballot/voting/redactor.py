@@ -14,6 +14,11 @@ from .mentions import Mentions
 from .remarks import MAX_LINE, MAX_REMARKS, Remarks, Signatory
 
 _NO_TEXT = frozenset(("id", "person", "photo", "method", "language", "time_zone", "scheme", "audience", "attachments"))
+_PROFILE = ("statement", "photo", "link", "details")
+
+
+def _without(fields: dict[str, Any], *keys: str) -> dict[str, Any]:
+    return {key: value for key, value in fields.items() if key not in keys}
 
 
 def texts_in(value: Any) -> Iterator[str]:
@@ -35,17 +40,21 @@ def outline(agenda: Agenda) -> Agenda:
 
 
 def without_ballot(draft: bytes) -> bytes:
-    fields = {key: value for key, value in document.decode(draft).items() if key not in (*BALLOT_FIELDS, "contests")}
+    fields = _without(document.decode(draft), *BALLOT_FIELDS, "contests")
     return document.encode(fields | {"questions": []})
 
 
 @dataclass(frozen=True)
 class Redactor:
-    """`ids` are the people's ids in the log. Drafts know them, and their nominations, by `candidate_ids`."""
+    """`ids` are the people's ids in the log. Drafts know them, and their nominations, by `candidate_ids`.
+
+    `is_published`: the ballot is public, so an id alone takes only what a nominee told the committee.
+    """
 
     mentions: Mentions
     ids: Set[bytes] = frozenset()
     candidate_ids: Set[str] = frozenset()
+    is_published: bool = False
 
     def agenda(self, agenda: Agenda) -> Agenda:
         redact = self.mentions.redact
@@ -108,13 +117,16 @@ class Redactor:
     def _without_profiles(self, fields: dict[str, Any]) -> dict[str, Any]:
         """A candidate's statement and photo go with her name."""
         match fields:
-            case {"name": str(name)} if self.mentions.occur_in(name) or self._is_candidate(fields):
-                kept = {key: value for key, value in fields.items() if key not in ("statement", "photo", "link")}
-                return kept if self.mentions.occur_in(name) else kept | {"name": self.mentions.mark}
+            case {"name": str(name)} if self.mentions.occur_in(name):
+                return _without(fields, *_PROFILE)
+            case {"name": str()} if self._is_candidate(fields):
+                if self.is_published:
+                    return _without(fields, "details")
+                return _without(fields, *_PROFILE) | {"name": self.mentions.mark}
             case {"options": list(options), "about": list(profiles)}:
                 pairs = zip(options, profiles, strict=False)
                 return fields | {"about": [{} if self.mentions.occur_in(name) else about for name, about in pairs]}
-            case {"edits": dict(edits)}:
+            case {"edits": dict(edits)} if not self.is_published:
                 return fields | {"edits": {key: edit for key, edit in edits.items() if key not in self.candidate_ids}}
         return fields
 

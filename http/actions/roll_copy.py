@@ -40,7 +40,8 @@ async def copy_roll(
 
     Called again, it adds those who are missing. Raises Refused, Unavailable.
     """
-    if way != "code" and await services.ask(roll_erased_us, source):
+    erased_us = await services.ask(roll_erased_us, source)
+    if erased_us and way != "code":
         return
     vault, may_be_nameless = services.deps.vault, same_ids and way != "both"
     erased = await services.ask(erased_since, services.private, source) if may_be_nameless else set()

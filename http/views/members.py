@@ -13,11 +13,13 @@ from ..services import Services
 
 
 class MemberView(msgspec.Struct, frozen=True):
+    """`erased` is there only if the member's details were erased."""
+
     id: B64
     number: str | None
     name: str | None
     email: str | None
-    erased: bool = False
+    erased: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 def member_cell(member: MemberView) -> MemberCell:
@@ -31,6 +33,8 @@ async def member_views(
     erased = await erased_among(connection, services.private, election, voters - known.keys())
     hidden = ((voter, known.get(voter, NOBODY)) for voter in voters)
     return {
-        voter: MemberView(B64(voter), one.number or None, one.name or None, one.address or None, voter in erased)
+        voter: MemberView(
+            B64(voter), one.number or None, one.name or None, one.address or None, voter in erased or msgspec.UNSET
+        )
         for voter, one in hidden
     }

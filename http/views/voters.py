@@ -33,7 +33,7 @@ class VoterView(msgspec.Struct, frozen=True):
     """`unreachable`: the invitation came back. `began`: the voter has voted, or begun to; with blind signatures, nobody
     knows which. `key`: of the voter's code. `version`: of this row. `former`: what it said before corrections. `guest`:
     on a meeting's list, and no member. `on_paper`: the voter took part on paper or by hand, and not online.
-    `erased`: the voter's number, name and address were erased.
+    `erased` is there only if the voter's number, name and address were erased.
     """
 
     id: B64
@@ -48,7 +48,7 @@ class VoterView(msgspec.Struct, frozen=True):
     former: list[FormerDetails]
     guest: bool = False
     on_paper: bool = False
-    erased: bool = False
+    erased: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class VoterList(msgspec.Struct, frozen=True):
@@ -80,7 +80,7 @@ def _view(line: RollRow, hidden: ListedAddress, former: Sequence[Former], *, era
     status, earlier = cast(Status, line.status), list(_former_details(hidden, former))
     number, name, email = _details(hidden)
     listed = weight, line.group, key, status, line.version, earlier, line.guest, line.on_paper
-    return VoterView(B64(line.voter), number, name, email, *listed, erased)
+    return VoterView(B64(line.voter), number, name, email, *listed, erased or msgspec.UNSET)
 
 
 async def voter_list(

@@ -154,7 +154,7 @@ async def test_erasing_a_member_leaves_the_links_between_votes(town: Town) -> No
     await admin.api.ask("POST", f"/api/users/{b64(bob.voter.account.id)}/erase", {})
     await town.caught_up(admin)
     links = {unb64(item["id"]): (item["amends"], item["repeats"]) for item in (await chair.show())["agenda"]["items"]}
-    assert links == {mistake: (b64(roof), None), repeat: (None, b64(mistake)), roof: (None, None)}
+    assert links == {mistake: (b64(roof), None), repeat: (b64(roof), b64(mistake)), roof: (None, None)}
     minutes = await minutes_text(town.organiser, chair.meeting)
     assert "an amendment to item 1." in minutes and "Carried as amended." in minutes
     assert "The flat of [erased] is damp." in minutes

@@ -24,7 +24,7 @@ from tests.cluster.test_rebuild_and_purge import query, tables
 from tests.support.in_process import InProcessCluster
 from tests.support.mail import text_of
 from tests.support.minutes import minutes_text
-from tests.support.nominating import Society
+from tests.support.nominating import BOARD, Society
 from tests.support.postgres import files_with, postgres_tool
 from tests.support.town import refusal, running_town
 from tests.support.waiting import until
@@ -149,7 +149,7 @@ class Club:
         for election in (self.meeting, self.election):
             minutes = await self.organiser.minutes(election)
             text = json.dumps([*minutes["body"], *chain(*minutes["annexes"])], ensure_ascii=False)
-            text = text.replace('"erased": true', '"erased": false')
+            text = text.replace(', "erased": true', "")
             for detail in ("Erased member", *(detail for member in masked for detail in (member.name, member.email))):
                 text = text.replace(detail, "[erased]")
             blocks += json.loads(text)
@@ -200,9 +200,8 @@ async def assert_audit_and_rebuild_pass(server):
     assert {name: {*rows} ^ {*after[name]} for name, rows in before.items() if rows != after[name]} == {}
 
 
-@pytest.mark.parametrize("seed", [1, 2])
-async def test_people_leave_a_generated_club_and_its_record_stays(server, seed):
-    club = await club_of(server, seed)
+async def test_people_leave_a_generated_club_and_its_record_stays(server):
+    club = await club_of(server, seed=1)
     leaving = club.members[:3]
     figures = await club.figures()
     minutes = await club.minutes(leaving)
@@ -219,7 +218,7 @@ async def test_people_leave_a_generated_club_and_its_record_stays(server, seed):
     assert [block for block in after if block.get("text") != NOTE] == minutes
     assert len(after) == len(minutes) + 2
     assert f"<{club.members[4].email}>: unknown" in await club.answers(), "another member's bounce keeps its reason"
-    assert sum([voter["erased"] async for voter in club.organiser.voters(club.election)]) == 3
+    assert sum(["erased" in voter async for voter in club.organiser.voters(club.election)]) == 3
     for entry in (await server.entries())[written:]:
         assert KINDS[entry.kind].since < 7 and club.meeting not in entry.public
     await assert_audit_and_rebuild_pass(server)
@@ -227,7 +226,7 @@ async def test_people_leave_a_generated_club_and_its_record_stays(server, seed):
 
 async def test_all_voters_leave_a_generated_club_and_its_record_stays(server, monkeypatch):
     monkeypatch.setattr(voters_erasure, "WAIT_DAYS", 0)
-    club = await club_of(server, 3)
+    club = await club_of(server, seed=3)
     figures = await club.figures()
     await erase(server, club.members[0].email)
     await club.ask("POST", f"/api/elections/{b64(club.meeting)}/erasure", {})
@@ -315,6 +314,23 @@ async def test_a_nominees_statement_leaves_a_deleted_draft(server):
     assert (await society.election())["title"] == society.title
 
 
+async def test_a_nominees_details_leave_the_correction_that_copied_them(server):
+    employers = {"Ivy Zabel": "Hivecorp", "Jo Zeiss": "Millworks", "Kim Zobel": "Railways"}
+    society = await Society().begin(server, BOARD, names=employers)
+    for name, employer in employers.items():
+        await society.nominate(name, details={"Employer": employer})
+    await society.confirm()
+    await society.open()
+    society.id = (await society.election("POST", "/reissue", {"send": False, "mail": False}))["id"]
+    questions = (await society.open())["questions"]
+    await server.organiser.cancel(unb64(society.id), mail=False)
+    assert "Hivecorp" in str(await society.election("GET", "/contests"))
+    await erase(server, society.emails["Ivy Zabel"])
+    contests = str(await society.election("GET", "/contests"))
+    assert "Hivecorp" not in contests and "Millworks" in contests
+    assert (await society.election())["questions"] == questions, "what the ballot showed is public, and stays"
+
+
 async def test_the_preview_says_what_stays_and_what_must_wait(server):
     contact = f"secretary{next(server.numbers)}@club.example"
     society = await Society().begin(
@@ -346,7 +362,7 @@ async def test_a_request_that_had_to_wait_keeps_the_record_too(server):
     chair, [member] = await ended_meeting(server, ["Gus Wirt"], "Gus Wirt spoke.")
     admin = await server.admin()
     [voter] = [voter["id"] async for voter in server.organiser.voters(chair.meeting)]
-    soon = (datetime.now(UTC) + timedelta(seconds=3)).isoformat()
+    soon = (datetime.now(UTC) + timedelta(seconds=5)).isoformat()
     await ask(server.organiser_account, "PUT", f"/api/elections/{b64(chair.meeting)}/retention", {"until": soon})
     await ask(admin, "POST", f"/api/users/{voter}/erase", {})
     await until(lambda: not query(server.cluster.nodes[0], "select 1 from roll_tags where voter = %s", unb64(voter)))

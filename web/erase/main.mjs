@@ -8,6 +8,7 @@ import { html, openPage } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { Work } from "../ui/work.mjs";
 import { previewView } from "./preview.mjs";
+import { askPatiently } from "./request.mjs";
 
 const PATH = "/api/auth/erase";
 
@@ -38,7 +39,7 @@ class OwnErasure extends Work {
   }
 
   async #erase() {
-    const answer = await api.post(PATH, { refresh_token: api.refreshToken });
+    const answer = await askPatiently("POST", PATH, { refresh_token: api.refreshToken });
     if (answer?.until) return this.#read();
     this.#isErased = true;
     api.keep.save(null);

@@ -33,7 +33,7 @@ class NamedMember(msgspec.Struct, frozen=True):
     number: str | None
     name: str | None
     email: Annotated[str | None, doc("Only if the member has neither a name nor a number.")]
-    erased: bool = False
+    erased: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class NamedVote(msgspec.Struct, frozen=True):

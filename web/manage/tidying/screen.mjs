@@ -1,6 +1,7 @@
 // @ts-check
 // Tidying up after a vote or a meeting: the archive, and erasing the voters' details.
 
+import { askPatiently } from "../../erase/request.mjs";
 import { api } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
@@ -21,7 +22,7 @@ export class Screen extends Component {
 
   async load() {
     const { election, meeting, path } = this.desk;
-    this.#preview = await api.get(`${path}/erasure`);
+    this.#preview = await askPatiently("GET", `${path}/erasure`);
     if (election.status === "tallied" || meeting?.began_at) {
       this.#minutes = new Minutes(this.desk);
       if (meeting) this.#minutes.attendance = true;
@@ -33,8 +34,8 @@ export class Screen extends Component {
     return html`<div class="no-print">
         <h1>${t("stage.tidy")}</h1>
         ${this.desk.problems()}
-        <section><h2>${t("archive")}</h2>${this.#archive()}</section>
-        <section><h2>${t("tidy.erase")}</h2>${this.#preview ? this.#erasure(this.#preview) : nothing}</section>
+        <h2>${t("archive")}</h2>${this.#archive()}
+        <h2>${t("tidy.erase")}</h2>${this.#preview ? this.#erasure(this.#preview) : nothing}
       </div>
       ${this.#minutes?.view() ?? nothing}`;
   }
@@ -89,7 +90,7 @@ export class Screen extends Component {
   #confirm() {
     const { desk } = this;
     const erase = async () => {
-      this.#preview = await api.post(`${desk.path}/erasure`, {});
+      this.#preview = await askPatiently("POST", `${desk.path}/erasure`, {});
       await this.#minutes?.refresh();
     };
     const text = html`<p><strong>${asWritten(desk.election.title)}</strong></p><p>${t("tidy.sure")}</p>`;

@@ -2,6 +2,7 @@
 // An admin erases a person: /ops/erase/. A roll links to #person=ID&from=ELECTION.
 
 import { listed, previewView, titleOf, withWords } from "../../erase/preview.mjs";
+import { askPatiently } from "../../erase/request.mjs";
 import { api, isSignedOut } from "../../ui/api.mjs";
 import { asWritten, button, field, notice, progress } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -36,13 +37,13 @@ class Erasure extends Work {
 
   /** @param {string} person */
   async #read(person) {
-    this.#preview = await api.get(`/api/users/${person}/erase`);
+    this.#preview = await askPatiently("GET", `/api/users/${person}/erase`);
   }
 
   view() {
     if (!api.user) return this.#signIn.view();
     if (!isAdmin()) return notice({ text: t("erase.admins") });
-    const back = html`<p><a href=${this.#roll ? `/manage/#${this.#roll}/voters` : "/manage/"}>${t("erase.back")}</a></p>`;
+    const back = html`<p class="actions"><a href=${this.#roll ? `/manage/#${this.#roll}/voters` : "/manage/"}>${t("erase.back")}</a></p>`;
     if (this.#isErased) return html`${notice({ kind: "good", title: t("erase.done"), text: t("erase.files") })}${back}`;
     if (this.#preview) return html`${this.#details(this.#preview)}${back}`;
     return this.busy && idInAddress("person")
@@ -98,7 +99,7 @@ class Erasure extends Work {
 
   /** @param {string} person */
   async #erase(person) {
-    const answer = await api.post(`/api/users/${person}/erase`, {});
+    const answer = await askPatiently("POST", `/api/users/${person}/erase`, {});
     if (answer?.until) return this.#read(person);
     this.#isErased = true;
     this.#email = "";
