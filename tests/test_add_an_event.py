@@ -1,15 +1,9 @@
 """The steps of docs/develop/contributing.md lead to a signed correction that the leader, both audits and the pages
 know."""
 
-import re
-import shutil
-import subprocess
-import sys
-import textwrap
 from pathlib import Path
 
-ROOT = Path(__file__).parents[1]
-GUIDE = (ROOT / "docs/develop/contributing.md").read_text().partition("## Add an event")[2].partition("\n## ")[0]
+from tests.support.guide import try_section
 
 TRIED = """
 from pathlib import Path
@@ -60,25 +54,5 @@ assert names == [["OrderMissing"], ["OrderSignature"], ["EmptyComplaint"]], name
 """
 
 
-def follow(guide: str, root: Path) -> None:
-    """Each block goes into the file that was named last. A diff adds lines after its first one."""
-    for before, language, block in re.findall(r"(.*?)```(\w+)\n(.*?) *```", guide, re.DOTALL):
-        path = root / re.findall(r"`([\w/-]+\.(?:py|json|mjs))`", before)[-1]
-        text = path.read_text() if path.exists() else ""
-        if language == "diff":
-            anchor, *added = (line[4:] + "\n" for line in block.splitlines())
-            assert text.count(anchor) == 1, f"{path.name} does not have this line once: {anchor}"
-            path.write_text(text.replace(anchor, anchor + "".join(added)))
-        else:
-            path.write_text(text + "\n\n" * bool(text) + textwrap.dedent(block))
-
-
 def test_the_guide_adds_a_signed_correction(tmp_path: Path) -> None:
-    linked = [path.name for path in (ROOT / "ballot").iterdir() if path.is_symlink()]
-    for folder in ("ballot", "bench", "docs", "scripts", "tests", *linked):
-        shutil.copytree(ROOT / folder, tmp_path / folder, symlinks=True)
-    follow(GUIDE, tmp_path)
-    # Python looks in the working directory first, and so not at the installed package.
-    subprocess.run([sys.executable, "-m", "scripts.declarations"], check=True, cwd=tmp_path)
-    told = subprocess.run([sys.executable, "-c", TRIED], capture_output=True, text=True, cwd=tmp_path)
-    assert told.returncode == 0, told.stderr
+    try_section("Add an event", "scripts.declarations", TRIED, tmp_path)
