@@ -33,6 +33,7 @@ class Users(Town):
 
     async def begin(self):
         self.people = [await self.voter() for _ in range(5)]
+        await self.organiser.cancel(await self.open_for(["tester@example.org"]))
         self.long = await self.opened(self.people)
         self.waiting = list(self.people)
 

@@ -1,4 +1,4 @@
-"""A cluster of 0.4.0, with that release's own code, is upgraded node by node while people vote and organise."""
+"""A cluster of 0.5.0, with that release's own code, is upgraded node by node while people vote and organise."""
 
 import asyncio
 import json
@@ -81,12 +81,12 @@ async def lead_with(cluster, wanted):
     await asyncio.to_thread(cluster.wait_ready)
 
 
-async def ask_for_api_key(node):
-    """A feature of version 6. Returns the refusal with its reason, or nothing."""
+async def erase_voters(node):
+    """A feature of version 7, for the election that was cancelled first. Returns the refusal and its reason, if any."""
+    query = "select election, organiser from elections where status = 'cancelled' and opened_at > 0 order by opened_at"
     with psycopg.connect(node.settings.dsn) as connection:
-        [(organiser,)] = connection.execute("select user_id from roles where role = 'organiser'")
-    in_a_month = int(time.time() + 30 * 86_400) * 10**6
-    command = c.CreateApiKey(os.urandom(16), organiser, "Nightly", "limited", in_a_month, os.urandom(32))
+        election, organiser = connection.execute(query).fetchone()
+    command = c.EraseVoters(os.urandom(16), election, organiser)
     answer = await submitted(node, c.encode_command(command))
     return answer.refusal and f"{answer.refusal}: {answer.detail}"
 
@@ -104,7 +104,7 @@ def test_voters_and_organisers_keep_working(cluster, users):
         await users("meet", second)
         await users("decide", second)
         await users("nominate", second)
-        assert (await ask_for_api_key(second)).startswith("UpgradeNeeded: this feature needs cluster version 6")
+        assert (await erase_voters(second)).startswith("UpgradeNeeded: this feature needs cluster version 7")
 
         await upgrade(cluster, first, users)
         await lead_with(cluster, first)
@@ -114,7 +114,7 @@ def test_voters_and_organisers_keep_working(cluster, users):
         await users("decide", third)
         await users("nominate", third)
         for node in (first, second):
-            assert (await ask_for_api_key(node)).endswith(f"upgraded and started node {third.number}")
+            assert (await erase_voters(node)).endswith(f"upgraded and started node {third.number}")
 
         await upgrade(cluster, third, users)
 
@@ -124,12 +124,12 @@ def test_voters_and_organisers_keep_working(cluster, users):
         await until(all_know)
         await users("nominate", *cluster.nodes)
         await users("merge", *cluster.nodes)
-        await users("end", *cluster.nodes)  # With the audit of 0.4.0.
-        await users("decide", *cluster.nodes)  # The round now opens with an entry that these programs do not know.
+        await users("decide", *cluster.nodes)
+        await users("end", *cluster.nodes)  # With the audit of 0.5.0.
         for node in cluster.nodes:
             assert "skipped entries" not in node.log.read_text()
         third.kill_ledger()
-        assert await ask_for_api_key(second) == ""
+        assert await erase_voters(second) == ""
         third.start_ledger()
         await asyncio.to_thread(cluster.wait_ready)
         await damaged_leader_hands_over_and_is_rebuilt(cluster, users)
