@@ -12,7 +12,6 @@ from ..ledger.child import in_child
 from ..ledger.format.base64url import b64, unb64
 from ..ledger.format.frame import frame_hash, u64
 from ..voting import tables as t
-from ..voting.counting.conditions import MOTION
 from ..voting.counting.traits import traits_of
 from ..voting.definitions.definition import decode_definition
 from ..voting.definitions.draft import ElectionDraft
@@ -147,7 +146,9 @@ async def drafted_changes(connection: Connection, election: bytes, draft: Electi
     named = await _whole_row(connection, bytes.fromhex(links.first_round))
     earlier = decode_definition(named.definition or b"")
     pairs = zip(draft.questions, links.continues, strict=True)
-    if any((own.method == MOTION) != (earlier.questions[at].method == MOTION) for own, at in pairs):
+    if any(
+        (traits_of(own.method).is_motion) != (traits_of(earlier.questions[at].method).is_motion) for own, at in pairs
+    ):
         return []  # Its opening is refused.
     definition = msgspec.structs.replace(earlier, questions=draft.questions)
     roll = await compared_roll(connection, OpenedRound(row, t.Round(election, first_round=named.election)))

@@ -5,9 +5,9 @@ from collections.abc import Mapping, Sequence
 import msgspec
 from msgspec.structs import replace
 
-from ..voting.counting.conditions import MOTION
 from ..voting.counting.outcome import QuestionOutcome, outcome_of
 from ..voting.counting.result_types import Result
+from ..voting.counting.traits import traits_of
 from ..voting.definitions.question import Question
 from ..voting.seating.decision import Decision
 from .decisions import last_recounts
@@ -68,7 +68,7 @@ def moved_up(decision: Decision, number: int, question: Question, signed: Result
     Whoever took the place of somebody who left is not among them, since the decision says that.
     """
     results = [signed, *(recount.result for recount in decision.recounts if recount.round == number)]
-    if len(signed["winners"]) < question.seats or None in results or question.method == MOTION:
+    if len(signed["winners"]) < question.seats or None in results or traits_of(question.method).is_motion:
         return []
     counted = {question.candidates[winner] for result in filter(None, results) for winner in result["winners"]}
     seats = (seat for seat in decision.seats if seat.round == number and not seat.replaces)

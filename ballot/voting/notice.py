@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from .counting.traits import traits_of
 from .definitions.question import Question
 
 
@@ -11,5 +12,5 @@ def item_wording(title: str, text: str = "", questions: Iterable[Question] = ())
     for question in questions:
         names = (name for at, name in enumerate(question.options) if at != question.rules.get("none_of_these"))
         lines += [question.text if question.text != title else "", question.full_text or ""]
-        lines.append("" if question.method == "motion" else ", ".join(names))
+        lines.append("" if traits_of(question.method).is_motion else ", ".join(names))
     return "\n".join(filter(None, lines))

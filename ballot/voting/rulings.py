@@ -6,8 +6,8 @@ from contextlib import suppress
 import msgspec
 
 from . import tables as t
-from .counting.conditions import MOTION
 from .counting.seat_rules import candidates_of
+from .counting.traits import traits_of
 from .definitions.definition import Definition
 from .further_rounds.rounds import FixedRules
 from .seating.decision import Decision, Ruling
@@ -52,7 +52,7 @@ def nominees_of(definition: Definition, number: int, yes_no: Mapping[int, str] |
     if (
         yes_no
         and number in yes_no
-        and [question.method for question in definition.questions[number : number + 1]] == [MOTION]
+        and any(traits_of(question.method).is_motion for question in definition.questions[number : number + 1])
     ):
         return [yes_no[number]]
     if number < len(definition.questions):

@@ -26,10 +26,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from .counting import Tally
-from .counting.conditions import MOTION, Electorates, electorates, needs_roll
+from .counting.conditions import Electorates, electorates, needs_roll
 from .counting.lot import Seed
 from .counting.result_types import CountDocument
 from .counting.stability import could_change
+from .counting.traits import traits_of
 from .counting.withdrawal import Withdrawn
 from .definitions import document
 from .definitions.definition import Definition
@@ -155,7 +156,7 @@ class Count:
                 question, online["questions"][number], counted["questions"][number], share["votes"], share["ballots"]
             )
             # With one office each, the seat may go to a runner-up, about whom nothing is proven.
-            matters |= self._has_one_office and question.method != MOTION and share["votes"] > 0
+            matters |= self._has_one_office and not traits_of(question.method).is_motion and share["votes"] > 0
             shares.append(share | {"spoilt": spoilt, "could_change": matters})
         return counted | {"paper": _share(batches) | {"questions": shares}}
 

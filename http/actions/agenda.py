@@ -11,7 +11,7 @@ from ...projections.meetings import MeetingRow
 from ...projections.rows import column
 from ...voting import commands as c
 from ...voting.agenda import MAX_AGENDA_BYTES, MAX_ITEMS, Agenda, AgendaItem
-from ...voting.counting.conditions import MOTION
+from ...voting.counting.traits import traits_of
 from ...voting.election.agenda import AgendaPart
 from ...voting.life_cycle import DRAFT
 from ..plumbing.problems import Refused
@@ -103,7 +103,8 @@ async def require_amendable(services: Services, user: bytes, election: bytes, mo
     votes = {vote.election: vote for vote in await services.ask(queries.votes_of, election)}
     if motion not in votes or (votes[motion].status is not DRAFT and amendment not in votes):
         raise Refused("UnknownItem", "only a motion that waits on this meeting's agenda can be amended")
-    if [question.method for question in (await services.ask(services.draft, votes[motion])).questions] != [MOTION]:
+    questions = (await services.ask(services.draft, votes[motion])).questions
+    if len(questions) != 1 or not traits_of(questions[0].method).is_motion:
         raise Refused("UnknownItem", "only a vote on a single motion can be amended by another vote")
 
 

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from ...projections import queries, trustees
 from ...projections.rows import Connection
 from ...voting import commands as c
-from ...voting.counting.conditions import MOTION
+from ...voting.counting.traits import traits_of
 from ...voting.definitions.draft import BALLOT_FIELDS, ElectionDraft, encode_draft
 from ...voting.election.committee import Seat
 from ...voting.events import PrivateAddress
@@ -32,7 +32,9 @@ def in_meeting(meeting: ElectionDraft, vote: ElectionDraft) -> ElectionDraft:
     """
     own = ("title", "description", "closes_us", "first_round", "contests", "derived_from", *BALLOT_FIELDS)
     words = {name: getattr(vote, name) for name in own}
-    if meeting.one_office and (vote.nominees or vote.contests or any(own.method != MOTION for own in vote.questions)):
+    if meeting.one_office and (
+        vote.nominees or vote.contests or any(not traits_of(own.method).is_motion for own in vote.questions)
+    ):
         words |= {"one_office": vote.one_office or True, "across_meeting": True}
     elif vote.across_meeting and vote.one_office is True:  # The meeting has dropped the rule.
         words["one_office"] = UNSET

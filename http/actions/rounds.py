@@ -11,8 +11,8 @@ from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...ledger.format.base64url import b64, unb64
 from ...projections import decisions, queries
 from ...projections.rounds import later_rounds
-from ...voting.counting.conditions import MOTION
 from ...voting.counting.seat_rules import Field, FurtherRound
+from ...voting.counting.traits import traits_of
 from ...voting.definitions.definition import MAX_OPTIONS
 from ...voting.definitions.draft import (
     DraftChange,
@@ -167,7 +167,9 @@ async def _drafted(
         unopposed=UNSET,
         vacancies=UNSET,
     )
-    if any(question.method != MOTION for question in questions):  # Ids tell a respelled candidate from a new one.
+    if any(
+        not traits_of(question.method).is_motion for question in questions
+    ):  # Ids tell a respelled candidate from a new one.
         draft = with_contests(draft, contests_of(draft))
     return amended_vote(draft, body) if row.meeting else amended(draft, body)
 

@@ -12,7 +12,7 @@ from ...lists.sheet import SheetError, decode
 from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.count_file import CountFileError, recount
 from ...voting.counting import METHODS, NO_SEED, QuestionBallots, judge_question, lot, scopes_of
-from ...voting.counting.conditions import CONDITIONS, MOTION, Electorate, check_each_matters, check_quorum, needs_roll
+from ...voting.counting.conditions import CONDITIONS, Electorate, check_each_matters, check_quorum, needs_roll
 from ...voting.counting.irv import OVERVOTED, SKIPPED
 from ...voting.counting.method import Form, Result
 from ...voting.counting.outcome import QuestionOutcome, outcome_of
@@ -35,6 +35,7 @@ from .rules_file import read_rules
 from .table import Hints
 
 DROP = "drop_in_round_1"
+NO_OPINION_IS_UNRANKED = '"No opinion" was read as not ranked.'
 NO_OPINION_IS_LAST = (
     '"No opinion" was read as ranked last. To leave it out of the comparisons, add --rule unranked=no_opinion.'
 )
@@ -115,12 +116,12 @@ def count_command(
         return
     if method is None:
         raise click.UsageError(f"Missing option '--method'. Choose from: {', '.join(METHODS)}")
-    options = options or (ANSWERS if method == MOTION else ())
+    options = options or (ANSWERS if traits_of(method).is_motion else ())
     is_ranked = not traits_of(method).ticks
     hints = Hints(columns, options, sheet, is_ranked, highest_is_best, bool(rules or rules_file or seed))
     try:
         contest = read_ballot_file(file, METHODS[method].form, grades, encoding, hints)
-        if method == MOTION:
+        if traits_of(method).is_motion:
             _check_order(contest.options, options)
         _check_declared([name for at, name in enumerate(contest.options) if at not in contest.withdrawn], options)
         given = (read_rules(rules_file) if rules_file else {}) | _rules(rules, method, contest.options)
@@ -133,9 +134,7 @@ def count_command(
     except (BallotFileError, DefinitionError, UnknownCandidate, OSError) as error:
         raise click.ClickException(str(error)) from error
     if contest.has_no_opinion and question.rules.get("unranked") != "no_opinion":
-        contest.notes.append(
-            NO_OPINION_IS_LAST if traits_of(method).family == "pairs" else '"No opinion" was read as not ranked.'
-        )
+        contest.notes.append(NO_OPINION_IS_LAST if traits_of(method).family == "pairs" else NO_OPINION_IS_UNRANKED)
     _report([counted], decide_election([counted], rulings)[0], contest.notes, as_json=as_json)
 
 
@@ -276,7 +275,7 @@ def _rule(text: str, method: str, options: list[str]) -> tuple[str, int | bool |
         return name, value
     if name in ("limits", "terms", "seat_names", "further_rounds", "ratios", "points", "conditions"):
         raise click.UsageError(f"the rule {name} has several parts: put it in a file, and name that with --rules")
-    if method == MOTION or (
+    if traits_of(method).is_motion or (
         name in CONDITIONS and name not in ("none_of_these", "none_of_these_eliminated", "quota_required")
     ):
         return name, int(value) if value.isascii() and value.isdigit() else as_fraction(value)

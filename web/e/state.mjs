@@ -25,7 +25,9 @@ export function countSentence({ count_waits: waits, counts_at: time }) {
 
 /** @param {Schemas["Question"]} question */
 export function methodSentence(question, inMeeting = false) {
-  const method = question.method === "motion" ? "" : t(`method.${question.method}`, { count: question.max_choices });
+  const method = traitsOf(question.method).isMotion
+    ? ""
+    : t(`method.${question.method}`, { count: question.max_choices });
   const doMostWin =
     traitsOf(question.method).ticks &&
     traitsOf(question.method).sums &&

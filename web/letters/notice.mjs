@@ -1,6 +1,8 @@
 // @ts-check
 // What the invitation to a meeting says of it, for letters. `voting/notice.py` does the same for emails and the command.
 
+import { traitsOf } from "../lib/counting/traits.mjs";
+
 /**
  * @import { Schemas } from "#api"
  * @typedef {{place: string, chair: string, items: string[]}} Notice Each item has its title, and below it its wording.
@@ -13,7 +15,7 @@ export function noticeOf({ agenda, votes }) {
     const wording = questions.flatMap((question) => [
       question.text === title ? "" : question.text,
       question.full_text,
-      question.method === "motion"
+      traitsOf(question.method).isMotion
         ? ""
         : question.options.filter((_, at) => at !== question.rules?.none_of_these).join(", "),
     ]);

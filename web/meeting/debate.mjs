@@ -1,6 +1,7 @@
 // @ts-check
 // What the chair shows to the room before a vote, or in place of one: on phones and on the projector.
 
+import { traitsOf } from "../lib/counting/traits.mjs";
 import { asWritten } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
@@ -16,7 +17,7 @@ import { conditions, worded } from "../ui/rules.mjs";
 export const askedView = (question) => html`
   <h2><bdi>${question.text}</bdi></h2>
   ${fullText(question.fullText ?? question.full_text)}
-  ${question.method === "motion" ? nothing : html`<ul class="options">${worded(question).options.map((/** @type {string} */ name) => html`<li>${asWritten(name)}</li>`)}</ul>`}
+  ${traitsOf(question.method).isMotion ? nothing : html`<ul class="options">${worded(question).options.map((/** @type {string} */ name) => html`<li>${asWritten(name)}</li>`)}</ul>`}
   <p class="hint">${conditions(question, true)}</p>`;
 
 /** Whether a vote's title only repeats its first question. @param {string} title @param {{text: string}[]} questions */

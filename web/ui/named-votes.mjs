@@ -2,6 +2,7 @@
 // Who voted how in a named vote: for each question, every answer that was given, with the names of those who gave it.
 
 import { blankMeansAbstain } from "../lib/counting/conditions.mjs";
+import { traitsOf } from "../lib/counting/traits.mjs";
 import { formOf, marksOf, ranksOf } from "../vote/answers.mjs";
 import { api, explain, isSignedOut } from "./api.mjs";
 import { asWritten, notice } from "./components.mjs";
@@ -73,7 +74,7 @@ function byAnswer(question, number, votes) {
     groups.get(text)?.push(vote);
   }
   const place = (/** @type {string} */ text) => [...question.options, text].indexOf(text);
-  if (question.method === "motion") return [...groups].sort(([one], [other]) => place(one) - place(other));
+  if (traitsOf(question.method).isMotion) return [...groups].sort(([one], [other]) => place(one) - place(other));
   return [...groups].sort(([, one], [, other]) => other.length - one.length);
 }
 

@@ -43,11 +43,11 @@ export function conditionPhrases(listed, inMeeting = false) {
 export function majoritySentence({ method, rules = {} }, inMeeting = false) {
   if (listsConditions({ rules })) {
     const list = conditionPhrases(conditionsOf({ method, rules }), inMeeting).join("; ");
-    return t(method === "motion" ? "rule.conditions.motion" : "rule.conditions", { list });
+    return t(traitsOf(method).isMotion ? "rule.conditions.motion" : "rule.conditions", { list });
   }
   const { needs } = rules;
   const of = inMeeting && rules.of === "roll" ? "present" : rules.of;
-  if (method !== "motion") return needs ? t(`rule.of.${of ?? "counted"}`, { needs: amount(needs) }) : "";
+  if (!traitsOf(method).isMotion) return needs ? t(`rule.of.${of ?? "counted"}`, { needs: amount(needs) }) : "";
   if (isSimpleMajority(rules)) return t("motion.simple");
   return t(`motion.of.${of ?? "yes_no"}`, { needs: amount(needs ?? ">1/2") });
 }
@@ -129,7 +129,7 @@ export function seatSentences({ method, rules = {}, oneOffice }, inMeeting = fal
   // A further round's ballot lists only those after it, so rounds have no numbers here.
   const round = ({ field = "best", best, ...own }, at) => {
     const majority = Object.keys(own).length > 0 && majoritySentence({ method, rules: own }, inMeeting);
-    if (method === "motion") return [t("rule.round.motion"), majority && t("rule.round.majority", { majority })];
+    if (traitsOf(method).isMotion) return [t("rule.round.motion"), majority && t("rule.round.majority", { majority })];
     const who = t(best ? "rule.round.best.number" : `rule.round.${field}`, { number: best });
     return [
       t(at ? "rule.round.later" : "rule.round.next", { who }),
@@ -162,7 +162,7 @@ export function noneLabel({ options, rules }) {
 /** The question with "none of these", or a motion's usual English answers, in the reader's language. */
 export function worded(question) {
   const { method, options, rules } = question;
-  if (method === "motion" && options.every((name) => has(`answer.${name}`)))
+  if (traitsOf(method).isMotion && options.every((name) => has(`answer.${name}`)))
     return { ...question, options: options.map((name) => t(`answer.${name}`)) };
   if (rules?.none_of_these === undefined) return question;
   return { ...question, options: options.map((name, at) => (at === rules.none_of_these ? noneLabel(question) : name)) };

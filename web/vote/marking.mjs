@@ -1,5 +1,6 @@
 // The screens that show a ballot: to fill in, to read through before the cast, and as it was counted.
 
+import { traitsOf } from "../lib/counting/traits.mjs";
 import { isNamed, schemeOf } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
@@ -135,7 +136,8 @@ function answer(asked, marks, voter = "", withdrawn = []) {
   const question = worded(asked);
   const name = (mark) => asWritten(answers.nameOf(question, mark));
   const form = answers.formOf(question);
-  if (marks.nobody) return html`<p class="soft">${t(question.method === "motion" ? "vote.abstain" : "vote.blank")}</p>`;
+  if (marks.nobody)
+    return html`<p class="soft">${t(traitsOf(question.method).isMotion ? "vote.abstain" : "vote.blank")}</p>`;
   if (form === "one" || form === "some") {
     return html`<ul class="chosen">${marks.chosen.map((mark) => html`<li>${name(mark)}</li>`)}</ul>`;
   }

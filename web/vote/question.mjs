@@ -1,5 +1,6 @@
 // One question of the ballot, as its counting method wants it answered. Everything is done by taps.
 
+import { traitsOf } from "../lib/counting/traits.mjs";
 import { asWritten, button, choice, notice } from "../ui/components.mjs";
 import { parts, plainDigits, t } from "../ui/i18n.mjs";
 import { fullText } from "../ui/motion.mjs";
@@ -44,7 +45,7 @@ export function questionView(given) {
 }
 
 function rule(question, inMeeting) {
-  if (question.method === "motion") return conditions(question, inMeeting);
+  if (traitsOf(question.method).isMotion) return conditions(question, inMeeting);
   const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);
   const how = t(`vote.rule.${form}`, { count: answers.most(question), best: answers.mostPoints(question) });
   const count = question.rules?.seats;
@@ -66,7 +67,7 @@ function one(asked) {
       checked: marks.chosen.includes(mark),
       onChange: () => onChange({ ...answers.unmarked(), chosen: [mark] }),
     });
-  const offersAbstention = question.method === "motion" && question.options.length > 2;
+  const offersAbstention = traitsOf(question.method).isMotion && question.options.length > 2;
   return html`${marksOf(asked).map(line)} ${offersAbstention ? nothing : nobody(asked, "radio")} ${writeIn(asked)}`;
 }
 
@@ -179,7 +180,7 @@ function nobody({ question, number, marks, onChange }, type) {
       name: `q${number}`,
       value: "nobody",
       type,
-      label: t(question.method === "motion" ? "vote.abstain" : "vote.nobody"),
+      label: t(traitsOf(question.method).isMotion ? "vote.abstain" : "vote.nobody"),
       checked: marks.nobody,
     },
     onChange: (checked) => onChange({ ...answers.unmarked(), nobody: checked }),

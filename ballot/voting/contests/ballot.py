@@ -14,6 +14,7 @@ from ..counting import METHODS
 from ..counting.conditions import MOTION
 from ..counting.method import Form
 from ..counting.seat_rules import SeatLimit, limits_of, terms_of
+from ..counting.traits import traits_of
 from ..definitions.definition import MAX_NAME
 from ..definitions.exact_half import with_exact_half
 from ..definitions.language import Language
@@ -150,7 +151,7 @@ def question_of(contest: DraftContest) -> Question:
 
 
 def most_choices(method: str, options: int) -> int:
-    return 1 if method in ("plurality", MOTION) else options
+    return 1 if traits_of(method).marking == "one" else options
 
 
 def _about(candidates: Sequence[DraftCandidate]) -> list[About]:

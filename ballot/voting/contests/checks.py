@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from .. import nomination_tables as n
 from .. import tables as t
 from ..counting.seat_rules import limits_of
+from ..counting.traits import traits_of
 from ..definitions.draft import BALLOT_FIELDS, ElectionDraft, decode_draft, encode_ballot, is_derived
 from ..definitions.question import DefinitionError
 from ..election.book import Denied
@@ -244,7 +245,7 @@ def require_fitting_without_vote(
 
 def _essence(draft: ElectionDraft) -> object:
     """Who stands, and under which limits, whatever the wording."""
-    ballots = [question for question in draft.questions if question.method != "motion"]
+    ballots = [question for question in draft.questions if not traits_of(question.method).is_motion]
     reserved = [limit.at_least for question in ballots for limit in limits_of(question) if limit.at_least]
     elected = sorted(seats.names for seats in draft.unopposed or ())
     names = [sorted(question.options) for question in ballots]

@@ -11,6 +11,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from ..counting.seat_rules import limits_of
+from ..counting.traits import traits_of
 from ..counting.withdrawal import Withdrawn, rules_among
 from ..definitions.draft import DraftChange, ElectionDraft, amended, contests_of, with_contests, without_contests
 from ..definitions.one_office import OneOffice, among
@@ -273,7 +274,11 @@ def _for_next_time(contests: Sequence[DraftContest], original: Original) -> Iter
     members = {profile.person for profile in _profiles(original).values()}
     renamed = {member: f"p{number}" for number, member in enumerate(sorted(members - {""}), 1000)}
     for contest in contests:
-        if not contest.nominations and contest.method != "motion" and (position := positions.get(contest.id)):
+        if (
+            not contest.nominations
+            and not traits_of(contest.method).is_motion
+            and (position := positions.get(contest.id))
+        ):
             text = position.text if contest.text == position.title else contest.text
             terms = with_terms(position, details=contest.details).nominations
             contest = replace(contest, text=text, nominations=terms, details=[], if_unopposed=None, unopposed=False)

@@ -5,8 +5,8 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from ..counting.conditions import MOTION
 from ..counting.seat_rules import check_seat_labels
+from ..counting.traits import traits_of
 from ..definitions.definition import MAX_NAME, MAX_OPTIONS, check_questions
 from ..definitions.entering import as_defined
 from ..definitions.exact_half import without_exact_half
@@ -61,7 +61,7 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
     if contest.continues is None:
         rules = without_exact_half(rules)
     contest = replace(contest, candidates=sorted(candidates, key=lambda candidate: candidate.declared), rules=rules)
-    if contest.nominee and contest.method != MOTION:
+    if contest.nominee and not traits_of(contest.method).is_motion:
         raise DefinitionError("only a motion has a nominee", field="/nominee")
     if contest.nominations or contest.unopposed:
         _check_position(contest)
@@ -72,7 +72,7 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
 
 
 def _check_position(contest: DraftContest) -> None:
-    if contest.method == MOTION or (contest.nominations and contest.unopposed):
+    if traits_of(contest.method).is_motion or (contest.nominations and contest.unopposed):
         raise DefinitionError("a contest is a motion, takes nominations or is unopposed, but only one of these")
     _check_seats(contest)
     _check_label("a position's title", contest.title, MAX_NAME)
@@ -106,7 +106,7 @@ def _check_label(what: str, text: str, limit: int) -> None:
 
 def _check_details(contest: DraftContest) -> None:
     details = contest.terms.details
-    if contest.details and (contest.nominations or contest.method == MOTION):
+    if contest.details and (contest.nominations or traits_of(contest.method).is_motion):
         raise DefinitionError("a motion has no details, and those of nominees go into nominations", field="/details")
     for answer in (answer for own in contest.candidates if not own.nominated for answer in own.details.values()):
         _check_label("a detail or an answer", answer, MAX_DETAIL)

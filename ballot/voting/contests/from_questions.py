@@ -10,8 +10,8 @@ from typing import Any, TypeVar, get_args
 import msgspec
 from msgspec.structs import replace
 
-from ..counting.conditions import MOTION
 from ..counting.seat_rules import SeatLimit, limits_of
+from ..counting.traits import traits_of
 from ..definitions.exact_half import without_exact_half
 from ..definitions.language import Language
 from ..definitions.one_office import OneOffice, person_of
@@ -94,7 +94,7 @@ def paired_names(new: Sequence[str], old: Sequence[str]) -> list[int | None]:
 
 def paired_questions(new: Sequence[Question], old: Sequence[Question]) -> list[int | None]:
     def names(question: Question) -> set[str]:
-        if question.method == MOTION:
+        if traits_of(question.method).is_motion:
             return {about.text for about in question.about} - {""}
         return {name for number, name in enumerate(question.options) if number != question.rules.get("none_of_these")}
 
@@ -105,7 +105,9 @@ def paired_questions(new: Sequence[Question], old: Sequence[Question]) -> list[i
         lambda question, other: question.text == other.text,
         lambda question, other: names(question) == names(other) != set(),
         lambda question, other: bool(names(question) & names(other)),
-        may_replace=lambda question, other: (question.method == MOTION) == (other.method == MOTION),
+        may_replace=lambda question, other: (
+            (traits_of(question.method).is_motion) == (traits_of(other.method).is_motion)
+        ),
     )
 
 
@@ -279,7 +281,7 @@ class Revision:
         return ids
 
     def _by_title(self, question: Question, contest: DraftContest) -> QuestionIds | None:
-        if question.method != MOTION:
+        if not traits_of(question.method).is_motion:
             return QuestionIds(contest.id) if question.text in (contest.title, contest.text) else None
         if not (question.text.startswith(f"{contest.title}: ") and (name := self._nominee_in(question))):
             return None
@@ -290,7 +292,7 @@ class Revision:
         nominees = self._nominations.nominees.get(contest.id, ())
         statements = {about.text for about in question.about} - {""}
         quoted = [nominee for nominee in nominees if statement_of(contest, nominee) in statements]
-        if question.method == MOTION:
+        if traits_of(question.method).is_motion:
             name = self._nominee_in(question)
             asked = [own for own in nominees if own.name == name or (own in quoted and own.name in question.text)]
             return QuestionIds(contest.id, nominee=asked[0].id) if asked else None
@@ -340,7 +342,7 @@ class Revision:
     def _with_typed(self, question: Question, ids: Sequence[str], contest: DraftContest) -> DraftContest:
         """The contest keeps the rules that its question did not show, and gets the ordinary ballot that was sent."""
         sent = contest_of(question, ids, contest)
-        if question.method == MOTION:
+        if traits_of(question.method).is_motion:
             return replace(sent, details=[])
         if shown := self._shown_question(contest):
             listed = [candidate.id for candidate in contest.candidates]
@@ -356,7 +358,7 @@ class Revision:
         known = {candidate.id: candidate for candidate in contest.candidates}
         people = []
         for question, ids in sent:
-            if question.method != MOTION or ids.nominee not in known:
+            if not traits_of(question.method).is_motion or ids.nominee not in known:
                 detail = f"the Yes/No questions for {contest.title!r} follow from its contest: change it in `contests`"
                 raise DefinitionError(detail, field="/questions")
             candidate = known[ids.nominee]
@@ -442,7 +444,7 @@ class Revision:
         """What all its Yes/No questions share goes to the contest, and so holds for whoever stands later."""
         if not sent:
             return contest
-        if any(question.method != MOTION for question, _ in sent):
+        if any(not traits_of(question.method).is_motion for question, _ in sent):
             raise _from_nominations(contest)
         sent = [(replace(question, rules=without_exact_half(question.rules)), ids) for question, ids in sent]
         first = sent[0][0]

@@ -9,6 +9,7 @@ from msgspec import UNSET, Meta, UnsetType
 from msgspec.structs import replace
 
 from ..counting.seat_rules import is_about_things, limits_of, read_rule, seat_names_of
+from ..counting.traits import traits_of
 from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
 from ..definitions.language import Language
 from ..definitions.question import DefinitionError, Question, Rules
@@ -160,7 +161,7 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
         return is_about_things(as_question(self.rules))
 
     def is_person(self, candidate: DraftCandidate) -> bool:
-        return self.method != "motion" and candidate.id not in map(self.rules.get, ANSWER_RULES)
+        return not traits_of(self.method).is_motion and candidate.id not in map(self.rules.get, ANSWER_RULES)
 
 
 Contests = Annotated[list[DraftContest], Meta(max_length=2 * MAX_QUESTIONS)]
@@ -218,7 +219,7 @@ class Nominations(NamedTuple):
             return self.unopposed
         if contest.unopposed:
             return "elected"
-        elects_people = contest.method != "motion" and not contest.is_about_things
+        elects_people = not traits_of(contest.method).is_motion and not contest.is_about_things
         return contest.if_unopposed if elects_people and contest.continues is None else None
 
 

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from ..counting.traits import traits_of
 from ..definitions.question import DefinitionError
 from ..nominations import ContestLink, OpenPosition
 from .entering import stored_contests, without_nominees
@@ -45,7 +46,10 @@ def find_contests(sources: BallotSources, positions: Sequence[OpenPosition]) -> 
     """The contest of each position, by its id, or else by its title or its place in the call. None for a new one."""
     waiting = [election for election, stored in sources.drafts.items() if stored.is_waiting]
     contests = {
-        ContestLink(key, own.id): own for key in waiting for own in sources.contests(key) if own.method != "motion"
+        ContestLink(key, own.id): own
+        for key in waiting
+        for own in sources.contests(key)
+        if not traits_of(own.method).is_motion
     }
     titles = {contest.title: link for link, contest in contests.items()}
     titles |= {position.title: link for position, link in zip(sources.positions(), sources.links, strict=True)}

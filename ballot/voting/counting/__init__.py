@@ -45,6 +45,7 @@ from .schulze import Schulze
 from .score import Score
 from .star import Star
 from .stv import SingleTransferableVote
+from .traits import traits_of
 from .verdict import decide
 from .withdrawal import Withdrawn, count_without
 
@@ -203,7 +204,7 @@ def count_question(
         counted = method.count(question, ballots, drawn)
     if conditions:
         counted["conditions"] = list(conditions)
-        counted = counted if question.method == MOTION else among_qualified(question, counted, drawn)
+        counted = counted if traits_of(question.method).is_motion else among_qualified(question, counted, drawn)
     return counted | {"write_ins": write_ins} if write_ins else counted
 
 

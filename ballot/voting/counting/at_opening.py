@@ -14,7 +14,6 @@ from ..definitions.question import Question
 from ..franchise import Franchise
 from .condition_counts import base_of, count_condition, counts_in, spare_votes
 from .conditions import (
-    MOTION,
     Electorates,
     conditions_of,
     electorates,
@@ -25,6 +24,7 @@ from .conditions import (
 )
 from .motion import motion_verdict
 from .result_types import ConditionCount, CountDocument, Result
+from .traits import traits_of
 
 Verdict = Literal["carried", "not_carried", "no_quorum", "quorum", "no_majority", "majority"]
 
@@ -71,7 +71,7 @@ def _other_verdict(question: Question, result: Result, groups: Electorates, in_m
         return None
     bases = ("members",) if in_meeting else ("roll", "members")
     counts = _counts_with(question, result, groups, bases)
-    if question.method == MOTION:
+    if traits_of(question.method).is_motion:
         decided = motion_verdict(question, counts)
         verdict: Verdict = "carried" if decided == "carried" else "not_carried"
         return None if result["verdict"] in (verdict, decided) else verdict

@@ -4,10 +4,11 @@ from collections.abc import Mapping, Sequence
 
 from ..definitions.question import Question
 from ..weight import in_units
-from .conditions import MOTION, Condition, Electorate, conditions_of, main_scope, meets_conditions
+from .conditions import Condition, Electorate, conditions_of, main_scope, meets_conditions
 from .lot import Lot
 from .method import elect_by_votes, result
 from .result_types import ConditionCount, Figure, Result
+from .traits import traits_of
 
 
 def base_of(of: str, by: str, counted: Result, roll: Electorate, members: Electorate) -> int:
@@ -21,7 +22,11 @@ def base_of(of: str, by: str, counted: Result, roll: Electorate, members: Electo
 def expressed(counted: Result) -> int:
     """The votes without blanks and abstentions."""
     votes = counted["rounds"][0]["votes"]
-    return int(votes["0"]) + int(votes["1"]) if counted["method"] == MOTION else counted["ballots"] - counted["blank"]
+    return (
+        int(votes["0"]) + int(votes["1"])
+        if traits_of(counted["method"]).is_motion
+        else counted["ballots"] - counted["blank"]
+    )
 
 
 def count_condition(
@@ -39,7 +44,7 @@ def count_condition(
 
 
 def _tie_fails(question: Question) -> bool:
-    return question.method == MOTION and not question.rules.keys() >= {"conditions", "half_suffices"}
+    return traits_of(question.method).is_motion and not question.rules.keys() >= {"conditions", "half_suffices"}
 
 
 def counts_in(question: Question, decided: Result) -> list[tuple[Condition, ConditionCount]]:

@@ -170,7 +170,7 @@ def conditions_of(question: Question) -> list[Condition]:
     rules, of = cast("dict[str, Any]", question.rules), rule_of(question, "of")
     if "conditions" in rules:
         return [Condition(**{"of": of} | stated) for stated in rules["conditions"]]
-    if question.method != MOTION and "needs" not in rules:
+    if not traits_of(question.method).is_motion and "needs" not in rules:
         return []
     bars = [Condition(rule_of(question, "needs"), of)]
     if isinstance(least := rules.get("min_yes"), str):
@@ -222,22 +222,26 @@ def can_pass_outvoted(question: Question, groups: Collection[str] = ("",)) -> bo
         for condition in conditions_of(question)
         if condition.share and 2 * condition.share.fraction >= 1
     }
-    return question.method == MOTION and "" not in bound and not bound.issuperset(question.groups or groups or [""])
+    return (
+        traits_of(question.method).is_motion
+        and "" not in bound
+        and not bound.issuperset(question.groups or groups or [""])
+    )
 
 
 def bases_for(question: Question) -> tuple[str, ...]:
     """What a share can be of, from the smallest base to the largest."""
-    return "yes_no" if question.method == MOTION else "counted", "took_part", "roll", "members"
+    return "yes_no" if traits_of(question.method).is_motion else "counted", "took_part", "roll", "members"
 
 
 def rule_of(question: Question, rule: str) -> str:
-    default = "counted" if rule == "of" and question.method != MOTION else DEFAULTS[rule]
+    default = "counted" if rule == "of" and not traits_of(question.method).is_motion else DEFAULTS[rule]
     return str(question.rules.get(rule, default))
 
 
 def blank_means_abstain(question: Question) -> bool:
     """A motion with only Yes and No offers the blank answer as "Abstain"."""
-    return question.method == MOTION and not question.options[2:]
+    return traits_of(question.method).is_motion and not question.options[2:]
 
 
 def none_of(question: Question) -> int | None:
@@ -247,7 +251,7 @@ def none_of(question: Question) -> int | None:
 
 def check_conditions(question: Question) -> None:
     """Raises DefinitionError for a rule that makes no sense, or none with this method."""
-    rules, is_motion = question.rules, question.method == MOTION
+    rules, is_motion = question.rules, traits_of(question.method).is_motion
     wholes = bases_for(question)
     choices = {"quorum_by": ("heads", "weight"), "quorum_of": ("roll", "members"), "ties": ("lot", "open", "decide")}
     for rule, words in {
@@ -357,13 +361,13 @@ def _check_casting_vote(question: Question) -> None:
 
 def _check_further_thresholds(question: Question) -> None:
     rules = question.rules
-    if "min_yes" in rules and question.method != MOTION:
+    if "min_yes" in rules and not traits_of(question.method).is_motion:
         raise rule_error("min_yes", "not_for_method", "rule 'min_yes' is for motions")
     if type(rules.get("min_yes", 1)) is not int:
         read_share("min_yes", rules["min_yes"])
     if not 1 <= question.number("min_yes", 1) <= MOST_VOTES:
         raise rule_error("min_yes", "bad_value", f"rule 'min_yes' must be from 1 to {MOST_VOTES}")
-    if "half_suffices" in rules and not (question.method == MOTION and rules["half_suffices"] is True):
+    if "half_suffices" in rules and not (traits_of(question.method).is_motion and rules["half_suffices"] is True):
         raise rule_error("half_suffices", "bad_value", "rule 'half_suffices' can only be true, and is for motions")
     if "abstention_ceiling" in rules:
         read_share("abstention_ceiling", rules["abstention_ceiling"])

@@ -23,7 +23,7 @@ from ..definitions.question import Question
 from ..weight import as_number, joined
 from . import METHODS
 from .borda import points_of
-from .conditions import MOTION, conditions_of, main_scope
+from .conditions import conditions_of, main_scope
 from .heads import is_by_heads
 from .method import Form, seats_of
 from .motion import YES, yes_and_no
@@ -208,7 +208,7 @@ def _could_change_field(result: Result, votes: int) -> bool:
 
 
 def outcome_of(question: Question, result: Result) -> QuestionOutcome:
-    is_motion = question.method == MOTION
+    is_motion = traits_of(question.method).is_motion
     winners: list[int] = [] if is_motion else result["winners"]
     rounds = [_motion_round(question, result)] if is_motion else _rounds(question, result)
     losers = set(range(len(question.candidates))) - {*winners, question.other}
@@ -249,7 +249,7 @@ def _conditions(question: Question, result: Result) -> list[ConditionOutcome]:
         decimals = 0 if condition.by == "heads" else result.get("decimals", 0)
         votes = {option: as_number(joined(figure, decimals)) for option, figure in count["votes"].items()}
         whole, needed = (as_number(joined(figure, decimals)) for figure in (count["whole"], count["needed"]))
-        options = [YES] if question.method == MOTION else sorted(set(map(int, votes)) - {question.other})
+        options = [YES] if traits_of(question.method).is_motion else sorted(set(map(int, votes)) - {question.other})
         met_by = [option for option in options if count["votes"][str(option)] >= count["needed"]]
         outcomes.append(ConditionOutcome(*condition, votes, whole, needed, met_by))
     return outcomes

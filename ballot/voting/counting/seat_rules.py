@@ -20,7 +20,7 @@ import msgspec
 from msgspec.structs import replace
 
 from ..definitions.question import DefinitionError, Question, Rules, rule_error
-from .conditions import MAJORITY_RULES, MOTION, check_conditions
+from .conditions import MAJORITY_RULES, check_conditions
 from .traits import traits_of
 
 T = TypeVar("T")
@@ -69,7 +69,7 @@ class FurtherRound(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
 
     def applied_to(self, question: Question) -> Rules:
         """The question's rules with this majority. If it states none, `conditions` and a motion's majority stay."""
-        replaced: Sequence[str] = () if question.method == MOTION else ("needs", "of")
+        replaced: Sequence[str] = () if traits_of(question.method).is_motion else ("needs", "of")
         if self.majority:
             replaced = MAJORITY_RULES if self.conditions else ("needs", "of", "conditions")
         return {rule: value for rule, value in question.rules.items() if rule not in replaced} | self.majority
@@ -118,14 +118,14 @@ def is_recounted(question: Question) -> bool:
 def candidates_of(question: Question) -> dict[int, str]:
     """Those who can hold a seat, by number. That leaves out "none of these", and options that stand for many names."""
     answers = {question.rules.get("none_of_these"), question.rules.get("drop_in_round_1")}
-    listed = [] if question.method == MOTION else question.options + question.declared
+    listed = [] if traits_of(question.method).is_motion else question.options + question.declared
     return {option: name for option, name in enumerate(listed) if option not in answers}
 
 
 def check_seat_rules(question: Question) -> None:
     """Raises DefinitionError for rules that are malformed, contradict each other or cannot be met."""
     given = [rule for rule in SEAT_RULES if rule in question.rules]
-    if question.method == MOTION and (for_seats := [rule for rule in given if rule != "further_rounds"]):
+    if traits_of(question.method).is_motion and (for_seats := [rule for rule in given if rule != "further_rounds"]):
         raise rule_error(for_seats[0], "no_effect", f"rule {for_seats[0]!r} is for elections: a motion fills no seat")
     if empty := [rule for rule in given if question.rules[rule] == []]:
         raise rule_error(empty[0], "bad_value", f"rule {empty[0]!r} is empty: leave it out")
@@ -204,10 +204,10 @@ def _check_further_rounds(question: Question) -> None:
         try:
             if further.best and further.field != "best":
                 raise DefinitionError("'best' goes only with the field 'best'")
-            if question.method == MOTION and (further.best or further.field != "best"):
+            if traits_of(question.method).is_motion and (further.best or further.field != "best"):
                 raise DefinitionError("a motion has no candidates who could go on")
             check_conditions(replace(question, rules=further.majority))
-            if question.method == MOTION or further.conditions:
+            if traits_of(question.method).is_motion or further.conditions:
                 check_conditions(replace(question, rules=further.applied_to(question)))
         except DefinitionError as error:
             raise rule_error(

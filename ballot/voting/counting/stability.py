@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from ..definitions.question import Question
 from .borda import points_of
 from .condition_counts import count_condition, counts_in, spare_votes
-from .conditions import MOTION, none_of, read_share, rule_of
+from .conditions import none_of, read_share, rule_of
 from .heads import is_by_heads
 from .method import seats_of
 from .motion import NO, YES, motion_verdict
@@ -33,7 +33,7 @@ def could_change(question: Question, without: Result, final: Result, extra: int,
         return True
     if (without.get("verdict"), set(without["winners"])) != (final.get("verdict"), set(final["winners"])):
         return True
-    if question.method == MOTION:
+    if traits_of(question.method).is_motion:
         return not _motion_holds(question, without, extra, ballots)
     holds = _HOLDS.get(traits_of(question.method).family)
     if without["ballots"] == without["blank"] or holds is None:

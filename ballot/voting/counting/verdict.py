@@ -14,7 +14,6 @@ from ..definitions.question import Question
 from .condition_counts import base_of, expressed
 from .conditions import (
     CONDITIONS,
-    MOTION,
     Electorate,
     lists_conditions,
     main_scope,
@@ -30,6 +29,7 @@ from .heads import double_majority
 from .method import result, seats_of
 from .motion import carried_or_not
 from .result_types import QuorumBy, Result, Round, VerdictName
+from .traits import traits_of
 
 
 def decide(
@@ -45,7 +45,7 @@ def decide(
 
     Raises ValueError if the roll is missing, or the figures of listed conditions (see `judge_question`).
     """
-    if question.method != MOTION and question.rules.keys().isdisjoint(CONDITIONS):
+    if not traits_of(question.method).is_motion and question.rules.keys().isdisjoint(CONDITIONS):
         return counted
     if roll is None and needs_roll(question):
         raise ValueError("the verdict of this question depends on the roll")
@@ -55,7 +55,7 @@ def decide(
     roll = roll or present
     members = members or roll
     of, unit = rule_of(question, "of"), main_scope(question).by
-    judge = carried_or_not if question.method == MOTION else judge_election
+    judge = carried_or_not if traits_of(question.method).is_motion else judge_election
     decided = judge(question, counted, base_of(of, unit, counted, roll, members))
     if heads:
         decided = double_majority(decided, carried_or_not(question, heads, base_of(of, "heads", heads, roll, members)))

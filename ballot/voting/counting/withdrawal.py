@@ -14,7 +14,6 @@ from msgspec import to_builtins
 from msgspec.structs import replace
 
 from ..definitions.question import Question, Rules
-from .conditions import MOTION
 from .irv import OVERVOTED, SKIPPED
 from .lot import Lot
 from .method import Answer, Form, Method, Result, is_blank
@@ -32,7 +31,7 @@ def can_withdraw(question: Question, option: int) -> bool:
     is_listed = 0 <= option < len(question.options) + len(question.declared)
     if not is_listed or question.candidates[option] == question.rules.get("default_option"):
         return False
-    return question.method != MOTION and option not in map(question.rules.get, _NAMING_AN_OPTION)
+    return not traits_of(question.method).is_motion and option not in map(question.rules.get, _NAMING_AN_OPTION)
 
 
 def without_candidates(question: Question, names: Set[str]) -> Question | None:

@@ -53,7 +53,7 @@ def needs_version_6(question: Question | _Question) -> bool:
     return (
         not _RULES_OF_6.isdisjoint(rules)
         or isinstance(rules.get("min_yes"), str)
-        or any(question.method == "motion" or "conditions" in further for further in rounds)
+        or any(traits_of(question.method).is_motion or "conditions" in further for further in rounds)
         or _has_newer_limits(limits)
     )
 

@@ -17,7 +17,7 @@ from ...ledger.format.frame import frame_hash
 from ...ledger.format.newer import NEWER, NewerFormat
 from .. import write_in
 from ..counting import METHODS
-from ..counting.conditions import MOTION, check_conditions, groups_counted_apart
+from ..counting.conditions import check_conditions, groups_counted_apart
 from ..counting.heads import is_by_heads
 from ..counting.method import MOST_POINTS, Form
 from ..counting.seat_rules import check_seat_rules, label_rule, limits_of, terms_of
@@ -431,7 +431,7 @@ def _check_question(question: Question) -> None:
         )
     if question.grades and method.form is not Form.GRADES:
         raise DefinitionError(f"{question.method} has no grades", cause="not_for_method", field="/grades")
-    if question.shuffle and question.method == MOTION:
+    if question.shuffle and traits_of(question.method).is_motion:
         raise DefinitionError("the answers to a motion are not shuffled", cause="not_for_method", field="/shuffle")
     method.check_question(question)
     check_conditions(question)

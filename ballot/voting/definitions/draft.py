@@ -23,7 +23,8 @@ from ..contests.model import (
 )
 from ..contests.names import same_key
 from ..contests.renaming import check_details, check_offices
-from ..counting.conditions import MOTION, check_each_matters
+from ..counting.conditions import check_each_matters
+from ..counting.traits import traits_of
 from ..proxy import MOST_PROXIES
 from ..scheme import DEFAULT_SCHEME, SchemeName, is_named_vote, named_scheme, scheme_named
 from ..seating.workable import check_effects, check_workable
@@ -335,7 +336,9 @@ def with_people_recognised(draft: ElectionDraft) -> ElectionDraft:
     """Questions become contests if "one office each" would take two spellings of a name for two people."""
     if draft.contests is not UNSET or draft.one_office is not True or draft.first_round:
         return draft
-    names = {name for question in draft.questions if question.method != MOTION for name in question.candidates}
+    names = {
+        name for question in draft.questions if not traits_of(question.method).is_motion for name in question.candidates
+    }
     names |= {name for position in draft.unopposed or () for name in position.names}
     return draft if len(set(map(same_key, names))) == len(names) else with_contests(draft, contests_of(draft))
 

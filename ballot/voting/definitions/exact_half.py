@@ -6,8 +6,9 @@ cannot read it, so no other motion gets it. A further round keeps what its first
 
 from msgspec.structs import replace
 
-from ..counting.conditions import MOTION, check_conditions, conditions_of
+from ..counting.conditions import check_conditions, conditions_of
 from ..counting.seat_rules import check_seat_rules, further_rounds_of
+from ..counting.traits import traits_of
 from .question import DefinitionError, Question, Rules
 
 
@@ -17,7 +18,7 @@ def without_exact_half(rules: Rules) -> Rules:
 
 def with_exact_half(question: Question) -> Question:
     """A question with a mistake stays as it is, for the checks to name."""
-    if question.method != MOTION:
+    if not traits_of(question.method).is_motion:
         return question
     try:
         check_conditions(question)

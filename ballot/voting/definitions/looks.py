@@ -11,6 +11,7 @@ import unicodedata
 from collections.abc import Iterable, Sequence
 from typing import Any
 
+from ..counting.traits import traits_of
 from ..write_in import normal_form
 from .question import DefinitionError, Question, checking
 
@@ -63,7 +64,7 @@ def check_looks(questions: Iterable[Question], trustees: Sequence[str] = ()) -> 
     for number, question in enumerate(questions, 1):
         with checking(f"/questions/{number - 1}/options", f"question {number}"):
             check_apart("two options", question.options + question.declared)
-            if question.method == "motion" and look(question.options[0]) in _NOT_YES:
+            if traits_of(question.method).is_motion and look(question.options[0]) in _NOT_YES:
                 detail = "the first option of a motion counts as yes, the second as no"
                 raise DefinitionError(detail, cause="yes_not_first")
         with checking(f"/questions/{number - 1}/grades", f"question {number}"):

@@ -8,6 +8,7 @@ The rule leaves questions about `things` alone.
 from collections import Counter
 from collections.abc import Sequence
 
+from ..counting.traits import traits_of
 from .question import DefinitionError, Question
 from .unopposed import Unopposed
 
@@ -24,7 +25,7 @@ def person_of(one_office: OneOffice, name: str) -> str | None:
 def check_one_office(one_office: OneOffice, questions: Sequence[Question], unopposed: Sequence[Unopposed] = ()) -> None:
     """Somebody who is unopposed stands nowhere else, because no count could leave them out. Raises DefinitionError."""
     if one_office is not True:
-        ballots = [{*own.options, *own.declared} for own in questions if own.method != "motion"]
+        ballots = [{*own.options, *own.declared} for own in questions if not traits_of(own.method).is_motion]
         _check_people(one_office or [], ballots)
     contested = [{*own.options, *own.declared} for own in questions if _is_office(own)]
     offices = [*contested, *(set(seats.names) for seats in unopposed)] if unopposed else []
@@ -36,7 +37,7 @@ def check_one_office(one_office: OneOffice, questions: Sequence[Question], unopp
 
 
 def _is_office(question: Question) -> bool:
-    return question.method != "motion" and not question.rules.get("things")
+    return not traits_of(question.method).is_motion and not question.rules.get("things")
 
 
 def unopposed_twice(name: str, position: str) -> DefinitionError:

@@ -11,7 +11,7 @@ from msgspec import Meta
 
 from ...ledger.format.entry import Entry
 from .. import tables as t
-from ..counting.conditions import MOTION
+from ..counting.traits import traits_of
 from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
 from ..further_rounds.rounds import FixedRules, continues
 from ..rulings import fixed_rules_of
@@ -55,7 +55,7 @@ def the_fixed_rules_fit_the_definition(view: View, event: ElectionOpened, now_us
     definition = definition_of(event.definition)
     if len(fixed.continues) != (len(definition.questions) if definition.first_round else 0):
         raise _wrong("each question of a further round must continue one of the round before")
-    motions = [number for number, question in enumerate(definition.questions) if question.method == MOTION]
+    motions = [number for number, question in enumerate(definition.questions) if traits_of(question.method).is_motion]
     if any(name and number not in motions for number, name in enumerate(fixed.nominees)):
         raise _wrong("only a Yes/No question has a nominee")
     if fixed.across_meeting and not (definition.meeting and definition.one_office):
@@ -77,7 +77,7 @@ def a_round_continues_contests_of_the_round_before(view: View, event: ElectionOp
     if len(set(fixed.continues)) < len(fixed.continues) or max(fixed.continues) >= len(earlier.questions):
         raise _wrong("each question of a further round must continue another one of the round before")
     for question, number in zip(definition.questions, fixed.continues, strict=True):
-        if (question.method == MOTION) != (earlier.questions[number].method == MOTION):
+        if (traits_of(question.method).is_motion) != (traits_of(earlier.questions[number].method).is_motion):
             raise _wrong("a motion cannot continue an election, nor an election a motion")
 
 

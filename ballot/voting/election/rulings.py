@@ -16,7 +16,7 @@ from msgspec import UNSET, Meta
 from ...ledger.format.entry import Entry
 from .. import orders
 from .. import tables as t
-from ..counting.conditions import MOTION, rule_of
+from ..counting.conditions import rule_of
 from ..counting.motion import NO
 from ..counting.result_types import Result
 from ..counting.seat_rules import candidates_of, is_recounted
@@ -271,7 +271,10 @@ def a_candidate_accepts_or_leaves(view: View, event: AfterCount, now_us: int) ->
     names = nominees_of(definition, event.question, nominees)
     if len(event.candidates) != 1 or event.candidates[0] not in names:
         raise _wrong("it must name one candidate of the question")
-    is_contested = event.question < len(definition.questions) and definition.questions[event.question].method != MOTION
+    is_contested = (
+        event.question < len(definition.questions)
+        and not traits_of(definition.questions[event.question].method).is_motion
+    )
     if event.new_vote and not is_contested:
         raise _wrong(NO_FURTHER_ROUND)
     if event.chosen or (event.new_vote and event.kind in SEAT_KEEPING):
@@ -291,7 +294,7 @@ def a_tie_is_decided_among_the_tied(view: View, event: AfterCount, now_us: int) 
     tied, chosen = set(event.candidates), set(event.chosen)
     is_choice = set() < chosen < tied and len(tied) + len(chosen) == len(event.candidates + event.chosen)
     levels = _possible_ties(election, event.question)
-    if fixed_rules_of(view, event.election) and questions[event.question].method != MOTION:
+    if fixed_rules_of(view, event.election) and not traits_of(questions[event.question].method).is_motion:
         levels = [tied]  # Ties arise in many more places under the current rules, so only the decision can tell.
     if event.new_vote or not is_choice or not any(tied <= level for level in levels):
         raise _wrong("it must choose some of those who are tied", "TieDecidedWrongly")
@@ -307,7 +310,7 @@ def _possible_ties(election: t.Election, number: int) -> list[set[str]]:
     question = definition.questions[number]
     try:
         result = msgspec.json.decode(msgspec.json.decode(election.tally, type=_Counted).questions[number], type=Result)
-        if question.method == MOTION:
+        if traits_of(question.method).is_motion:
             return [set(question.options[: NO + 1])] if result.get("verdict") == "tied" else []
         order = finishing_order(question, result, tuple(range(len(question.candidates))))
     except (msgspec.DecodeError, LookupError, ValueError, ArithmeticError):  # Only a false count is malformed.

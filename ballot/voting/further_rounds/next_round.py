@@ -11,7 +11,7 @@ from msgspec import to_builtins
 from msgspec.structs import replace
 
 from ..counting import METHODS
-from ..counting.conditions import MOTION, none_of
+from ..counting.conditions import none_of
 from ..counting.method import Form
 from ..counting.seat_rules import (
     SEAT_LABELS,
@@ -37,7 +37,7 @@ _NOT_AGAIN = ("seats", "none_of_these", "drop_in_round_1", "max_skipped_ranks")
 def can_continue(counts: Sequence[Contest], decision: Decision) -> bool:
     """Whether a further round would have something to decide, if need be between new candidates."""
     latest = counts[-1].question
-    if latest.method == MOTION:
+    if traits_of(latest.method).is_motion:
         is_announced = decision.verdict == "not_carried" and "further_rounds" in latest.rules
         return is_announced or decision.verdict in ("tied", *REPEATED)
     if decision.verdict == "waiting" or any(tie.decidable and tie.about == "runoff" for tie in decision.ties):
@@ -87,7 +87,7 @@ def ballot_for(
 ) -> Question:
     """The question of the next round between these candidates. In an election, `plan` replaces the announced one."""
     first, latest = counts[0].question, counts[-1].question
-    if latest.method == MOTION:
+    if traits_of(latest.method).is_motion:
         return replace(latest, rules=_next_rules(latest, None)) if decision.verdict == "not_carried" else latest
     model = latest if is_runoff(decision) or decision.verdict in REPEATED else first
     rules = _next_rules(model, plan) if is_runoff(decision) else plan.applied_to(model) if plan else model.rules

@@ -9,9 +9,10 @@ from typing import Literal, NamedTuple
 
 import msgspec
 
-from ..counting.conditions import MAJORITY_RULES, MOTION, conditions_of
+from ..counting.conditions import MAJORITY_RULES, conditions_of
 from ..counting.heads import is_by_heads
 from ..counting.seat_rules import limits_of
+from ..counting.traits import traits_of
 from ..definitions import document
 from ..definitions.meeting import InMeeting
 from ..definitions.question import Question
@@ -102,7 +103,7 @@ def rules_of(question: Question) -> dict[str, object]:
     rules["limits"] = [msgspec.to_builtins(own) | {"candidates": sorted(own.candidates)} for own in limits_of(question)]
     for rule in {"none_of_these", "drop_in_round_1"} & rules.keys():
         rules[rule] = question.candidates[question.number(rule)]
-    return rules | ({"answers": question.options} if question.method == MOTION else {})
+    return rules | ({"answers": question.options} if traits_of(question.method).is_motion else {})
 
 
 def _written(rules: Mapping[str, object]) -> dict[str, str]:

@@ -12,9 +12,9 @@ import msgspec
 from msgspec.structs import replace
 
 from ..counting import lot
-from ..counting.conditions import MOTION
 from ..counting.result_types import CountDocument
 from ..counting.seat_rules import candidates_of, is_about_things
+from ..counting.traits import traits_of
 from ..definitions.definition import Definition
 from ..definitions.one_office import OneOffice, person_of
 from ..definitions.question import Question
@@ -66,7 +66,7 @@ class CountedRound:
         question = self.definition.questions[number]
         drawn = lot.draw(bytes.fromhex(self.tally["lot"]), number, len(question.candidates))
         ballots = None if self.ballots is None else self.ballots[number]
-        nominee = self.nominees.get(number, "") if question.method == MOTION else ""
+        nominee = self.nominees.get(number, "") if traits_of(question.method).is_motion else ""
         return Contest(question, self.tally["questions"][number], drawn, ballots, self.lacks_quorum, nominee=nominee)
 
 
@@ -272,7 +272,11 @@ def matched_by_text(
 
 def _match(question: Question, earlier: Mapping[int, Question]) -> int | None:
     """The earlier question with the same text, or else the only one that shares a candidate with it."""
-    alike = {at: other for at, other in earlier.items() if (other.method == MOTION) == (question.method == MOTION)}
+    alike = {
+        at: other
+        for at, other in earlier.items()
+        if (traits_of(other.method).is_motion) == (traits_of(question.method).is_motion)
+    }
     names = set(candidates_of(question).values())
     same_text = [at for at, other in alike.items() if other.text == question.text]
     sharing = [at for at, other in alike.items() if not names.isdisjoint(candidates_of(other).values())]

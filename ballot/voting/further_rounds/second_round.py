@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ..counting.conditions import MOTION
 from ..counting.result_types import CountDocument
 from ..counting.seat_rules import FurtherRound, candidates_of, further_rounds_of, terms_of
+from ..counting.traits import traits_of
 from ..definitions.definition import MAX_TITLE, Definition
 from ..definitions.language import Language
 from ..definitions.one_office import OneOffice, person_of
@@ -67,7 +67,7 @@ def next_question(
     if not can_continue(counts, decision) or (needs_new_candidates(decision) and not nominated):
         return None
     latest = counts[-1]
-    if latest.question.method == MOTION:
+    if traits_of(latest.question.method).is_motion:
         return ballot_for(counts, decision, [])
     field = _planned_field(counts, decision, plan) if plan else announced_field(counts, decision)
     if not (names := list(dict.fromkeys([*field, *nominated]))):
@@ -98,7 +98,7 @@ def with_field(
 ) -> Decision:
     """Adds `eligible` and `runoff` to a decision of the first edition. The offices decided `earlier` come first."""
     latest, holders = counts[-1], {seat.name for seat in decision.seats}
-    if latest.question.method == MOTION:
+    if traits_of(latest.question.method).is_motion:
         return decision
     officers = {person_of(one_office, seat.name) for other in earlier for seat in other.seats} - {None}
     out = holders | {passed.name for passed in decision.passed_over if passed.reason in _OUT}
@@ -150,7 +150,7 @@ def second_round(questions: Sequence[Question], tally: CountDocument, best: int 
 
 def _as_counted(contest: Contest) -> Decision:
     question, result = contest.question, contest.result
-    if question.method == MOTION or result.get("verdict") not in UNDECIDED:
+    if traits_of(question.method).is_motion or result.get("verdict") not in UNDECIDED:
         return Decision(verdict="nobody")
     terms = iter(terms_of(question))
     seats = [Seat(question.candidates[winner], next(terms, None)) for winner in result["winners"]]

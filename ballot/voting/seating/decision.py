@@ -20,7 +20,7 @@ from functools import cache, partial
 
 from msgspec.structs import replace
 
-from ..counting.conditions import MOTION
+from ..counting.traits import traits_of
 from ..definitions.one_office import OneOffice, person_of
 from .contest import Contest
 from .decision_types import Decision as Decision
@@ -104,7 +104,7 @@ class Proceedings:
 
 
 def _matter(contest: Contest) -> ElectedOffice | Resolution:
-    return Resolution(contest) if contest.question.method == MOTION else ElectedOffice(contest)
+    return Resolution(contest) if traits_of(contest.question.method).is_motion else ElectedOffice(contest)
 
 
 def _rule(matter: ElectedOffice | Resolution, ruling: Ruling) -> None:

@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from itertools import permutations
 from typing import Literal
 
-from ..counting.conditions import MOTION
 from ..counting.seat_rules import candidates_of, is_recounted, limits_of, terms_of
 from ..counting.traits import traits_of
 from ..definitions.definition import Definition
@@ -29,7 +28,9 @@ def questions_can_differ(questions: Sequence[Question], one_office: OneOffice) -
     """The same for a first round that stands alone."""
     people = Counter(person_of(one_office, name) for own in questions for name in candidates_of(own).values())
     stands_twice = any(person is not None and times > 1 for person, times in people.items())
-    return stands_twice or any(_can_differ(question) for question in questions if question.method != MOTION)
+    return stands_twice or any(
+        _can_differ(question) for question in questions if not traits_of(question.method).is_motion
+    )
 
 
 def _can_differ(question: Question) -> bool:

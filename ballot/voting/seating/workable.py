@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from msgspec import UNSET
 
-from ..counting.conditions import MOTION, check_each_matters, conditions_of, rule_of
+from ..counting.conditions import check_each_matters, conditions_of, rule_of
 from ..counting.seat_rules import is_recounted, limits_of
 from ..counting.traits import traits_of
 from ..definitions.question import DefinitionError, Question, checking, rule_error
@@ -24,7 +24,7 @@ def check_effects(question: Question) -> None:
     if traits_of(question.method).independent_totals and is_recounted(question):
         raise _no_effect("replacement", f"a recount by {question.method} gives the same order")
     can_stay_open = conditions_of(question) or rules.get("quota_required") or rule_of(question, "ties") != "lot"
-    if "further_rounds" in rules and question.method != MOTION and not can_stay_open:
+    if "further_rounds" in rules and not traits_of(question.method).is_motion and not can_stay_open:
         raise _no_effect("further_rounds", "no majority is needed, and the lot breaks ties")
     for at, limit in enumerate(limits_of(question)):
         if not limit.at_least and (limit.at_most is UNSET or limit.at_most >= question.seats):

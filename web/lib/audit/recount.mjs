@@ -4,6 +4,7 @@
 import { isFor } from "../counting/conditions.mjs";
 import { ballotsOf, countQuestions } from "../counting/index.mjs";
 import { couldChange } from "../counting/stability.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 import { sha256 } from "../cryptography/sha256.mjs";
 import { encode } from "../definitions/document.mjs";
 import { equal, hex, u64, xor } from "../format/bytes.mjs";
@@ -89,7 +90,7 @@ function paperShares(definition, batches, online, final) {
     const share = shareOf(batches.filter(({ group }) => isFor(question, group)));
     const spoilt = batches.reduce((sum, batch) => sum + batch.questions[at].spoilt, 0);
     // With one office each, the seat may go to a runner-up, about whom nothing is proven.
-    const mayMoveUp = Boolean(definition.one_office) && question.method !== "motion" && share.votes > 0;
+    const mayMoveUp = Boolean(definition.one_office) && !traitsOf(question.method).isMotion && share.votes > 0;
     const matters = mayMoveUp || couldChange(question, online[at], final[at], share.votes, share.ballots);
     return { ...share, spoilt, could_change: matters };
   });

@@ -4,6 +4,7 @@
 import { baseOf, countCondition, countsIn, entitled, spareVotes } from "./condition-counts.mjs";
 import { conditionsOf, fewest, readShare } from "./conditions.mjs";
 import { motionVerdict } from "./motion.mjs";
+import { traitsOf } from "./traits.mjs";
 
 /**
  * @typedef {{voters: number, weight: number}} Electorate
@@ -50,7 +51,7 @@ function otherVerdict(question, result, groups, inMeeting) {
     const whole = baseOf(count, result, { roll: entitled(question, groups, count.group) });
     return countCondition(question, count, count.votes, whole, result.decimals);
   });
-  if (question.method === "motion") {
+  if (traitsOf(question.method).isMotion) {
     const verdict = motionVerdict(question, counts);
     const other = verdict === "carried" ? verdict : "not_carried";
     return [verdict, other].includes(result.verdict) ? "" : other;

@@ -3,6 +3,7 @@
 
 import { conditionsOf, fewest, isFor, isOnMainCount, meetsConditions, readShare } from "./conditions.mjs";
 import { electByVotes, result } from "./method.mjs";
+import { traitsOf } from "./traits.mjs";
 
 /**
  * @import { Condition, Conditional, ConditionCount } from "./conditions.mjs"
@@ -23,7 +24,7 @@ export function entitled(question, roll, group = "") {
 
 /** The votes without blanks and abstentions. @param {Result} counted @returns {number} */
 export const expressed = ({ method, ballots, blank, rounds }) =>
-  method === "motion" ? rounds[0].votes[0] + rounds[0].votes[1] : ballots - blank;
+  traitsOf(method).isMotion ? rounds[0].votes[0] + rounds[0].votes[1] : ballots - blank;
 
 /**
  * The votes that a share is `of`. The count and the electorates are those of its scope.
@@ -44,7 +45,7 @@ export function countCondition({ method, rules = {} }, { needs, by }, votes, who
   const share = readShare(needs);
   if (!share) return { votes, whole, needed: Number(needs) * 10 ** (by === "heads" ? 0 : decimals) };
   const least = Math.max(1, fewest(share, whole));
-  const tieFails = method === "motion" && !(rules.conditions && rules.half_suffices);
+  const tieFails = traitsOf(method).isMotion && !(rules.conditions && rules.half_suffices);
   const isTie = tieFails && 2 * share.part >= share.whole && 2 * least === votes[0] + votes[1];
   return { votes, whole, needed: least + Number(isTie) };
 }

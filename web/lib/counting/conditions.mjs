@@ -25,10 +25,6 @@ export const MAJORITY_RULES = ["conditions", ...SHORT_FORM];
 const MAX_CONDITIONS = 20;
 /** The rules that leave the count as it is (see `seat-rules.mjs`). */
 export const SEAT_RULES = ["limits", "replacement", "terms", "seat_names", "further_rounds", "reserves", "things"];
-/** The methods that transfer votes. Their default replacement is a recount. */
-export const RECOUNTED = methodsWith((traits) => traits.transfers);
-/** The methods in which a candidate's total does not depend on who else stands. */
-export const TOTALLED = methodsWith((traits) => traits.independentTotals);
 /** Whether the ballots are counted again without somebody who is passed over or leaves. */
 export const isRecounted = ({ method, rules }) =>
   (rules.replacement ?? (traitsOf(method).transfers ? "recount" : "next")) === "recount";
@@ -71,13 +67,13 @@ export const isFor = ({ groups = [] }, group) => !groups.length || groups.includ
 export function conditionsOf({ method, rules = {} }) {
   const {
     needs = ">1/2",
-    of = method === "motion" ? "yes_no" : "counted",
+    of = traitsOf(method).isMotion ? "yes_no" : "counted",
     count_by: countBy = "weight",
     min_yes: least,
   } = rules;
   if (rules.conditions)
     return rules.conditions.map((/** @type {object} */ stated) => ({ of, by: "weight", group: "", ...stated }));
-  if (method !== "motion" && !rules.needs) return [];
+  if (!traitsOf(method).isMotion && !rules.needs) return [];
   const bars = [{ needs, of }];
   if (typeof least === "string") bars.push({ needs: least.replace(/^(?!>)/, ">="), of: "members" });
   else if (least) bars.push({ needs: least, of });
@@ -87,7 +83,7 @@ export function conditionsOf({ method, rules = {} }) {
 }
 
 /** A motion with only Yes and No offers the blank answer as "Abstain". @param {{method: string, options: string[]}} question */
-export const blankMeansAbstain = ({ method, options }) => method === "motion" && options.length < 3;
+export const blankMeansAbstain = ({ method, options }) => traitsOf(method).isMotion && options.length < 3;
 
 /** Whether its result lists the figures of each condition. @param {Conditional} question */
 export const listsConditions = ({ rules = {} }) => "conditions" in rules || typeof rules.min_yes === "string";
@@ -128,7 +124,7 @@ export function canPassOutvoted(question, groups = []) {
     return share && 2 * share.part >= share.whole ? [group] : [];
   });
   const voting = [question.groups, groups].find((names) => names?.length) ?? [""];
-  return question.method === "motion" && !bound.includes("") && !voting.every((group) => bound.includes(group));
+  return traitsOf(question.method).isMotion && !bound.includes("") && !voting.every((group) => bound.includes(group));
 }
 
 const isInt = Number.isSafeInteger;
@@ -154,7 +150,7 @@ function areConditions(question, wholes) {
 /** Which of these rules the question cannot have; "" if none. */
 export function conditionsFlaw(question) {
   const { method, options, declared, rules } = question;
-  const isMotion = method === "motion";
+  const isMotion = traitsOf(method).isMotion;
   const wholes = [isMotion ? "yes_no" : "counted", "took_part", "roll", "members"];
   if ("conditions" in rules && !areConditions(question, wholes)) return "rule conditions";
   const fits = {

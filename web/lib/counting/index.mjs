@@ -15,6 +15,7 @@ import { schulze } from "./schulze.mjs";
 import { score } from "./score.mjs";
 import { star } from "./star.mjs";
 import { stv } from "./stv.mjs";
+import { traitsOf } from "./traits.mjs";
 import { decide } from "./verdict.mjs";
 import { countWithout } from "./withdrawal.mjs";
 
@@ -116,7 +117,7 @@ export function countBallots(stated, given, lot, withdrawn = [], decimals = 0, c
     ...(written && { write_ins: written }),
     ...(conditions && { conditions }),
   };
-  return conditions && question.method !== "motion" ? amongQualified(question, counted, drawn) : counted;
+  return conditions && !traitsOf(question.method).isMotion ? amongQualified(question, counted, drawn) : counted;
 }
 
 /** Equal answers are counted together. */

@@ -19,7 +19,7 @@ export const outcomesOf = (questions, tally) =>
  */
 export function outcomeOf(question, result) {
   const { ballots, blank, margin } = result;
-  const isMotion = question.method === "motion";
+  const isMotion = traitsOf(question.method).isMotion;
   const winners = isMotion ? [] : result.winners;
   const rounds = isMotion ? [motionRound(question, result)] : roundsOf(question, result);
   const lost = ({ option }) => !winners.includes(option) && option !== otherOf(question, result);
@@ -85,7 +85,7 @@ const conditionOutcomes = (question, result) =>
   conditionsOf(question).map((condition, at) => {
     const { votes, whole, needed } = result.conditions[at];
     const moved = (figure) => withPoint(figure, condition.by === "heads" ? 0 : result.decimals);
-    const options = question.method === "motion" ? [0] : Object.keys(votes).map(Number);
+    const options = traitsOf(question.method).isMotion ? [0] : Object.keys(votes).map(Number);
     return {
       ...condition,
       votes: Object.fromEntries(Object.entries(votes).map(([option, figure]) => [option, moved(figure)])),

@@ -4,6 +4,7 @@
 import { hasExactly, isInt, isObject, isText, MAX_NAME } from "../definitions/checking.mjs";
 import { isShown } from "../definitions/names.mjs";
 import { conditionsFlaw, MAJORITY_RULES, SEAT_RULES } from "./conditions.mjs";
+import { traitsOf } from "./traits.mjs";
 
 /**
  * @typedef {{name: string, candidates: string[], at_most?: number, at_least?: number, unfilled?: "release"}} SeatLimit
@@ -15,7 +16,7 @@ const MAX_RESERVES = 200;
 
 /** Those who can hold a seat, by number. @param {Ruled} question @returns {Map<number, string>} */
 export function candidatesOf({ method, options, declared = [], rules }) {
-  const listed = method === "motion" ? [] : [...options, ...declared];
+  const listed = traitsOf(method).isMotion ? [] : [...options, ...declared];
   const answers = [rules.none_of_these, rules.drop_in_round_1];
   return new Map([...listed.entries()].filter(([option]) => !answers.includes(option)));
 }
@@ -50,7 +51,7 @@ export function seatRulesFlaw(question) {
       isList(rounds, MAX_FURTHER_ROUNDS) && rounds.every((/** @type {any} */ round) => isFurtherRound(round, question)),
   };
   const wrong = SEAT_RULES.find(
-    (rule) => rule in rules && ((method === "motion" && rule !== "further_rounds") || !fits[rule](rules[rule])),
+    (rule) => rule in rules && ((traitsOf(method).isMotion && rule !== "further_rounds") || !fits[rule](rules[rule])),
   );
   return wrong ? `rule ${wrong}` : "";
 }
@@ -61,7 +62,7 @@ function isFurtherRound(round, question) {
   const { field = "best", best, ...majority } = round;
   const isField = ["all", "best", "all_but_last"].includes(field);
   const isBest = best === undefined || (field === "best" && isBetween(best, 2, MAX_BEST));
-  const isMotion = question.method === "motion";
+  const isMotion = traitsOf(question.method).isMotion;
   if (!isField || !isBest || (isMotion && (best || field !== "best"))) return false;
   const checked = isMotion || round.conditions ? [majority, withMajorityOf(round, question)] : [majority];
   return !checked.some((rules) => conditionsFlaw({ ...question, rules }));
@@ -73,7 +74,7 @@ function isFurtherRound(round, question) {
  */
 export function withMajorityOf(round, { method, rules }) {
   const majority = Object.entries(round).filter(([rule]) => MAJORITY_RULES.includes(rule));
-  let replaced = method === "motion" ? [] : ["needs", "of"];
+  let replaced = traitsOf(method).isMotion ? [] : ["needs", "of"];
   if (majority.length) replaced = round.conditions ? MAJORITY_RULES : ["needs", "of", "conditions"];
   return Object.fromEntries([...Object.entries(rules).filter(([rule]) => !replaced.includes(rule)), ...majority]);
 }

@@ -32,7 +32,7 @@ export function couldChange(question, without, final, extra, ballots = 0) {
   if (UNPROVEN.some((rule) => rule in question.rules)) return true;
   const outcome = (/** @type {Result} */ { verdict, winners }) => `${verdict} ${[...winners].sort()}`;
   if (outcome(without) !== outcome(final)) return true;
-  if (question.method === "motion") return !motionHolds(question, without, extra, ballots);
+  if (traitsOf(question.method).isMotion) return !motionHolds(question, without, extra, ballots);
   const holds = HOLDS[traitsOf(question.method).family];
   if (without.ballots === without.blank || !holds) return true;
   if (without.conditions) return !conditionsHold(question, without, extra, ballots);

@@ -5,13 +5,14 @@ import { CONDITIONS, isByHeads, readShare } from "./conditions.mjs";
 import { doubleMajority } from "./heads.mjs";
 import { favoured, result, seatsOf } from "./method.mjs";
 import { carriedOrNot, fewest } from "./motion.mjs";
+import { traitsOf } from "./traits.mjs";
 
 /**
  * `people`: how many `voters` have a valid ballot, and as { voters, weight } the `roll` at the close and all `members`.
  * Where both majorities are needed, it has the count by `heads`.
  */
 export function decide(question, counted, people) {
-  const isMotion = question.method === "motion";
+  const isMotion = traitsOf(question.method).isMotion;
   if (!isMotion && !CONDITIONS.some((rule) => rule in question.rules)) return counted;
   const { of, abstention_ceiling: ceiling, abstentions_of: ceilingOf = "took_part" } = question.rules;
   const [by, { heads }] = [isByHeads(question) ? "heads" : "weight", people];

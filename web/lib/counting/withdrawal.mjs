@@ -22,7 +22,7 @@ const LISTS = ["one", "some", "order"];
  */
 export const canWithdraw = ({ method, options, declared = [], rules }, option) =>
   option < options.length + declared.length &&
-  method !== "motion" &&
+  !traitsOf(method).isMotion &&
   [...options, ...declared][option] !== rules.default_option &&
   NAMING_AN_OPTION.every((rule) => rules[rule] !== option);
 

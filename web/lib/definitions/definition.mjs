@@ -5,6 +5,7 @@ import { conditionsFlaw, groupsCountedApart, isByHeads } from "../counting/condi
 import { FORMS } from "../counting/forms.mjs";
 import { MOST_POINTS } from "../counting/limits.mjs";
 import { seatRulesFlaw } from "../counting/seat-rules.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 import { isSound } from "../cryptography/ed25519.mjs";
 import { unhex } from "../format/bytes.mjs";
 import { NEWER } from "../format/newer.mjs";
@@ -117,7 +118,7 @@ export function readDefinition(data) {
   demand(isText(origin) && isShown(origin, MAX_NAME) && isHex(genesis, 32), "the origin or the genesis");
   // A ballot shows its rules question by question.
   for (const question of value.one_office ? read : [])
-    Object.assign(question, { oneOffice: question.method !== "motion" });
+    Object.assign(question, { oneOffice: !traitsOf(question.method).isMotion });
   return { ...value, questions: read, opensUs: opens, closesUs: closes, ...own };
 }
 
@@ -276,7 +277,7 @@ export function readQuestion(value) {
     groups,
   };
   checkQuestion(question);
-  demand(!value.shuffle || method !== "motion", "a motion is shuffled");
+  demand(!value.shuffle || !traitsOf(method).isMotion, "a motion is shuffled");
   return { ...question, fullText: value.full_text ?? "", shuffle: value.shuffle ?? false };
 }
 

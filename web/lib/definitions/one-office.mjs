@@ -1,6 +1,8 @@
 // @ts-check
 // One office each. With `true`, candidates of the same name are the same person. A list has each person's names.
 
+import { traitsOf } from "../counting/traits.mjs";
+
 /** @typedef {boolean | string[][]} OneOffice */
 
 /** The same text for all names of one person; undefined if the rule does not apply. @param {OneOffice} oneOffice @param {string} name */
@@ -15,7 +17,7 @@ export function personOf(oneOffice, name) {
  * @param {{names: string[]}[]} [unopposed]
  */
 export function isOneOffice(value, questions, unopposed = []) {
-  const asked = questions.filter(({ method }) => method !== "motion");
+  const asked = questions.filter(({ method }) => !traitsOf(method).isMotion);
   const ballots = asked.map(({ options, declared }) => [...options, ...declared]);
   if (value !== true && !isListOfPeople(value, ballots)) return false;
   const elected = unopposed.map(({ names }) => names);

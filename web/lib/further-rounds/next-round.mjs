@@ -25,7 +25,7 @@ const isRunoff = (decision) => ["no_majority", "tied"].includes(decision.verdict
 export function canContinue(counts, decision) {
   const { method, rules } = counts[counts.length - 1].question;
   const { verdict, ties } = decision;
-  if (method === "motion")
+  if (traitsOf(method).isMotion)
     return verdict === "not_carried" ? "further_rounds" in rules : ["tied", ...REPEATED].includes(verdict);
   if (verdict === "waiting" || ties.some(({ about, decidable }) => decidable && about === "runoff")) return false;
   return decision.open_seats > 0 || ordersTerms(decision);
@@ -53,7 +53,7 @@ export function announcedField(counts, decision) {
  */
 export function ballotFor(counts, decision, names) {
   const [first, latest] = [counts[0].question, counts[counts.length - 1].question];
-  if (latest.method === "motion")
+  if (traitsOf(latest.method).isMotion)
     return decision.verdict === "not_carried" ? { ...latest, rules: nextRules(latest) } : latest;
   const model = isRunoff(decision) || REPEATED.includes(decision.verdict) ? latest : first;
   const rules = isRunoff(decision) ? nextRules(model) : { ...model.rules };

@@ -2,6 +2,7 @@
 // How a further round differs from the one that the rules announced. The port of `counting/round_changes.py`.
 
 import { conditionsOf, isByHeads, isFor, MAJORITY_RULES } from "../counting/conditions.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 import { encode } from "../definitions/document.mjs";
 import { compare, equal, fromUtf8, utf8 } from "../format/bytes.mjs";
 
@@ -94,7 +95,7 @@ export function rulesOf({ method, maxChoices, grades, writeIns, groups, options,
     limits: rules.limits?.map(sorted),
     none_of_these: candidates[rules.none_of_these],
     drop_in_round_1: candidates[rules.drop_in_round_1],
-    answers: method === "motion" && options,
+    answers: traitsOf(method).isMotion && options,
   };
 }
 

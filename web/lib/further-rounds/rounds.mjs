@@ -3,6 +3,7 @@
 
 import { drawLot } from "../counting/index.mjs";
 import { candidatesOf } from "../counting/seat-rules.mjs";
+import { traitsOf } from "../counting/traits.mjs";
 import { personOf } from "../definitions/one-office.mjs";
 import { unhex } from "../format/bytes.mjs";
 import { Contest } from "../seating/contest.mjs";
@@ -242,7 +243,9 @@ function unsettledFirst(decisions) {
  * @param {Question} question @param {Map<number, Question>} earlier @returns {number | undefined}
  */
 function matchedByText(question, earlier) {
-  const alike = [...earlier].filter(([, { method }]) => (method === "motion") === (question.method === "motion"));
+  const alike = [...earlier].filter(
+    ([, { method }]) => traitsOf(method).isMotion === traitsOf(question.method).isMotion,
+  );
   const names = [...candidatesOf(question).values()];
   const sameText = alike.filter(([, { text }]) => text === question.text);
   const sharing = alike.filter(([, other]) => [...candidatesOf(other).values()].some((name) => names.includes(name)));

@@ -1,6 +1,7 @@
 // @ts-check
 // From the count to the decision: who holds each office, and which motions stand (docs/protocol/protocol.md, "Seating").
 
+import { traitsOf } from "../counting/traits.mjs";
 import { CURRENT } from "./editions.mjs";
 import { decideElection as byFirstEdition } from "./first-edition/decision.mjs";
 import { ElectedOffice } from "./office.mjs";
@@ -39,7 +40,7 @@ export function decideElection(contests, steps = [], oneOffice = false, { editio
 }
 
 /** @param {Contest} contest */
-const matterOf = (contest) => new (contest.question.method === "motion" ? Resolution : ElectedOffice)(contest);
+const matterOf = (contest) => new (traitsOf(contest.question.method).isMotion ? Resolution : ElectedOffice)(contest);
 
 /** @param {ElectedOffice | Resolution} matter @param {Step} step */
 function apply(matter, step) {

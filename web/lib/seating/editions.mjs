@@ -27,7 +27,7 @@ export function editionsCanDiffer({ questions, one_office: oneOffice = false, fi
 /** @param {Ruled} question */
 function canDiffer(question) {
   const { method, rules } = question;
-  if (method === "motion") return false;
+  if (traitsOf(method).isMotion) return false;
   /** @type {SeatLimit[]} */
   const limits = rules.limits ?? [];
   const countsAgain = traitsOf(method).inRounds || isRecounted(question);

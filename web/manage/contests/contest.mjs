@@ -2,7 +2,7 @@
 // A contest as it is typed. It has the API's form, except that a number or a share may still be any text.
 
 import { CONDITIONS, SEAT_RULES } from "../../lib/counting/conditions.mjs";
-import { traitsOf } from "../../lib/counting/traits.mjs";
+import { methodsWith, traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { tidyRules } from "./tidy.mjs";
 
@@ -25,9 +25,15 @@ export const MOST_CONTESTS = 50;
 /** The longest statement, in characters. */
 export const MAX_STATEMENT = 12_000;
 
-const FOR_ANY_SEATS = ["approval", "schulze", "majority_judgement", "score", "star", "borda"];
-/** The first is the API's default. @param {number} seats */
-export const methodsFor = (seats) => [...(seats > 1 ? ["stv", "meek"] : ["irv", "plurality"]), ...FOR_ANY_SEATS];
+/** Those that are made for one seat or for several come first, and the first is proposed. @param {number} seats */
+export function methodsFor(seats) {
+  const isSeveral = seats > 1;
+  const transferring = methodsWith(({ transfers, quota }) => transfers && Boolean(quota) === isSeveral);
+  const others = methodsWith(
+    ({ transfers, isMotion, marking }) => !transfers && !isMotion && (marking !== "one" || !isSeveral),
+  );
+  return [...transferring, ...others];
+}
 
 export const newId = () => crypto.randomUUID().slice(0, 8);
 /** @returns {Candidate} */
@@ -37,14 +43,16 @@ export const emptyLines = () => [newCandidate(), newCandidate(), newCandidate()]
 /** @param {{rules: Rules}} contest @returns {number} */
 export const seatsOf = ({ rules }) => rules.seats ?? 1;
 /** @param {Contest} contest @returns {Kind} */
-export const kindOf = ({ method, rules }) => (method === "motion" ? method : rules.things ? "things" : "people");
+export const kindOf = ({ method, rules }) => (traitsOf(method).isMotion ? method : rules.things ? "things" : "people");
 /** Those with a line in the table, which "none of these" has not. @param {Contest} contest */
 export const linesOf = ({ candidates, rules }) => candidates.filter(({ id }) => id !== rules.none_of_these);
 /** @param {Contest} contest */
 export const standing = (contest) => linesOf(contest).filter(({ name }) => name.trim());
 /** Whether anything was typed. A motion comes with its answers. @param {Contest} contest */
 export const isBegun = (contest) =>
-  Boolean(contest.text.trim() || contest.full_text.trim() || (contest.method !== "motion" && standing(contest).length));
+  Boolean(
+    contest.text.trim() || contest.full_text.trim() || (!traitsOf(contest.method).isMotion && standing(contest).length),
+  );
 
 /** With all that the API leaves out. @param {any} saved @returns {Contest} */
 export function typedContest(saved) {
@@ -80,7 +88,7 @@ export const withRules = (rules, changes) =>
 export function ofKind(contest, kind) {
   const { id, text, full_text, groups, aside } = contest;
   const other = aside ?? (kind === "motion" ? newMotion() : newElection());
-  const isAlike = (kind === "motion") === (contest.method === "motion");
+  const isAlike = (kind === "motion") === traitsOf(contest.method).isMotion;
   const changed = isAlike
     ? contest
     : { ...other, id, text, full_text, groups, aside: { ...contest, aside: undefined } };

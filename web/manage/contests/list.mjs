@@ -1,6 +1,7 @@
 // @ts-check
 // What is voted on: a summary of each contest, of which one part is edited at a time.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api } from "../../ui/api.mjs";
 import { ask, asWritten, button, dialog } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -229,7 +230,7 @@ export class Screen extends Component {
     const move = (/** @type {string} */ place) =>
       this.#change(() => contests.splice(Number(place) - 1, 0, ...contests.splice(form.number, 1)));
     if (this.#editing.part === NEW_CONTEST)
-      return html`${questionFields(form)} ${form.contest.method === "motion" ? nothing : candidateFields(form, !this.election.first_round, true)}`;
+      return html`${questionFields(form)} ${traitsOf(form.contest.method).isMotion ? nothing : candidateFields(form, !this.election.first_round, true)}`;
     const place = form.select("place", t("questions.place"), form.number + 1, numbers(1, contests.length), move);
     return html`${questionFields(form)} ${contests.length > 1 ? place : nothing}`;
   }
@@ -243,7 +244,7 @@ export class Screen extends Component {
         return part ? this.#edit(form.contest, part) : this.#close();
       };
       return html`<li><button type="button" class="choice" @click=${onClick}>
-        <span>${t(`part.${name}`)}<span class="hint">${t(`part.${name}.offer`)}${name === "ties" && form.contest.method !== "motion" ? `. ${t("part.ties.lot")}` : ""}</span></span></button></li>`;
+        <span>${t(`part.${name}`)}<span class="hint">${t(`part.${name}.offer`)}${name === "ties" && !traitsOf(form.contest.method).isMotion ? `. ${t("part.ties.lot")}` : ""}</span></span></button></li>`;
     };
     return html`<ul class="offers">${rulesToAdd(form).map(offer)}</ul><p class="hint">${t("part.add.hint")}</p>`;
   }

@@ -2,6 +2,7 @@
 // Majorities and quorums in plain words, read back with the roll's numbers.
 
 import { conditionsOf, fewest, MAJORITY_RULES } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -55,7 +56,7 @@ export function quorumOf({ contest: { rules } }) {
  */
 export function majorityFields(form, rules, set, { prefix = "", method = form.contest.method } = {}) {
   const conditions = conditionsOf({ method, rules });
-  const [isMotion, mayList] = [method === "motion", method === "motion" || takesConditions(form.contest)];
+  const [isMotion, mayList] = [traitsOf(method).isMotion, traitsOf(method).isMotion || takesConditions(form.contest)];
   const save = (/** @type {Condition[]} */ changed) => set({ ...NO_MAJORITY, conditions: changed });
   const wholes = [
     ...menu("motion.whole.is", [isMotion ? "yes_no" : "counted", "took_part"]),
@@ -111,7 +112,7 @@ export function quorumFields(form) {
 /** They begin with the majority of the first round. @param {ContestForm} form */
 export function addRounds(form) {
   const conditions = conditionsOf(form.contest);
-  const repeats = form.contest.method !== "motion" || undefined;
+  const repeats = !traitsOf(form.contest.method).isMotion || undefined;
   form.set({ further_rounds: [conditions.length ? { conditions } : {}], repeats });
 }
 
@@ -124,7 +125,7 @@ export function roundFields(form) {
     : distinctRounds(rules.further_rounds);
   const save = (/** @type {Rules[]} */ listed, repeats = isRepeated) =>
     form.set({ further_rounds: listed, repeats: repeats || undefined });
-  const keepsMajority = method === "motion" || conditionsOf({ method, rules }).length > 1;
+  const keepsMajority = traitsOf(method).isMotion || conditionsOf({ method, rules }).length > 1;
 
   /** @param {Rules} round @param {number} at */
   const fields = (round, at) => {
@@ -146,7 +147,7 @@ export function roundFields(form) {
     const remove = button(t("rounds.remove"), { kind: "quiet", onClick: () => save(spliced(rounds, at, 1)) });
     return box(
       form.desk.election.first_round ? t("rounds.later", { number: at + 1 }) : t("rounds.number", { number: at + 2 }),
-      html`${method === "motion" ? nothing : [who, field === "best" ? howMany : nothing]} ${majority}
+      html`${traitsOf(method).isMotion ? nothing : [who, field === "best" ? howMany : nothing]} ${majority}
         ${hasMajority ? majorityFields(form, round, set, { prefix }) : nothing} ${rounds.length > 1 ? remove : nothing}`,
     );
   };
@@ -155,5 +156,5 @@ export function roundFields(form) {
   const setRepeated = (/** @type {boolean} */ isOn) => save(rounds, isOn);
   const repeat = form.checkbox("repeat", t("rounds.repeat"), isRepeated, setRepeated, t("rounds.repeat.about"));
   return html`${rounds.map(fields)} ${rounds.length < MOST_DISTINCT_ROUNDS ? html`<p>${add}</p>` : nothing}
-    ${method === "motion" ? nothing : repeat}`;
+    ${traitsOf(method).isMotion ? nothing : repeat}`;
 }

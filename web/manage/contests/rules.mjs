@@ -33,7 +33,7 @@ const RATIOS = ["1", "3/2", "2", "3"];
 const SHOWN_ELSEWHERE = ["seats", "things", "limits", "max_score"];
 
 /** @param {Contest} contest */
-const isElection = ({ method }) => method !== "motion";
+const isElection = ({ method }) => !traitsOf(method).isMotion;
 /** @param {Contest} contest */
 const isOffice = (contest) => kindOf(contest) === "people";
 /** @param {Rules} rules @returns {Rule["add"]} */
@@ -99,7 +99,10 @@ const RULES = {
       const { contest, roll } = form;
       const hints = [
         traitsOf(contest.method).transfers && t("majority.irv"),
-        contest.method !== "motion" && contest.rules.needs && !contest.rules.further_rounds && t("majority.runoff"),
+        !traitsOf(contest.method).isMotion &&
+          contest.rules.needs &&
+          !contest.rules.further_rounds &&
+          t("majority.runoff"),
         seatsOf(contest) === 1 && !takesConditions(contest) && t("majority.ranked"),
         takesConditions(contest) && !roll.voters && t("majority.no_roll"),
       ];

@@ -1,6 +1,7 @@
 // @ts-check
 // The editing of one draft: what is typed, the version that it was typed over, and saving it without undoing others' work.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api } from "../../ui/api.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { has, moment, t } from "../../ui/i18n.mjs";
@@ -128,7 +129,7 @@ function label({ field, name }) {
 function savedValue({ field, theirs }) {
   const { method } = /** @type {{method?: string}} */ (theirs ?? {});
   if (method)
-    return html`<p>${t("conflict.contest", { method: t(method === "motion" ? "kind.motion" : `way.${method}.name`) })}</p>`;
+    return html`<p>${t("conflict.contest", { method: t(traitsOf(method).isMotion ? "kind.motion" : `way.${method}.name`) })}</p>`;
   /** @param {any} value @returns {string} */
   const words = (value) => (typeof value === "string" ? value : (value?.name ?? value?.text ?? ""));
   const isTime = field.endsWith("_at") && theirs;

@@ -1,6 +1,8 @@
 // @ts-check
 // A three-way merge of drafts as they are typed: what was typed here since `base`, and what somebody else has saved.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
+
 /**
  * @import { Draft } from "./draft.mjs"
  * @typedef {"mine" | "theirs"} Side
@@ -89,7 +91,7 @@ function isRedefined([base, mine, theirs]) {
   const unchanged = mine.method === base.method ? mine : theirs;
   const rules = Object.keys({ ...base.rules, ...unchanged.rules }).filter((rule) => !FOR_ANY_METHOD.test(rule));
   return (
-    [mine.method, theirs.method].includes("motion") ||
+    [mine, theirs].some(({ method }) => traitsOf(method).isMotion) ||
     rules.some((rule) => !same(unchanged.rules[rule], base.rules[rule]))
   );
 }

@@ -2,6 +2,7 @@
 // A draft in a few rows. Each says what holds or what is missing, and leads to the screen that changes it.
 
 import { countSentence } from "../../e/state.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
@@ -18,7 +19,8 @@ import { keptList } from "./keep.mjs";
  */
 
 /** @param {Election["questions"][number]} question */
-const contenders = (question) => (question.method === "motion" ? question.text : worded(question).options.join(", "));
+const contenders = (question) =>
+  traitsOf(question.method).isMotion ? question.text : worded(question).options.join(", ");
 
 /** @param {Desk} desk @returns {Row} */
 export function questionsRow({ election, draft }) {

@@ -1,6 +1,7 @@
 // @ts-check
 // A vote on the agenda, new or amended, in the editor that elections have. Until it is saved it stays in this browser.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -29,7 +30,7 @@ export function blankMotion({ votes }) {
   const answers = votes
     .filter(({ status, question_ids: ids }) => status !== "cancelled" && !ids?.some(({ nominee }) => nominee))
     .flatMap(({ questions }) => questions)
-    .flatMap(({ method, options }) => (method === "motion" ? [options] : []));
+    .flatMap(({ method, options }) => (traitsOf(method).isMotion ? [options] : []));
   const uses = (/** @type {string[]} */ options) => answers.filter((other) => String(other) === String(options)).length;
   return newMotion("", [...answers].sort((first, second) => uses(second) - uses(first))[0] ?? usualAnswers());
 }

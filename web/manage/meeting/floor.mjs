@@ -1,5 +1,6 @@
 // A motion from the floor: its words, its majority, and the motion that it amends. It is voted on next.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -25,7 +26,7 @@ export class Floor extends Component {
 
   get #amendable() {
     return waiting(this.desk.meeting).filter(
-      ({ questions }) => questions.length === 1 && questions[0].method === "motion",
+      ({ questions }) => questions.length === 1 && traitsOf(questions[0].method).isMotion,
     );
   }
 

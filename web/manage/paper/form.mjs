@@ -2,6 +2,7 @@
 // The form for paper ballots or hands: totals, or one ballot after the other. This browser keeps what is typed.
 
 import { isFor } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { normalForm, textsFit } from "../../lib/definitions/names.mjs";
 import { asWritten, button, choice, field } from "../../ui/components.mjs";
 import { plainDigits, t } from "../../ui/i18n.mjs";
@@ -142,7 +143,8 @@ export class PaperForm {
   /** One member's answer to a question that takes one mark. @param {Part} part @param {() => void} [onChosen] */
   choices(part, onChosen) {
     const { id, question, typed } = part;
-    const offersAbstention = this.votes.election.meeting && question.method === "motion" && question.options.length > 2;
+    const offersAbstention =
+      this.votes.election.meeting && traitsOf(question.method).isMotion && question.options.length > 2;
     /** @param {string[]} line */
     const offer = ([cell, label]) => {
       const onChange = () => {

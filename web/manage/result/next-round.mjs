@@ -1,7 +1,7 @@
 // @ts-check
 // Who stands in a further round and what it takes to win it. Statutes differ, so the organiser is shown the usual choice.
 
-import { WITH_MAJORITY } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { asWritten, button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -43,7 +43,7 @@ export function roundKind(results) {
   const kinds = undecidedQuestions(results).map((number) => {
     const verdict = results.decision?.[number].verdict ?? "";
     if (verdict === "not_carried") return ".motion";
-    if (REPEATED.includes(verdict) || results.questions[number].method === "motion") return ".repeat";
+    if (REPEATED.includes(verdict) || traitsOf(results.questions[number].method).isMotion) return ".repeat";
     return ["no_majority", "tied"].includes(verdict) || !results.decision?.[number].open_seats ? "" : ".vacancy";
   });
   return kinds.includes("") ? "" : kinds[0];
@@ -71,7 +71,7 @@ function limitFields(form, results, number) {
 /** @param {import("../desk.mjs").Desk} desk @param {string} id @param {Results} results */
 export function roundFields(desk, id, results) {
   const { questions, decision } = results;
-  const open = undecidedQuestions(results).filter((number) => questions[number].method !== "motion");
+  const open = undecidedQuestions(results).filter((number) => !traitsOf(questions[number].method).isMotion);
   const [subject, earlier] = [`${id}:${open.length && nextRoundNumber(results)}`, plans.get(id)];
   const form = earlier?.subject === subject ? earlier : new Form(desk, "round-", subject, BLANK);
   plans.set(id, form);
@@ -106,7 +106,7 @@ export function roundFields(desk, id, results) {
       onInput: (typed) => form.set({ names: { ...names, [number]: typed } }),
     });
   const asksMajority =
-    open.every((number) => WITH_MAJORITY.includes(questions[number].method)) && (!isPreset || form.values.field);
+    open.every((number) => traitsOf(questions[number].method).takesMajority) && (!isPreset || form.values.field);
   const isChanged = Object.keys(roundBody(id)).length > 0;
   const summary = isPreset || isChanged || !asksMajority ? "round" : "round.usual";
   /** @param {number} number */

@@ -1,6 +1,7 @@
 // @ts-check
 // Rulings after the count: a tie is decided, or a candidate accepts or leaves. The organiser first sees what would change.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { verdictStatement } from "../../lib/statements/decision.mjs";
 import { api } from "../../ui/api.mjs";
 import { textOf } from "../../ui/charts/wording.mjs";
@@ -184,7 +185,7 @@ function possibleRulings(results, number) {
   const { seats = [], reserves = [], runoff = [], tie, ties = [], rounds } = contestsOf(results)[number].decision;
   const holders = seats.map(({ name }) => name);
   const silent = seats.filter(({ accepted }) => !accepted).map(({ name }) => name);
-  const hasBallot = (results.questions[number]?.method ?? "motion") !== "motion";
+  const hasBallot = number in results.questions && !traitsOf(results.questions[number].method).isMotion;
   /** @param {string} kind @param {string[]} names */
   const about = (kind, names) =>
     [...new Set(names)].map((name) => {

@@ -1,6 +1,7 @@
 // @ts-check
 // What the organiser's answer to "Are these the same?" does to a draft. The nodes find the near matches.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { newId } from "../contests/contest.mjs";
 import { sameKey } from "../contests/people.mjs";
 
@@ -12,7 +13,7 @@ import { sameKey } from "../contests/people.mjs";
 /** The candidates who have this text as their name, or as their answer. @param {Contest[]} contests @param {NearMatch} match @param {string} text */
 export function candidatesWith(contests, { detail, mentions }, text) {
   return contests
-    .filter(({ id, method }) => (detail ? id === mentions[0].contest : method !== "motion"))
+    .filter(({ id, method }) => (detail ? id === mentions[0].contest : !traitsOf(method).isMotion))
     .flatMap(({ candidates }) => candidates)
     .filter(({ name, details }) => sameKey(detail ? (details?.[detail] ?? "") : name) === sameKey(text));
 }

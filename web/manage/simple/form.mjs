@@ -1,6 +1,7 @@
 // @ts-check
 // A simple vote on one screen: the question, who votes, and until when. It edits the same draft as the summary does.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api, shortForm } from "../../ui/api.mjs";
 import { button, field, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -131,7 +132,7 @@ export class Screen {
     const { contests } = this.desk.draft;
     const isSingle = contests.length === 1;
     const form = new ContestForm(this.desk, contest, number, (apply) => this.#change(apply));
-    const kind = contest.method === "motion" ? "motion" : "people";
+    const kind = traitsOf(contest.method).isMotion ? "motion" : "people";
     const text = isSingle
       ? textField(form, t("simple.question"), t(`simple.question.${kind}`))
       : textField(form, t("questions.number", { number: number + 1 }));

@@ -1,6 +1,7 @@
 // @ts-check
 // What a simple vote can start from, and the title that it gets without anybody typing one.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { isBegun, newElection, newMotion } from "../contests/contest.mjs";
 
@@ -16,7 +17,7 @@ const MAX_TITLE = 200;
 /** @param {Draft} draft @returns {StartingPoint} */
 export function startingPointOf({ contests }) {
   if (contests.length > 1) return "annual";
-  return contests[0].method === "motion" ? "motion" : "people";
+  return traitsOf(contests[0].method).isMotion ? "motion" : "people";
 }
 
 /** The change to a draft that chooses another starting point. It loses nothing that was typed. @param {Draft} draft @param {StartingPoint} point */

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
-from ...counting.conditions import MOTION
 from ...counting.motion import NO, YES
+from ...counting.traits import traits_of
 from ...counting.verdict import favoured
 from ...definitions.one_office import OneOffice, person_of
 from ..contest import Contest
@@ -50,7 +50,9 @@ class _Election:
     def __init__(self, contests: Sequence[Contest], one_office: OneOffice) -> None:
         self._contests, self._one_office = contests, one_office
         numbered = list(enumerate(contests))
-        self._motions = {at: _Motion(contest) for at, contest in numbered if contest.question.method == MOTION}
+        self._motions = {
+            at: _Motion(contest) for at, contest in numbered if traits_of(contest.question.method).is_motion
+        }
         self._offices = {at: Seating(contest) for at, contest in numbered if at not in self._motions}
         self._has_taken_office = False
         self._ruled: set[int] = set()

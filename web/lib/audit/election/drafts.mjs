@@ -2,6 +2,7 @@
 // An election before its opening, and that the definition says what the draft said (section 7).
 
 import { DEFINITIONS } from "../../../schemes/definitions.mjs";
+import { traitsOf } from "../../counting/traits.mjs";
 import { DocumentError, decode, encode } from "../../definitions/document.mjs";
 import { equal, hex } from "../../format/bytes.mjs";
 import { frameHash } from "../../format/frame.mjs";
@@ -92,7 +93,7 @@ function positionsStated(step) {
   const stated = step.election.fixed?.nominees ?? draft.nominees;
   const names = Array.isArray(stated) && stated.every((name) => typeof name === "string") ? stated : [];
   const { questions } = definitionIn(step.event);
-  step.election.nominees = questions.map(({ method }, at) => (method === "motion" && names[at]) || "");
+  step.election.nominees = questions.map(({ method }, at) => (traitsOf(method).isMotion && names[at]) || "");
   step.election.vacancies = vacanciesIn(draft);
 }
 

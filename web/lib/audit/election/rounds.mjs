@@ -1,6 +1,7 @@
 // @ts-check
 // What an opening records of its seating rules and earlier rounds, and whether rounds and rulings were due (section 7).
 
+import { traitsOf } from "../../counting/traits.mjs";
 import { canContinue } from "../../further-rounds/next-round.mjs";
 import { continues } from "../../further-rounds/rounds.mjs";
 import { SEAT_KEEPING } from "../../seating/decision-types.mjs";
@@ -34,7 +35,7 @@ function theFixedRulesFitTheDefinition({ event, election: { fixed } }) {
   if (!fixed) return;
   const { questions, first_round: named, meeting, one_office: oneOffice } = definitionIn(event);
   ensureFixed(fixed.continues.length === (named ? questions.length : 0), "a question continues none");
-  const areMotions = fixed.nominees.every((name, number) => !name || questions[number]?.method === "motion");
+  const areMotions = fixed.nominees.every((name, number) => !name || traitsOf(questions[number]?.method).isMotion);
   ensureFixed(areMotions, "only a Yes/No question has a nominee");
   ensureFixed(!fixed.across_meeting || (meeting && oneOffice), "this is no vote of a meeting with one office each");
 }
@@ -51,7 +52,7 @@ function aRoundContinuesContestsOfTheRoundBefore({ state, event, election: { fix
   for (const [at, number] of fixed.continues.entries()) {
     const [own, other] = [definition.questions[at], earlier.questions[number]];
     ensureFixed(
-      other && (own.method === "motion") === (other.method === "motion"),
+      other && traitsOf(own.method).isMotion === traitsOf(other.method).isMotion,
       "there is no such question to continue",
     );
   }

@@ -68,7 +68,7 @@ function aTieIsDecidedAmongTheTied({ event, election }) {
   const areDistinct = [tied, chosen].every((names) => new Set(names).size === names.length);
   const isChoice = chosen.length > 0 && chosen.length < tied.length && chosen.every((name) => tied.includes(name));
   // Ties arise in many more places under the current rules, so only the decision can tell.
-  const isJudgedLater = election.fixed && definitionOf(election).questions[event.question].method !== "motion";
+  const isJudgedLater = election.fixed && !traitsOf(definitionOf(election).questions[event.question].method).isMotion;
   const areTied =
     isJudgedLater || possibleTies(election, event.question).some((level) => tied.every((name) => level.includes(name)));
   const isRight = !event.new_vote && areDistinct && isChoice && areTied;
@@ -85,7 +85,7 @@ function possibleTies(election, number) {
   const names = candidatesOf(question);
   try {
     const result = JSON.parse(fromUtf8(election.count.document)).questions[number];
-    if (question.method === "motion") return result.verdict === "tied" ? [question.options.slice(0, 2)] : [];
+    if (traitsOf(question.method).isMotion) return result.verdict === "tied" ? [question.options.slice(0, 2)] : [];
     const { qualified, openTie = [] } = finishingOrder(question, result, [...question.candidates.keys()]);
     const leavesOut = election.rulings.length > 0 || question.rules.limits || oneOffice || firstRound;
     if (leavesOut && (isRecounted(question) || traitsOf(question.method).inRounds)) return [[...names.values()]];

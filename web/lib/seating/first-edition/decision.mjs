@@ -2,6 +2,7 @@
 // The seating rules of version 0.4, for elections that were opened under them. Never change what they decide.
 
 import { favoured, seatsOf } from "../../counting/method.mjs";
+import { traitsOf } from "../../counting/traits.mjs";
 import { personOf } from "../../definitions/one-office.mjs";
 import { decisionWith } from "../decision-types.mjs";
 import { isChoiceAmong, Seating } from "./seating.mjs";
@@ -66,7 +67,9 @@ class Election {
 
   /** @param {Contest[]} contests @param {OneOffice} oneOffice */
   constructor(contests, oneOffice) {
-    this.#matters = contests.map((contest) => new (contest.question.method === "motion" ? Motion : Seating)(contest));
+    this.#matters = contests.map(
+      (contest) => new (traitsOf(contest.question.method).isMotion ? Motion : Seating)(contest),
+    );
     this.#oneOffice = oneOffice;
     this.#settle();
   }
