@@ -1,12 +1,13 @@
 // @ts-check
-// The next round that a contest's rules announce. The port of `counting/next_round.py`, without the statements.
+// The next round that a contest's rules announce. The port of `next_round.py`, without the statements.
 
 import { METHODS } from "../counting/index.mjs";
 import { candidatesOf, labelRule, termsOf, withMajorityOf } from "../counting/seat-rules.mjs";
 import { traitsOf } from "../counting/traits.mjs";
+import { Contest } from "../seating/contest.mjs";
 
 /**
- * @import { Contest, Question } from "../seating/contest.mjs"
+ * @import { Question } from "../seating/contest.mjs"
  * @import { Decision } from "../seating/decision-types.mjs"
  * @import { SeatLimit } from "../counting/seat-rules.mjs"
  */
@@ -100,7 +101,8 @@ export function withNewcomers(counts, held) {
   });
   const latest = counts[counts.length - 1];
   const question = { ...latest.question, rules: { ...latest.question.rules, limits } };
-  return [...counts.slice(0, -1), { ...latest, question }];
+  const { result, lot, ballots, bindingResult, nominee } = latest;
+  return [...counts.slice(0, -1), new Contest(question, result, lot, ballots, bindingResult !== result, nominee)];
 }
 
 /** Each with the bounds that it first had, and with its candidates of all rounds. @param {Contest[]} counts */
