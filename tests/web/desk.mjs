@@ -18,6 +18,7 @@ const { api } = await import("../../web/ui/api.mjs");
 const { Desk } = await import("../../web/manage/desk.mjs");
 const { newCandidate } = await import("../../web/manage/contests/contest.mjs");
 const { bodyOf, correctionBody, draftOf } = await import("../../web/manage/draft/draft.mjs");
+const { firstFault } = await import("../../web/manage/contests/checks.mjs");
 const people = await import("../../web/manage/contests/people.mjs");
 
 api.keep.save({ access, refresh: "", user: { roles: ["organiser"] }, until: 4e12 });
@@ -46,6 +47,7 @@ const tasks = {
     return desk.draft.contests;
   },
   mend,
+  fault: () => firstFault(desk.draft.contests),
   contests: () => bodyOf(desk.draft).contests,
   reload: () => desk.reload().then(() => desk.hasConflicts),
   save: () => desk.save(),

@@ -43,6 +43,7 @@ class ConsoleCourse(Course):
 
     async def _type(self, *, is_correction):
         contests = await self.desk("open", self.vote.id, is_correction)
+        assert await self.desk("fault") is None, "the editor objects to what the nodes have supplied"
         if not self.mistakes or contests[self.mistakes[-1].office]["nominations"] is not None:
             return
         mistake = self.mistakes.pop()

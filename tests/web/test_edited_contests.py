@@ -18,9 +18,9 @@ from tests.world.rounds import office
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 
-async def save(page):
+async def save(page, next_screen="summary"):
     await page.get_by_role("button", name="Save and go on").click()
-    await page.wait_for_url("**/summary")
+    await page.wait_for_url(f"**/{next_screen}")
 
 
 async def test_a_runoff_tells_a_respelled_candidate_from_new_ones(town, console):
@@ -34,10 +34,13 @@ async def test_a_runoff_tells_a_respelled_candidate_from_new_ones(town, console)
         await page.get_by_role("button", name="Change: Candidates").click()
         await page.fill("#option-0-0", "William")
         await page.fill("#option-0-1", "Dina")
-        await expect(page.locator("main")).to_contain_text("This counts as the same person as Bill.")
+        await expect(page.locator("main")).to_contain_text("“William” was “Bill”. The same person, or")
         await look(page, "respelled-in-round")
-        await expect(page.get_by_text("not saved yet")).to_have_count(0, timeout=30_000)
-        await page.get_by_role("button", name="This is somebody else").last.click()
+        await sue.show(f"{b64(second)}/questions")  # Leaving a screen saves all that can be saved.
+        assert (await town.organiser.election(second))["questions"][0]["options"] == ["Bill", "Di"]
+        await page.get_by_role("button", name="Change: Candidates").click()
+        await page.get_by_role("button", name="The same person").first.click()
+        await press(page, "Somebody else")
         await done(page)
         await save(page)
     await town.organiser.open(second)
@@ -83,12 +86,12 @@ async def test_a_meeting_can_give_everybody_one_office(town, console):
         await page.get_by_label("Name of the meeting").fill("Annual meeting")
         await page.get_by_label("One office each").check()
         await look(page, "meeting-one-office")
-        await save(page)
+        await save(page, "voters")
         meeting = page.url.split("#")[1].split("/")[0]
         assert (await town.organiser.election(unb64(meeting)))["one_office"] is True
         await sue.show(f"{meeting}/meeting")
         await page.get_by_label("One office each").uncheck()
-        await save(page)
+        await save(page, "voters")
     assert (await town.organiser.election(unb64(meeting)))["one_office"] is False
 
 

@@ -6,9 +6,9 @@ import { MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { isCount, typedAmount, typedShare } from "./amounts.mjs";
-import { kindOf, seatsOf, standing } from "./contest.mjs";
+import { kindOf, linesOf, seatsOf, standing } from "./contest.mjs";
 import { isInDoubt, sameKey } from "./people.mjs";
-import { pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
+import { isFittedByNodes, pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
 
 /**
  * @import { Contest, Rules } from "./contest.mjs"
@@ -77,7 +77,8 @@ function* inCandidates(contest) {
   if (!contest.nominations && !contest.unopposed) {
     const isOffice = kindOf(contest) === "people";
     if (isOffice && contest.if_unopposed) {
-      if (!count && contest.if_unopposed === "yes_no") yield [...where, "options.nobody"];
+      // A position without any lines is vacant, as after nominations that brought nobody.
+      if (!count && linesOf(contest).length && contest.if_unopposed !== "elected") yield [...where, "options.nobody"];
     } else if (candidates.length < 2) yield [...where, isOffice ? "options.few.people" : "options.few"];
     else if (count < seatsOf(contest)) yield [...where, "electing.seats.many"];
   }
@@ -130,7 +131,7 @@ function* inRules(contest) {
     if (tidy[rule]?.includes("")) yield [rule, `${rule}${tidy[rule].indexOf("")}`, "contest.every_seat"];
   const points = pointsIn(rules.points ?? [1]);
   const isFalling = points.every((worth, rank) => worth >= 0 && worth <= (points[rank - 1] ?? MOST_POINTS));
-  const isTooLong = "points" in rules && !nominations && points.length > tidyContest(contest).candidates.length;
+  const isTooLong = "points" in rules && !isFittedByNodes(contest) && points.length > tidyContest(contest).candidates.length;
   if (!isFalling || !points[0] || isTooLong) yield ["points", "points", "electing.points.wrong"];
 }
 

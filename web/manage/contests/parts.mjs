@@ -96,7 +96,7 @@ function candidateSummary({ contest, desk }, call) {
   const listed =
     names.length > MOST_NAMES_SHOWN ? t("options.count", { count: names.length }) : asWritten(names.join(", "));
   if (facesYesOrNo(contest)) return html`${listed}<br /><span class="soft">${t("options.yes_no")}</span>`;
-  if (contest.unopposed || (contest.if_unopposed === "elected" && isUncontested(contest)))
+  if (contest.unopposed || ((contest.if_unopposed === "elected" || !names.length) && isUncontested(contest)))
     return html`${listed} ${names.length ? t("options.elected") : ""} ${vacant > 0 ? t("options.vacant", { count: vacant }) : ""}`;
   if (!contest.nominations) return listed;
   const count = contest.candidates.filter(({ nominated }) => nominated).length;

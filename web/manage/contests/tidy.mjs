@@ -113,6 +113,10 @@ function tidyCandidate(
   };
 }
 
+/** Whether its ballot shrinks to those who stand, while the contest keeps its numbers. @param {Contest & {continues?: number}} contest */
+export const isFittedByNodes = ({ nominations, unopposed, if_unopposed: rule, rules, continues }) =>
+  Boolean(nominations || unopposed || (rule && !rules.things && continues === undefined));
+
 /** Trimmed, and without empty lines. @param {Contest} contest @returns {Contest} */
 export function tidyContest({ aside: _, ...contest }) {
   const details = contest.details.map((detail) => ({
@@ -135,7 +139,7 @@ export function tidyContest({ aside: _, ...contest }) {
     candidates,
     rules,
     max_choices:
-      contest.nominations || contest.if_unopposed || contest.unopposed
+      isFittedByNodes(contest)
         ? most
         : Math.min(most, candidates.length + contest.write_ins),
     details: contest.nominations ? [] : details,
