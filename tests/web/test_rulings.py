@@ -7,7 +7,7 @@ from ballot.ledger.format.base64url import b64
 from ballot.people.results import result_text
 from ballot.voting.definitions.question import Question
 from ballot.voting.seating.decision import Ruling
-from tests.stories.console import add_rule, adding, changing
+from tests.stories.console import add_rule, adding, change, changing, review, save
 from tests.stories.console import question as summary_of
 from tests.support.minutes import minutes_text
 from tests.support.nominating import NAMES, Society
@@ -38,9 +38,11 @@ async def test_the_editor_takes_counting_options_and_subtracts_sitting_members(t
         async with adding(prize, "Points"):
             await page.get_by_label("Points for each rank").fill("5, 2")
         await expect(prize).to_contain_text("Points by rank: 5, 2.")
-        await page.click("form .button.main")
-        await expect(page.get_by_text("The limits leave no seat that")).to_contain_text("Ada")
-        await look(page, "editor-rules-refused")
+        await save(page)
+        await review(page)
+        await expect(page.get_by_text("The limits leave no seat that")).to_contain_text(["Ada", "Bo"])
+        await look(page, "review-unelectable")
+        await change(page, "questions")
         async with changing(board, "Limit"):
             await page.get_by_label("those who keep their seats").fill("Acme")
         await page.click("form .button.main")

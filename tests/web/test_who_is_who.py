@@ -102,3 +102,27 @@ async def test_a_treasurer_with_no_rival_is_elected_from_the_short_form(town, co
         await town.counted(unb64(election))
         await sue.show(f"{election}/results")
         await says(page, "Ada Berg is elected")
+
+
+async def test_a_meeting_elects_a_treasurer_with_no_rival_and_asks_about_her_other_spelling(committee, console):
+    meeting = await committee.meeting(one_office=True)
+    async with console.at(f"{meeting}/agenda") as sue:
+        page = sue.page
+        await press(page, "Add a vote")
+        await page.fill("#text-0", "Treasurer")
+        await page.get_by_label("Elect people").check()
+        await page.fill("#option-0-0", "Zoe Berg")
+        await expect(page.locator(".example .choice")).to_have_text(["Yes", "No", "Abstain"])
+        await page.click("main .actions button.main")
+        await page.wait_for_selector(".agenda h2")
+        await committee.add_vote(meeting, contests=[contest("Auditor", "Zoë Berg", "Max")])
+        await sue.show(f"{meeting}/room")
+        await says(page, "the same person?")
+        await look(page, "desk-near-match")
+        await press(page, "Yes, write “Zoë Berg”")
+        await says(page, "Zoë Berg can win only one of these")
+        await press(page, "Open the vote for 3 members")
+        await says(page, "Close the vote")
+        treasurer, _ = (await committee.ask("GET", f"/meetings/{meeting}"))["votes"]
+        assert winners(await Vote(committee, treasurer["id"], meeting).count(6)) == [["Zoë Berg"]]
+        await says(page, "Zoë Berg is elected")

@@ -131,7 +131,8 @@ function* inRules(contest) {
     if (tidy[rule]?.includes("")) yield [rule, `${rule}${tidy[rule].indexOf("")}`, "contest.every_seat"];
   const points = pointsIn(rules.points ?? [1]);
   const isFalling = points.every((worth, rank) => worth >= 0 && worth <= (points[rank - 1] ?? MOST_POINTS));
-  const isTooLong = "points" in rules && !isFittedByNodes(contest) && points.length > tidyContest(contest).candidates.length;
+  const isTooLong =
+    "points" in rules && !isFittedByNodes(contest) && points.length > tidyContest(contest).candidates.length;
   if (!isFalling || !points[0] || isTooLong) yield ["points", "points", "electing.points.wrong"];
 }
 

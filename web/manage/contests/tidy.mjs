@@ -138,10 +138,7 @@ export function tidyContest({ aside: _, ...contest }) {
     full_text: tidyText(contest.full_text),
     candidates,
     rules,
-    max_choices:
-      isFittedByNodes(contest)
-        ? most
-        : Math.min(most, candidates.length + contest.write_ins),
+    max_choices: isFittedByNodes(contest) ? most : Math.min(most, candidates.length + contest.write_ins),
     details: contest.nominations ? [] : details,
     nominations: contest.nominations && { ...contest.nominations, details, yes_no: yesNo },
   };

@@ -26,6 +26,9 @@ import { held, putFirst, waiting, wording } from "./votes.mjs";
 
 const names = (trustees) => trustees.map(({ name }) => name).join(", ");
 
+const hasCandidates = ({ questions, question_ids: ids }) =>
+  questions.some(({ method }, at) => method !== "motion" || ids?.[at]?.nominee);
+
 const isCarried = (results) => results.decision?.[0].verdict === "carried";
 
 /** On a laptop, the form is below the verdict and out of sight. */
@@ -86,7 +89,7 @@ export class Voting {
 
   /** @param {boolean} mayBeRuled Whether somebody else's ruling may have changed the decision since it was read. */
   async load(mayBeRuled) {
-    await Promise.all([this.#loadQuorums(), this.hands.load(this.#last), this.#loadRound(), this.#loadLimitChecks()]);
+    await Promise.all([this.#loadQuorums(), this.hands.load(this.#last), this.#loadRound(), this.#loadReview()]);
     if (!this.isOpen) await this.exclusions.load();
     const { id, status } = this.#last ?? {};
     if (status === "tallied" && (mayBeRuled || id !== this.#counted.id)) await this.#readResults(id);
@@ -111,12 +114,15 @@ export class Voting {
     this.#round = next?.first_round && !this.isOpen ? await api.get(`/api/elections/${next.id}`) : null;
   }
 
-  /** They take the seating rules, so only an agenda with limits loads them. */
-  #limitChecks = null;
+  /** Only a vote on candidates needs it. @type {import("../review/meeting-vote.mjs").MeetingVoteReview | undefined} */
+  #review;
 
-  async #loadLimitChecks() {
-    const hasLimits = waiting(this.desk.meeting).some(({ questions }) => questions.some(({ rules }) => rules?.limits));
-    if (hasLimits) this.#limitChecks ??= await import("../contests/unelectable.mjs");
+  async #loadReview() {
+    const [next] = waiting(this.desk.meeting);
+    if (!next || this.isOpen || next.first_round || !hasCandidates(next)) return;
+    const { MeetingVoteReview } = await import("../review/meeting-vote.mjs");
+    this.#review ??= new MeetingVoteReview(this.desk);
+    await this.#review.load(next);
   }
 
   async #readResults(id) {
@@ -190,19 +196,18 @@ export class Voting {
     const doubts = html`
       ${this.#round?.id === vote.id ? (this.#outdatedRound(this.#round) ?? roundChangeNotices(this.#round)) : nothing}
       ${present ? nothing : notice({ text: t("chair.nobody") })}
-      ${this.exclusions.quorum.view(vote.id)} ${vote.first_round ? nothing : this.#limitChecks?.unelectableNotice(vote.questions)}
+      ${this.exclusions.quorum.view(vote.id)} ${vote.first_round ? nothing : this.#review?.view(vote, controls.refresh)}
       ${keyless.length ? notice({ kind: "warn", title: t("chair.keys.make", { names: names(keyless) }), text: t("chair.keys.make.text") }) : nothing}
       ${desk.trusteeKeys.waiting(vote)} ${desk.isObserver || desk.trusteeKeys.isCompared(vote) ? nothing : desk.trusteeKeys.comparison(vote)}
     `;
-    const isElection = vote.questions.some(({ method }, at) => method !== "motion" || vote.question_ids?.[at]?.nominee);
-    const amending = t(isElection ? "chair.amend.candidates" : "chair.amend");
+    const amending = t(hasCandidates(vote) ? "chair.amend.candidates" : "chair.amend");
     const amend = desk.isObserver
       ? nothing
       : html`<p>${button(amending, { kind: "quiet", onClick: () => this.amend(vote) })}</p>`;
     // Where the buttons stay in sight while the card scrolls, they say what they are for.
     const reminder = html`<p class="reminder" data-title=${vote.title}>
       <button type="button" class="tag warn" @click=${toWarnings}>${t("chair.warnings")}</button></p>`;
-    const mayOpen = present && !desk.isObserver;
+    const mayOpen = present && !desk.isObserver && !this.#review?.nearMatchIn(vote);
     return this.#card(
       "chair.next",
       vote,

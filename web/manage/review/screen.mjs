@@ -10,6 +10,7 @@ import { checkbox } from "../choices.mjs";
 import { closesFarAway, yearOf } from "../clock.mjs";
 import { Component } from "../component.mjs";
 import { firstFault } from "../contests/checks.mjs";
+import { unelectableNotice } from "../contests/unelectable.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { readersRow, readReaders } from "../draft/readers.mjs";
 import { datesRow } from "../draft/summary-rows.mjs";
@@ -101,6 +102,7 @@ export class Screen extends Component {
         <form class="card" novalidate @submit=${submitting(() => this.#send())} @input=${() => this.invitation.follow()}>
           ${sending.voters()} <p>${datesRow(desk).text}</p> <p class="small soft">${readersRow(desk.draft).text}</p> ${this.#trust()}
           ${review ? ruleEffects(review) : nothing} ${this.warnings?.view() ?? nothing}
+          ${review && !desk.election.first_round ? unelectableNotice(review.questions) : nothing}
           ${this.#obstacle() ?? this.#lastStep()}
         </form>
       </div>
