@@ -20,7 +20,7 @@ export const MOST_CANDIDATES = 200;
 /** @param {Contest} contest @param {number} number @returns {{part: string, field: string, text: string}[]} */
 export function faultsOf(contest, number) {
   const findings = [
-    ...(contest.method === "motion" ? inAnswers : inCandidates)(contest),
+    ...(traitsOf(contest.method).isMotion ? inAnswers : inCandidates)(contest),
     ...inRules(contest),
     ...inDetails(contest),
   ];
@@ -120,7 +120,7 @@ function* inRules(contest) {
     yield ["quorum", "quorum", "motion.quorum.wrong"];
   if (tidy.count_by === "heads" && rules.quorum_by === "weight")
     yield ["quorum", "quorum_by", "agenda.count_by.quorum"];
-  if (method === "motion" && rules.ties && !hasSimpleMajority({ method, rules: tidy }))
+  if (traitsOf(method).isMotion && rules.ties && !hasSimpleMajority({ method, rules: tidy }))
     yield ["ties", "ties", "electing.ties.wrong"];
   if ("reserves" in rules && !isCount(rules.reserves)) yield ["reserves", "reserves", "contest.number"];
   if ("option_quorum" in rules && !isCount(rules.option_quorum))

@@ -42,7 +42,7 @@ export function questionFields(form) {
   const { contest, number } = form;
   const kinds = menu("kind", ["motion", "people", "things"]);
   const buttons = radioButtons(`kind-${number}`, kinds, kindOf(contest), (kind) => form.change(ofKind(contest, kind)));
-  const isMotion = contest.method === "motion";
+  const isMotion = traitsOf(contest.method).isMotion;
   return html`${textField(form, t("questions.text"), t("questions.text.hint"))}
     <fieldset><legend>${t("kind")}</legend>${buttons}</fieldset>
     ${isMotion ? nothing : seatsField(form)} ${isMotion || contest.full_text || contest.aside?.full_text ? wordingField(form) : nothing}`;
@@ -152,7 +152,7 @@ export function commonParts(form, call, isFirstRound) {
       ? html`${asWritten(groups.join(", "))}: ${t("groups.members", { count })}`
       : t("groups.all", { count });
   const voters = form.groups.length || groups.length ? [part("voters", who, groupFields)] : [];
-  if (method === "motion")
+  if (traitsOf(method).isMotion)
     return [
       part("answers", () => asWritten(contest.candidates.map(({ name }) => name).join(", ")), answerFields),
       ...voters,

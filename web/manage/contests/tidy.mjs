@@ -31,7 +31,7 @@ export function tidyCondition({ needs, of, by, group }) {
 function withShortMajority(method, rules, allowed = SHORT_FORM) {
   if (!rules.conditions) return rules;
   const [{ conditions: _, ...others }, conditions] = [rules, conditionsOf({ method, rules }).map(tidyCondition)];
-  const [{ needs, of, by }, usual] = [conditions[0], method === "motion" ? "yes_no" : "counted"];
+  const [{ needs, of, by }, usual] = [conditions[0], traitsOf(method).isMotion ? "yes_no" : "counted"];
   const short = {
     needs,
     of: of === usual ? undefined : of,
@@ -41,7 +41,7 @@ function withShortMajority(method, rules, allowed = SHORT_FORM) {
   const given = Object.entries(short).filter(([, value]) => value);
   const isShort =
     typeof needs === "string" &&
-    given.every(([rule]) => allowed.includes(rule) && (method === "motion" || ["needs", "of"].includes(rule))) &&
+    given.every(([rule]) => allowed.includes(rule) && (traitsOf(method).isMotion || ["needs", "of"].includes(rule))) &&
     JSON.stringify(conditionsOf({ method, rules: short })) === JSON.stringify(conditions);
   if (isShort) return { ...others, ...Object.fromEntries(given) };
   /** @param {Condition} condition */

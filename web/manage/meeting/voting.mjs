@@ -1,5 +1,6 @@
 // The vote at hand in the room: the next one with its button, the open one with its button, and the last one's verdict.
 
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api } from "../../ui/api.mjs";
 import { roundChangeNotices } from "../../ui/charts/rounds.mjs";
 import { questionResult, storiesOf } from "../../ui/charts.mjs";
@@ -27,7 +28,7 @@ import { held, putFirst, waiting, wording } from "./votes.mjs";
 const names = (trustees) => trustees.map(({ name }) => name).join(", ");
 
 const hasCandidates = ({ questions, question_ids: ids }) =>
-  questions.some(({ method }, at) => method !== "motion" || ids?.[at]?.nominee);
+  questions.some(({ method }, at) => !traitsOf(method).isMotion || ids?.[at]?.nominee);
 
 const isCarried = (results) => results.decision?.[0].verdict === "carried";
 
