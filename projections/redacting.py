@@ -153,9 +153,10 @@ class ElectionTexts:
         return Redact(key, self.row.election, [Part(entry.index, entry.kind)], copy, mail)
 
     async def published(self) -> str:
+        """The text of its opened ballots, a meeting's title and contact, and those elected without a vote."""
         votes = await queries.votes_of(self.connection, self.row.election) if self.row.is_meeting else []
         published = [_text_of(document.decode(row.draft)) for row in (self.row, *votes) if row.draft]
-        if self.row.meeting and not self.row.eid:
+        if (self.row.meeting or self.row.rulings) and not self.row.eid:
             draft = await stored_draft(self.connection, self.private, self.row)
             published.append(_text_of([draft.title, draft.contact] if self.row.is_meeting else draft.unopposed or []))
         return "".join(published)
@@ -167,7 +168,7 @@ class ElectionTexts:
 
     async def _is_deleted_candidacy(self, redactor: Redactor) -> bool:
         """Whether it is a deleted draft in which they were nominated. Its ballot may show them under any name."""
-        if self.row.status is not CANCELLED or self.row.eid or self.row.meeting:
+        if self.row.status is not CANCELLED or self.row.eid or self.row.meeting or self.row.rulings:
             return False
         return bool(await nomination_ids(self.connection, self.private, self.parts, redactor.ids))
 
