@@ -102,7 +102,7 @@ class Club:
         self.values |= {"sha256": sha256(PDF).hexdigest(), "private": 1, "seated": b64(self.treasurer.id)}
         await act.each("publishAttachment appoint inviteTrustee tryMail previewPlannedMail previewInvitation")
         await act.read(ELECTION)
-        await act.each("detach dismiss appoint withdrawTrustee keepRecords")
+        await act.each("detach dismiss appoint withdrawTrustee keepRecords reviewDraft reviewContests")
         await act("scheduleResultMail", {"automatic": False})
 
     async def scheduled(self) -> None:
