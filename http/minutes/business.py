@@ -38,11 +38,6 @@ class Business:
         """The failed attempts at an item, and then the item itself."""
         return [*(attempt for attempt in self.items if self.replaced_by.get(attempt) == name), name]
 
-    def earlier_rounds(self, name: str) -> list[str]:
-        """The votes before this one that share its number."""
-        rounds = [vote for item in self.agenda for vote, number in item.parts if number == self.numbers[name]]
-        return rounds[: rounds.index(self.current(name))]
-
     def has_carried_amendment(self, name: str) -> bool:
         """Whether an amendment to this motion was carried before the vote on it."""
         before = list(self.held)[: list(self.held).index(name)]

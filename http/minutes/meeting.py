@@ -142,11 +142,8 @@ class MeetingSheet(MinutesSheet):
         )
 
     def _heading(self, name: str) -> str:
-        """A title such as "TOP 3 Fees" has its number already. A further round may have no title of its own."""
+        """A title such as "TOP 3 Fees" has its number already."""
         number, title = self.numbers[name], self._items[name].title
-        earlier = self._business.earlier_rounds(name)
-        if any(self._items[vote].title == title for vote in earlier):
-            title = f"{title} ({self.words('minutes.round', number=len(earlier) + 1)})"
         is_numbered = re.match(rf"(\w{{1,6}}\.? ?)?(?<!\d){re.escape(number)}(?![\d.,]\d)\b", title)
         return title if is_numbered else f"{number}{'' if '.' in number else '.'} {title}"
 

@@ -6,7 +6,9 @@ from contextlib import aclosing
 
 import pytest
 
+from ballot.client.committee import Committee
 from ballot.client.live import listen
+from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.people.agenda import meeting_text
@@ -119,7 +121,7 @@ async def test_every_output_has_the_same_verdict_and_reasons(town, seed, weights
             assert [reason for reason in reasons if reason not in text] == [], text
             assert ("Annulled." in text) == bool(results["annulled"])
     assert f"annulled   Question {seed} (6 of 6 voted)" in meeting_text(await chair.show())
-    assert "4. Question 3 (second round)" in minutes and "\n4.1" not in minutes, minutes
+    assert "4. Question 3: second round" in minutes and "\n4.1" not in minutes
 
 
 async def test_a_corrected_motion_whose_amendment_was_lost_is_simply_carried(town):
@@ -132,3 +134,18 @@ async def test_a_corrected_motion_whose_amendment_was_lost_is_simply_carried(tow
     assert "Carried." in minutes and "as amended" not in minutes and "yaer" in minutes
     german = await town.organiser_account.api.ask("GET", f"/api/elections/{b64(fee)}/results?language=de")
     assert german.json()["statements"][0][0]["text"] == "Angenommen."
+
+
+async def test_a_hand_over_after_the_count_leaves_the_minutes_as_they_were_signed(town):
+    voter = await town.voter()
+    election = await town.draft([voter])
+    await town.organiser.open(election)
+    await town.organiser.close(election)
+    await town.attested(election)
+    signed = await minutes_text(town.organiser, election)
+    successor = await town.account()
+    await Committee((await town.admin()).api, election).hand_over(successor.email)
+    await town.all_applied()
+    shown = await Organiser(successor.api).election(election)
+    assert "handed_over" in [correction["kind"] for correction in shown["corrections"]]
+    assert await minutes_text(Organiser(successor.api), election) == signed

@@ -217,7 +217,7 @@ class Association:
         minutes = " ".join(await console.printed(page, de("results.print"), self.stage.folder / "Protokoll.pdf"))
         await golden.compare_page("parents", page)
         changes = (de(f"corrected.voters_{kind}", count=1) for kind in ("added", "removed"))
-        on_paper = de("minutes.on_paper", count=5), de("minutes.paper.matter"), "Ungültig 1"
+        on_paper = de("minutes.on_paper", count=5), de("charts.paper.could"), "Ungültig 1"
         assert "Haushalt.pdf" in minutes
         for words in (*changes, *on_paper, "ersetzte Einträge", "Dirk", "bestätigt von", "Ort und Datum"):
             assert words in minutes

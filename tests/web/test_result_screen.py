@@ -95,7 +95,7 @@ async def test_a_bishop_needs_both_houses_in_every_round(town, console):
             [asked] = await hold(town, election, voters, ballots)
             assert asked["rules"]["conditions"] == question.rules["conditions"]
         await sue.show(f"{b64(election)}/results")
-        await expect(sue.page.locator(".winner")).to_contain_text("Bo wins with 5 votes")
+        await expect(sue.page.locator(".winner")).to_contain_text("Bo wins against Ada, by 5 to 0 shares")
 
 
 async def test_a_president_needs_two_thirds_and_then_half_while_the_last_drops_out(town, console):
@@ -115,5 +115,5 @@ async def test_a_president_needs_two_thirds_and_then_half_while_the_last_drops_o
             [asked] = await hold(town, election, voters, ballots)
             assert (", ".join(asked["options"]), asked["rules"]["needs"]) == (names, ">1/2")
         await sue.show(f"{b64(election)}/results")
-        await expect(sue.page.locator(".winner")).to_contain_text("Bo wins with 7 votes")
+        await expect(sue.page.locator(".winner")).to_contain_text("Bo wins against Ada, by 7 to 6 shares")
         await expect(sue.page.locator("main")).not_to_contain_text("The organiser changed")
