@@ -13,6 +13,7 @@ from ..voting.counting.conditions import MOTION, conditions_of
 from ..voting.counting.irv import OVERVOTED, SKIPPED
 from ..voting.counting.method import NO_NUMBER, Answer, Form, seats_of
 from ..voting.counting.result_types import Result
+from ..voting.counting.traits import traits_of
 from ..voting.definitions.question import OTHER, Question
 from ..voting.harmless import csv_file, plain
 from ..voting.write_in import Marks, resolve
@@ -102,7 +103,7 @@ def _lines(question: Question, ballots: Ballots, decimals: int) -> list[tuple[An
     """The most frequent answer first. A written name counts for its candidate, or for all other names together."""
     merged = Counter[Answer]()
     for answer, votes in resolve(question, ballots.items())[0].items():
-        merged[tuple(sorted(answer)) if question.method == "approval" else answer] += votes
+        merged[tuple(sorted(answer)) if traits_of(question.method).ticks else answer] += votes
     ordered = sorted(merged.items(), key=lambda line: (-line[1], line[0]))
     return [(answer, f"{Decimal(votes).scaleb(-decimals).normalize():f}") for answer, votes in ordered]
 

@@ -31,7 +31,7 @@ from .decisions import listed_reserves, reserves_wanted
 Influence = Literal["none", "possible", "unknown"]
 """The decision is the same whatever these ballots say, or some marks on them change it, or the count proves neither."""
 
-SUMS = ("plurality", "approval", "score", "borda")
+
 _THRESHOLDS = frozenset(("needs", "none_of_these"))
 
 
@@ -51,7 +51,13 @@ def unfinished_influence(question: Question, result: Result, decision: Decision,
     if not ballots:
         return "none"
     last = sorted(_totals(result, -1).values())
-    if question.method == "irv" and not decision.differs and len(last) == 2 and last[1] - last[0] <= votes:
+    if (
+        traits_of(question.method).transfers
+        and not traits_of(question.method).quota
+        and not decision.differs
+        and len(last) == 2
+        and last[1] - last[0] <= votes
+    ):
         return "possible"
     is_stable = not could_change(question, result, result, votes, ballots)
     return Doubt.of(question, result, decision, votes).influence(is_stable=is_stable)
@@ -130,7 +136,7 @@ class Doubt:
             return "unknown"
         if question.method == MOTION or "conditions" in question.rules:
             return "unknown" if uses_order else "possible"
-        if question.method not in SUMS:
+        if not traits_of(question.method).sums:
             was_tied = decision.by_lot and len(decision.rounds) < 2
             return "possible" if was_tied or self._can_reach_quota() else "unknown"
         if (
@@ -146,14 +152,14 @@ class Doubt:
         if "possible" in changes or (not uses_order and self._can_change_winners()):
             return "possible"
         has_thresholds = not _THRESHOLDS.isdisjoint(question.rules) or (
-            question.method == "borda" and decision.recounts
+            traits_of(question.method).points_by_rank and decision.recounts
         )
         return "unknown" if changes or has_thresholds else "none"
 
     def _against_none_of_these(self, none: int) -> Influence:
         """It has kept a seat open. A candidate needs more votes than it has."""
         question, decision, bar, gain = self.question, self.decision, self.certain[none], self._most_gain()
-        is_recounted = question.method == "borda" and decision.recounts
+        is_recounted = traits_of(question.method).points_by_rank and decision.recounts
         if (
             decision.by_ruling
             or is_recounted
@@ -189,9 +195,9 @@ class Doubt:
 
     def _most_gain(self) -> int:
         """What the extra votes can add to one total."""
-        if self.question.method == "borda":
+        if traits_of(self.question.method).points_by_rank:
             return self.extra * points_of(self.question)[0]
-        return self.extra * (max_score(self.question) if self.question.method == "score" else 1)
+        return self.extra * (max_score(self.question) if traits_of(self.question.method).sums_scores else 1)
 
     def _can_reach_quota(self) -> bool:
         """Whether somebody without a seat could have a quota in first preferences."""
