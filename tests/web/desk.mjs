@@ -5,6 +5,7 @@ import { createInterface } from "node:readline";
 
 const [node, access] = process.argv.slice(2);
 globalThis.location = new URL(node);
+globalThis.isSecureContext = true;
 globalThis.HTMLFontElement = class {};
 globalThis.addEventListener = () => {};
 globalThis.document = {
