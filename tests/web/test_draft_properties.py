@@ -111,7 +111,7 @@ async def test_a_replacement_stands_and_a_reserved_seat_stays_open_after_a_withd
     assert (winners(results), results["decision"][0]["open_seats"]) == ([["Jonas Berg"]], 1)
 
 
-async def test_the_editor_compares_texts_as_the_nodes_do(desk):
+async def test_the_editor_compares_texts_as_the_nodes_do(town, desk):
     blocks = (range(0x20, 0x180), range(0x2B9, 0x2BE), range(0x386, 0x460), range(0x2000, 0x2034))
     texts = [*PEOPLE, *EMPLOYERS, *(f"a{chr(code) * 2}b" for block in blocks for code in block)]
     assert await desk("sameKeys", texts) == [same_key(text) for text in texts]
