@@ -146,7 +146,7 @@ def _require_worth_sending(draft: ElectionDraft) -> None:
     """The original must not be cancelled for a ballot that cannot open."""
     if not (draft.questions or draft.unopposed):
         raise Refused("BadDefinition", "all candidates have withdrawn: add one, or cancel the election")
-    check_workable(draft.questions, is_further_round=bool(draft.first_round))
+    check_workable(draft.questions)
 
 
 async def corrected_draft(original: Original, change: DraftChange) -> ElectionDraft:
