@@ -3,6 +3,6 @@ import pytest
 from tests.support.drafting import Committee
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def committee(town):
     return town.run(Committee.of(town))

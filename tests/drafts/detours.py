@@ -15,6 +15,11 @@ def spellings(text):
     return [text, text.upper(), text.replace(" ", "  "), text.replace("'", "\N{RIGHT SINGLE QUOTATION MARK}")]
 
 
+def usual_spelling(text):
+    """A ballot may print another of a person's spellings, which a program then sends back."""
+    return next((name for name in NAMES if text in spellings(name)), text)
+
+
 def mistyped(name):
     return name[:-1]
 
@@ -157,9 +162,12 @@ class Course:
             return contests
         mistake = self.mistakes.pop()
         office = self.plan.offices[mistake.office]
-        assert sorted(names_in(contests[mistake.office])) == sorted(office.names)
+        listed = names_in(contests[mistake.office])
+        assert sorted(map(usual_spelling, listed)) == sorted(map(usual_spelling, office.names)), (listed, office.names)
         candidates = contests[mistake.office].setdefault("candidates", [])
-        wrong = next((candidate for candidate in candidates if candidate["name"] == mistake.wrong), None)
+        wrong = next(
+            (candidate for candidate in candidates if usual_spelling(candidate["name"]) == mistake.wrong), None
+        )
         if wrong and PEOPLE[mistake.wrong] == PEOPLE.get(mistake.right):
             wrong["name"] = mistake.right
         else:
@@ -182,7 +190,7 @@ class Course:
                 shown = (await self.vote.get())["questions"][asked.index(office.title)]["options"]
                 [name] = [name for name in shown if name in spellings(mistake.wrong)]
                 await self.vote.post("/withdraw", question=asked.index(office.title), name=name)
-                office.names.remove(mistake.wrong)
+                office.names = [listed for listed in office.names if usual_spelling(listed) != mistake.wrong]
                 mistake.wrong = None
 
     async def correct(self):
