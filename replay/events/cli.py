@@ -25,12 +25,7 @@ FOLLOW_S = 0.5
 
 
 def _read_kinds(context: click.Context, parameter: click.Parameter, values: tuple[str, ...]) -> frozenset[str]:
-    kinds = frozenset(kind.strip() for value in values for kind in value.split(","))
-    try:
-        require_known_kinds(kinds)
-    except ValueError as error:
-        raise click.BadParameter(str(error)) from error
-    return kinds
+    return frozenset(kind.strip() for value in values for kind in value.split(","))
 
 
 @click.command("log")
@@ -65,8 +60,7 @@ def log_command(
             reported = len(reader.unreadable.entries)
             for signed in reader.read(records, wanted.matches):
                 say(json.dumps(msgspec.to_builtins(signed.event)) if as_json else one_line(signed.event))
-            if election and election not in reader.elections:
-                raise click.BadParameter(f"no event names {b64(election)}", param_hint="--election")
+            _require_possible(wanted, reader)
             _warn_of(reader.unreadable.entries[reported:])
 
 
@@ -95,6 +89,16 @@ def show_command(
     else:
         say(*in_full(signed))
     _warn_of(reader.unreadable.entries)
+
+
+def _require_possible(wanted: EventFilter, reader: EventReader) -> None:
+    """Refuses a filter that names what does not exist. Only the log can tell which kinds a newer version wrote."""
+    try:
+        require_known_kinds(wanted.kinds - reader.kinds)
+    except ValueError as error:
+        raise click.BadParameter(str(error), param_hint="--kind") from error
+    if wanted.election and wanted.election not in reader.elections:
+        raise click.BadParameter(f"no event names {b64(wanted.election)}", param_hint="--election")
 
 
 def _warn_of(unreadable: list[UnreadableEntry]) -> None:

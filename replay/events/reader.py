@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from ...ledger.format.checkpoint import Checkpoint, CheckpointError, Signature, note_signers
 from ...ledger.format.entry import Entry, EntryError, check_link, parse
 from ...ledger.format.members import membership_of
+from ...ledger.format.newer import NEWER
 from ...ledger.format.succession import Succession, SuccessionError
 from ...voting.events import KINDS
 from ...voting.readable import LedgerEvent, describe, named_election
@@ -42,6 +43,7 @@ class EventReader:
         self._previous: Entry | None = None
         self.covered = 0
         self.elections: set[bytes] = set()
+        self.kinds: set[str] = set()
         self.unreadable = Unreadable()
 
     def close(self) -> None:
@@ -89,11 +91,16 @@ class EventReader:
     def _apply(self, entry: Entry) -> bool:
         """Holds the entry against the rules, and returns whether it is known to be void."""
         self.elections.add(named_election(entry))
+        self.kinds.add(entry.kind)
         if self.unreadable.skips(entry):
             return False
         if entry.kind not in KINDS:
             self.unreadable.add(entry, "UnknownKind", entry.kind)
-        return not self._state.apply(entry)
+        broken = self._state.apply(entry)
+        if broken and broken.detail.startswith(NEWER):
+            self.unreadable.add(entry, broken.finding, broken.detail)
+            return False
+        return broken is not None
 
     def _verify(self, note: bytes) -> tuple[Checkpoint, dict[Signature, set[str]]]:
         if self._members is None:

@@ -7,8 +7,9 @@ from typing import Any
 
 from ...ledger.format.entry import Entry, check_link, parse
 from ...projections.digest import PUBLIC_TABLES, RowValues, digest_rows, row_order
+from ...voting.election.book import Violation
 from ...voting.fold import fold
-from ...voting.rules import check
+from ...voting.rules import violation
 from ...voting.state import MemoryTables, Scope, Table
 from ..export.answer import SourceError, node_digest, read_entries
 from ..export.records import EntryRecord, Record
@@ -27,13 +28,13 @@ class PublicState:
         self._last: Entry | None = None
         self.view = MemoryTables(Scope.PUBLIC, Scope.RULES)
 
-    def apply(self, entry: Entry) -> bool:
-        """Applies an entry, and returns whether it counts. A void entry changes nothing."""
-        counts = not check(self.view, entry)
-        if counts:
+    def apply(self, entry: Entry) -> Violation | None:
+        """Applies an entry. A void one changes nothing, and the rule that it breaks is returned."""
+        broken = violation(self.view, entry)
+        if broken is None:
             self.view.merge(entry.index, fold(entry))
         self.index, self._last = entry.index, entry
-        return counts
+        return broken
 
     def take(self, records: Iterable[Record], at: int | None = None) -> None:
         """Applies the (first `at`) entries of an export. Raises as `entries_of`."""

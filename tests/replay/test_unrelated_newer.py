@@ -113,6 +113,28 @@ def test_the_command_says_what_it_skipped_and_refuses_an_unknown_election(held, 
         assert " led)" not in result.output
 
 
+@pytest.mark.parametrize("what", ["kind", "definition", "no election"])
+def test_the_list_of_events_calls_nothing_void_that_it_cannot_read(held, tmp_path, what):
+    original, elections = held
+    log, index = from_newer_version(original, elections["first"], what)
+    (export := tmp_path / "log").write_bytes(as_bytes(log.records()))
+    for result in (run("log", export), run("show", export, index)):
+        assert result.exit_code == 0, result.output
+        assert "(void" not in result.stdout
+        assert f"A newer version wrote entry {index}," in result.stderr
+
+
+def test_the_list_of_events_can_be_filtered_by_a_newer_kind(held, tmp_path):
+    original, elections = held
+    log, index = from_newer_version(original, elections["first"], "kind")
+    (export := tmp_path / "log").write_bytes(as_bytes(log.records()))
+    result = run("log", export, "--kind", "VotersImported")
+    assert result.exit_code == 0, result.output
+    assert [int(line.split()[0]) for line in result.stdout.splitlines()] == [index]
+    misspelt = run("log", export, "--kind", "VotersAded")
+    assert misspelt.exit_code == 2 and "did you mean VotersAdded" in misspelt.stderr
+
+
 def test_the_chain_of_a_skipped_election_is_still_verified(held):
     original, elections = held
     log, index = from_newer_version(original, elections["first"], "kind")
