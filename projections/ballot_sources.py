@@ -9,12 +9,14 @@ from msgspec.structs import replace
 
 from ..ledger.clock import system_time_us
 from ..ledger.decision import Refusal
-from ..ledger.format.base64url import b64
+from ..ledger.format.base64url import b64, unb64
 from ..voting import nomination_tables as n
 from ..voting.contests.checks import Checked, are_current, check_command, draft_in, rows_of
 from ..voting.contests.model import Nominee
 from ..voting.contests.sources import BallotSources, StoredDraft
+from ..voting.contests.unstated_limits import unstated_limits
 from ..voting.contests.words import ballot_words
+from ..voting.counting.seat_rules import SeatLimit
 from ..voting.definitions.draft import (
     ElectionDraft,
     decode_draft,
@@ -26,6 +28,7 @@ from ..voting.definitions.draft import (
 from ..voting.election.book import Denied
 from ..voting.election.nominations import ACCEPTED
 from ..voting.election.vote_opening import OpenMeetingVote
+from ..voting.further_rounds.standing import ContestStanding
 from ..voting.leading_rounds import PENDING
 from ..voting.life_cycle import CANCELLED, DRAFT
 from ..voting.nominations import CallText, OpenPosition, Profile, Reason
@@ -101,6 +104,21 @@ async def _nominees(connection: Connection, private: PrivateReader, host: bytes)
 
 async def read_positions(connection: Connection, private: PrivateReader, row: ElectionRow) -> Sequence[OpenPosition]:
     return (await read_sources(connection, private, row, with_nominees=False)).positions()
+
+
+async def read_unstated_limits(
+    connection: Connection, private: PrivateReader, standings: Sequence[ContestStanding]
+) -> list[list[SeatLimit]]:
+    """For each question, the caps that a further round would have to add for its new candidates."""
+    found = []
+    sources: BallotSources | None = None
+    for standing in standings:
+        first = unb64(standing.decision.rounds[0].election)
+        is_read = sources is not None and first in sources.drafts
+        if standing.can_continue and not is_read and (row := await queries.election(connection, first)):
+            sources = await read_sources(connection, private, row)
+        found.append(unstated_limits(sources, first, standing) if sources and standing.can_continue else [])
+    return found
 
 
 async def with_ballot(

@@ -123,7 +123,7 @@ async def _amend(
     row = await at_least_version(services, await services.ask(own_election, election, user), body.version or 0)
     before = await services.ask(services.draft, row)
     nominated, call = NO_NOMINATIONS, await services.ask(nominations.call, row.meeting or election)
-    if call and changes_contests(body) and not keeps_form:
+    if (call or before.across_meeting) and changes_contests(body) and not keeps_form:
         sources = await services.ask(read_sources, services.private, row)
         nominated = sources.nominations(election)
         before = sources.derived(election) if nominated.nominees else before

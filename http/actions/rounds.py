@@ -10,8 +10,10 @@ from msgspec.structs import replace
 from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...ledger.format.base64url import b64, unb64
 from ...projections import decisions, queries
+from ...projections.ballot_sources import read_unstated_limits
 from ...projections.rounds import later_rounds
-from ...voting.counting.seat_rules import Field, FurtherRound
+from ...voting.contests.unstated_limits import with_unstated_limits
+from ...voting.counting.seat_rules import Field, FurtherRound, SeatLimit
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.definition import MAX_OPTIONS
 from ...voting.definitions.draft import (
@@ -134,7 +136,8 @@ async def _drafted(
     if not (standings := family.questions(row.election)):
         raise Refused("NoSecondRound", f"there is no result yet: the election is {row.status}")
     chain = await services.ask(decisions.inputs_of, row)
-    asked = _questions(chain, b64(row.election), standings, body)
+    unstated = await services.ask(read_unstated_limits, services.private, standings)
+    asked = _questions(chain, b64(row.election), standings, unstated, body)
     voted_on = family.voted_on()
     free = {at: question for at, question in asked.items() if voted_on.isdisjoint(standings[at].decision.rounds)}
     with as_the_leader_would():
@@ -167,19 +170,22 @@ async def _drafted(
         unopposed=UNSET,
         vacancies=UNSET,
     )
-    if any(
-        not traits_of(question.method).is_motion for question in questions
-    ):  # Ids tell a respelled candidate from a new one.
+    if not all(traits_of(question.method).is_motion for question in questions):
+        # Ids tell a respelled candidate from a new one.
         draft = with_contests(draft, contests_of(draft))
     return amended_vote(draft, body) if row.meeting else amended(draft, body)
 
 
 def _questions(
-    chain: Chain, election: str, standings: Sequence[ContestStanding], body: SecondRoundBody
+    chain: Chain,
+    election: str,
+    standings: Sequence[ContestStanding],
+    unstated: Sequence[list[SeatLimit]],
+    body: SecondRoundBody,
 ) -> dict[int, Question]:
     """By the numbers of the questions that they continue."""
     for nomination in body.nominated or ():
-        _check_nomination(nomination, standings)
+        _check_nomination(nomination, standings, unstated)
     asked = {}
     for number, (place, standing) in enumerate(zip(chain.places[election], standings, strict=True)):
         counts, decision = chain.counts(place), standing.decision
@@ -187,7 +193,7 @@ def _questions(
             decision = with_field(counts, decision, [own.decision for own in standings[:number]], chain.one_office)
         nominated = {own.name: own.limits for own in body.nominated or () if own.question == number}
         if question := next_question(counts, decision, _plan_for(counts, body.plan), nominated):
-            asked[number] = as_defined(question)
+            asked[number] = as_defined(with_unstated_limits(question, standing, unstated[number], nominated))
     return asked
 
 
@@ -199,12 +205,15 @@ def _plan_for(counts: Sequence[Contest], plan: FurtherRound | None) -> FurtherRo
     return replace(plan, of=earlier[-1].get("of", UNSET)) if earlier else plan
 
 
-def _check_nomination(nomination: Nomination, standings: Sequence[ContestStanding]) -> None:
+def _check_nomination(
+    nomination: Nomination, standings: Sequence[ContestStanding], unstated: Sequence[list[SeatLimit]]
+) -> None:
     if not (0 <= nomination.question < len(standings) and seats_at_stake(standings[nomination.question].decision)):
         raise Refused(
             "NoSecondRound", f"{nomination.name!r} is nominated for a question whose next round fills no seat"
         )
-    if unknown := set(nomination.limits) - {limit.name for limit in standings[nomination.question].limits}:
+    limits = [*standings[nomination.question].limits, *unstated[nomination.question]]
+    if unknown := set(nomination.limits) - {limit.name for limit in limits}:
         raise Refused("BadDefinition", f"the question of {nomination.name!r} has no limit {min(unknown)!r}")
 
 

@@ -10,6 +10,7 @@ from msgspec.structs import asdict
 from ...ledger.format.frame import parse_frame, read_u64
 from ...projections import franchises, paper, queries
 from ...projections.anonymity import sets_of
+from ...projections.ballot_sources import read_unstated_limits
 from ...projections.result_notes import most_votes, silent_voters
 from ...projections.results import load_result
 from ...projections.rows import Connection
@@ -120,6 +121,9 @@ class ResultsView(ResultRecord, msgspec.Struct, frozen=True, kw_only=True):
         list[Decision] | None,
         doc("For the committee of an election that keeps the seating rules of 0.4, if today's decide otherwise."),
     ] = None
+    unstated_limits: Annotated[
+        list[list[SeatLimit]], doc("For the committee: caps that restricted nobody so far, but bind new candidates.")
+    ] = []
     statements: Annotated[
         list[list[StatementView]],
         doc("The result in words and in reading order: for each question, and then for each of `unopposed`."),
@@ -192,6 +196,7 @@ async def results_of(
         in_open_round=family.in_open_round(row.election),
         limits=[own.limits for own in standings],
         corrected_decision=corrected_decision(standings) if for_committee else None,
+        unstated_limits=await read_unstated_limits(connection, services.private, standings) if for_committee else [],
     )
 
 

@@ -11,7 +11,7 @@ from ballot.voting.definitions.draft import without_contests
 from ballot.voting.seating.decision_types import Ruling
 from tests.support import node
 from tests.support.coded import in_days
-from tests.support.drafting import contest, question, refused
+from tests.support.drafting import EMPLOYER, contest, employee, question, refused, winners
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -132,3 +132,20 @@ async def test_a_limited_key_changes_neither_a_round_nor_a_nominee(committee):
     ):
         assert (await refused(script.ask("PATCH", f"/api/elections/{vote.id}", change))).refusal == "OutOfScope"
     assert (await script.ask("PATCH", f"/api/elections/{nominated.id}", {"title": "AGM"})).json()["title"] == "AGM"
+
+
+async def test_a_limit_that_restricted_nobody_binds_new_candidates(committee):
+    staff = [
+        employee(name, employer)
+        for name, employer in {"Ada": "Acme", "Bo": "Birch", "Cy": "Cedar", "Di": "Dale"}.items()
+    ]
+    first = await committee.opened(
+        contests=[contest("Board", *staff, rules={"seats": 3, "ties": "open"}, details=[EMPLOYER])]
+    )
+    results = await first.count({"Ada": 7, "Bo": 3, "Cy": 3, "Di": 3})
+    assert {"name": "Employer: Acme", "candidates": ["Ada"], "at_most": 1} in results["unstated_limits"][0]
+    refusal = await refused(first.post("/second-round", nominated=[{"name": "Eve", "limits": ["Employer: Acme"]}]))
+    assert refusal.cause == "candidate_barred"
+    second = await first.make("/second-round", nominated=[{"name": "Eve", "limits": ["Employer: Birch"]}])
+    await second.open()
+    assert winners(await second.count({"Eve": 7, "Bo": 6, "Cy": 2})) == [["Ada", "Eve", "Cy"]]

@@ -79,3 +79,29 @@ async def test_the_review_asks_about_a_name_until_it_is_told(committee):
         office["candidates"][0]["person"] = person
     review = await vote.post("/review", contests=offices)
     assert (review["near_matches"], review["people"]) == ([], [])
+
+
+async def test_a_nominee_keeps_one_name_in_a_meeting_after_a_repeat(committee):
+    meeting = await committee.meeting(("Eva Lund", "Bo", "Cy"), one_office=True)
+    chair = await committee.add_vote(meeting, contests=[contest("Chair", nominations={})])
+    clerk = await committee.add_vote(meeting, contests=[contest("Clerk", nominations={})])
+    await chair.nominate([["Eva Lund", "Bo"], [{"name": "Dr Eva Lund", "member": "Eva Lund"}, "Cy"]])
+    await chair.open()
+    chair = await chair.make("/annul", reason="Too early.")
+    await chair.open()
+    await chair.count({"Eva Lund": 7})
+    assert (await refused(clerk.open())).cause == "holds_office"
+
+
+async def test_a_name_that_changes_in_one_vote_of_a_meeting_is_noticed(committee):
+    meeting = await committee.meeting(one_office=True)
+    chair = await committee.add_vote(
+        meeting, contests=[contest("Chair", {"name": "Eva Muller", "person": "eva"}, "Bo")]
+    )
+    clerk = await committee.add_vote(meeting, questions=[question("Clerk", "Eva Muller", "Cy")])
+    await chair.open()
+    await chair.count({"Eva Muller": 7})
+    assert (await refused(clerk.patch(questions=[question("Clerk", "Eva Mueller", "Cy")]))).cause == "unclear_person"
+    await clerk.patch(contests=[contest("Clerk", {"name": "Eva Mueller", "person": "eva"}, "Cy")])
+    assert texts(await clerk.post("/review")) == [["Eva Mueller", "Eva Muller"]]
+    assert (await refused(clerk.open())).cause == "two_spellings"

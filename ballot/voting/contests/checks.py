@@ -24,7 +24,7 @@ from ..nominations import CallText
 from ..rulings import misfit
 from ..seating.decision_types import Decision, Ruling
 from ..state import Place, View
-from .ballot import check_people
+from .ballot import check_people, is_given_by_server
 from .names import same_key
 from .positions import announced
 from .sources import BallotSources, on_ballot
@@ -193,13 +193,26 @@ def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDr
 
 def _require_same_spellings(sources: BallotSources, election: bytes, opened: ElectionDraft) -> None:
     """The counts of a meeting's votes know people only by their exact names."""
-    ballots = [sources.drafts[vote].fixed for vote in sources.other_offices(election)]
-    printed = [name for ballot in ballots if ballot for name in on_ballot(ballot)]
+    ballots = {vote: ballot for vote in sources.other_offices(election) if (ballot := sources.drafts[vote].fixed)}
+    printed = [name for ballot in ballots.values() for name in on_ballot(ballot)]
     spellings = {same_key(name): name for name in printed}
+    earlier = {person: name for vote in ballots for name, person in _stated_people(sources, vote).items()}
+    people = _stated_people(sources, election) if earlier else {}
     for name in on_ballot(opened):
-        if name not in printed and (other := spellings.get(same_key(name))):
+        other = spellings.get(same_key(name)) or earlier.get(people.get(name, ""), name)
+        if name not in printed and other != name:
             detail = f"{name!r} stood as {other!r} in an earlier vote: use that spelling, or tell the two apart"
             raise DefinitionError(detail, cause="two_spellings", values={"name": name, "other": other})
+
+
+def _stated_people(sources: BallotSources, vote: bytes) -> dict[str, str]:
+    """Each name's `person`, if a nomination or the organiser chose it. Only then does it mean the same elsewhere."""
+    candidates = (candidacy.candidate for candidacy in sources.ballot(vote).candidacies)
+    return {
+        candidate.name: candidate.person
+        for candidate in candidates
+        if candidate.person and not is_given_by_server(candidate.person.partition(".")[0])
+    }
 
 
 def require_no_office_holder(

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from difflib import get_close_matches
 from itertools import combinations
 
 from msgspec import UNSET, Struct
@@ -111,6 +112,12 @@ def _near_pairs(mentions: Iterable[Mention]) -> list[tuple[Mention, Mention]]:
     return list(dict.fromkeys(pair for group in groups.values() for pair in combinations(group, 2)))
 
 
+def _is_variant(name: str, other: str) -> bool:
+    """Whether one only adds words to the other, or differs in a letter or two."""
+    fewer, more = sorted((set(same_key(text).split()) for text in (name, other)), key=len)
+    return fewer <= more or bool(get_close_matches(same_key(name), [same_key(other)], cutoff=0.85))
+
+
 def _near_names(
     election: str, candidacies: Sequence[DraftCandidacy], people: Sequence[list[Mention]], elsewhere: Sequence[Mention]
 ) -> Iterator[NearMatch]:
@@ -122,7 +129,11 @@ def _near_names(
         if candidacy.candidate.person and not is_given_by_server(candidacy.candidate.person)
     }
     asked = set()
-    for first, second in _near_pairs([*(_mention(election, candidacy) for candidacy in candidacies), *elsewhere]):
+    here = [_mention(election, candidacy) for candidacy in candidacies]
+    # No id links a meeting's votes, so a name that was corrected in only one of them is asked about too.
+    unmatched = [mention for mention in elsewhere if mention not in person_at]
+    respelled = [(first, second) for first in here for second in unmatched if _is_variant(first.text, second.text)]
+    for first, second in (*_near_pairs([*here, *elsewhere]), *respelled):
         are_rivals = (first.election, first.contest) == (second.election, second.contest)
         is_known = are_rivals or person_at.get(first) == person_at.get(second) or {first, second} <= stated
         texts = frozenset((first.text, second.text))

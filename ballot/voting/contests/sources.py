@@ -179,7 +179,18 @@ class BallotSources:
         rows.sort(key=lambda own: own[0].position, reverse=True)
         printed = {key: name for vote in votes for key, name in vote.printed.items()}
         rows.sort(key=lambda own: own[1].id in printed)  # A ballot that was opened cannot change.
-        return {nominee.person: printed.get(nominee.id, nominee.name) for _, nominee in rows if nominee.person}
+        names = {nominee.person: printed.get(nominee.id, nominee.name) for _, nominee in rows if nominee.person}
+        live = [stored for stored in self.drafts.values() if stored.can_elect]
+        fixed = {nominee.person for row, nominee in rows if votes[row.position].fixed and votes[row.position].can_elect}
+        # A repeat lists its nominees by name, and the votes that are still to come follow it.
+        listed = [
+            candidate for stored in live for contest in stored.draft.contests or () for candidate in contest.candidates
+        ]
+        nominated = {nominee.id for _, nominee in self.nominees}
+        repeated = [candidate for candidate in listed if candidate.id in nominated and not candidate.nominated]
+        return names | {
+            candidate.person: candidate.name for candidate in repeated if candidate.person in names.keys() - fixed
+        }
 
     def contests(self, election: bytes) -> list[DraftContest]:
         draft = self.drafts[election].draft

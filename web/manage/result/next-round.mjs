@@ -58,8 +58,9 @@ const namesIn = (typed = "") => [...new Set(typed.split("\n").map((name) => name
  */
 function limitFields(form, results, number) {
   const plan = form.values;
+  const binding = [...(results.limits?.[number] ?? []), ...(results.unstated_limits?.[number] ?? [])];
   /** @type {[string, unknown][]} */
-  const limits = (results.limits?.[number] ?? []).map(({ name }) => [name, asWritten(name)]);
+  const limits = binding.map(({ name }) => [name, asWritten(name)]);
   return (limits.length ? namesIn(plan.names[number]) : []).map((name, at) => {
     const key = `${number} ${name}`;
     const tick = (/** @type {string[]} */ ticked) => form.set({ limits: { ...plan.limits, [key]: ticked } });
