@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from .contests.names import same_key
 from .counting.withdrawal import can_withdraw
 from .definitions.question import Question
-from .write_in import normal_form
 
 
 class UnknownCandidate(ValueError):
@@ -21,7 +21,7 @@ class Candidate(NamedTuple):
 
 
 def find_candidate(questions: Sequence[Question], name: str, question: int | None = None) -> Candidate:
-    """Case and spaces matter only where two names differ in nothing else. Raises UnknownCandidate.
+    """Case, spaces and apostrophes matter only where names differ in nothing else. Raises UnknownCandidate.
 
     >>> find_candidate([Question("Chair?", "plurality", ["Ada Berg", "Bo"], 1)], "ada  berg")
     Candidate(question=0, option=0, name='Ada Berg')
@@ -35,11 +35,11 @@ def find_candidate(questions: Sequence[Question], name: str, question: int | Non
         if question in (None, number)
     ]
     candidates = [entry for entry in listed if can_withdraw(questions[entry.question], entry.option)]
-    alike = [entry for entry in candidates if normal_form(entry.name) == normal_form(name)]
+    alike = [entry for entry in candidates if same_key(entry.name) == same_key(name)]
     match [entry for entry in alike if entry.name == name] or alike:
         case [found]:
             return found
-        case [] if any(normal_form(entry.name) == normal_form(name) for entry in listed):
+        case [] if any(same_key(entry.name) == same_key(name) for entry in listed):
             raise UnknownCandidate(f"{name!r} is an answer, and no candidate who could withdraw")
         case []:
             names = ", ".join(dict.fromkeys(entry.name for entry in candidates)) or "none"

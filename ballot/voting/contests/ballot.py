@@ -123,7 +123,8 @@ def derive_ballot(
             is_contested = True
         if is_contested:
             needs_fitting = has_details or (rule is not None and len(people) <= contest.seats)
-            ballot.ask(contest, question_of(fitted(contest) if needs_fitting else contest))
+            asked = with_marks_fitted(contest) if rule else contest
+            ballot.ask(contest, question_of(fitted(contest) if needs_fitting else asked))
         for person in people if asks_yes_no else ():
             ballot.ask(contest, yes_no_question(contest, person, nominations.words(language)), person)
         if rule and (nominations.is_confirmed or not contest.nominations):
@@ -277,6 +278,15 @@ def has_ordinary_ballot(contest: DraftContest, nominations: Nominations) -> bool
     return is_ordinary or len(set(_labels_taken(contest))) > 1
 
 
+def with_marks_fitted(contest: DraftContest) -> DraftContest:
+    """With no more ranks that give points, and no more choices, than the ballot has lines."""
+    options = sum(not candidate.declared for candidate in contest.candidates)
+    rules = dict(contest.rules)
+    if isinstance(points := rules.get("points"), list):
+        rules["points"] = points[:options]
+    return replace(contest, rules=rules, max_choices=min(contest.max_choices, options + contest.write_ins))
+
+
 def fitted(contest: DraftContest) -> DraftContest:
     """With no more seats and choices than candidates, and only the limits that can change a result.
 
@@ -288,13 +298,13 @@ def fitted(contest: DraftContest) -> DraftContest:
         vacant -= (unclaimed := min(vacant, _shortfall(limit)))
         if (reserved := (limit.at_least or 0) - unclaimed) or (_is_exceeded(limit) and (limit.at_most or 0) < seats):
             limits.append(replace(limit, at_least=reserved or UNSET, unfilled=limit.unfilled if reserved else UNSET))
-    options = sum(not candidate.declared for candidate in contest.candidates)
+    contest = with_marks_fitted(contest)
     rules = contest.rules | {"limits": msgspec.to_builtins(limits)}
-    for rule, length in (("terms", seats), ("seat_names", seats), ("points", options)):
-        if isinstance(values := rules.get(rule), list):
-            rules[rule] = values[:length]
+    for rule in ("terms", "seat_names"):
+        if isinstance(labels := rules.get(rule), list):
+            rules[rule] = labels[:seats]
     is_list = contest.method not in METHODS or METHODS[contest.method].form is Form.LIST
-    choices = min(contest.max_choices, options + contest.write_ins) if is_list else 0
+    choices = contest.max_choices if is_list else 0
     return with_seats(replace(contest, rules=rules, max_choices=choices), seats)
 
 

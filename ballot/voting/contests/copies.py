@@ -16,13 +16,11 @@ from ..counting.withdrawal import Withdrawn, rules_among
 from ..definitions.draft import DraftChange, ElectionDraft, amended, contests_of, with_contests, without_contests
 from ..definitions.one_office import OneOffice, among
 from ..definitions.question import DefinitionError
-from .ballot import derive_ballot, has_ordinary_ballot, introduced, with_candidates, with_nominees
-from .entering import as_listed, without_nominees
-from .model import NO_NOMINATIONS, DraftCandidate, DraftContest, Nominations, as_question, with_terms
-from .names import same_key
-from .renaming import CandidateId, check_withdrawals
+from .ballot import derive_ballot, has_ordinary_ballot, introduced, with_candidates, with_marks_fitted, with_nominees
+from .entering import as_listed, with_ids, without_nominees
+from .model import NO_NOMINATIONS, DraftCandidate, DraftContest, Nominations, YesNo, as_question
+from .renaming import CandidateId, check_withdrawals, still_listed
 from .sources import BallotSources
-from .yes_no import yes_no_rules
 
 Purpose = Literal["correction", "copy"]
 """A meeting's repeat is a correction, and the saved file is a copy."""
@@ -103,7 +101,7 @@ def new_draft(original: Original, purpose: Purpose, change: DraftChange | None =
         return amended(with_contests(settings, contests), change)
     if change.contests is not UNSET:
         _require_no_nominations(change.contests)
-        listed = _without(change.contests, _still_listed(change.contests, contests, gone))
+        listed = _without(with_ids(change.contests), still_listed(change.contests, contests, gone))
         return amended(with_contests(settings, contests), replace(change, contests=listed))
     if change.questions and change.one_office:
         change = replace(change, one_office=among(change.one_office, change.questions))
@@ -151,18 +149,19 @@ def _with_nominees_typed(original: Original, purpose: Purpose) -> list[DraftCont
 def _typed(contest: DraftContest, nominations: Nominations) -> DraftContest:
     accepted = nominations.accepted(contest)
     asked = {detail.key for detail in contest.terms.details}
-    shared = contest.terms.yes_no
-    if shared.rules:
-        shared = replace(shared, rules=yes_no_rules(contest.rules, shared.rules))
 
     def listed(candidate: DraftCandidate) -> DraftCandidate:
         details = {key: answer for key, answer in candidate.details.items() if answer and key in asked}
-        yes_no = replace(shared, **msgspec.to_builtins(candidate.yes_no))
-        return replace(candidate, nominated=False, details=details, yes_no=yes_no)
+        return replace(candidate, nominated=False, details=details)
 
     text = contest.text if has_ordinary_ballot(with_nominees(contest, accepted), nominations) else contest.title
     typed = replace(
-        contest, text=text, nominations=None, details=contest.terms.details, if_unopposed=nominations.unopposed
+        contest,
+        text=text,
+        nominations=None,
+        details=contest.terms.details,
+        yes_no=None if contest.terms.yes_no == YesNo() else contest.terms.yes_no,
+        if_unopposed=nominations.unopposed,
     )
     return _among(typed, list(map(listed, contest.candidates)))
 
@@ -215,19 +214,6 @@ def _without_unpublished_profiles(draft: ElectionDraft, original: Original) -> l
 # -- those who no longer stand
 
 
-def _still_listed(
-    sent: Sequence[DraftContest], held: Sequence[DraftContest], gone: set[CandidateId]
-) -> set[CandidateId]:
-    """A replacement may have been given the free id of somebody who withdrew, so the name must agree too."""
-
-    def named(contests: Sequence[DraftContest]) -> set[tuple[CandidateId, str]]:
-        return {
-            ((contest.id, person.id), same_key(person.name)) for contest in contests for person in contest.candidates
-        }
-
-    return gone & {key for key, _ in named(sent) & named(held)}
-
-
 def _without(contests: Sequence[DraftContest], gone: set[CandidateId]) -> list[DraftContest]:
     """An office keeps its seats, however few candidates are left.
 
@@ -255,13 +241,11 @@ def _among(contest: DraftContest, candidates: list[DraftCandidate]) -> DraftCont
     contest = with_candidates(contest, candidates)
     if contest.details:
         return contest  # Its ballot is fitted to the candidates whenever it is derived.
-    lines = max(contest.seats, sum(not candidate.declared for candidate in candidates))
     limits = [limit for limit in limits_of(as_question(contest.rules)) if limit.candidates or limit.at_least]
-    rules = contest.rules | {"limits": msgspec.to_builtins(limits)}
-    if isinstance(points := rules.get("points"), list):
-        rules["points"] = points[:lines]
-    choices = min(contest.max_choices, lines + contest.write_ins)
-    return with_candidates(replace(contest, rules=rules, max_choices=choices), candidates)
+    contest = with_candidates(
+        replace(contest, rules=contest.rules | {"limits": msgspec.to_builtins(limits)}), candidates
+    )
+    return contest if NO_NOMINATIONS.rule_for(contest) else with_marks_fitted(contest)
 
 
 # -- next year's
@@ -280,8 +264,10 @@ def _for_next_time(contests: Sequence[DraftContest], original: Original) -> Iter
             and (position := positions.get(contest.id))
         ):
             text = position.text if contest.text == position.title else contest.text
-            terms = with_terms(position, details=contest.details).nominations
-            contest = replace(contest, text=text, nominations=terms, details=[], if_unopposed=None, unopposed=False)
+            terms = replace(contest.terms, title=position.terms.title)
+            contest = replace(
+                contest, text=text, nominations=terms, details=[], yes_no=None, if_unopposed=None, unopposed=False
+            )
         if contest.nominations:
             contest = without_nominees(contest)
         elif contest.unopposed or (contest.if_unopposed and contest.id not in asked):

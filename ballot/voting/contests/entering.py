@@ -1,7 +1,7 @@
 """Checks the contests that an organiser enters, and brings them into the form that a draft stores."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
@@ -15,6 +15,7 @@ from ..definitions.question import DefinitionError, checking
 from .ballot import (
     DraftCandidacy,
     fitted,
+    is_given_by_server,
     needs_a_vote,
     people_of,
     question_of,
@@ -35,15 +36,28 @@ from .model import (
     translated,
     with_terms,
 )
+from .names import same_key
 
 
 def stored_contests(contests: Sequence[DraftContest], nominations: Nominations) -> list[DraftContest]:
     """Everything gets an id, and no text of a nomination is kept. Raises DefinitionError."""
-    ids, whole = completed_ids("c", [contest.id for contest in contests], nominations.nominees), []
-    for number, (contest, key) in enumerate(zip(contests, ids, strict=True)):
+    whole = []
+    for number, contest in enumerate(with_ids(contests, nominations.nominees)):
         with checking(f"/contests/{number}", repr(contest.title[:MAX_NAME])):
-            whole.append(_checked(replace(contest, id=key), nominations))
+            whole.append(_checked(contest, nominations))
     return [_without_profiles(contest, nominations) for contest in _with_people(whole)]
+
+
+def with_ids(contests: Sequence[DraftContest], taken: Iterable[str] = ()) -> list[DraftContest]:
+    """Every contest and candidate gets an id. No contest gets one that is `taken`. Raises DefinitionError."""
+    contest_ids = completed_ids("c", [contest.id for contest in contests], taken)
+    completed = []
+    for number, contest in enumerate(contests):
+        with checking(f"/contests/{number}", repr(contest.title[:MAX_NAME])):
+            ids = completed_ids("k", [candidate.id for candidate in contest.candidates])
+        candidates = [replace(candidate, id=key) for candidate, key in zip(contest.candidates, ids, strict=True)]
+        completed.append(replace(contest, id=contest_ids[number], candidates=candidates))
+    return completed
 
 
 def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
@@ -52,8 +66,8 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
         contest = with_terms(
             contest, edits={key: edit for key, edit in edits.items() if known.get(key) == edit.version}
         )
-    ids = completed_ids("k", [candidate.id for candidate in contest.candidates])
-    candidates = [replace(candidate, id=key) for candidate, key in zip(contest.candidates, ids, strict=True)]
+    candidates = contest.candidates
+    ids = [candidate.id for candidate in candidates]
     if any(candidate.nominated and candidate.id not in known for candidate in candidates):
         raise DefinitionError("a nominated candidate has no nomination for this contest", field="/candidates")
     candidates = [replace(own, nominated=True, declared=False) if own.id in known else own for own in candidates]
@@ -63,6 +77,8 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
     contest = replace(contest, candidates=sorted(candidates, key=lambda candidate: candidate.declared), rules=rules)
     if contest.nominee and not traits_of(contest.method).is_motion:
         raise DefinitionError("only a motion has a nominee", field="/nominee")
+    if contest.yes_no and not contest.if_unopposed:
+        raise DefinitionError("yes_no needs if_unopposed, and that of nominees goes into nominations", field="/yes_no")
     if contest.nominations or contest.unopposed:
         _check_position(contest)
     elif nominations.rule_for(contest) and sum(map(contest.is_person, candidates)) <= contest.seats:
@@ -156,6 +172,21 @@ def _with_people(contests: Sequence[DraftContest]) -> list[DraftContest]:
         replace(own, candidates=[replace(it, person=found.get((own.id, it.id), it.person)) for it in own.candidates])
         for own in contests
     ]
+
+
+def without_evident_people(contests: Sequence[DraftContest]) -> list[DraftContest]:
+    """Leaves out each `person` that the names imply, so that a name which is replaced in a file is somebody else."""
+    named = {(candidate.person, same_key(candidate.name)) for contest in contests for candidate in contest.candidates}
+    spellings = Counter(person for person, _ in named)
+    bearers = Counter(name for _, name in named)
+    evident = {
+        person for person, name in named if is_given_by_server(person) and spellings[person] == bearers[name] == 1
+    }
+
+    def written(candidate: DraftCandidate) -> DraftCandidate:
+        return replace(candidate, person="") if candidate.person in evident else candidate
+
+    return [replace(contest, candidates=list(map(written, contest.candidates))) for contest in contests]
 
 
 def _recorded_person(candidacies: Sequence[DraftCandidacy]) -> str:

@@ -119,7 +119,8 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
 
     `if_unopposed`: if there are seats for all its candidates, each faces a `yes_no` vote, is `elected` without one, or
     stands on the ordinary `ballot`. Other seats stay vacant. If it is left out, the ballot is ordinary, and needs a
-    candidate for each seat. With `nominations`, the call's rule applies instead.
+    candidate for each seat. With `nominations`, the call's rule applies instead. `yes_no`: with `if_unopposed`, what
+    is special about all of its Yes/No votes.
     """
 
     text: str
@@ -139,6 +140,7 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
     nominee: str = ""
     details: Details = []
     if_unopposed: IfUnopposed | None = None
+    yes_no: YesNo | None = None
 
     @property
     def seats(self) -> int:
@@ -146,7 +148,10 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
 
     @property
     def terms(self) -> NominationTerms:
-        return self.nominations or NominationTerms(details=self.details)
+        if self.nominations:
+            return self.nominations
+        terms = NominationTerms(details=self.details)
+        return replace(terms, yes_no=self.yes_no) if self.yes_no else terms
 
     @property
     def title(self) -> str:

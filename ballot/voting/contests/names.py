@@ -46,6 +46,16 @@ def are_similar(name: str, other: str) -> bool:
     return SequenceMatcher(None, " ".join(_words(name)), " ".join(_words(other))).ratio() > 1 / 2
 
 
+def is_part_of_name(name: str, other: str) -> bool:
+    """Whether one of them has all the words of the other.
+
+    >>> is_part_of_name("Lea Schneider", "Lea"), is_part_of_name("Lea", "Leandra")
+    (True, False)
+    """
+    fewer, more = sorted((set(_words(name)), set(_words(other))), key=len)
+    return bool(fewer) and fewer <= more
+
+
 def may_be_respelled(name: str, other: str) -> bool:
     """Whether each word of one name has its like in the other.
 

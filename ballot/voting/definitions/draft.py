@@ -9,7 +9,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from ..contests.ballot import check_people, derive_ballot, one_office_of
-from ..contests.entering import stored_contests
+from ..contests.entering import stored_contests, without_evident_people
 from ..contests.from_questions import Revision, contest_of, unopposed_contests, with_one_office, with_unopposed
 from ..contests.model import (
     MAX_SUPPORTERS,
@@ -281,7 +281,7 @@ def body_of(draft: ElectionDraft) -> DraftBody:
         counts_at=to_time(draft.counts_us or 0),
         scheme=draft.scheme or DEFAULT_SCHEME,
         one_office=bool(draft.one_office),
-        contests=contests_of(draft),
+        contests=without_evident_people(contests_of(draft)),
     )
 
 
@@ -358,7 +358,8 @@ def _amended_contests(draft: ElectionDraft, change: DraftChange, nominations: No
         revised = revision.apply(questions, change.question_ids or ())
         if not change.question_ids:
             check_details(contests, revised, questions)
-            if draft.one_office and change.one_office is not False and not draft.first_round:
+            has_one_office = draft.one_office if change.one_office is UNSET else change.one_office
+            if has_one_office and not draft.first_round:
                 check_offices(contests, revised, nominations, change.one_office or False)
         contests = revised
     if change.contests is UNSET and change.unopposed is not UNSET and change.unopposed != (draft.unopposed or []):

@@ -6,7 +6,7 @@ import { MOST_POINTS } from "../../lib/counting/limits.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { isCount, typedAmount, typedShare } from "./amounts.mjs";
-import { kindOf, linesOf, seatsOf, standing } from "./contest.mjs";
+import { confirmationOf, kindOf, linesOf, seatsOf, standing } from "./contest.mjs";
 import { isInDoubt, sameKey } from "./people.mjs";
 import { isFittedByNodes, pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
 
@@ -109,10 +109,10 @@ function* inMajority(contest, rules, part, prefix) {
 
 /** @param {Contest} contest @returns {Generator<Finding>} */
 function* inRules(contest) {
-  const { method, rules, nominations } = contest;
+  const { method, rules } = contest;
   const tidy = tidyRules(contest);
   yield* inMajority(contest, rules, "majority", "");
-  yield* inMajority(contest, nominations?.yes_no?.rules ?? {}, "confirmation", "");
+  yield* inMajority(contest, confirmationOf(contest) ?? {}, "confirmation", "");
   for (const [at, round] of (rules.further_rounds ?? []).entries())
     yield* inMajority(contest, round, "further_rounds", `round${at}`);
   if (rules.further_rounds && !canStayOpen(contest)) yield ["further_rounds", "rounds", "rounds.needless"];

@@ -16,7 +16,8 @@ import { tidyRules } from "./tidy.mjs";
  * @typedef {Record<string, any>} Rules
  * @typedef {{id: string, text: string, method: string, candidates: Candidate[], max_choices: number, rules: Rules,
  *   grades: string[], write_ins: number, full_text: string, shuffle: boolean, groups: string[], details: Detail[],
- *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot", aside?: Contest}} Contest
+ *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot",
+ *   yes_no?: Record<string, any>, aside?: Contest}} Contest
  *   `aside` is what it was before it became a motion, or stopped being one.
  * @typedef {"motion" | "people" | "things"} Kind
  */
@@ -48,6 +49,8 @@ export const kindOf = ({ method, rules }) => (traitsOf(method).isMotion ? method
 export const linesOf = ({ candidates, rules }) => candidates.filter(({ id }) => id !== rules.none_of_these);
 /** @param {Contest} contest */
 export const standing = (contest) => linesOf(contest).filter(({ name }) => name.trim());
+/** The rules that only its Yes/No votes have. @param {Contest} contest */
+export const confirmationOf = (contest) => (contest.nominations ?? contest).yes_no?.rules;
 /** Whether anything was typed. A motion comes with its answers. @param {Contest} contest */
 export const isBegun = (contest) =>
   Boolean(

@@ -9,7 +9,7 @@ import { amount, conditions, majoritySentence, noneLabel, seatSentences, USUAL_N
 import { menu } from "../choices.mjs";
 import { candidateTable, changeCandidate } from "./candidates.mjs";
 import { canStayOpen, takesConditions } from "./checks.mjs";
-import { kindOf, newCandidate, newId, seatsOf, standing, withRules } from "./contest.mjs";
+import { confirmationOf, kindOf, newCandidate, newId, seatsOf, standing, withRules } from "./contest.mjs";
 import { newPart, spliced } from "./form.mjs";
 import { addRounds, majorityFields, quorumFields, quorumOf, readBack, roundFields } from "./majority.mjs";
 import { questionOf, tidyRules } from "./tidy.mjs";
@@ -62,7 +62,8 @@ const labelForEachSeat = (rule) => ({
 /** @param {ContestForm} form @param {Rules | undefined} rules */
 const setConfirmation = (form, rules) => {
   const { nominations } = form.contest;
-  form.change({ nominations: { ...nominations, yes_no: { ...nominations?.yes_no, rules } } });
+  const change = { yes_no: { ...(nominations ?? form.contest).yes_no, rules } };
+  form.change(nominations ? { nominations: { ...nominations, ...change } } : change);
 };
 
 /** @param {ContestForm} form */
@@ -174,18 +175,18 @@ const RULES = {
       (contest.candidates = contest.candidates.filter(({ id }) => id !== contest.rules.none_of_these)),
   },
   confirmation: {
-    fits: ({ nominations }) => Boolean(nominations),
-    isUsed: ({ nominations }) => Boolean(nominations?.yes_no?.rules),
+    fits: (contest) => Boolean(contest.nominations ?? contest.yes_no),
+    isUsed: (contest) => Boolean(confirmationOf(contest)),
     add: (form) => setConfirmation(form, { needs: ">1/2" }),
     fields: (form) => {
-      const { rules } = form.contest.nominations?.yes_no ?? {};
+      const rules = confirmationOf(form.contest);
       return majorityFields(form, rules, (changes) => setConfirmation(form, withRules(rules, changes)), {
         method: "motion",
       });
     },
     summary: ({ contest, inMeeting }) =>
       majoritySentence(
-        { method: "motion", rules: tidyRules({ method: "motion", rules: contest.nominations?.yes_no.rules }) },
+        { method: "motion", rules: tidyRules({ method: "motion", rules: confirmationOf(contest) }) },
         inMeeting,
       ),
     remove: (form) => setConfirmation(form, undefined),

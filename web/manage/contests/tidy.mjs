@@ -129,7 +129,7 @@ export function tidyContest({ aside: _, ...contest }) {
   const columns = details.map(({ id }) => id);
   const candidates = contest.candidates.map((own) => tidyCandidate(own, columns)).filter(({ name }) => name);
   const rules = translated(tidyRules(contest), (key) => candidates.find(({ id }) => id === key)?.id);
-  const { rules: confirming, ...yesNo } = contest.nominations?.yes_no ?? {};
+  const { rules: confirming, ...yesNo } = (contest.nominations ?? contest).yes_no ?? {};
   if (confirming) yesNo.rules = tidyRules({ method: "motion", rules: confirming });
   const most = traitsOf(contest.method).pointsByRank && rules.points ? rules.points.length : contest.max_choices;
   return {
@@ -141,6 +141,7 @@ export function tidyContest({ aside: _, ...contest }) {
     max_choices: isFittedByNodes(contest) ? most : Math.min(most, candidates.length + contest.write_ins),
     details: contest.nominations ? [] : details,
     nominations: contest.nominations && { ...contest.nominations, details, yes_no: yesNo },
+    ...(contest.yes_no && { yes_no: contest.nominations ? undefined : yesNo }),
   };
 }
 

@@ -5,6 +5,7 @@ import { limitsOf, profileOf, seeksSupport, stateKey, stateTag } from "../../nom
 import { asWritten, button, table } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { sameKey } from "../contests/people.mjs";
 import { hasDepartures } from "./departures.mjs";
 
 /** @import { Nomination, Position } from "../../nominate/profile.mjs" @import { List } from "./screen.mjs" */
@@ -64,8 +65,8 @@ function groupsOf({ label, at_least: isTick }, position, accepted) {
   const groups = new Map();
   for (const { name, confirmed_details: details } of accepted) {
     const answer = profileOf(position, { details: details ?? {} }).details[label];
-    const group = groups.get(answer.toLowerCase()) ?? { title: isTick ? label : `${label}: ${answer}`, names: [] };
-    if (answer) groups.set(answer.toLowerCase(), { ...group, names: [...group.names, name] });
+    const group = groups.get(sameKey(answer)) ?? { title: isTick ? label : `${label}: ${answer}`, names: [] };
+    if (answer) groups.set(sameKey(answer), { ...group, names: [...group.names, name] });
   }
   return [...groups.values()].sort((first, second) => first.title.localeCompare(second.title));
 }
