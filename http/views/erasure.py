@@ -96,8 +96,13 @@ async def found_people(services: Services, address: str) -> FoundPeople:
     return FoundPeople(list(found.values()))
 
 
-async def erasure_preview(services: Services, person: bytes, *, for_admin: bool) -> ErasurePreview:
-    """Notes and drafts are the committee's, so only an admin's preview searches them."""
+async def erasure_preview(
+    services: Services, person: bytes, *, for_admin: bool, may_read: bool = True
+) -> ErasurePreview:
+    """Notes and drafts are the committee's, so only an admin's preview searches them.
+
+    Somebody who `may_read` the log is told the titles in it. On a server for members, an outsider is not.
+    """
     tags = await known_tags(services, person)
     now_us = system_time_us()
     async with services.reading() as connection:
@@ -111,7 +116,7 @@ async def erasure_preview(services: Services, person: bytes, *, for_admin: bool)
         blocking |= {row.meeting for row in rows if row.meeting and row.election in blocking}
         elections = []
         for row in sorted(rows, key=lambda row: -row.drafted_at):
-            is_shown = bool(for_admin or row.eid or row.is_meeting or row.seat_of(person))
+            is_shown = bool(for_admin or row.seat_of(person) or (may_read and (row.eid or row.is_meeting)))
             blocks = row.election in blocking
             if (row.is_meeting or not row.meeting) and (is_shown or blocks):
                 title = (await stored_draft(connection, services.private, row)).title if is_shown else ""

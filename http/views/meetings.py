@@ -159,6 +159,8 @@ async def meeting_list(
     services: Services, req: Request, user: bytes, *, only_own: bool, archived: bool = False
 ) -> MeetingList:
     """With `only_own`, those whose committee has the user."""
+    if not await services.access.may_read(req):
+        return MeetingList([])
     found = []
     async with services.reading() as connection:
         for listed in await queries.meetings_seen(connection, user):

@@ -287,6 +287,29 @@ async def test_a_deleted_draft_makes_nobody_a_member_but_an_ended_meeting_does(c
     assert await refusals() == ["", *["MembersOnly"] * 4]
 
 
+async def test_no_route_shows_a_text_to_somebody_who_was_removed_or_whose_draft_was_deleted(club: Town) -> None:
+    society = await Society().begin(club, {"title": SECRET}, meeting=True, fields={"title": SECRET})
+    meeting = unb64(society.id)
+    await society.nominate("Cy Roy", statement=SECRET)
+    removed, listed = [await society.account(name) for name in ("Ada Berg", "Bo Muller")]
+    shown = await society.election()
+    paths = (await club.ask("GET", "/api/openapi.json")).json["paths"]
+    routes = {path: own["get"] for path, own in paths.items() if own.get("get", {}).get("x-who") == "user"}
+
+    async def routes_with_text(account):
+        addresses = {path: address_of(path, operation, shown) for path, operation in routes.items()}
+        return {path for path, address in addresses.items() if has_text(await club.ask("GET", address, account))}
+
+    assert await routes_with_text(listed) == {"/api/auth/erase", "/api/meetings", "/api/nominations/{election}/own"}
+    [voter] = [voter async for voter in club.organiser.voters(meeting, find="Ada")]
+    await club.organiser.remove_voter(meeting, unb64(voter["id"]))
+    await club.caught_up()
+    assert await routes_with_text(removed) == set()
+    await club.organiser.chair(meeting).end()
+    await club.caught_up()
+    assert await routes_with_text(listed) == set()
+
+
 async def test_a_moved_deadline_is_proven_without_a_login_so_that_a_late_receipt_holds(club: Town) -> None:
     voter = await club.voter()
     election = await club.open_for([voter.account.email], closes_at=in_days(1).isoformat())
