@@ -7,6 +7,7 @@ import { Component } from "../component.mjs";
 import { submitting } from "../form.mjs";
 import { NEW } from "../route.mjs";
 import { deleting } from "./deleting.mjs";
+import { audienceWords } from "./readers.mjs";
 
 export class Screen extends Component {
   view() {
@@ -44,8 +45,8 @@ export const AUDIENCES = ["everyone", "listed", "signed-in"];
 
 /** For a meeting, whose results are published as it goes. @param {Form} form */
 export function audienceField(form) {
-  const options = AUDIENCES.map((name) => [name, t(`about.audience.${name}`)]);
-  return textField(form, "audience", { hint: t(`about.audience.${form.draft.audience}.hint`), options });
+  const options = AUDIENCES.map((name) => [name, audienceWords(name).label]);
+  return textField(form, "audience", { hint: audienceWords(form.draft.audience).hint, options });
 }
 
 /** @param {Form} form */

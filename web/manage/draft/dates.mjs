@@ -10,6 +10,7 @@ import { Component } from "../component.mjs";
 import { Forecast } from "../dashboard/mail.mjs";
 import { submitting } from "../form.mjs";
 import { AUDIENCES, textField } from "./about.mjs";
+import { audienceWords, readReaders } from "./readers.mjs";
 
 /** @typedef {"opens_at" | "closes_at" | "counts_at"} TimeName */
 
@@ -23,8 +24,8 @@ export class Screen extends Component {
   #invalid = new Map();
   forecast = new Forecast(this.desk);
 
-  load() {
-    return this.forecast.load();
+  async load() {
+    await Promise.all([this.forecast.load(), readReaders()]);
   }
 
   view() {
@@ -65,12 +66,12 @@ export class Screen extends Component {
     const chosen = draft.counts_at ? "time" : draft.count_waits ? "organiser" : "close";
     /** @type {[string, string][]} */
     const options = ["close", "organiser", "time"].flatMap((when) =>
-      AUDIENCES.map((who) => [`${when} ${who}`, t(`publish.for.${who}`, { when: t(`publish.${when}`) })]),
+      AUDIENCES.map((who) => [`${when} ${who}`, audienceWords(who).labelAt(t(`publish.${when}`))]),
     );
     const hint = [
       t(`publish.${chosen}.hint`),
       mails ? t(chosen === "organiser" ? "publish.unmailed" : "publish.mailed") : "",
-      t(`about.audience.${draft.audience}.hint`),
+      audienceWords(draft.audience).hint,
     ].join(" ");
     const onInput = (/** @type {string} */ answer) => {
       const [when, audience] = answer.split(" ");

@@ -6,7 +6,7 @@ import { t } from "../../ui/i18n.mjs";
 
 let forMembers = false;
 
-/** Call it before `readersRow`. Throws Refused, NoAnswer. */
+/** Call it before `readersRow` and `audienceWords`. Throws Refused, NoAnswer. */
 export async function readReaders() {
   forMembers = await isForMembers();
 }
@@ -15,4 +15,17 @@ export async function readReaders() {
 export function readersRow({ contact }) {
   const readers = forMembers ? "readers.members" : "readers.anybody";
   return { label: t("readers"), text: t(contact ? `${readers}.contact` : readers) };
+}
+
+/**
+ * Describes an audience of the result page. On a server for members, none of them reaches beyond the members.
+ * @param {string} audience
+ */
+export function audienceWords(audience) {
+  const name = forMembers ? `members.${audience}` : audience;
+  return {
+    label: t(`about.audience.${name}`),
+    hint: t(`about.audience.${forMembers ? "members" : audience}.hint`),
+    labelAt: (/** @type {string} */ when) => t(`publish.for.${name}`, { when }),
+  };
 }

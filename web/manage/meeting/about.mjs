@@ -13,6 +13,7 @@ import { audienceField, languageField, textField } from "../draft/about.mjs";
 import { attachmentsField } from "../draft/attachments.mjs";
 import { deleting } from "../draft/deleting.mjs";
 import { blank, bodyOf, changes } from "../draft/draft.mjs";
+import { readReaders } from "../draft/readers.mjs";
 import { Form } from "../form.mjs";
 import { namingField } from "../questions/naming.mjs";
 import { address } from "../route.mjs";
@@ -35,6 +36,8 @@ export class Screen {
     /** @type {Form<Record<string, any>>} */
     this.form = new Form(desk, "", id, { ...draft, ...details, quorum: String(quorum ?? ""), quorum_by });
   }
+
+  load = readReaders;
 
   get draft() {
     return this.desk.draft ?? this.form.values;

@@ -2,6 +2,7 @@
 // Raised hands and paper slips in the room. One tap ticks a member off and notes a hand's answer, and closing the vote
 // records all of them. Slips are counted after the close.
 
+import { sortedById } from "../../lists/mixing.mjs";
 import { api, NoAnswer } from "../../ui/api.mjs";
 import { asWritten, button, choice, notice, progress } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -202,7 +203,8 @@ export class Hands {
     const form = this.#form;
     if (!form || !Object.keys(this.#unsent).length) return;
     const sendAll = async () => {
-      for (const member of this.#roll)
+      // Taps pile up while the network is away, and the log must not show the order of names.
+      for (const member of sortedById(this.#roll))
         if (form === this.#form && this.#unsent[member.id]) await this.#send(form, member);
     };
     this.#taps += 1;
