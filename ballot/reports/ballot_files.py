@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Set
 from decimal import Decimal
 
 from ..voting.counting import METHODS
-from ..voting.counting.conditions import MOTION, conditions_of
+from ..voting.counting.conditions import conditions_of
 from ..voting.counting.irv import OVERVOTED, SKIPPED
 from ..voting.counting.method import NO_NUMBER, Answer, Form, seats_of
 from ..voting.counting.result_types import Result
@@ -72,7 +72,7 @@ def as_csv(
         cells = dict(enumerate(names)) | {SKIPPED: "", OVERVOTED: "overvote"}
         marked = sorted({names[mark] for answer, _ in lines for mark in answer if mark >= 0})
         order_matters = question.rules or number is not None or marked in ([], [OTHER])
-        if question.method != MOTION and (withdrawn or (order_matters and marked != names)):
+        if not traits_of(question.method).is_motion and (withdrawn or (order_matters and marked != names)):
             lines += [((option,), "0") for option in range(len(names))]
     else:
         headings, cells = names, {NO_NUMBER: ""} | dict(enumerate(question.grades))

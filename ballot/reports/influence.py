@@ -11,7 +11,7 @@ from itertools import permutations
 from typing import Literal, Self
 
 from ..voting.counting.borda import points_of
-from ..voting.counting.conditions import MOTION, conditions_of, none_of
+from ..voting.counting.conditions import conditions_of, none_of
 from ..voting.counting.result_types import Result
 from ..voting.counting.score import max_score
 from ..voting.counting.seat_rules import (
@@ -129,12 +129,14 @@ class Doubt:
         if decision.verdict == "no_quorum" and len(decision.rounds) < 2:
             return "none"
         has_order_rules = bool({"limits", *SEAT_LABELS} & question.rules.keys() or reserves_wanted(question))
-        uses_order = question.method != MOTION and (has_order_rules or decision.passed_over or decision.recounts)
+        uses_order = not traits_of(question.method).is_motion and (
+            has_order_rules or decision.passed_over or decision.recounts
+        )
         if is_stable and not uses_order:
             return "none"
         if "abstention_ceiling" in question.rules or any(condition.group for condition in conditions_of(question)):
             return "unknown"
-        if question.method == MOTION or "conditions" in question.rules:
+        if traits_of(question.method).is_motion or "conditions" in question.rules:
             return "unknown" if uses_order else "possible"
         if not traits_of(question.method).sums:
             was_tied = decision.by_lot and len(decision.rounds) < 2
@@ -243,7 +245,7 @@ def across_offices(one_office: OneOffice, found: Sequence[tuple[Influence, Doubt
     """With one office each, another winner of an earlier office can change every later one."""
     influences, contested, is_in_doubt = list[Influence](), set[str | None](), False
     for own, doubt in found:
-        if not one_office or doubt.question.method == MOTION or is_about_things(doubt.question):
+        if not one_office or traits_of(doubt.question.method).is_motion or is_about_things(doubt.question):
             influences.append(own)
             continue
         affected = contested.intersection(person_of(one_office, name) for name in doubt.waiting_for_other_offices())
