@@ -16,6 +16,7 @@ _BEHIND = """
 select tag, election, voter, address_at,
        (select weight is not null from roll where election = roll_tags.election and voter = roll_tags.voter)
 from roll_tags where mailbox = %b order by tag, election"""
+_GROUP = """select coalesce(listed_group, "group") from roll where election = %b and voter = %b"""
 _VOTERS = "select election, voter from roll_tags where tag = %b"
 # A mistyped address may be a stranger's. With nothing beside it, it is taken along only if nothing else uses it.
 _CORRECTED = """
@@ -88,7 +89,12 @@ async def _members_behind(connection: Connection, private: PrivateReader, mailbo
     for tag, (_, voter) in first.items():
         one = listed.get(voter, NOBODY)
         rolls = frozenset(election for other, election, _, _, is_on_roll in rows if other == tag and is_on_roll)
-        members.append(_Member(tag, searchable(one.number), searchable(one.name), rolls))
+        election = next(election for other, election, own, *_ in rows if (other, own) == (tag, voter))
+        [group] = await column(connection, _GROUP, (election, voter))
+        name = one.name.removesuffix(f" ({group})")
+        if name != one.name:
+            rolls = frozenset()  # With a ballot for each group, one person has several rows on a roll.
+        members.append(_Member(tag, searchable(one.number), searchable(name), rolls))
     return members
 
 

@@ -43,6 +43,25 @@ _AT_ADDRESS = """
 (select distinct on (tag) voter from roll_tags where mailbox = %(tag)b order by tag)
 union all select user_id from accounts where tag = %(tag)b
 union all select user_id from trustee_tags where tag = %(tag)b"""
+_WAITING_ON = """
+select distinct person, due_us from waiting_erasures join roll_tags on voter = person
+where election = any(%b::bytea[])"""
+_IDS_ELSEWHERE = """
+select voter from elections, lateral (select voter from roll_tags
+                                      where election = elections.election and tag = %(tag)b offset 0) as listed
+where election <> all(%(elections)b::bytea[])
+union all select user_id from accounts where tag = %(tag)b
+union all select user_id from trustee_tags where tag = %(tag)b limit 1"""
+
+
+async def requests_to_renew(connection: Connection, private: PrivateReader, elections: list[bytes]) -> dict[bytes, int]:
+    """A waiting request knows its person by an id. For those on these rolls: their ids elsewhere, and the due time."""
+    renewed = {}
+    for person, due_us in await select(connection, _WAITING_ON, (elections,)):
+        for tag in await tags_to_erase(connection, private, person):
+            for other in await column(connection, _IDS_ELSEWHERE, {"tag": tag, "elections": elections}):
+                renewed[other] = due_us
+    return renewed
 
 
 async def people_at(connection: Connection, mailbox: bytes) -> list[bytes]:

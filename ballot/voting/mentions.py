@@ -21,6 +21,9 @@ _ADDRESS = rf"(?:{_LETTER}|_)[\w.+'%&-]{{0,63}}@{_LETTER}+(?:[.-]+{_LETTER}+)*"
 _TOKEN = re.compile(rf"{_ADDRESS}|{_WORD}|\S")
 _ACCENTS = re.compile(r"[\u0300-\u036f]")
 _TITLES = re.compile(r"^(?:\w{2,5}\.\s+)+(?=\S+\s+\S)")
+_BRACKETS = re.compile(r" \([^()]*\)$")
+_NUMBER_BEFORE = re.compile(r"\d(?:\.|st|nd|rd|th)? $")
+_NUMBER_AFTER = re.compile(r" \d")
 SHORTEST_DOUBT = 3
 FEW_WORDS = 50
 
@@ -39,12 +42,16 @@ def _phrase(text: str) -> Phrase:
 
 
 def _spellings(name: str) -> set[Phrase]:
-    """The name as a list has it, with the surname last, without titles, and with a genitive s."""
-    surname, _, given = name.partition(",")
+    """The name as a list has it, without a group in brackets, with the surname last, and without titles."""
+    bare = _BRACKETS.sub("", name)
+    surname, _, given = bare.partition(",")
     spoken = f"{given} {surname}".strip()
-    forms = {name, spoken, _TITLES.sub("", spoken)}
-    forms |= {f"{form}s" for form in forms if " " in form}
+    forms = {name, bare, spoken, _TITLES.sub("", spoken)}
     return {_phrase(form) for form in forms if sum(map(str.isalpha, form)) > 1}
+
+
+def _is_beside_number(text: str, start: int, end: int) -> bool:
+    return bool(_NUMBER_BEFORE.search(text, max(0, start - 4), start) or _NUMBER_AFTER.match(text, end))
 
 
 class Mentions:
@@ -71,7 +78,8 @@ class Mentions:
         pieces = []
         copied = 0
         for start, end, phrase in self._phrases(text):
-            if phrase not in self._others and self._is_whole(phrase, text[start:end]):
+            may_be_month = len(phrase) == 1 and phrase in self._names and _is_beside_number(text, start, end)
+            if phrase not in self._others and self._is_whole(phrase, text[start:end]) and not may_be_month:
                 pieces += [text[copied:start], self.mark]
                 copied = end
         return "".join([*pieces, text[copied:]])

@@ -48,7 +48,7 @@ def without_ballot(draft: bytes) -> bytes:
 class Redactor:
     """`ids` are the people's ids in the log. Drafts know them, and their nominations, by `candidate_ids`.
 
-    `is_published`: the ballot is public, so an id alone takes only what a nominee told the committee.
+    `is_published`: the ballot is public, so a candidate keeps the name that it shows.
     """
 
     mentions: Mentions
@@ -119,10 +119,8 @@ class Redactor:
         match fields:
             case {"name": str(name)} if self.mentions.occur_in(name):
                 return _without(fields, *_PROFILE)
-            case {"name": str()} if self._is_candidate(fields):
-                if self.is_published:
-                    return _without(fields, "details")
-                return _without(fields, *_PROFILE) | {"name": self.mentions.mark}
+            case {"name": str(name)} if self._is_candidate(fields):
+                return _without(fields, *_PROFILE) | {"name": name if self.is_published else self.mentions.mark}
             case {"options": list(options), "about": list(profiles)}:
                 pairs = zip(options, profiles, strict=False)
                 return fields | {"about": [{} if self.mentions.occur_in(name) else about for name, about in pairs]}

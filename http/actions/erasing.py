@@ -12,7 +12,7 @@ from ...projections import queries
 from ...projections.committee_mail import CommitteeMail
 from ...projections.erasing import needed_by
 from ...projections.erasure_plans import carry_out, person_with, plan_for_person, plan_for_voters
-from ...projections.personal import erasure_of
+from ...projections.personal import erasure_of, requests_to_renew
 from ...projections.related import related_to
 from ...projections.retention import kept_until_us
 from ...voting import commands as c
@@ -83,6 +83,8 @@ async def erase_voters(services: Services, user: bytes, election: bytes) -> None
     if refused := await services.ask(voters_refusal, user, election, related):
         raise refused
     await carry_out(lambda: services.ask(plan_for_voters, services.private, related), services.record)
+    for person, due_us in (await services.ask(requests_to_renew, services.private, related.ids)).items():
+        await services.record(c.AskErasure(secrets.token_bytes(16), person, due_us))
     if (await services.record(EraseVoters(secrets.token_bytes(16), election, user))).new:
         await services.ask(_committee_mail(services).tell_of_erased_voters, row)
 

@@ -20,8 +20,11 @@ from ..rows import Connection
 from .duty import DueWork, Duty, ask
 from .mail_writing import MailSender
 
-# A duty knows each piece of its work by the column `election`.
-_DUE = "select person as election from waiting_erasures where due_us <= %b"
+# A duty knows each piece of its work by the column `election`. An id may have gone with its whole roll.
+_DUE = """
+select person as election from waiting_erasures where due_us <= %b and coalesce(
+    (select true from accounts where user_id = person), (select true from roll_tags where voter = person limit 1),
+    (select true from trustee_tags where user_id = person limit 1), false)"""
 
 
 class _Postponed(Exception):

@@ -358,13 +358,29 @@ async def test_the_preview_says_what_stays_and_what_must_wait(server):
     assert (await society.election("GET", "/results"))["decision"] == before["decision"]
 
 
-async def test_a_request_that_had_to_wait_keeps_the_record_too(server):
+async def test_a_waiting_request_outlives_the_roll_on_which_it_was_made_and_keeps_the_record(server):
     chair, [member] = await ended_meeting(server, ["Gus Wirt"], "Gus Wirt spoke.")
     admin = await server.admin()
-    [voter] = [voter["id"] async for voter in server.organiser.voters(chair.meeting)]
+    test = await server.draft([])
+    await server.organiser.upload_roll(test, [member])
+    await server.organiser.cancel(test)
+    [voter] = [voter["id"] async for voter in server.organiser.voters(test)]
     soon = (datetime.now(UTC) + timedelta(seconds=5)).isoformat()
     await ask(server.organiser_account, "PUT", f"/api/elections/{b64(chair.meeting)}/retention", {"until": soon})
     await ask(admin, "POST", f"/api/users/{voter}/erase", {})
-    await until(lambda: not query(server.cluster.nodes[0], "select 1 from roll_tags where voter = %s", unb64(voter)))
+    await ask(server.organiser_account, "POST", f"/api/elections/{b64(test)}/erasure", {})
+    await until(
+        lambda: not query(server.cluster.nodes[0], "select 1 from roll_tags where election = %s", chair.meeting)
+    )
     assert member.email not in stored(server)
     assert "[erased] spoke." in await minutes_text(server.organiser, chair.meeting)
+
+
+async def test_a_parent_with_a_ballot_for_each_class_is_one_person(server):
+    election = await server.draft([])
+    rows = [RollMember(name=f"Eva Lind ({group})", email="eva@club.example", group=group) for group in ("3a", "1b")]
+    await server.organiser.upload_roll(election, rows)
+    await server.organiser.amend(election, {"description": "Ask Eva Lind."})
+    await server.organiser.cancel(election)
+    await erase(server, "eva@club.example")
+    assert "Eva Lind" not in stored(server)

@@ -10,9 +10,12 @@ from ballot.voting.remarks import MAX_REMARKS, Remarks
 @pytest.mark.parametrize(
     ("name", "text", "left"),
     [
-        ("Dr. Anna Berg", "Anna\nBergs Antrag, Anna Berg's motion", "[erased] Antrag, [erased]'s motion"),
+        ("Dr. Anna Berg", "Anna\nBerg, Anna Berg's motion", "[erased], [erased]'s motion"),
         ("Anna Berg", "Johanna Berg, Anna Berger, Anna Berg-Roth. Anna. Berg", None),
         ("Émile O'Neill", "E\u0301mile O\u2019Neill and EMILE O'NEILL", "[erased] and [erased]"),
+        ("Tom William", "Tom Williams spoke.", None),
+        ("Eva Lind (3a)", "Eva Lind (3a), or Eva Lind", "[erased], or [erased]"),
+        ("May", "May spoke on 12 May, and on May 13.", "[erased] spoke on 12 May, and on May 13."),
         ("Will", "Will will write.", "[erased] will write."),
         ("王小明", "由王小明主持", "由[erased]主持"),
         ("(.*)", "Anything (.*)", None),

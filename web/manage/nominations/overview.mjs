@@ -33,7 +33,7 @@ export function nominationsTable(list, open) {
     (a, b) => rank(a) - rank(b) || order.indexOf(a.position) - order.indexOf(b.position),
   );
   const rows = sorted.map((own) => [
-    button(asWritten(own.name || "…"), { kind: "quiet", onClick: () => open(own.id) }),
+    button(asWritten(own.name || t("committee.erased")), { kind: "quiet", onClick: () => open(own.id) }),
     asWritten(positions[own.position].title),
     html`${stateTag(own, t(stateKey(own, list)))} ${hasDepartures(own, list) ? html`<span class="tag warn">${t("nominations.check")}</span>` : nothing}`,
   ]);
