@@ -46,8 +46,8 @@ async def allow_news(services: Services, resp: Response, election: bytes) -> Non
 
 
 async def is_mailed_result_outdated(services: Services, user: bytes, election: bytes) -> bool:
-    """Whether a further round was counted since the result was mailed, or a ruling other than an acceptance came into
-    force or was taken back.
+    """Whether the vote was annulled or a further round counted since the result was mailed, or a ruling other than an
+    acceptance came into force or was taken back.
     """
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
@@ -56,10 +56,12 @@ async def is_mailed_result_outdated(services: Services, user: bytes, election: b
         family = [own.row for own in await family_of(connection, election) if own.row.tally_at]
         rounds = [own for own in family if own.election == election or not own.annulled_at]
         counted_us = {it.election: from_time(await time_of_entry(connection, it.tally_at)) for it in rounds}
+        own = next(own for own in family if own.election == election)
+        annulled_us = from_time(await time_of_entry(connection, own.annulled_at))
         rulings = [ruling for counted in rounds for ruling in await rulings_of(connection, counted.election)]
     told_us = max(ordered_us, counted_us[election])  # It can be ordered ahead.
     changed = (ruling for ruling in rulings if (ruling.made_us > told_us) != (ruling.taken_back_us > told_us))
-    return max(counted_us.values()) > told_us or any(ruling.kind != "accepted" for ruling in changed)
+    return max(annulled_us, *counted_us.values()) > told_us or any(ruling.kind != "accepted" for ruling in changed)
 
 
 async def order_mail(

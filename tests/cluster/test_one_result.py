@@ -149,3 +149,13 @@ async def test_a_hand_over_after_the_count_leaves_the_minutes_as_they_were_signe
     shown = await Organiser(successor.api).election(election)
     assert "handed_over" in [correction["kind"] for correction in shown["corrections"]]
     assert await minutes_text(Organiser(successor.api), election) == signed
+
+
+async def test_an_annulment_outdates_the_result_that_was_mailed(town):
+    chair = await meeting_of(town, [1, 1, 1])
+    vote = await chair.add_vote(vote_on("Raise the fee?"))
+    await hold(town, vote, [0, 0, 1])
+    await town.organiser.mail(vote, "result")
+    await chair.annul(vote, "Wrong year")
+    mail = await town.organiser_account.api.ask("GET", f"/api/elections/{b64(vote)}/mail/preview?kind=result")
+    assert "The result has changed" in mail.json()["text"] and "Annulled." in mail.json()["text"]
