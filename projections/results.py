@@ -15,10 +15,11 @@ from ..voting.definitions.moment import to_time
 from ..voting.definitions.question import Question
 from ..voting.leading_rounds import Family
 from ..voting.life_cycle import TALLIED
+from ..voting.presence import is_quorate
 from ..voting.rulings import in_force, ruling_of
 from ..voting.seating.decision_types import Decision, RoundLink
 from ..voting.seating.unopposed import decide_unopposed
-from . import corrections, history, queries
+from . import corrections, history, meetings, queries
 from .decisions import decided, rulings_of
 from .queries import ElectionRow
 from .result_notes import bases_of, silent_voters, standing_notices
@@ -45,7 +46,7 @@ async def load_result(connection: Connection, row: ElectionRow, draft: ElectionD
         questions=draft.questions,
         tally=tally,
         outcome=judged(outcomes_of(draft.questions, tally), bases) if tally else None,
-        poll=_poll(row, draft, tally) if tally else PollFacts(),
+        poll=await _poll(connection, row, draft, tally) if tally else PollFacts(),
         at_opening=await history.other_verdicts(connection, row),
         annulled=next((correction.text for correction in corrected if correction.kind == "annulled"), None),
         decision=decisions or None,
@@ -59,14 +60,19 @@ async def load_result(connection: Connection, row: ElectionRow, draft: ElectionD
     return record, family
 
 
-def _poll(row: ElectionRow, draft: ElectionDraft, tally: CountDocument) -> PollFacts:
+async def _poll(connection: Connection, row: ElectionRow, draft: ElectionDraft, tally: CountDocument) -> PollFacts:
     voted = row.cast_count + row.voted_offline
-    return PollFacts(row.roll_size, voted, silent_voters(row), has_shares(tally), draft.is_named)
+    has_quorum = None
+    if row.meeting and (meeting := await meetings.meeting(connection, row.meeting)) and meeting.quorum:
+        _, roll = await meetings.headcount(connection, row.election)
+        has_quorum = is_quorate(decode_definition(row.definition or b""), roll, meeting.quorum, meeting.quorum_by)
+    return PollFacts(row.roll_size, voted, silent_voters(row), has_shares(tally), draft.is_named, has_quorum)
 
 
 async def with_result(connection: Connection, row: ElectionRow, occasion: Occasion) -> Occasion:
-    """The occasion of a mail, with the election's result once it is counted, or if it needed no vote."""
-    if row.status != TALLIED and occasion.draft.questions:
+    """The occasion of a mail, with the election's result once it is counted or annulled, or if it needed no vote."""
+    is_settled = row.status == TALLIED or not occasion.draft.questions
+    if not (is_settled or (row.meeting and await corrections.annulment(connection, row.election))):
         return occasion
     record, family = await load_result(connection, row, occasion.draft)
     return occasion._replace(result=record, other_offices=await _other_offices(connection, family, row.election))

@@ -7,6 +7,9 @@ from ..client.api import Refused
 from ..client.member import Attendee, OpenVote, VoteEnded
 from ..client.organiser import Organiser
 from ..client.voter import NotReady
+from ..reports.catalogue import catalogue
+from ..reports.statements import annulment
+from ..reports.wording import worded
 from ..voting.life_cycle import FINISHED
 from . import voter_work
 from .prompts import NotRecorded, explain, tell
@@ -60,4 +63,10 @@ async def _tell_verdict(at: VoterSession, verdict: VoteEnded) -> None:
     await at.sign_in()
     reader = Organiser(at.voter.account.api)
     await reader.wait_for(verdict.id, FINISHED, BEHIND_S)
-    tell(result_text(await reader.results(verdict.id)) if verdict.outcome else f"{verdict.title}: cancelled")
+    results = await reader.results(verdict.id)
+    if results["tally"]:
+        tell(result_text(results))
+    elif reason := results.get("annulled"):
+        tell(f"{verdict.title}: {worded(catalogue('en'), *annulment(reason))}")
+    else:
+        tell(f"{verdict.title}: cancelled")

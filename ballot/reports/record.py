@@ -57,6 +57,7 @@ class PollFacts(msgspec.Struct, frozen=True):
     """Of those `entitled`, so many `voted`, online or otherwise. The `unfinished` votes were begun but never cast.
 
     `has_shares`: not every ballot is one vote. `is_named`: members see who voted how.
+    `has_quorum`: those entitled made up the meeting's quorum, if it has one.
     """
 
     entitled: int = 0
@@ -64,6 +65,7 @@ class PollFacts(msgspec.Struct, frozen=True):
     unfinished: int = 0
     has_shares: bool = False
     is_named: bool = False
+    has_quorum: bool | None = None
 
 
 class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):

@@ -90,8 +90,12 @@ def presence(present: Headcount, members: Headcount, written: str, by: QuorumBy)
 
 def lacks_quorum(definition: Definition, roll: Headcount, written: str, by: QuorumBy) -> bool:
     """Whether too few were present for a vote that needs its meeting's quorum."""
-    found = presence(entitled_members(definition, roll), all_members(definition), written, by)
-    return bool(definition.needs_quorum) and found.has_quorum is False
+    return bool(definition.needs_quorum) and is_quorate(definition, roll, written, by) is False
+
+
+def is_quorate(definition: Definition, roll: Headcount, written: str, by: QuorumBy) -> bool | None:
+    """Whether those entitled to a vote made up its meeting's quorum, if that has one."""
+    return presence(entitled_members(definition, roll), all_members(definition), written, by).has_quorum
 
 
 def _needed(quorum: int | str | None, reached: Weight, whole: Weight) -> Weight | None:

@@ -15,6 +15,7 @@ from ...reports.statements import statements_of
 from ...reports.statements.count import count_statements
 from ...reports.statements.decision import interim_statement, ruling_statement
 from ...reports.statements.model import only
+from ...reports.statements.rounds import as_withdrawal
 from ...reports.wording import lines_of, worded
 from ...voting.anonymity import Exposure
 from ...voting.counting.conditions import conditions_of
@@ -169,11 +170,7 @@ class VoteWriter:
             return
         if not results.final:
             yield words("charts.disputed" if results.disputed else "charts.notyet")
-        statements = statements_of(results, number)
-        is_stated = any(statement.key == "charts.quorum.absent" for statement in statements)
-        if vote.presence and vote.presence.has_quorum is False and not is_stated:
-            yield words("charts.quorum.absent")
-        yield from lines_of(words, only(statements, "doubt"))
+        yield from lines_of(words, only(statements_of(results, number), "doubt"))
 
     def decision_and_count(self, vote: VoteRecord, number: int) -> Iterator[Block]:
         """A round that another followed states only its own count. The decision stands with the last one."""
@@ -216,7 +213,9 @@ class VoteWriter:
         for ruling in vote.results.rulings:
             if ruling.question != number or self._round_before(vote, ruling) != vote.id:
                 continue
-            text = worded(words, ruling_statement(replace(ruling, taken_back=None)))
+            text = worded(
+                words, as_withdrawal(vote.results, number, ruling_statement(replace(ruling, taken_back=None)))
+            )
             yield TextBlock(words("minutes.ruling", time=self.clock(ruling.at), text=text))
             if back := ruling.taken_back:
                 yield TextBlock(words("minutes.ruling.taken_back", time=self.clock(back.at), reason=back.reason))

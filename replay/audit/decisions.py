@@ -10,7 +10,7 @@ from ...voting.election.roll import franchise_of
 from ...voting.further_rounds.round_changes import ComparedRoll, RollLine
 from ...voting.further_rounds.rounds import Chain, CountedRound, chained
 from ...voting.further_rounds.standing import ContestStanding, corrected_decision, standings
-from ...voting.presence import Headcount, lacks_quorum
+from ...voting.presence import Headcount, is_quorate
 from ...voting.rounds import OpenedRound
 from ...voting.rulings import in_force, ruling_of
 from ...voting.seating.unopposed import UnopposedResult, decide_unopposed
@@ -51,7 +51,8 @@ def with_decision(report: ElectionReport, questions: list[ContestStanding] | Non
 def _round(state: AuditState, opened: OpenedRound, recount: Recount) -> CountedRound:
     election = state.elections[opened.row.election]
     counted = opened.counted(_rulings(state, election), bytes.hex, recount.document)
-    return replace(counted, lacks_quorum=_lacks_quorum(state, election), ballots=recount.answers)
+    is_void = bool(election.definition.needs_quorum) and has_quorum(state, election) is False
+    return replace(counted, lacks_quorum=is_void, ballots=recount.answers)
 
 
 def _compared_roll(state: AuditState, opened: OpenedRound) -> ComparedRoll:
@@ -69,15 +70,14 @@ def _compared_roll(state: AuditState, opened: OpenedRound) -> ComparedRoll:
     return lines
 
 
-def _lacks_quorum(state: AuditState, election: AuditedElection) -> bool:
-    meeting = state.tables.get(t.Meeting, election.row.meeting) if election.definition.needs_quorum else None
-    if meeting is None:
-        return False
+def has_quorum(state: AuditState, election: AuditedElection) -> bool | None:
+    """None unless it is a vote of a meeting that has a quorum."""
+    meeting = state.tables.get(t.Meeting, election.row.meeting)
+    if meeting is None or not meeting.quorum:
+        return None
     voters = election.franchises()
     roll = Headcount(voters.total(), sum(alike * franchise.weight for franchise, alike in voters.items()))
-    return lacks_quorum(
-        election.definition, roll, meeting.quorum, "weight" if meeting.quorum_by == "weight" else "heads"
-    )
+    return is_quorate(election.definition, roll, meeting.quorum, "weight" if meeting.quorum_by == "weight" else "heads")
 
 
 def _rulings(state: AuditState, election: AuditedElection) -> list[t.Ruling]:

@@ -1,20 +1,21 @@
 """Builds the record of a result from the audit's own count, so that it is stated as everywhere else."""
 
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import asdict, replace
 
 import msgspec
 
 from ...reports.basis import Basis, DecidingCount, deciding_counts
 from ...reports.catalogue import catalogue
-from ...reports.record import ResultRecord, record_of_count
+from ...reports.record import ResultRecord, RulingView, record_of_count
 from ...reports.statements import statements_of
 from ...reports.statements.model import headline
 from ...reports.wording import worded
 from ...voting.counting.at_opening import OtherVerdict
 from ...voting.seating.decision import Decision
 from .count import Recount
-from .report import ElectionReport
+from .decisions import has_quorum
+from .report import ElectionReport, RulingReport
 from .state import AuditState
 
 
@@ -39,10 +40,13 @@ def with_result(state: AuditState, report: ElectionReport, recounts: Mapping[byt
         return Basis(deciding_counts(decision, signed, ordinal), paper="unknown")
 
     own = counted(report.election)
-    in_meeting = bool(state.elections[bytes.fromhex(report.election)].row.meeting)
+    election = state.elections[bytes.fromhex(report.election)]
+    in_meeting = bool(election.row.meeting)
     others = {other.question: msgspec.convert(other, OtherVerdict, from_attributes=True) for other in report.at_opening}
     record = msgspec.structs.replace(
         own,
+        poll=msgspec.structs.replace(own.poll, has_quorum=has_quorum(state, election)),
+        rulings=[_ruling_view(report.election, number, ruling) for number, ruling in enumerate(report.rulings, 1)],
         at_opening=[others.get(number) for number in range(len(own.questions))],
         annulled=next((correction.text for correction in report.corrections if correction.kind == "annulled"), None),
         decision=list(report.decision or ()) or None,
@@ -56,3 +60,10 @@ def with_result(state: AuditState, report: ElectionReport, recounts: Mapping[byt
         for number, outcome in enumerate(report.outcomes)
     ]
     return replace(report, result=record, outcomes=outcomes)
+
+
+def _ruling_view(election: str, number: int, ruling: RulingReport) -> RulingView:
+    """Statements need neither who ruled nor when."""
+    taken_back = {"reason": ruling.taken_back, "by": "", "at": None} if ruling.taken_back else None
+    fields = {"election": election, "number": number, "by": "", "at": None, "taken_back": taken_back}
+    return msgspec.convert(asdict(ruling) | fields, RulingView)

@@ -9,7 +9,7 @@ from ...ledger.format.newer import NEWER
 from ...reports.catalogue import catalogue
 from ...reports.statements import subjects_of
 from ...reports.statements.decision import verdict_statement
-from ...reports.statements.model import only
+from ...reports.statements.model import only, without
 from ...reports.wording import worded
 from ...voting.definitions.moment import to_time
 from ...voting.seating.decision import Decision
@@ -133,7 +133,7 @@ def _result_lines(election: ElectionReport) -> Iterator[str]:
             continue
         outcome = election.outcomes[number]
         yield f"  {subject} {outcome.headline} ({outcome.method}, rounds: {outcome.rounds}, margin: {outcome.margin})"
-        for statement in only(statements, "reason", "warning", "rounds", "heading", "votes"):
+        for statement in only(without(statements, "history"), "reason", "warning", "rounds", "heading", "votes"):
             label = "CORRECTED: " if statement.topic == "change" else "NOTICE: "
             yield f"    {label if statement.role == 'warning' else ''}{worded(words, statement)}"
         if corrected and corrected[number] != record.decision_of(number):
@@ -191,9 +191,13 @@ def _paper_lines(election: ElectionReport) -> list[str]:
     verdict = f"they could change the outcome of: {', '.join(close)}" if close else "they could change no outcome"
     if not close and any(map(_says_more, election.decision or ())):
         verdict = "they could change no count's winners, but perhaps who took a seat in their place"
+    is_annulled = election.result and election.result.annulled
     who = "confirmed by a second organiser" if paper.confirmed else "entered by one organiser"
     share = f"{paper.ballots} ballots with {paper.votes} votes"
-    return [f"  on paper or by hand: {share} rest on the committee's word, {who}", f"    {verdict}"]
+    return [
+        f"  on paper or by hand: {share} rest on the committee's word, {who}",
+        *([] if is_annulled else [f"    {verdict}"]),
+    ]
 
 
 def _silent_lines(election: ElectionReport) -> list[str]:

@@ -18,6 +18,7 @@ from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from ballot.voting.seating.decision_types import Ruling
 from tests.support.minutes import minutes_text
 from tests.support.statements import ported
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -37,7 +38,10 @@ QUESTIONS = [
 async def meeting_of(town, weights, **details):
     """A meeting with named votes, at which everybody is present."""
     chair = await town.organiser.call_meeting("General meeting", scheme="open", **details)
-    members = [RollMember(name=f"Owner {number}", weight=weight) for number, weight in enumerate(weights, 1)]
+    members = [
+        RollMember(name=f"Owner {number}", email=f"owner{number}@house.example", weight=weight)
+        for number, weight in enumerate(weights, 1)
+    ]
     await town.organiser.upload_roll(chair.meeting, members)
     await chair.begin()
     for member in await roll_by_name(town, chair.meeting):
@@ -93,10 +97,10 @@ async def settled(town, chair, rng, number, *, annuls):
     return vote
 
 
-@pytest.mark.parametrize(("seed", "weights"), [(0, [1]), (5, [1, 2, 45])])
-async def test_every_output_has_the_same_verdict_and_reasons(town, seed, weights):
+@pytest.mark.parametrize(("seed", "weights", "quorum"), [(0, [1], 4), (5, [1, 2, 45], 7)])
+async def test_every_output_has_the_same_verdict_and_reasons(town, seed, weights, quorum):
     rng = random.Random(seed)
-    chair = await meeting_of(town, rng.choices(weights, k=6))
+    chair = await meeting_of(town, rng.choices(weights, k=6), quorum=quorum)
     held = {}
     phones = []
     for number in range(len(QUESTIONS)):
@@ -119,6 +123,7 @@ async def test_every_output_has_the_same_verdict_and_reasons(town, seed, weights
         for text in (mail.json()["text"], item, audit, result_text(results), result_sheet(results).decode()):
             assert any(verdict in text for verdict in verdicts), text
             assert [reason for reason in reasons if reason not in text] == [], text
+            assert ("did not make up a quorum" in text) == (quorum > 6 and not results["annulled"])
             assert ("Annulled." in text) == bool(results["annulled"])
     assert f"annulled   Question {seed} (6 of 6 voted)" in meeting_text(await chair.show())
     assert "4. Question 3: second round" in minutes and "\n4.1" not in minutes
@@ -156,6 +161,11 @@ async def test_an_annulment_outdates_the_result_that_was_mailed(town):
     vote = await chair.add_vote(vote_on("Raise the fee?"))
     await hold(town, vote, [0, 0, 1])
     await town.organiser.mail(vote, "result")
+    await until(
+        lambda: any(
+            "Carried." in mail.get_body(("plain",)).get_content() for mail in town.letters(to="owner1@house.example")
+        )
+    )
     await chair.annul(vote, "Wrong year")
     mail = await town.organiser_account.api.ask("GET", f"/api/elections/{b64(vote)}/mail/preview?kind=result")
     assert "The result has changed" in mail.json()["text"] and "Annulled." in mail.json()["text"]

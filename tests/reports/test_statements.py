@@ -88,7 +88,14 @@ def random_record(seed) -> ResultRecord:
         record,
         decision=[decision],
         basis=[Basis(deciding_counts(decision, signed, 1), *rng.choices(["none", "possible", "unknown"], k=2))],
-        poll=replace(record.poll, entitled=100, voted=20, unfinished=rng.randrange(2), is_named=rng.random() < 0.2),
+        poll=replace(
+            record.poll,
+            entitled=100,
+            has_quorum=rng.choice([None, True, False]),
+            voted=20,
+            unfinished=rng.randrange(2),
+            is_named=rng.random() < 0.2,
+        ),
         rounds=[[replace(summary, changes=rng.sample(CHANGES, at % 3)) for at in range(len(held))] if held[1:] else []],
         rulings=[
             RulingView("", 1, 0, step.kind, step.candidates, step.chosen, False, "Rule 7", "", None, rng.choice(backs))
@@ -157,6 +164,7 @@ def test_every_layout_has_the_verdict_and_the_deciding_reasons(generated):
     ("record", "reasons"),
     [
         (motion([1] * 5, [1] * 3, {"needs": ">=2/3"}), ["62.5% voted Yes. At least 2/3 was needed."]),
+        (motion([], [], {}, absent=3), ["Nobody voted in favour."]),
         (motion([500], [300, 35], {}), ["59.9% of the shares voted Yes. More than half was needed."]),
         (
             motion([1] * 5, [1], {"min_yes": 6, "of": "roll"}, in_meeting=True),
@@ -215,3 +223,22 @@ def test_totals_of_several_ticks_do_not_tell_the_votes_for_withdrawn_candidates_
 def test_no_browser_may_translate_a_name():
     [port] = ported([decided(contest(Question("Who?", "plurality", ["Rose", "Bo"], 1), [((0,), 3)]))])
     assert port["card"].count("Rose") == port["card"].count('translate="no">Rose<') == 2
+
+
+@pytest.mark.parametrize(("votes", "sentence"), [("12 A 9 B 5 C", "B withdrew."), ("12 B 5 A 4 C", "B declined.")])
+def test_only_somebody_who_could_have_won_declines(votes, sentence):
+    counted = lettered("plurality", "ABC", votes, needs=">1/2")
+    assert sentence in mail_of(
+        replace(decided(counted), decision=decide_election([counted], [Ruling(0, "declined", ["B"])]))
+    )
+
+
+def test_a_vote_without_a_quorum_is_repeated_and_has_no_runoff():
+    for method, options in (("plurality", "ABC"), ("motion", "AB")):
+        assert sentences(decided(lettered(method, options, "1 A 1 B", quorum=3)), "next") == ["A new vote is needed."]
+
+
+def test_a_majority_is_not_denied_because_its_winner_declined():
+    counted = lettered("plurality", "ABC", "5 A 2 B 1 C", needs=">1/2")
+    record = replace(decided(counted), decision=decide_election([counted], [Ruling(0, "declined", ["A"])]))
+    assert sentences(record, "verdict") == ["Nobody is elected. None of those remaining reached the majority needed."]

@@ -20,7 +20,7 @@ from .count import count_statements, written_winners
 from .decision import explanations, next_steps, ruling_statements, unopposed_statement, verdict_statement
 from .lead import lead_of
 from .model import ResultStatement, in_round, only, phrase, state
-from .rounds import round_statements, turnout_statements
+from .rounds import as_withdrawal, round_statements, turnout_statements
 
 OTHER_VERDICTS = {"quorum": "opening", "majority": "opening", "no_majority": "open"}
 
@@ -63,8 +63,8 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
     yield replace(verdict, more=[*verdict.more, *written])
     if lead := lead_of(record, number):
         yield state("figure", "lead", lead, *written)
-    yield from explanations(question, decision)
-    yield from ruling_statements(record.rulings, number)
+    for statement in (*explanations(question, decision), *ruling_statements(record.rulings, number)):
+        yield as_withdrawal(record, number, statement)
     yield from next_steps(counts[-1], decision)
     yield from _doubts(record, number)
     yield from round_statements(record, number)
@@ -76,6 +76,8 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
 
 
 def _doubts(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
+    if record.poll.has_quorum is False and record.decision_of(number).verdict != "no_quorum":
+        yield state("warning", "doubt", phrase("charts.quorum.absent"))
     if record.at_opening and (other := record.at_opening[number]):
         verdict = phrase(f"charts.{OTHER_VERDICTS.get(other.verdict, 'verdict')}.{other.verdict}")
         yield state("warning", "doubt", phrase(f"charts.opening.{other.of}", voters=other.voters, verdict=verdict))

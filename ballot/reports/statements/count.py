@@ -13,7 +13,7 @@ from ..basis import DecidingCount
 from ..record import ResultRecord
 from .model import Phrase, ResultStatement, Value, in_round, listed, phrase, state
 from .names import option_list, option_name, shortened, votes_of
-from .thresholds import threshold_statements
+from .thresholds import threshold_statements, weighted
 
 MOST_FIGURES = 12
 TIE_BREAKS = {"majority_value": "grades", "earlier_round": "earlier"}
@@ -125,7 +125,7 @@ def _totals(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
     blank = Decimal(str(left_blank(count.question, count.outcome))) - (spoilt if is_separable else 0)
     yield phrase("charts.counted.shares" if has_shares else "charts.counted", count=count.outcome.counted)
     if blank and is_separable and blank_means_abstain(count.question):
-        yield phrase("charts.abstained", votes=votes_of(blank))
+        yield weighted(phrase("charts.abstained", votes=votes_of(blank)), has_shares)
     elif blank:
         yield phrase("charts.blank.shares" if has_shares else "charts.blank", count=votes_of(blank))
     if spoilt:
@@ -143,7 +143,8 @@ def _paper(record: ResultRecord, number: int, count: DecidingCount) -> Iterator[
     yield state("figure", "paper", phrase("decision.paper", votes=votes))
     # If all voted on paper, it goes without saying that the papers decided. In a named vote, members can check them.
     is_part = paper.votes < votes_of(count.result["ballots"], outcome.decimals)
+    effect = [phrase("charts.paper.cannot")] if influence == "none" else []
     if influence == "possible" and is_part and not record.poll.is_named:
-        yield state("warning", "paper", phrase("charts.paper.could"))
-    effect = {"possible": [phrase("charts.paper.could")], "none": [phrase("charts.paper.cannot")], "unknown": []}
-    yield state("figure", "trust", phrase("charts.paper", votes=votes), *effect[influence])
+        effect = [phrase("charts.paper.could")]
+        yield state("warning", "paper", *effect)
+    yield state("figure", "trust", phrase("charts.paper", votes=votes), *effect)

@@ -44,8 +44,18 @@ def _verdict(question: Question | None, decision: Decision) -> Iterator[Phrase]:
             yield phrase(for_subject("charts.seats.open", question), count=count)
         if awaits_ruling and reason == "tied":
             yield phrase("charts.verdict.tied")
+        elif reason == "no_majority" and _has_lost_leader(decision):
+            yield phrase("charts.open.no_majority.remaining")
         else:
             yield from _why_open(question, reason, detail)
+
+
+def _has_lost_leader(decision: Decision) -> bool:
+    """Whether somebody who may have had the majority has left, or was passed over."""
+    leaders = (
+        decision.order if len(decision.rounds) > 1 else decision.order[: len(decision.seats) + decision.open_seats]
+    )
+    return any(candidate.name in place for place in leaders for candidate in decision.passed_over)
 
 
 def _why_open(question: Question | None, reason: str, detail: str = "") -> list[Phrase]:
@@ -177,6 +187,8 @@ def next_steps(last: DecidingCount, decision: Decision) -> Iterator[ResultStatem
     is_latest = last.round >= len(decision.rounds)
     if decision.tie and decision.tie.decidable:
         yield state("reason", "next", phrase("decision.next.ruling"))
+    elif decision.verdict in VOID:
+        yield state("reason", "next", phrase("charts.open.new_vote"))
     elif "further_round" in steps and len(decision.runoff) > 1:
         yield state("reason", "next", phrase("decision.next.runoff", names=listed(sorted(decision.runoff))))
     elif "further_round" in steps and decision.verdict != "new_vote":
@@ -195,7 +207,12 @@ def ruling_statements(rulings: Iterable[RulingView], number: int) -> Iterator[Re
 def ruling_statement(ruling: RulingView) -> ResultStatement:
     names = listed(sorted(ruling.candidates))
     key = {"tie": "ruling.tie", "accepted": "decision.accepted"}.get(ruling.kind, f"decision.passed.{ruling.kind}")
-    phrases = [phrase(key, name=names, names=names, chosen=listed(ruling.chosen)), *_because(ruling.reason)]
+    phrases = [
+        phrase(
+            key, name=names if ruling.kind == "tie" else ruling.candidates[0], names=names, chosen=listed(ruling.chosen)
+        ),
+        *_because(ruling.reason),
+    ]
     if ruling.taken_back:
         phrases += [phrase("ruling.taken_back"), *_because(ruling.taken_back.reason)]
     return state("reason", "ruling" if ruling.kind == "tie" and not ruling.taken_back else "history", *phrases)

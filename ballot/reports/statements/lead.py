@@ -19,6 +19,8 @@ def lead_of(record: ResultRecord, number: int) -> Phrase | None:
         return None
     if [(seat.name, seat.term) for seat in decision.seats] != [(winners[0], None)]:
         return None
+    if count.question.grades and counts_shares(record, count.question):
+        return None  # Its sentence speaks of half of the voters.
     if count.outcome.deciding.unit == "options_beaten" or count.question.grades:
         return _without_totals(count, winners[0])
     return _by_totals(count, winners[0], counts_shares(record, count.question))

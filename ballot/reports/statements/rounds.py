@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from ...voting.further_rounds.round_changes import RoundChange
 from ..catalogue import rounded_percent
 from ..record import ResultRecord
@@ -19,11 +21,36 @@ def round_statements(record: ResultRecord, number: int) -> Iterator[ResultStatem
 def turnout_statements(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
     """A question with several rounds, or for some groups only, has its turnout stated with those."""
     poll = record.poll
+    if (
+        poll.has_quorum
+        and record.decision_of(number).verdict != "no_quorum"
+        and not record.signed_count(number).outcome.quorum
+    ):
+        yield state("figure", "turnout", phrase("charts.opening.quorum"))
     if poll.entitled and len(record.decision_of(number).rounds) < 2 and not record.questions[number].groups:
         share = Percentage(rounded_percent(poll.voted, poll.entitled))
         yield state(
             "figure", "turnout", phrase("charts.turnout.sum", count=poll.voted, roll=poll.entitled, share=share)
         )
+
+
+def as_withdrawal(record: ResultRecord, number: int, statement: ResultStatement) -> ResultStatement:
+    """A withdrawal between two rounds is recorded as declining, although there was no office to decline yet."""
+    if statement.key != "decision.passed.declined" or number >= len(record.questions):
+        return statement
+    decision = record.decision_of(number)
+    name = statement.values["name"]
+    rounds = record.rounds[number] if record.rounds else []
+    could_have_won = any(name in place for place in decision.order[: record.questions[number].seats])
+    left_a_seat = any(seat.replaces == name for seat in decision.seats) or any(
+        ruling.new_vote and name in ruling.candidates for ruling in record.rulings
+    )
+    left_before_round = decision.runoff or (rounds and name not in rounds[-1].candidates)
+    return (
+        replace(statement, key="decision.passed.withdrawn")
+        if left_before_round and not (could_have_won or left_a_seat)
+        else statement
+    )
 
 
 def _change(change: RoundChange, in_meeting: bool) -> Phrase:

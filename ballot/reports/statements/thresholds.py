@@ -28,16 +28,20 @@ def threshold_statements(
     if lacks_quorum or count.outcome.verdict in VOID:
         majorities = []
     elif count.outcome.conditions:
-        majorities = list(_conditions(count, in_meeting))
+        majorities = list(_conditions(count, in_meeting, has_shares))
     elif traits_of(count.question.method).is_motion:
-        majorities = [*_motion_majority(count, in_meeting, has_shares), *_heads(count), *_minimum(count)]
+        majorities = [*_motion_majority(count, in_meeting, has_shares), *_heads(count), *_minimum(count, has_shares)]
     else:
         majorities = list(_winning_majority(count, in_meeting, has_shares))
+    if count.outcome.verdict == "tied" and traits_of(count.question.method).is_motion:
+        majorities = [
+            _Test(is_met, [phrase("charts.before_ruling", text=first), *more]) for is_met, (first, *more) in majorities
+        ]
     tests = sorted([*majorities, *validity], key=lambda test: test.is_met)
     return [state("reason", "threshold", *test.phrases) for test in tests]
 
 
-def _conditions(count: DecidingCount, in_meeting: bool) -> Iterator[_Test]:
+def _conditions(count: DecidingCount, in_meeting: bool, has_shares: bool) -> Iterator[_Test]:
     question = count.question
     conditions = count.outcome.conditions or []
     has_heads = any(condition.by == "heads" for condition in conditions)
@@ -55,6 +59,7 @@ def _conditions(count: DecidingCount, in_meeting: bool) -> Iterator[_Test]:
             needed=condition.needed,
             whole=condition.whole,
         )
+        figures = weighted(figures, has_shares and not has_heads)
         if not condition.met_by:
             yield _Test(False, [figures, phrase("charts.condition.unmet")])
         elif traits_of(question.method).is_motion:
@@ -67,6 +72,7 @@ def _conditions(count: DecidingCount, in_meeting: bool) -> Iterator[_Test]:
 
 def _motion_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) -> Iterator[_Test]:
     if not (whole := count.outcome.deciding.whole):
+        yield _Test(False, [phrase("charts.yes.none")])
         return
     yes, no, *_ = (votes_of(line.votes) for line in count.outcome.deciding.standing)
     needs = RequiredShare(rule_of(count.question, "needs"))
@@ -82,9 +88,9 @@ def _motion_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) -
     rule = phrase("charts.yes.tie") if is_tie else phrase("charts.yes.needed", needs=needs)
     by_shares = has_shares or bool(count.outcome.heads)
     if of == "roll" and in_meeting:
-        phrases = [_weighted(phrase("charts.yes.present", yes=yes, whole=whole, needed=needed, needs=needs), by_shares)]
+        phrases = [weighted(phrase("charts.yes.present", yes=yes, whole=whole, needed=needed, needs=needs), by_shares)]
     elif of in ("roll", "members"):
-        phrases = [_weighted(phrase(f"charts.yes.{of}", share=share), by_shares), rule]
+        phrases = [weighted(phrase(f"charts.yes.{of}", share=share), by_shares), rule]
     else:
         key = "charts.yes.shares" if by_shares else "charts.yes"
         phrases = [
@@ -94,7 +100,7 @@ def _motion_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) -
     yield _Test(yes >= needed, phrases)
 
 
-def _weighted(text: Phrase, has_shares: bool) -> Phrase:
+def weighted(text: Phrase, has_shares: bool) -> Phrase:
     return phrase("charts.by.weight", text=text) if has_shares else text
 
 
@@ -112,12 +118,12 @@ def _heads(count: DecidingCount) -> Iterator[_Test]:
         )
 
 
-def _minimum(count: DecidingCount) -> Iterator[_Test]:
+def _minimum(count: DecidingCount, has_shares: bool) -> Iterator[_Test]:
     if least := count.question.number("min_yes"):
         heads = count.outcome.heads
         is_met = votes_of(count.outcome.deciding.standing[0].votes) >= least and (not heads or heads.yes >= least)
         verdict = phrase("charts.condition.met" if is_met else "charts.condition.unmet")
-        yield _Test(is_met, [phrase("charts.yes.minimum", count=least), verdict])
+        yield _Test(is_met, [weighted(phrase("charts.yes.minimum", count=least), has_shares and not heads), verdict])
 
 
 def _winning_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) -> Iterator[_Test]:
@@ -131,7 +137,7 @@ def _winning_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) 
     text = phrase(
         for_subject("charts.majority", question), needed=outcome.needed, whole=outcome.deciding.whole, needs=needs
     )
-    yield _Test(outcome.verdict != "no_majority", [_weighted(text, has_shares)])
+    yield _Test(outcome.verdict != "no_majority", [weighted(text, has_shares)])
 
 
 def _quorum(count: DecidingCount) -> Iterator[_Test]:

@@ -7,7 +7,7 @@ import { listed, phrase, state } from "./model.mjs";
 import { optionList, optionName, tamed } from "./names.mjs";
 import { difference, shortened, votesOf } from "./numbers.mjs";
 import { decisionOf, roundsHeld } from "./record.mjs";
-import { thresholdStatements } from "./thresholds.mjs";
+import { thresholdStatements, weighted } from "./thresholds.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -134,7 +134,8 @@ function* totals(count, hasShares) {
   const isSeparable = !spoilt || paper?.votes === paper?.ballots;
   const blank = difference(leftBlank(count), isSeparable ? spoilt : 0);
   yield phrase(hasShares ? "charts.counted.shares" : "charts.counted", { count: counted });
-  if (blank && isSeparable && blankMeansAbstain(count.question)) yield phrase("charts.abstained", { votes: blank });
+  if (blank && isSeparable && blankMeansAbstain(count.question))
+    yield weighted(phrase("charts.abstained", { votes: blank }), hasShares);
   else if (blank) yield phrase(hasShares ? "charts.blank.shares" : "charts.blank", { count: blank });
   if (spoilt) yield phrase(isSeparable ? "charts.spoilt" : "charts.paper.spoilt", { count: spoilt });
 }
@@ -149,8 +150,10 @@ function* onPaper(record, number, { question, result, outcome: { paper, decimals
   yield state("figure", "paper", phrase("decision.paper", { votes }));
   // If all voted on paper, it goes without saying that the papers decided. In a named vote, members can check them.
   const isPart = paper.votes < votesOf(result.ballots, decimals);
-  if (influence === "possible" && isPart && !record.poll?.is_named)
-    yield state("warning", "paper", phrase("charts.paper.could"));
-  const effect = { possible: [phrase("charts.paper.could")], none: [phrase("charts.paper.cannot")], unknown: [] };
-  yield state("figure", "trust", phrase("charts.paper", { votes }), ...effect[influence]);
+  const effect = influence === "none" ? [phrase("charts.paper.cannot")] : [];
+  if (influence === "possible" && isPart && !record.poll?.is_named) {
+    effect.push(phrase("charts.paper.could"));
+    yield state("warning", "paper", ...effect);
+  }
+  yield state("figure", "trust", phrase("charts.paper", { votes }), ...effect);
 }

@@ -44,6 +44,7 @@ function* verdictOn(question, decision) {
     if (!named.length && (seats.length || gaps.length > 1))
       yield phrase(forSubject("charts.seats.open", question), { count });
     if (awaitsRuling && reason === "tied") yield phrase("charts.verdict.tied");
+    else if (reason === "no_majority" && hasLostLeader(decision)) yield phrase("charts.open.no_majority.remaining");
     else if (!["elected", "nobody"].includes(reason))
       yield phrase(`charts.${VOID.includes(reason) ? "verdict" : "open"}.${reason}`, {
         name: noneLabel(question),
@@ -54,6 +55,12 @@ function* verdictOn(question, decision) {
 
 /** @param {Partial<Decision>} decision */
 const holders = ({ seats = [] }) => listed(seats.map(({ name, term }) => bracketed(name, term)));
+
+/** Whether somebody who may have had the majority has left, or was passed over. @param {Decision} decision */
+function hasLostLeader({ order = [], rounds = [], seats = [], open_seats: open = 0, passed_over: passed = [] }) {
+  const leaders = (rounds.length > 1 ? order : order.slice(0, seats.length + open)).flat();
+  return passed.some(({ name }) => leaders.includes(name));
+}
 
 /** Empty while it is not settled which of the named seats are held. @param {Partial<Decision>} decision */
 function openSeatNames({ seats = [], seat_names: names = [] }) {
@@ -189,6 +196,7 @@ export function* nextSteps(last, decision) {
   const needsRound = unfilled.some((gap) => gap.next_step === "further_round");
   const isLatest = last.round >= roundsHeld(decision);
   if (tie?.decidable) yield state("reason", "next", phrase("decision.next.ruling"));
+  else if (VOID.includes(verdict)) yield state("reason", "next", phrase("charts.open.new_vote"));
   else if (needsRound && runoff.length > 1)
     yield state("reason", "next", phrase("decision.next.runoff", { names: listed(sorted(runoff)) }));
   else if (needsRound && verdict !== "new_vote") yield state("reason", "next", phrase("charts.open.new_vote"));
@@ -209,7 +217,10 @@ export const rulingStatements = (rulings, number) =>
 function rulingStatement({ kind, candidates, chosen, reason, taken_back: takenBack }) {
   const names = listed(sorted(candidates));
   const key = { tie: "ruling.tie", accepted: "decision.accepted" }[String(kind)] ?? `decision.passed.${kind}`;
-  const phrases = [phrase(key, { name: names, names, chosen: listed(chosen) }), ...because(reason)];
+  const phrases = [
+    phrase(key, { name: kind === "tie" ? names : candidates[0], names, chosen: listed(chosen) }),
+    ...because(reason),
+  ];
   if (takenBack) phrases.push(phrase("ruling.taken_back"), ...because(takenBack.reason));
   return state("reason", kind === "tie" && !takenBack ? "ruling" : "history", ...phrases);
 }

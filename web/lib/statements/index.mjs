@@ -6,7 +6,7 @@ import { explanations, nextSteps, rulingStatements, unopposedStatement, verdictS
 import { leadOf } from "./lead.mjs";
 import { only, phrase, state } from "./model.mjs";
 import { decidingCounts, decisionOf, roundsHeld, signedCount } from "./record.mjs";
-import { roundStatements, turnoutStatements } from "./rounds.mjs";
+import { asWithdrawal, roundStatements, turnoutStatements } from "./rounds.mjs";
 
 /**
  * @import { Statement } from "./model.mjs"
@@ -57,8 +57,8 @@ function* decided(record, number) {
   const lead = leadOf(record, number);
   yield { ...verdict, more: [...verdict.more, ...written] };
   if (lead) yield state("figure", "lead", lead, ...written);
-  yield* explanations(question, decision);
-  yield* rulingStatements(record.rulings ?? [], number);
+  for (const statement of [...explanations(question, decision), ...rulingStatements(record.rulings ?? [], number)])
+    yield asWithdrawal(record, number, statement);
   yield* nextSteps(last, decision);
   yield* doubts(record, number);
   yield* roundStatements(record, number);
@@ -72,7 +72,10 @@ function* decided(record, number) {
 }
 
 /** @param {ResultRecord} record @param {number} number */
-function* doubts({ at_opening: others, poll, basis }, number) {
+function* doubts(record, number) {
+  const { at_opening: others, poll, basis } = record;
+  if (poll?.has_quorum === false && decisionOf(record, number).verdict !== "no_quorum")
+    yield state("warning", "doubt", phrase("charts.quorum.absent"));
   const other = others?.[number];
   if (other) {
     const verdict = phrase(`charts.${OTHER_VERDICTS[other.verdict] ?? "verdict"}.${other.verdict}`);

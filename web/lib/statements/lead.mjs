@@ -21,6 +21,8 @@ export function leadOf(record, number) {
   if (winners.length !== 1 || open || record.basis?.[number]?.counts?.length) return null;
   const name = candidatesOf(count.question)[winners[0]];
   if (seats.length !== 1 || seats[0].name !== name || seats[0].term) return null;
+  // The sentence about grades speaks of half of the voters.
+  if (count.question.grades?.length && countsShares(record, count.question)) return null;
   if (rounds[0].unit === "options_beaten" || count.question.grades?.length) return withoutTotals(count, name);
   return byTotals(count, name, countsShares(record, count.question));
 }

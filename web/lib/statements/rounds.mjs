@@ -7,7 +7,7 @@ import { decisionOf, roundsHeld } from "./record.mjs";
 
 /**
  * @import { Schemas } from "#api"
- * @import { Value } from "./model.mjs"
+ * @import { Statement, Value } from "./model.mjs"
  * @import { ResultRecord } from "./record.mjs"
  */
 
@@ -25,10 +25,32 @@ export function* roundStatements({ rounds, in_meeting: inMeeting = false }, numb
  * @param {ResultRecord} record @param {number} number
  */
 export function* turnoutStatements(record, number) {
+  if (record.poll?.has_quorum && decisionOf(record, number).verdict !== "no_quorum" && !record.outcome?.[number].quorum)
+    yield state("figure", "turnout", phrase("charts.opening.quorum"));
   const { entitled = 0, voted = 0 } = record.poll ?? {};
   if (!entitled || roundsHeld(decisionOf(record, number)) > 1 || record.questions[number].groups?.length) return;
   const share = percentage(percentBeside(voted, entitled));
   yield state("figure", "turnout", phrase("charts.turnout.sum", { count: voted, roll: entitled, share }));
+}
+
+/**
+ * A withdrawal between two rounds is recorded as declining, although there was no office to decline yet.
+ * @param {ResultRecord} record @param {number} number @param {Statement} statement
+ */
+export function asWithdrawal(record, number, statement) {
+  if (statement.key !== "decision.passed.declined") return statement;
+  const { order = [], runoff = [], seats: held = [] } = decisionOf(record, number);
+  const name = String(statement.values.name);
+  const last = record.rounds?.[number]?.at(-1);
+  const seats = Number(record.questions[number].rules?.seats ?? 1);
+  const couldHaveWon = order.slice(0, seats).flat().includes(name);
+  const leftASeat =
+    held.some(({ replaces }) => replaces === name) ||
+    record.rulings?.some((ruling) => ruling.new_vote && ruling.candidates.includes(name));
+  const leftBeforeRound = runoff.length > 0 || (last && !last.candidates.includes(name));
+  return leftBeforeRound && !(couldHaveWon || leftASeat)
+    ? { ...statement, key: "decision.passed.withdrawn" }
+    : statement;
 }
 
 /** @param {Schemas["RoundChange"]} change @param {boolean} inMeeting */

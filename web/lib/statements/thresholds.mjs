@@ -20,10 +20,20 @@ const test = (isMet, ...phrases) => ({ isMet, phrases });
 
 /** What was missed comes first, because it decided. @param {Count} count @param {Setting} setting */
 export function thresholdStatements(count, setting) {
-  const first = setting.lacksQuorum ? [test(false, phrase("charts.quorum.absent"))] : majorities(count, setting);
+  const first = setting.lacksQuorum
+    ? [test(false, phrase("charts.quorum.absent"))]
+    : beforeRuling(count, [...majorities(count, setting)]);
   return [...first, ...quorum(count), ...abstentions(count)]
     .sort((a, b) => Number(a.isMet) - Number(b.isMet))
     .map(({ phrases }) => state("reason", "threshold", ...phrases));
+}
+
+/** @param {Count} count @param {ReturnType<typeof test>[]} tests */
+function beforeRuling({ question, outcome }, tests) {
+  if (outcome.verdict !== "tied" || !traitsOf(question.method).isMotion) return tests;
+  return tests.map(({ isMet, phrases: [text, ...more] }) =>
+    test(isMet, phrase("charts.before_ruling", { text }), ...more),
+  );
 }
 
 /** @param {Count} count @param {Setting} setting */
@@ -31,11 +41,11 @@ function majorities(count, setting) {
   if (VOID.includes(count.outcome.verdict)) return [];
   if (count.outcome.conditions) return conditions(count, setting);
   if (!traitsOf(count.question.method).isMotion) return winningMajority(count, setting);
-  return [...motionMajority(count, setting), ...byHeads(count), ...minimum(count)];
+  return [...motionMajority(count, setting), ...byHeads(count), ...minimum(count, setting)];
 }
 
 /** @param {Count} count @param {Setting} setting */
-function* conditions({ question, outcome: { conditions: all = [] } }, { inMeeting }) {
+function* conditions({ question, outcome: { conditions: all = [] } }, { inMeeting, hasShares }) {
   const hasHeads = all.some(({ by }) => by === "heads");
   for (const { needs, of, by, group, votes, whole, needed, met_by: metBy } of all) {
     /** @type {Value[]} */
@@ -45,7 +55,10 @@ function* conditions({ question, outcome: { conditions: all = [] } }, { inMeetin
     const lines = Object.entries(votes).map(([option, figure]) =>
       listed([optionName(question, Number(option)), figure], " "),
     );
-    const figures = phrase("charts.condition", { condition, votes: listed(lines, " · "), needed, whole });
+    const figures = weighted(
+      phrase("charts.condition", { condition, votes: listed(lines, " · "), needed, whole }),
+      hasShares && !hasHeads,
+    );
     if (!metBy.length) yield test(false, figures, phrase("charts.condition.unmet"));
     else if (traitsOf(question.method).isMotion) yield test(true, figures, phrase("charts.condition.met"));
     else yield test(true, figures, phrase("charts.condition.met_by", { names: optionList(question, metBy) }));
@@ -58,6 +71,7 @@ function* motionMajority(count, { inMeeting, hasShares }) {
   const [{ whole, standing }] = outcome.rounds;
   const written = String(question.rules?.needs ?? ">1/2");
   const limit = readShare(written);
+  if (!whole) yield test(false, phrase("charts.yes.none"));
   if (!whole || !limit) return;
   const [yes, no] = standing.map(({ votes }) => Number(votes));
   const needs = requiredShare(written);
@@ -86,7 +100,7 @@ function* motionMajority(count, { inMeeting, hasShares }) {
 }
 
 /** @param {Phrase} text @param {boolean} hasShares */
-const weighted = (text, hasShares) => (hasShares ? phrase("charts.by.weight", { text }) : text);
+export const weighted = (text, hasShares) => (hasShares ? phrase("charts.by.weight", { text }) : text);
 
 /** @param {Count} count */
 const hasAbstentions = ({ question, outcome: { blank, paper, rounds } }) =>
@@ -97,14 +111,14 @@ function* byHeads({ outcome: { heads } }) {
   if (heads) yield test(heads.yes >= heads.needed, phrase("charts.by.heads", { ...heads }));
 }
 
-/** @param {Count} count */
-function* minimum({ question, outcome: { heads, rounds } }) {
+/** @param {Count} count @param {Setting} setting */
+function* minimum({ question, outcome: { heads, rounds } }, { hasShares }) {
   const least = question.rules?.min_yes;
   if (typeof least !== "number") return;
   const isMet = Number(rounds[0].standing[0].votes) >= least && (!heads || heads.yes >= least);
   yield test(
     isMet,
-    phrase("charts.yes.minimum", { count: least }),
+    weighted(phrase("charts.yes.minimum", { count: least }), hasShares && !heads),
     phrase(isMet ? "charts.condition.met" : "charts.condition.unmet"),
   );
 }
