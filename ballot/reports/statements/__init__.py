@@ -65,7 +65,6 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
         yield state("figure", "lead", lead, *written)
     for statement in (*explanations(question, decision), *ruling_statements(record.rulings, number)):
         yield as_withdrawal(record, number, statement)
-    yield from next_steps(counts[-1], decision)
     yield from _doubts(record, number)
     yield from round_statements(record, number)
     for count in counts:
@@ -73,6 +72,7 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
             yield from in_round(count.round, [state("figure", "heading", phrase("decision.round", number=count.round))])
         yield from count_statements(record, number, count)
     yield from turnout_statements(record, number)
+    yield from next_steps(counts[-1], decision)
 
 
 def _doubts(record: ResultRecord, number: int) -> Iterator[ResultStatement]:

@@ -59,7 +59,6 @@ function* decided(record, number) {
   if (lead) yield state("figure", "lead", lead, ...written);
   for (const statement of [...explanations(question, decision), ...rulingStatements(record.rulings ?? [], number)])
     yield asWithdrawal(record, number, statement);
-  yield* nextSteps(last, decision);
   yield* doubts(record, number);
   yield* roundStatements(record, number);
   for (const count of counts) {
@@ -69,6 +68,7 @@ function* decided(record, number) {
     yield* countStatements(record, number, count);
   }
   yield* turnoutStatements(record, number);
+  yield* nextSteps(last, decision);
 }
 
 /** @param {ResultRecord} record @param {number} number */
