@@ -5,7 +5,7 @@ from itertools import product
 import pytest
 from msgspec.structs import replace
 
-from ballot.voting.contests.model import NO_NOMINATIONS, DraftCandidate, DraftContest, NominationTerms
+from ballot.voting.contests.model import NO_NOMINATIONS, DraftCandidate, DraftContest, NominationTerms, YesNo
 from ballot.voting.counting import NO_SEED, Tally
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.definitions.question import DefinitionError
@@ -134,3 +134,34 @@ def test_mistakes_are_refused_as_on_an_ordinary_ballot(contest):
 def test_an_ordinary_ballot_can_leave_seats_vacant():
     draft = drafted(office("Ada", "Bo", seats=3, rule="ballot"), NO_NOMINATIONS)
     assert (draft.questions[0].options, draft.vacancies) == (["Ada", "Bo"], [Vacancy("Treasurer", 1)])
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        {"needs": ">=1/4", "of": "roll"},
+        {"needs": ">=1/3", "of": "took_part", "min_yes": 2, "count_by": "both"},
+        {"conditions": [{"needs": ">=1/2", "of": "roll"}]},
+    ],
+)
+def test_no_special_rule_elects_her_without_more_yes_than_no(rules):
+    special = YesNo(rules=rules)
+    typed = replace(office(), candidates=[DraftCandidate("Ada", yes_no=special)])
+    nominated = replace(by_nomination(office()), nominations=NominationTerms(yes_no=special))
+    for contest, call in ((typed, NO_NOMINATIONS), (nominated, called(nominee("Ada"), unopposed="yes_no"))):
+        draft = drafted(contest, call)
+        assert [is_elected(draft.questions[0], *votes) for votes in ((3, 4), (6, 6), (7, 5))] == [False, False, True]
+        assert saved(draft, call, questions=draft.questions) == draft
+
+
+def test_there_may_be_more_lines_for_names_than_candidates():
+    [question] = ballot_of(replace(office("Ada", seats=3, write_ins=2), method="approval")).questions
+    assert (question.options, question.write_ins) == (["Ada"], 2)
+
+
+def test_a_question_that_is_reworded_must_still_name_her():
+    draft = drafted(office("Di"), NO_NOMINATIONS)
+    [question] = draft.questions
+    assert saved(draft, NO_NOMINATIONS, questions=[replace(question, text="Shall Di be treasurer?")]).nominees == ["Di"]
+    with pytest.raises(DefinitionError, match="would elect 'Di'"):
+        saved(draft, NO_NOMINATIONS, questions=[replace(question, text="Shall Eve be treasurer?")])

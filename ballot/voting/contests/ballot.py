@@ -38,7 +38,7 @@ from .model import (
     with_seats,
 )
 from .names import same_key
-from .yes_no import yes_no_rules
+from .yes_no import with_more_yes, yes_no_rules
 
 
 class DraftCandidacy(NamedTuple):
@@ -144,7 +144,7 @@ def question_of(contest: DraftContest) -> Question:
     return Question(
         **{name: getattr(contest, name) for name in SHARED_FIELDS} | {"method": method},
         options=[candidate.name for candidate in listed],
-        max_choices=contest.max_choices or most_choices(method, len(listed)),
+        max_choices=contest.max_choices or most_choices(method, max(len(listed), contest.write_ins)),
         rules=rules,
         declared=[candidate.name for candidate in contest.candidates if candidate.declared],
         about=_about(listed),
@@ -180,6 +180,7 @@ def yes_no_question(contest: DraftContest, nominee: DraftCandidate, words: Ballo
     question = replace(question, **msgspec.to_builtins(contest.terms.yes_no))
     question = replace(question, rules=yes_no_rules(contest.rules, question.rules))
     question = replace(question, **msgspec.to_builtins(nominee.yes_no))
+    question = replace(question, rules=with_more_yes(question.rules))
     about = _about([nominee, *(DraftCandidate() for _ in question.options[1:])])
     return replace(question, text=question.text.replace(NAME, nominee.name), about=about)
 

@@ -363,6 +363,10 @@ class Revision:
                 raise DefinitionError(detail, field="/questions")
             candidate = known[ids.nominee]
             name = self._nominee_in(question) or candidate.name
+            if not (self._has_ids or name in question.text or question.text == candidate.yes_no.text):
+                detail = f"{question.text!r} would elect {name!r}, but no longer names her: change it in `contests`"
+                values: dict[str, Any] = {"name": name, "other": question.text}
+                raise DefinitionError(detail, cause="unclear_person", values=values, field="/questions")
             is_same = self._has_ids or may_be_respelled(name, candidate.name)
             people.append(self._asked_about(contest, candidate if is_same else DraftCandidate(name), question))
         keys = completed_ids("k", [person.id for person in people], known)

@@ -41,7 +41,7 @@ export function baseOf({ of, by }, counted, { roll, members = roll }) {
  * @param {Conditional} question @param {Condition} condition @param {Record<string, number>} votes
  * @param {number} whole @returns {ConditionCount}
  */
-export function countCondition({ method, rules = {} }, { needs, by }, votes, whole, decimals = 0) {
+export function countCondition({ method = "", rules = {} }, { needs, by }, votes, whole, decimals = 0) {
   const share = readShare(needs);
   if (!share) return { votes, whole, needed: Number(needs) * 10 ** (by === "heads" ? 0 : decimals) };
   const least = Math.max(1, fewest(share, whole));
