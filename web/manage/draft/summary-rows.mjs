@@ -7,26 +7,35 @@ import { isNamed } from "../../lib/scheme/name.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { worded } from "../../ui/rules.mjs";
+import { majoritySentence, worded } from "../../ui/rules.mjs";
+import { typedContest } from "../contests/contest.mjs";
+import { questionOf } from "../contests/tidy.mjs";
 import { closing } from "../dashboard/figures.mjs";
 import { holdsTheOnlyKey } from "../next.mjs";
 import { keptList } from "./keep.mjs";
 
 /**
+ * @import { Contest } from "../contests/contest.mjs"
  * @import { Desk, Election } from "../desk.mjs"
  * @import { Step } from "../next.mjs"
  * @typedef {{screen?: string, label: string, text: unknown}} Row One that cannot be changed has no `screen`.
  */
 
-/** @param {Election["questions"][number]} question */
-const contenders = (question) =>
-  traitsOf(question.method).isMotion ? question.text : worded(question).options.join(", ");
+/** Its text, any special majority, and who is left in a further round. @param {Contest} contest @param {boolean} isFurtherRound */
+function contestLine(contest, isFurtherRound) {
+  const question = questionOf(contest);
+  const notes = [];
+  if (isFurtherRound && !traitsOf(contest.method).isMotion)
+    notes.push(t("second.between", { names: worded(question).options.join(", ") }));
+  if (["needs", "of", "conditions"].some((rule) => rule in contest.rules)) notes.push(majoritySentence(question));
+  return html`<div>${asWritten(contest.text)} ${notes.map((note) => html`<div class="small soft">${note}</div>`)}</div>`;
+}
 
 /** @param {Desk} desk @returns {Row} */
-export function questionsRow({ election, draft }) {
-  const text = election.first_round
-    ? t("second.between", { names: election.questions.map(contenders).join("; ") })
-    : asWritten(draft.contests.map((contest) => contest.text).join(" · "));
+export function questionsRow({ election }) {
+  const text = (election.contests ?? []).map((contest) =>
+    contestLine(typedContest(contest), Boolean(election.first_round)),
+  );
   return { screen: "questions", label: t("stage.questions"), text };
 }
 

@@ -2,7 +2,6 @@
 // What the rules of a meeting's next vote will do. The desk shows it above the button that opens the vote.
 
 import { api } from "../../ui/api.mjs";
-import { nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { unelectableNotice } from "../contests/unelectable.mjs";
 import { Edit } from "../draft/edit.mjs";
@@ -49,10 +48,7 @@ export class MeetingVoteReview extends Component {
         await edit.save().finally(onChanged);
       });
     const match = this.nearMatchIn(vote);
-    return [
-      ruleEffects(review),
-      unelectableNotice(vote.questions),
-      match ? nearMatchQuestion(edit.election, edit.draft.contests, match, answer) : nothing,
-    ];
+    if (match) return nearMatchQuestion(edit.election, edit.draft.contests, match, answer);
+    return [ruleEffects(review), unelectableNotice(vote.questions)];
   }
 }
