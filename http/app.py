@@ -16,7 +16,7 @@ from falcon.asgi import App, Request, Response
 
 from ..voting.scheme import SCHEME_NAMES, import_from_scheme
 from .deps import Deps
-from .pages import reference, static
+from .pages import help_pages, reference, static
 from .plumbing import metrics, middleware, openapi, problems
 from .plumbing.describe import Operation, media_of, operations_of
 from .plumbing.limits import HELD, hold
@@ -180,6 +180,8 @@ def create_app(deps: Deps) -> Application:
     app = Application(middleware=around)
     app.add(services, *(kind(services) for kind in ROUTES), *(kind(services, OPERATIONS) for kind in INDEXES))
     asked = [*deps.settings.public_urls.values(), deps.settings.casts_url]
-    app.add_sink(static.Pages(asked).answer, static.ROUTE)
+    site = static.Pages(asked)
+    app.add_sink(site.answer, static.ROUTE)
+    app.add_sink(help_pages.HelpPages(site).answer, help_pages.ROUTE)
     app.add_sink(reference.answer, reference.ROUTE)
     return app

@@ -71,6 +71,11 @@ def test_what_an_earlier_build_left_in_the_folder_is_not_installed(python: Path)
     assert (package / "cli.py").exists() and not (package / "deleted_since.py").exists()
 
 
+def test_the_manual_is_installed_with_its_pictures(python: Path) -> None:
+    [manual] = python.parents[1].glob("lib/python*/site-packages/ballot/docs")
+    assert all((manual / path).is_file() for path in ("README.md", "guide/voters.md", "pictures/ballot.png"))
+
+
 def test_an_installed_wheel_audits_a_log(python: Path, tmp_path: Path) -> None:
     export = tmp_path / "cluster.ballots"
     export.write_bytes(gzip.decompress(GOLDEN.read_bytes()))

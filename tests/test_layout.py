@@ -18,8 +18,8 @@ import pytest
 ROOT = Path(__file__).parents[1]
 FOLDERS = ["http", "ledger", "projections", "replay"]
 """The path of an event. They lie at the top, and are linked into ballot/."""
-PACKED = sorted([*FOLDERS, "web"])
-"""What an installed package has too: `web` holds no Python, but the pages that every node serves."""
+PACKED = sorted([*FOLDERS, "docs", "web"])
+"""What an installed package has too: `docs` and `web` hold no Python, but what every node serves."""
 
 # What pure code may not name: each of these is the world outside, or a source of time or chance.
 EFFECTS = {

@@ -1,1 +1,1 @@
-"""The pages in `web/`: serving them, and packing each into a single file."""
+"""Serves the pages in `web/` and the manual in `docs/`, and packs a page into a single file."""

@@ -106,10 +106,10 @@ class _Version:
 
     def _load(self, path: str) -> Page:
         if path == f"/{NAME}":
-            return _packed(path, self.manifest.encode())
+            return prepare(path, self.manifest.encode())
         if (file := self._folder / path[1:]) in self.files:
             with suppress(FileNotFoundError):
-                return _packed(path, self.manifest.as_served(path, file.read_bytes()))
+                return prepare(path, self.manifest.as_served(path, file.read_bytes()))
         raise Refused("NotFound", "there is no such page")
 
 
@@ -151,7 +151,7 @@ class Pages:
         page = await version.page(path)
         resp.set_header("Content-Security-Policy", self._policy)
         # During an upgrade, a page of another version gets this version's file, which it must not keep.
-        _answer(req, resp, page, forever=path != address and version.manifest.hashes.get(address) == page.hash)
+        send(req, resp, page, forever=path != address and version.manifest.hashes.get(address) == page.hash)
 
     async def _current(self) -> _Version:
         async with self._scanning:
@@ -183,14 +183,14 @@ def _scan(folder: Path) -> dict[Path, tuple[int, int]]:
     return files
 
 
-def _packed(path: str, plain: bytes) -> Page:
+def prepare(path: str, plain: bytes) -> Page:
     media = next(media for ending, media in MEDIA.items() if path.endswith(ending))
     worth = not path.endswith(_PACKED_ALREADY) and len(plain) >= LEAST_BYTES
     packed = {"br": brotli.compress(plain), "gzip": zlib.compress(plain, 9, GZIP_BITS)} if worth else {}
     return Page(media, hash_of(plain), plain, packed)
 
 
-def _answer(req: Request, resp: Response, page: Page, *, forever: bool) -> None:
+def send(req: Request, resp: Response, page: Page, *, forever: bool) -> None:
     resp.content_type, resp.data = page.media, page.plain
     resp.set_header("Vary", "Accept-Encoding")
     resp.set_header("ETag", f'W/"{page.hash[:24]}"')

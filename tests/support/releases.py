@@ -31,7 +31,7 @@ def unpack(revision: str, folder: Path) -> dict[str, str]:
     """Returns the environment in which Python imports `ballot` and `tests` from there."""
     if not (shutil.which("git") and (ROOT / ".git").exists()):
         pytest.skip("this needs git, and a clone of the repository")
-    archive = ["git", "-C", ROOT, "archive", revision, "--", ".", ":!docs"]
+    archive = ["git", "-C", ROOT, "archive", revision, "--", ".", ":!docs/pictures"]
     with subprocess.Popen(archive, stdout=subprocess.PIPE) as git, tarfile.open(fileobj=git.stdout, mode="r|") as files:
         files.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12's Python has none.
         files.extractall(folder)

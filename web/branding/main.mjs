@@ -117,7 +117,12 @@ let signIn = null;
 /** @type {BrandingForm | null} */
 let form = null;
 await joinOtherTabs(() => form?.load());
-const page = await openPage({ areas: ["branding"], languages: ["en", "de", "fr"], view });
+const page = await openPage({
+  areas: ["branding"],
+  guide: "/help/run/admins#name-logo-and-colour",
+  languages: ["en", "de", "fr"],
+  view,
+});
 form = new BrandingForm(page);
 signIn = new SignIn(page, () => form?.load(), "");
 await form.load();

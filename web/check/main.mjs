@@ -163,7 +163,11 @@ function drop() {
   `;
 }
 
-const page = await openPage({ areas: ["check", "trust", "election", "charts", "corrections"], view });
+const page = await openPage({
+  areas: ["check", "trust", "election", "charts", "corrections"],
+  guide: "/help/reference/audit",
+  view,
+});
 const auditor = new Auditor((told) => change({ progress: told }));
 // The check needs no login. Whom to ask is shown only to those who may see the election.
 const about = (path) => api.get(path).catch(() => null);

@@ -206,7 +206,13 @@ function questions({ questions: asked, withdrawn, statements = [], one_office: o
   return html`<h2>${t("e.questions")}</h2>${oneOffice ? html`<p>${t("rule.one_office")}</p>` : nothing}${asked.map(worded).map(one)}`;
 }
 
-const page = await openPage({ readsOnly: true, areas: ["election", "charts", "corrections"], wide: true, view });
+const page = await openPage({
+  readsOnly: true,
+  areas: ["election", "charts", "corrections"],
+  guide: "/help/guide/counting",
+  wide: true,
+  view,
+});
 /** @type {SignIn | import("../ui/code-signin.mjs").CodeSignIn} */
 let signIn = new SignIn(page, signedIn);
 const ballotFiles = new BallotFiles(page);

@@ -59,7 +59,11 @@ class OwnErasure extends Work {
 
 /** @type {OwnErasure | null} */
 let erasure = null;
-const page = await openPage({ areas: ["erase"], view: () => html`<h1>${t("erase.own")}</h1>${erasure?.view()}` });
+const page = await openPage({
+  areas: ["erase"],
+  guide: "/help/guide/erasing#erase-a-person",
+  view: () => html`<h1>${t("erase.own")}</h1>${erasure?.view()}`,
+});
 erasure = new OwnErasure(page);
 if (api.user) await erasure.load();
 else page.update();

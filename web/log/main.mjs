@@ -182,7 +182,13 @@ const comparisonSection = () => html`
   </section>
 `;
 
-const page = await openPage({ areas: ["public", WORDS], languages: ["en", "de", "fr"], wide: true, view });
+const page = await openPage({
+  areas: ["public", WORDS],
+  guide: "/help/reference/ledger#in-a-browser",
+  languages: ["en", "de", "fr"],
+  wide: true,
+  view,
+});
 const signIn = new CodeSignIn(page, showEvents, { mail: new SignIn(page, showEvents) });
 addEventListener("hashchange", () => location.reload());
 

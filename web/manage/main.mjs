@@ -48,6 +48,38 @@ const OF_MEETINGS = {
   minutes: () => import("./meeting/record.mjs"),
 };
 
+/** Each screen's section in the manual. */
+const GUIDES = {
+  home: "/help/guide/organisers",
+  archive: "/help/guide/erasing#archive-a-vote-or-a-meeting",
+  tidy: "/help/guide/erasing#archive-a-vote-or-a-meeting",
+  keys: "/help/reference/api#api-keys",
+  successor: "/help/guide/organisers#hand-over-to-a-successor",
+  start: "/help/guide/organisers#your-first-vote",
+  review: "/help/guide/organisers#open-the-vote",
+  sent: "/help/guide/organisers#open-the-vote",
+  summary: "/help/guide/organisers#prepare-a-draft",
+  about: "/help/guide/organisers#prepare-a-draft",
+  questions: "/help/guide/organisers#questions",
+  voters: "/help/guide/members",
+  trustees: "/help/guide/organisers#trustees",
+  dates: "/help/guide/organisers#dates-and-a-trial",
+  documents: "/help/guide/organisers#prepare-a-draft",
+  live: "/help/guide/organisers#open-the-vote",
+  letters: "/help/guide/codes",
+  committee: "/help/guide/organisers#a-committee",
+  nominations: "/help/guide/organisers#nominations",
+  proxies: "/help/guide/members#proxies",
+  paper: "/help/guide/organisers#paper-ballots",
+  results: "/help/guide/organisers#announce-the-result",
+  copy: "/help/guide/organisers#a-second-round-or-a-copy",
+  meeting: "/help/guide/meetings#prepare",
+  agenda: "/help/guide/meetings#prepare",
+  invite: "/help/guide/meetings#prepare",
+  room: "/help/guide/meetings#in-the-room",
+  minutes: "/help/guide/meetings#afterwards",
+};
+
 /** The screens of a vote that is not saved yet. */
 const OF_NEW_VOTES = ["start", "about", "questions", "summary", "review"];
 /** Earlier addresses, and where they lead now. */
@@ -190,7 +222,9 @@ async function load({ id, screen, part = "" }, isOvertaken) {
     // A vote that waits is handled on its meeting's agenda.
     if (desk.election?.meeting && !desk.meeting && !desk.election.eid)
       return load({ id: desk.election.meeting, screen: "" }, isOvertaken);
-    const { Screen } = await { ...SCREENS, ...OF_MEETINGS }[id ? found(id, screen, part) : screen]();
+    const name = id ? found(id, screen, part) : screen;
+    page.guide = desk.isCorrecting ? "/help/guide/organisers#correct-and-send-again" : (GUIDES[name] ?? GUIDES.home);
+    const { Screen } = await { ...SCREENS, ...OF_MEETINGS }[name]();
     const next = new Screen(desk);
     await next.load?.();
     return next;

@@ -16,6 +16,7 @@ api.dropOtherLink(id);
 let shown = null;
 const page = await openPage({
   areas: ["vote", "meeting", "charts"],
+  guide: "/help/guide/voters#in-a-meeting",
   view: () => shown?.view() ?? html`<h1>${t("meeting.title")}</h1>`,
   announcements: () => (shown instanceof Entrance ? shown.announcements() : []),
   onSignOut: () => shown instanceof Entrance && shown.letter?.putAway(),

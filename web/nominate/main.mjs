@@ -22,7 +22,12 @@ let signIn = null;
 let problem = "";
 /** @type {Member | null} */
 let member = null;
-const page = await openPage({ areas: ["nominate"], view, onSignOut: forgetTyping });
+const page = await openPage({
+  areas: ["nominate"],
+  guide: "/help/guide/organisers#nominations",
+  view,
+  onSignOut: forgetTyping,
+});
 
 addEventListener("hashchange", () => location.reload());
 api.onEnded = () => askWho();

@@ -141,5 +141,11 @@ function locks() {
   return table({ caption: t("ops.locks"), columns, rows });
 }
 
-const page = await openPage({ areas: ["ops", "branding", "tidying"], languages: ["en", "de", "fr"], wide: true, view });
+const page = await openPage({
+  areas: ["ops", "branding", "tidying"],
+  guide: "/help/run/operations#monitoring",
+  languages: ["en", "de", "fr"],
+  wide: true,
+  view,
+});
 if (api.user) await begin();

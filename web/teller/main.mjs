@@ -19,6 +19,7 @@ let signIn = null;
 let problem = null;
 const page = await openPage({
   areas: ["manage", "chair", "paper", "codes"],
+  guide: "/help/guide/meetings#tellers",
   languages: ["en", "de", "fr"],
   view,
   announcements: () => station?.announcements() ?? [],

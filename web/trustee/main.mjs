@@ -18,7 +18,7 @@ let signIn = null;
 /** @type {{text: string, isRefusal: boolean} | null} */
 let problem = null;
 let isRetrying = false;
-const page = await openPage({ areas: ["trustee"], languages: ["en", "de", "fr"], view });
+const page = await openPage({ areas: ["trustee"], guide: "/help/guide/trustees", languages: ["en", "de", "fr"], view });
 signIn = new SignIn(page, enter);
 if (api.link && !api.user) await api.confirm();
 if (api.user && id) await enter();

@@ -25,6 +25,7 @@ const IS_TOO_OLD = !(Object.hasOwn && [].at && [].findLast && (!isSecureContext 
  * @property {() => unknown} view What `main` shows, as a template. It must begin with an `h1`.
  * @property {string[]} areas Which messages it needs beside `common`.
  * @property {string[]} [languages] Those it speaks; all unless told.
+ * @property {string} [guide] The address of its section in the manual; the contents unless told.
  * @property {boolean} [wide] For tables and consoles.
  * @property {boolean} [readsOnly] It signs nobody in and verifies nothing, and so works without https.
  * @property {() => unknown} [links] What stands in the header beside the language.
@@ -85,6 +86,8 @@ class Page {
   /** @param {Options} options */
   constructor(options) {
     this.options = options;
+    /** Where "Help" leads. A page with several screens changes it. */
+    this.guide = options.guide ?? "/help/";
   }
 
   async speak(language) {
@@ -146,6 +149,7 @@ class Page {
       <footer class="bottom"><div class="bottom-row">
         ${this.#tookDetour ? html`<p role="status">${t("detour")}</p>` : nothing}
         ${this.#help()}${checkLink()}
+        <p class="no-print"><a href=${this.guide} target="_blank" hreflang="en">${t("guide")}</a></p>
       </div></footer>
       ${announcements ? html`<aside class="unseen" aria-live="polite">${announcements().map((text) => html`<p>${text}</p>`)}</aside>` : nothing}
     `;

@@ -18,7 +18,7 @@ let booth = null;
 let signIn;
 /** @type {import("./letter.mjs").ShortAddress | null} */
 let shortAddress = null;
-const page = await openPage({ areas: AREAS, view, onSignOut: false });
+const page = await openPage({ areas: AREAS, guide: "/help/guide/voters", view, onSignOut: false });
 
 addEventListener("hashchange", () => location.reload());
 addEventListener("popstate", ({ state }) => booth?.back(state));

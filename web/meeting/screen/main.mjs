@@ -23,6 +23,7 @@ let problem = "";
 let fading;
 const page = await openPage({
   areas: ["vote", "meeting", "charts"],
+  guide: "/help/guide/meetings#the-projector",
   view,
   announcements: () => wallAnnouncements(wall),
 });

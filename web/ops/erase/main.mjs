@@ -120,6 +120,7 @@ let erasure = null;
 await joinOtherTabs(() => erasure?.load());
 const page = await openPage({
   areas: ["erase", "tidying"],
+  guide: "/help/guide/erasing#erase-a-person",
   languages: ["en", "de", "fr"],
   view: () => html`<h1>${t("erase.person")}</h1>${erasure?.view()}`,
 });
