@@ -12,7 +12,7 @@ from ballot.voting.life_cycle import Status
 from ballot.voting.scheme import scheme_casting
 
 ROOT = Path(__file__).parents[1]
-SCRIPT, PROTOCOL = ROOT / "web/schemes/events.mjs", ROOT / "docs/protocol/protocol.md"
+SCRIPT, PROTOCOL = ROOT / "web/schemes/events.mjs", ROOT / "docs/protocol/log.md"
 BEGIN, END = "<!-- Written by `make generate`. -->\n", "<!-- End of what `make generate` writes. -->\n"
 
 SIZES = {16: ("id", "id"), 32: ("hash", "hash"), 384: ("rsa3072", "rsa")}

@@ -1,6 +1,6 @@
 """The code file: the seed of an organisation's voting codes, and its members, under a passphrase.
 
-No server ever has it. The console writes and reads the same format (docs/protocol/protocol.md, "The code file").
+No server ever has it. The console writes and reads the same format (docs/protocol/elections.md, "The code file").
 """
 
 import secrets

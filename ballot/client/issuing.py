@@ -1,4 +1,4 @@
-"""The codes of a code file, for the roll of one election (docs/protocol/protocol.md, "The code file"). No input or
+"""The codes of a code file, for the roll of one election (docs/protocol/elections.md, "The code file"). No input or
 output."""
 
 from collections.abc import Iterator, Sequence

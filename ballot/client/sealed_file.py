@@ -1,5 +1,5 @@
 """JSON under a passphrase: the form of the code file and of a mix-net trustee's key file
-(docs/protocol/protocol.md)."""
+(docs/protocol/elections.md)."""
 
 import secrets
 import unicodedata

@@ -1,5 +1,5 @@
-"""Voting codes: a secret for each voter that the organisation makes and no server sees (docs/protocol/protocol.md,
-section 8).
+"""Voting codes: a secret for each voter that the organisation makes and no server sees (docs/protocol/elections.md,
+section 7).
 
     seed ─► the organiser's key ─► its fingerprint
       └───► a code for each voter ─► the voter's key, which signs in and asks for the credential

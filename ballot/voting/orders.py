@@ -1,4 +1,4 @@
-"""Orders: the organiser's acts, signed with a key that no server has (docs/protocol/protocol.md, section 7).
+"""Orders: the organiser's acts, signed with a key that no server has (docs/protocol/elections.md).
 
 A program makes the `Act` from what its user asked for, and signs it. Nodes and auditors make it from the entry.
 

@@ -1,4 +1,4 @@
-"""Paper ballots and raised hands, as the committee enters them after the close (docs/protocol/protocol.md, "Paper
+"""Paper ballots and raised hands, as the committee enters them after the close (docs/protocol/elections.md, "Paper
 ballots").
 
 They come in batches. A batch names its voters, who all have the same weight and group, and says for each question how

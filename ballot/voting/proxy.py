@@ -1,4 +1,4 @@
-"""What is signed to give a proxy, or to take it back (docs/protocol/protocol.md, section 7).
+"""What is signed to give a proxy, or to take it back (docs/protocol/elections.md).
 
 `turn` says how often the member's proxy was given or taken back before. So a signature counts once.
 """

@@ -52,7 +52,7 @@ _FOUND_BY_THE_AUDIT = {
 FINDINGS = {name: Level(level) for name, level in events.FINDINGS.items()} | {
     name: level for level, names in _FOUND_BY_THE_AUDIT.items() for name in names.split()
 }
-"""The level of everything that an audit can find. docs/protocol/protocol.md says when it does."""
+"""The level of everything that an audit can find. docs/protocol/audit.md says when it does."""
 
 CAVEAT = (
     "silent: credentials that were issued and neither cast nor claimed as unused. A dishonest registrar could have"

@@ -1,4 +1,4 @@
-"""Holds the times of entries against those of the members' cosignatures (docs/protocol/protocol.md, section 4).
+"""Holds the times of entries against those of the members' cosignatures (docs/protocol/log.md, section 4).
 
 Only the leader dates an entry, and rules believe that date. But every member dates its own cosignature. A machine's
 clock may be wrong, so an entry is reported only if no signer's clock speaks for it.

@@ -1,4 +1,4 @@
-"""A slow reference for seating, written from "Seating" in docs/protocol/protocol.md and sharing no code with the
+"""A slow reference for seating, written from docs/protocol/seating.md and sharing no code with the
 product.
 
 It tries every board and every order of every tier, so it suits only small contests. It leaves out the bounds, the

@@ -1,4 +1,4 @@
-"""Ed25519 for the keys from a code file: the organiser's, and those of voters (docs/protocol/protocol.md, section
+"""Ed25519 for the keys from a code file: the organiser's, and those of voters (docs/protocol/log.md, section
 6)."""
 
 from cryptography.exceptions import InvalidSignature

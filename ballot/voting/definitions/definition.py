@@ -1,6 +1,6 @@
 """The definition of an election: the questions, the voters and the keys. It never changes after the opening.
 
-The SHA-256 of its document is the election's id `eid` (docs/protocol/protocol.md, section 7), and everything that
+The SHA-256 of its document is the election's id `eid` (docs/protocol/elections.md), and everything that
 follows names it.
 """
 

@@ -3,7 +3,7 @@
     ballots -> count -> finishing order -> decision <- rulings and further rounds
 
 A decision is derived, and is no part of the signed count. It names candidates by name, because a further round numbers
-them differently. docs/protocol/protocol.md specifies it under "Seating", and `web/lib/seating/decision.mjs` is the
+them differently. docs/protocol/seating.md specifies it, and `web/lib/seating/decision.mjs` is the
 port.
 
 >>> from ..counting import Question, count_election

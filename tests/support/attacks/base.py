@@ -31,7 +31,7 @@ Sealed = Callable[[ElectionLog], list[Record]]
 class Attack:
     """`make(log)` gives the export, as records or as bytes. An audit finds `name` in it.
 
-    `at` is the index or the kind of the entry, if docs/protocol/protocol.md does not name the one kind where this is
+    `at` is the index or the kind of the entry, if docs/protocol/audit.md does not name the one kind where this is
     found. With `pinned` the auditor knows the hash of the true genesis, and the `fingerprints` of organisers.
     """
 

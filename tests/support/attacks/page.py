@@ -1,4 +1,4 @@
-"""What docs/protocol/protocol.md says about entries and findings, and the catalogue of attacks in this folder's
+"""What docs/protocol/ says about entries and findings, and the catalogue of attacks in this folder's
 README.md.
 
 `python -m tests.support.attacks.page` prints the catalogue's tables.
@@ -13,7 +13,7 @@ from ballot.replay.audit.report import FINDINGS
 from ballot.voting.events import KINDS
 from tests.support.attacks import FILE, INSIDER, OUTSIDE, Attack
 
-PAGE = Path(__file__).parents[3] / "docs/protocol/protocol.md"
+PROTOCOL = Path(__file__).parents[3] / "docs/protocol"
 CATALOGUE = Path(__file__).with_name("README.md")
 
 
@@ -37,10 +37,16 @@ def _caught(attacks: dict[str, Attack]) -> Iterator[str]:
 
 def listed_findings() -> dict[str, str]:
     """The level of each finding that the page's rules name."""
-    rules = _section(11) + _part(13, "Findings of the mix-net") + _section(14)
+    rules = "".join(
+        (
+            _part("11. What an audit checks"),
+            _part("Findings of the mix-net", "mixnet"),
+            _part("14. Named votes", "named"),
+        )
+    )
     names = set(re.findall(r"`([A-Z][a-z]\w+)`", rules)) - KINDS.keys()
     levels = dict.fromkeys(names, "ballots") | {name: "signatures" for name in names if name.endswith("Signature")}
-    for level, listed in re.findall(r"^\| ([a-z]+) \| (.*) \|$", _part(11, "Levels"), re.M):
+    for level, listed in re.findall(r"^\| ([a-z]+) \| (.*) \|$", _part("Levels"), re.M):
         levels |= dict.fromkeys(re.findall(r"`(\w+)`", listed), level)
     return levels
 
@@ -53,19 +59,17 @@ def place_of(attack: Attack) -> int | str:
 @cache
 def _places() -> dict[str, str]:
     """For each finding, the first kind of entry that section 11 gives it to."""
-    checks = [("ElectionOpened", _part(11, "Rules of an opening"))]
-    checks += re.findall(r"^\| `(\w+)`(.*)$", _part(11, "Rules"), re.M)
-    not_void = re.findall(r"^\| (`\w+`) \| `(\w+)`", _part(11, "Findings that do not void an entry"), re.M)
+    checks = [("ElectionOpened", _part("Rules of an opening"))]
+    checks += re.findall(r"^\| `(\w+)`(.*)$", _part("Rules"), re.M)
+    not_void = re.findall(r"^\| (`\w+`) \| `(\w+)`", _part("Findings that do not void an entry"), re.M)
     checks += [(kind, finding) for finding, kind in not_void]
     return {name: kind for kind, text in reversed(checks) for name in re.findall(r"`(\w+)`", text)}
 
 
-def _part(section: int, heading: str) -> str:
-    return _section(section).partition(f"### {heading}\n")[2].partition("\n### ")[0]
-
-
-def _section(number: int) -> str:
-    return PAGE.read_text().partition(f"## {number}. ")[2].partition("\n## ")[0]
+def _part(heading: str, page: str = "audit") -> str:
+    """The text under this heading, with its subsections."""
+    _, level, rest = re.split(rf"^(#+) {re.escape(heading)}\n", (PROTOCOL / f"{page}.md").read_text(), flags=re.M)
+    return re.split(rf"^#{{1,{len(level)}}} ", rest, flags=re.M)[0]
 
 
 if __name__ == "__main__":

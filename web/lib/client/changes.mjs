@@ -1,4 +1,4 @@
-// Changes of members: every list is put in force by a majority of the one before (docs/protocol/protocol.md, section 5).
+// Changes of members: every list is put in force by a majority of the one before (docs/protocol/log.md, section 5).
 
 import { readNote } from "../format/checkpoint.mjs";
 import { isRestore, RECOVERED, Succession, typed } from "../format/members.mjs";

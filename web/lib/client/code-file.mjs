@@ -1,4 +1,4 @@
-// The code file: the seed of an organisation's voting codes, and its members, under a passphrase (docs/protocol/protocol.md, "The
+// The code file: the seed of an organisation's voting codes, and its members, under a passphrase (docs/protocol/elections.md, "The
 // code file"). No request ever contains any of it.
 
 import { binaryValue, readSealedFile, writeSealedFile } from "../cryptography/sealed-file.mjs";

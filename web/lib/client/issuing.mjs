@@ -1,4 +1,4 @@
-// The codes of a code file, for the roll of one election (docs/protocol/protocol.md, "The code file").
+// The codes of a code file, for the roll of one election (docs/protocol/elections.md, "The code file").
 
 import { base64url, unbase64url } from "../format/bytes.mjs";
 import { fingerprint, makeCode, organiserKey, voterKey } from "../format/codes.mjs";

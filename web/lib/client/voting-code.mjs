@@ -1,4 +1,4 @@
-// What a voter with a code does beyond the others: sign in with it, and believe only its organiser (section 8).
+// What a voter with a code does beyond the others: sign in with it, and believe only its organiser (section 7).
 
 import { base64url, unbase64url, unhex } from "../format/bytes.mjs";
 import { attendanceMessage, fingerprint, isMadeBy, requestMessage, signInMessage, voterKey } from "../format/codes.mjs";

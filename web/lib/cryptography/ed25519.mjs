@@ -1,4 +1,4 @@
-// Ed25519 signatures (RFC 8032), valid exactly where docs/protocol/protocol.md says so. WebCrypto checks them where it knows them,
+// Ed25519 signatures (RFC 8032), valid exactly where docs/protocol/log.md says so. WebCrypto checks them where it knows them,
 // which browsers learned between 2023 and 2025.
 
 import { concat, equal, toBigInt } from "../format/bytes.mjs";

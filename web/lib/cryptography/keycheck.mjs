@@ -1,4 +1,4 @@
-// What a modulus must withstand before anybody relies on it (docs/protocol/protocol.md, section 6).
+// What a modulus must withstand before anybody relies on it (docs/protocol/log.md, section 6).
 
 import { toBigInt } from "../format/bytes.mjs";
 import { gcd, isPower, isPrime, isSquare, primesBelow, squareRoot } from "./numbers.mjs";

@@ -1,5 +1,5 @@
 // @ts-check
-// JSON under a passphrase: the form of the code file and of a mix-net trustee's key file (docs/protocol/protocol.md, "The code file").
+// JSON under a passphrase: the form of the code file and of a mix-net trustee's key file (docs/protocol/elections.md, "The code file").
 
 import { base64, fromUtf8, unbase64, utf8 } from "../format/bytes.mjs";
 import { frame } from "../format/frame.mjs";

@@ -1,4 +1,4 @@
-// Checkpoints: C2SP signed notes that a majority of the members signed (docs/protocol/protocol.md, section 4).
+// Checkpoints: C2SP signed notes that a majority of the members signed (docs/protocol/log.md, section 4).
 
 import { verifyEd25519 } from "../cryptography/ed25519.mjs";
 import { isModulus, verifyPss } from "../cryptography/rsa.mjs";

@@ -1,4 +1,4 @@
-// Voting codes: a secret for each voter that the organisation makes and no server sees (section 8). Every function
+// Voting codes: a secret for each voter that the organisation makes and no server sees (section 7). Every function
 // that takes a `code` wants it as `makeCode` or `readCode` return it.
 
 import { signingKey } from "../cryptography/signing.mjs";

@@ -1,4 +1,4 @@
-// Frames: the one byte format of whatever is hashed or signed (docs/protocol/protocol.md, section 1).
+// Frames: the one byte format of whatever is hashed or signed (docs/protocol/log.md, section 1).
 
 import { sha256 } from "../cryptography/sha256.mjs";
 import { concat, equal, u32, utf8 } from "./bytes.mjs";

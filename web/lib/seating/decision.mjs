@@ -1,5 +1,5 @@
 // @ts-check
-// From the count to the decision: who holds each office, and which motions stand (docs/protocol/protocol.md, "Seating").
+// From the count to the decision: who holds each office, and which motions stand (docs/protocol/seating.md).
 
 import { traitsOf } from "../counting/traits.mjs";
 import { CURRENT } from "./editions.mjs";

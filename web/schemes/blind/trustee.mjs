@@ -1,5 +1,5 @@
 // A trustee: a key that is enrolled before an election opens, and released once the log shows the whole board
-// (docs/guide/trustees.md; docs/protocol/protocol.md, section 7). What is asked of the log is what `ballot trustee` asks.
+// (docs/guide/trustees.md; docs/protocol/elections.md). What is asked of the log is what `ballot trustee` asks.
 
 import { NoAnswer } from "../../lib/client/nodes.mjs";
 import { demand } from "../../lib/client/reader.mjs";

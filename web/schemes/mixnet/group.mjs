@@ -1,5 +1,5 @@
 // @ts-check
-// The prime-order subgroup of Ed25519, and its points and scalars as words of 32 bytes (docs/protocol/protocol.md, section 13).
+// The prime-order subgroup of Ed25519, and its points and scalars as words of 32 bytes (docs/protocol/mixnet.md).
 
 import { toBigInt, u32, unsigned } from "../../lib/format/bytes.mjs";
 import { frameHash } from "../../lib/format/frame.mjs";

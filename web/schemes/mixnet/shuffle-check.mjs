@@ -1,5 +1,5 @@
 // @ts-check
-// Checking the proof of a shuffle. Each equation of docs/protocol/protocol.md is brought to the form "right side minus left side"
+// Checking the proof of a shuffle. Each equation of docs/protocol/mixnet.md is brought to the form "right side minus left side"
 // and multiplied by a random factor. The sum of all of them must be the identity.
 
 import { inThisThread, runSlices } from "../../lib/parallel/work.mjs";

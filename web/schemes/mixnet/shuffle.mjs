@@ -1,6 +1,6 @@
 // @ts-check
 // Shuffling a list, with the proof of Terelius and Wikström. Every scalar here is secret.
-// The comments give the symbols of docs/protocol/protocol.md.
+// The comments give the symbols of docs/protocol/mixnet.md.
 
 import { generate, runSlices, stage } from "../../lib/parallel/work.mjs";
 import { BASE, fixedBase, IDENTITY, sumPoints, trustedPoint } from "./fast-points.mjs";

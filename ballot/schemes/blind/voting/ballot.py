@@ -1,4 +1,4 @@
-"""The bytes of a ballot: what a voter signs, the ledger records, and the board shows (docs/protocol/protocol.md,
+"""The bytes of a ballot: what a voter signs, the ledger records, and the board shows (docs/protocol/blind.md,
 section 8).
 
 cast = F(cast, eid, bpk, prefix, credential, env)

@@ -1,6 +1,6 @@
 """The scheme `mixnet`: ElGamal ballots that servers and trustees shuffle, with proofs, before they decrypt them.
 
-docs/protocol/protocol.md, section 13, specifies every byte. From the bottom up:
+docs/protocol/mixnet.md specifies every byte. From the bottom up:
 
 - `group`, `schnorr`: points, scalars and proofs of knowledge. `steps`: long work that its caller can interrupt.
 - `ceremony`: the trustees make their key. `keys`: the servers add theirs.

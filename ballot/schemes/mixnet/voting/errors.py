@@ -2,7 +2,7 @@
 
 
 class MixnetError(ValueError):
-    """`name` is the name of the finding in docs/protocol/protocol.md. `detail` contains nothing secret."""
+    """`name` is the name of the finding in docs/protocol/mixnet.md. `detail` contains nothing secret."""
 
     def __init__(self, name: str, detail: str) -> None:
         super().__init__(name, detail)

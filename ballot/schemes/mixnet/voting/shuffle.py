@@ -1,7 +1,7 @@
 """Shuffles one list of rows, with the proof of Terelius and Wikström.
 
 It follows the pseudo-code of Haenni, Locher, Koenig and Dubuis (2017), extended to rows as by Haines (2019). The short
-names are those of docs/protocol/protocol.md. Memory grows in proportion to the list. A step does a few group operations
+names are those of docs/protocol/mixnet.md. Memory grows in proportion to the list. A step does a few group operations
 at most, but making a shuffle ends with one copy of the result, so a node shuffles a long list outside its event loop.
 """
 

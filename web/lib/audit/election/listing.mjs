@@ -1,6 +1,6 @@
 // @ts-check
 // The roll as the leaves of a tree. Where a part has `peaks`, the nodes checked it, so that the organiser's signature
-// covers the keys of the voting codes (sections 7 and 8).
+// covers the keys of the voting codes (section 7).
 
 import { compare, concat, equal, hex } from "../../format/bytes.mjs";
 import { FrameError } from "../../format/frame.mjs";

@@ -1,5 +1,5 @@
 // @ts-check
-// Voters with a code: each key is one voter's, and only that key can use the vote (sections 7 and 8).
+// Voters with a code: each key is one voter's, and only that key can use the vote (section 7).
 
 import { isSound } from "../../cryptography/ed25519.mjs";
 import { isSigned } from "../../cryptography/signing.mjs";

@@ -1,5 +1,5 @@
 // @ts-check
-// After the board: released keys, and the seeds that open the ballots (section 9).
+// After the board: released keys, and the seeds that open the ballots (section 8).
 
 import { ensure } from "../../../lib/audit/book.mjs";
 import { theCountMayStart } from "../../../lib/audit/election/count-gate.mjs";

@@ -1,5 +1,5 @@
 // @ts-check
-// A trustee's part in the count of one election (docs/protocol/protocol.md, "What a trustee's program checks").
+// A trustee's part in the count of one election (docs/protocol/mixnet.md, "What a trustee's program checks").
 
 import { isAnnulled } from "../../../lib/audit/election/motions.mjs";
 import { correctionsOf } from "../../../lib/audit/history.mjs";
