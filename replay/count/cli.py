@@ -106,8 +106,9 @@ def count_command(
       ballot replay count chair.csv --method plurality --rule 'needs=>1/2' --rule ties=open --rule none_of_these=Nobody
       ballot replay count board.csv --method schulze --seats 5 --rules statutes.json --without Ada
 
-    The value of a --rule is a number, true, false, the name of an option, or a text. docs/guide/counting.md describes
-    the rules and the formats. A motion's options are yes, no and abstain; --option gives other words, in this order.
+    The value of a --rule is a number, true, false, the name of an option, or a text. docs/reference/counting.md
+    describes the rules and the formats. A motion's options are yes, no and abstain; --option gives other words, in this
+    order.
     """
     if file.suffix.lower() == ".json":
         if any((method, seats, max_choices, rules, rules_file, roll, grades, options, columns, seed, number)):

@@ -63,7 +63,7 @@ async def serving(api: str = "", port: int = 0, others: Sequence[str] = ()) -> A
     policy = POLICY.replace("connect-src 'self'", " ".join(["connect-src 'self'", *others]))
 
     async def page(request: web.BaseRequest) -> web.Response:
-        if api and request.path.startswith("/api/"):
+        if api and request.path.startswith(("/api/", "/help/")):
             return await pass_on(request, api)
         file = file_at(request.path.removeprefix("/"))
         headers = {"Content-Security-Policy": policy, "Cache-Control": "no-store"}

@@ -68,7 +68,7 @@ const GUIDES = {
   live: "/help/guide/organisers#open-the-vote",
   letters: "/help/guide/codes",
   committee: "/help/guide/organisers#a-committee",
-  nominations: "/help/guide/organisers#nominations",
+  nominations: "/help/guide/nominations#run-the-nominations",
   proxies: "/help/guide/members#proxies",
   paper: "/help/guide/organisers#paper-ballots",
   results: "/help/guide/organisers#announce-the-result",

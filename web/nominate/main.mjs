@@ -24,7 +24,7 @@ let problem = "";
 let member = null;
 const page = await openPage({
   areas: ["nominate"],
-  guide: "/help/guide/organisers#nominations",
+  guide: "/help/guide/nominations",
   view,
   onSignOut: forgetTyping,
 });

@@ -1,4 +1,4 @@
-// What a voter has marked on one question, and the answer that goes into the ballot (docs/guide/counting.md).
+// What a voter has marked on one question, and the answer that goes into the ballot (docs/reference/counting.md).
 
 import { traitsOf } from "../lib/counting/traits.mjs";
 

@@ -70,7 +70,7 @@ class Question(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_def
     """One question. `method` is a name in `counting.METHODS`.
 
     `max_choices`: the number of ranks or marks on a ballot, 1 for plurality, and the number of options if each gets a
-    number. `rules`: see docs/guide/counting.md. `grades`: the scale of a method with grades, the best first.
+    number. `rules`: see docs/reference/counting.md. `grades`: the scale of a method with grades, the best first.
     `write_ins`: how many names a voter may write. `declared`: names that are not on the ballot, but count by name if
     they are written. `about`: empty, or a text for each option. `full_text`: the wording that is voted on, a paragraph
     a line. `shuffle`: each voter sees the options in another order. `groups`: only voters of these may answer; none

@@ -9,7 +9,7 @@ import { base64url } from "../format/bytes.mjs";
  * @import { Store } from "./store.mjs"
  * @import { Election } from "./voter.mjs"
  *
- * @typedef {(number | string)[][]} Answers One list for each question: see docs/guide/counting.md.
+ * @typedef {(number | string)[][]} Answers One list for each question: see docs/reference/counting.md.
  * @typedef {"represented" | "on_paper" | "sealed" | "voted" | "begun" | "unvoted"} Standing
  *   `sealed`: this device has the member's ballot, with or without its receipt. `begun`: the vote is reserved, here or on
  *   another device.

@@ -1,4 +1,4 @@
-// What the counting methods share (docs/guide/counting.md). An answer is a list of numbers, `ballots` are [answer, weight].
+// What the counting methods share (docs/reference/counting.md). An answer is a list of numbers, `ballots` are [answer, weight].
 
 import { NO_NUMBER } from "./limits.mjs";
 

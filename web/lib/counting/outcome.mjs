@@ -1,4 +1,4 @@
-// What a result means (docs/guide/counting.md, "The outcome"). A node says it beside the tally; this is for a count made here.
+// What a result means (docs/reference/counting.md, "The outcome"). A node says it beside the tally; this is for a count made here.
 
 import { conditionsOf, isByHeads, isOnMainCount } from "./conditions.mjs";
 import { favoured } from "./method.mjs";
