@@ -12,7 +12,7 @@ insert into ledger_cleared (name) select unnest(array[
     'open_votes', 'trustees', 'enrolled_keys', 'epochs', 'board', 'spent', 'mix_authors', 'mix_dealers', 'mix_attempts'
 ]);
 
--- One row, once a node has compared its tables with its log (projections/engine/consistency.py). Up to entry `inherited`,
+-- One row, once a node has compared its tables with its log (projections/consistency.py). Up to entry `inherited`,
 -- earlier versions wrote them. `damage` says what contradicts the log, until they are rebuilt.
 create table ledger_projection (
     one       boolean primary key default true check (one),

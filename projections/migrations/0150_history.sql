@@ -23,6 +23,6 @@ create table meeting_progress (
     primary key (election)
 );
 
--- While it has a row, the two tables lack the entries that an earlier version applied (projections/engine/backfill.py).
+-- While it has a row, the two tables lack the entries that an earlier version applied (projections/backfill.py).
 create table history_backfill (pending boolean primary key);
 insert into history_backfill select true from ledger_applied where index > 0;
