@@ -5,7 +5,6 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Annotated, Literal
 
-import msgspec
 from msgspec import UNSET, UnsetType
 
 from ...ledger.format.base64url import unb64
@@ -146,7 +145,8 @@ async def committee_proxy_list(services: Services, user: bytes, election: bytes)
         who = await member_views(services, connection, place.row.election, ids)
 
     def offered(voter: bytes) -> OfferedMember:
-        return OfferedMember(*msgspec.structs.astuple(who[voter]))
+        member = who[voter]
+        return OfferedMember(member.id, member.number, member.name, member.email)
 
     return CommitteeProxyList(
         B64(place.row.election),
