@@ -201,3 +201,14 @@ async def test_a_repeat_keeps_its_amendments(committee):
     motion = await motion.make("/annul", reason="The old text.")
     items = (await committee.ask("GET", f"/meetings/{meeting}"))["agenda"]["items"]
     assert {item["id"]: item["amends"] for item in items}[amendment.id] == motion.id
+
+
+async def test_a_program_corrects_positions_that_had_no_question(committee):
+    vote = await nominated(committee)
+    questions = [*(await vote.get())["questions"], question("Auditor", "Eve", "Flo")]
+    unopposed = [{"position": "Treasurer", "names": ["Dee"]}]
+    vote = await corrected(vote, questions=questions, unopposed=unopposed)
+    shown = await vote.get()
+    assert ([asked["text"] for asked in shown["questions"]], shown["vacancies"]) == (["Chair", "Auditor"], [])
+    assert shown["unopposed"] == unopposed
+    assert ["nominations" in position for position in (await vote.get("/file"))["contests"]] == [True] * 3

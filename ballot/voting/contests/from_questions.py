@@ -162,6 +162,11 @@ def with_unopposed(
         for won in derive_ballot([contest]).unopposed:
             if won in typed:
                 typed.remove(won)
+            elif renamed := [
+                other for other in typed if (other.position, len(other.names)) == (won.position, len(won.names))
+            ]:
+                typed.remove(renamed[0])
+                kept[kept.index(contest)] = _with_names(contest, renamed[0].names)
             else:
                 kept.remove(contest)
     for number, contest in enumerate(kept):
@@ -191,6 +196,16 @@ def with_unopposed(
             revised = with_terms(revised, title="" if won.position == contest.text else won.position)
         kept[number] = _with_edits(revised, nominations)
     return kept + unopposed_contests(typed)
+
+
+def _with_names(contest: DraftContest, names: Sequence[str]) -> DraftContest:
+    people = list(filter(contest.is_person, contest.candidates))
+    places = paired_names(names, [person.name for person in people])
+    listed = [
+        DraftCandidate(name) if place is None else replace(people[place], name=name)
+        for name, place in zip(names, places, strict=True)
+    ]
+    return with_candidates(contest, listed + [answer for answer in contest.candidates if answer not in people])
 
 
 def _with_edits(contest: DraftContest, nominations: Nominations) -> DraftContest:
@@ -278,6 +293,14 @@ class Revision:
             for number, question in enumerate(questions):
                 found = (recognise(question, contest) for contest in positions if not ids[number].contest)
                 ids[number] = next((own for own in found if own and (own.nominee or own not in ids)), ids[number])
+        unasked = {
+            contest.title: contest.id
+            for contest in self._contests.values()
+            if contest.if_unopposed and not (contest.nominations or contest.unopposed or self._shown_questions(contest))
+        }
+        for number, question in enumerate(questions):
+            if not ids[number].contest and not traits_of(question.method).is_motion:
+                ids[number] = QuestionIds(unasked.pop(question.text, ""))
         return ids
 
     def _by_title(self, question: Question, contest: DraftContest) -> QuestionIds | None:
