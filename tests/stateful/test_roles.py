@@ -29,6 +29,7 @@ PURPOSES = {
     "branding": Purpose("admin", "PUT", "/api/branding", {}),
     "manage": Purpose("organiser", "POST", "/api/meetings", {"title": "A meeting"}),
     "ops": Purpose("admin", "GET", "/api/_diag/cluster"),
+    "ops/erase": Purpose("admin", "POST", "/api/users/search", {"email": "member@example.org"}),
     "teller": Purpose("teller", "GET", "/api/meetings/{meeting}/without-phone", address="#{meeting}"),
 }
 PAGES = sorted(
@@ -36,6 +37,7 @@ PAGES = sorted(
     for path in (ROOT / "web").rglob("index.html")
     if '<meta name="signin" content="role"' in path.read_text()
 )
+PAGES.remove("erase")  # It is for everybody, and signs in like these only to ask for the password, if there is one.
 
 
 @pytest.fixture(scope="module")
