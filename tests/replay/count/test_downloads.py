@@ -32,6 +32,7 @@ RULES = [
     ("motion", {"count_by": "both"}),
     ("motion", {"count_by": "heads", "quorum": "2/3", "quorum_of": "members"}),
     ("motion", {"conditions": [{"needs": ">1/2"}, {"needs": ">1/4", "of": "roll"}]}),
+    ("motion", {"conditions": [{"needs": ">=1/2"}, {"needs": ">1/4", "of": "roll"}], "half_suffices": True}),
     ("motion", {"conditions": HOUSES}),
     ("plurality", {"conditions": HOUSES}),
     ("plurality", {"needs": ">1/2", "ties": "decide", "further_rounds": [{"best": 2}]}),
