@@ -71,9 +71,11 @@ class DrillCluster:
             account.api.index = max(account.api.index, answer.index)
         return Organiser(self._organiser.api)
 
-    async def dismiss_organiser(self) -> None:
+    async def dismiss_organiser(self, record: Recorder) -> None:
         """Takes the role back, so that the drill's account is not listed among the real organisers."""
-        if self._organiser is not None:
+        if self._organiser is None:
+            return
+        with record.step("the drill's organiser gives up the role"):
             withdrawal = c.WithdrawRole(secrets.token_bytes(16), self._organiser.id, "organiser", b"")
             await self.ledger.submit(c.encode_command(withdrawal))
 

@@ -80,8 +80,8 @@ class Drills:
                 await drill(cluster, record)
             except Failed as error:
                 log.error("a drill failed", extra={"drill": record.drill, "reason": str(error)})
-            with suppress(Failed), record.step("the drill's accounts keep no role"):
-                await cluster.dismiss_organiser()
+            with suppress(Failed):  # The report has the failed step.
+                await cluster.dismiss_organiser(record)
         report = record.report()
         log.warning("a drill ended", extra={"drill": report.drill, "passed": report.passed})
         return report
