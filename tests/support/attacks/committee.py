@@ -50,7 +50,9 @@ COMMITTEE_ATTACKS = {
         insert(OPENED, Draft("AttachmentStored", {"election": ELECTION, "file": bytes(32), "part": 0}, b"%PDF-")),
         "AttachmentStored",
     ),
-    "the voters of an open election are erased": Attack("ErasedTooEarly", insert(OPENED, voters_erased())),
+    "the voters of an open election are erased": Attack(
+        "ErasedTooEarly", insert(OPENED, voters_erased()), "VotersErased"
+    ),
     "the voters are erased while the records are kept": Attack(
         "ErasedTooEarly", insert("TallyPublished", kept(2**52), voters_erased()), "VotersErased"
     ),
