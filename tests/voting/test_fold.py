@@ -14,7 +14,7 @@ from tests.world.courses import everything, identity_enrolled
 from tests.world.life import Ledger, Life, stuff
 from tests.world.log import chain, genesis
 from tests.world.mixnet import interrupted
-from tests.world.rounds import Rounds, motion, runoff_log
+from tests.world.rounds import Rounds, motion, office, runoff_log
 
 LIFE, OTHER = Life(), Life("other")
 COUNTED = (*(name for name, table in TABLES.items() if table.scope is Scope.RULES), "known_keys")
@@ -31,7 +31,11 @@ def whole() -> list[Entry]:
     made.record(happens(kept, events.PrivateAddresses([(stays, LIFE.tag("voter 1"), "kept@example.org", b"")])))
     ruled = Rounds()
     ruled.rule(ruled.hold([motion("Ada?")], ["Yes"], nominees=["Ada"]), "declined", "Ada")
-    return [*made.entries[1:], ruled.entries[-1], interrupted().entries[-1], *runoff_log().entries[-2:]]
+    tied = Rounds()
+    board = office("Who?", "Ada Bo", seats=2, ties="open", terms=["2 years", "1 year"])
+    tied.rule(tied.hold([board], ["Ada", "Bo"]), "conceded", "Ada")
+    rulings = [ruled.entries[-1], tied.entries[-1]]
+    return [*made.entries[1:], *rulings, interrupted().entries[-1], *runoff_log().entries[-2:]]
 
 
 WHOLE = whole()
