@@ -26,6 +26,7 @@ INTERNAL = {
         "agenda",
         "changes",
         "decision",
+        "redaction",
         "round",
         "member-tag",
         "one-time-code",
