@@ -24,7 +24,7 @@ pytestmark = pytest.mark.cluster
 PEOPLE = ["Ada Lovelace", "Grace Hopper", "Katherine Johnson", "Dorothy Vaughan"]
 BALLOTS = [([0, 2], 31), ([1, 2], 29), ([2, 1], 21), ([3, 2], 12), ([3], 5), ([], 2)]
 """Answers and how much each weighs: few ballots, and yet rounds with something in them."""
-WINNER = "Katherine Johnson wins against Ada Lovelace, by 62 to 31 shares."
+WINNER = "Round 3 \N{EN DASH} Katherine Johnson wins against Ada Lovelace, by 62 to 31 shares."
 DROP = """(place, text) => {
   const dataTransfer = new DataTransfer();
   dataTransfer.items.add(new File([text], "receipt.json"));

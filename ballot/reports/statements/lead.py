@@ -61,6 +61,9 @@ def _by_totals(count: DecidingCount, name: str, has_shares: bool) -> Phrase | No
         return None if unit == "shares" else Phrase(f"charts.wins.{unit}", values)
     if traits_of(count.question.method).has_finalists:
         return Phrase("charts.wins.final", values)
-    if outcome.round > 1 and unit != "shares":
+    if outcome.round > 1 and unit == "shares":
+        label = phrase("charts.round", round=outcome.round)
+        return phrase("charts.standing", label=label, figures=Phrase("charts.wins.shares.more", values))
+    if outcome.round > 1:
         return Phrase("charts.wins.round", values | {"round": outcome.round})
     return Phrase(f"charts.wins.{unit}.more", values)

@@ -58,6 +58,10 @@ function byTotals({ question, outcome }, name, hasShares) {
   }
   if (margin <= 0) return unit === "shares" ? null : phrase(`charts.wins.${unit}`, values);
   if (traitsOf(question.method).hasFinalists) return phrase("charts.wins.final", values);
-  if (round > 1 && unit !== "shares") return phrase("charts.wins.round", { ...values, round });
+  if (round > 1 && unit === "shares") {
+    const label = phrase("charts.round", { round });
+    return phrase("charts.standing", { label, figures: phrase("charts.wins.shares.more", values) });
+  }
+  if (round > 1) return phrase("charts.wins.round", { ...values, round });
   return phrase(`charts.wins.${unit}.more`, values);
 }
