@@ -54,7 +54,7 @@ async def test_a_winner_declines_and_the_ballots_are_counted_again(town, scheme)
     ruled = await organiser.make_ruling(election, ADA_DECLINES, "She moves abroad.")
     assert (seated(ruled), ruled["decision"][0]["by_ruling"], ruled["tally"]) == (["Cy"], True, counted["tally"])
     await assert_the_audit_agrees(town, election, ruled)
-    assert "Chair? Cy is elected." in election_minutes(await organiser.election(election), ruled)
+    assert "Chair?\n   Cy is elected." in election_minutes(await organiser.election(election), ruled)
     restored = await organiser.take_ruling_back(election, 1, "She stays after all.")
     assert restored["decision"] == counted["decision"]
     assert [(ruling["reason"], ruling["taken_back"]["reason"]) for ruling in restored["rulings"]] == [
