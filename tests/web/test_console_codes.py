@@ -234,6 +234,9 @@ async def test_letters_are_offered_for_just_the_members_without_an_address(club,
         await send_list(page, LIST)
         await page.wait_for_selector("text=2 members have no email address")
         assert await flaws(page) == []
+        await review(page)
+        await page.wait_for_selector("button:text-is('Send 10 invitations')")
+        await change(page, "voters")
         await page.click("text=Make 2 codes for letters")
         await page.click("#prompt >> text=Cancel")
         await page.wait_for_selector("text=This was not done")

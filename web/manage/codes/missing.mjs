@@ -22,6 +22,10 @@ export class MissingCodes extends Component {
     if (this.#voters.length) await loadCodeTools();
   }
 
+  get count() {
+    return this.#voters.length;
+  }
+
   view() {
     const warning = t("codes.unreachable", { count: this.#unreachable });
     return html`${this.#unreachable ? notice({ kind: "warn", text: warning }) : nothing}

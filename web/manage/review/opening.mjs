@@ -41,6 +41,12 @@ export class Opening extends Component {
   ownKey = new OwnKey(this.desk);
   forecast = new Forecast(this.desk);
 
+  /** @param {import("../desk.mjs").Desk} desk @param {{count: number}} [codeless] Those with neither an address nor a code. */
+  constructor(desk, codeless) {
+    super(desk);
+    this.codeless = codeless;
+  }
+
   async load() {
     const { desk } = this;
     const { election, draft, path } = desk;
@@ -81,7 +87,8 @@ export class Opening extends Component {
 
   get label() {
     if (laterOpening(this.desk.draft)) return t("open.schedule");
-    return this.#isAllByMail ? t("simple.send", { count: this.#voterCount }) : t("open.go");
+    const count = this.#voterCount - (this.codeless?.count ?? 0);
+    return this.#isAllByMail ? t("simple.send", { count }) : t("open.go");
   }
 
   /** Whether nothing is left to do once the invitations are sent. */

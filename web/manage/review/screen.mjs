@@ -40,8 +40,8 @@ export class Screen extends Component {
   /** Whether the vote has opened although sending it ended with a problem. */
   #isOpened = false;
   #stopWatching = () => {};
-  sending = this.desk.isCorrecting ? new Correcting(this.desk) : new Opening(this.desk);
   warnings = this.desk.isStored ? new Warnings(this.desk) : null;
+  sending = this.desk.isCorrecting ? new Correcting(this.desk) : new Opening(this.desk, this.warnings?.codeless);
   invitation = new Invitation(this.desk, this.sending);
   trial = new Trial(this.desk);
 
