@@ -1,5 +1,6 @@
 // The votes of a meeting: which wait, how they are put into order, and how one is shown to the chair.
 
+import { blankMeansAbstain } from "../../lib/counting/conditions.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
 import { asWritten } from "../../ui/components.mjs";
@@ -28,11 +29,16 @@ export async function putFirst(desk, votes) {
   desk.meeting = await api.put(`${desk.meetingPath}/agenda`, { votes: votes.map(({ id }) => id) });
 }
 
+const answersTo = (question) => [
+  ...worded(question).options,
+  ...(blankMeansAbstain(question) ? [t("motion.abstain.option")] : []),
+];
+
 /** All that members will be asked. */
 export function wording({ title, description, questions, scheme, unopposed = [], vacancies = [] }) {
   const question = (one) => html`
     ${onlyFor(one)} ${title.startsWith(one.text) ? nothing : html`<p class="label">${asWritten(one.text)}</p>`} ${fullText(one.full_text)}
-    <p class="soft">${asWritten(worded(one).options.join(" · "))}<br />${conditions(one, true)}</p>
+    <p class="soft">${asWritten(answersTo(one).join(" · "))}<br />${conditions(one, true)}</p>
   `;
   const named = isNamed({ scheme }) ? html`<p><span class="tag">${t("vote.named")}</span></p>` : nothing;
   return html`${named}${description ? html`<p>${asWritten(description)}</p>` : nothing}${questions.map(question)}${unopposedView({ unopposed, vacancies })}`;
