@@ -11,7 +11,8 @@ from ballot.client.member import Attendee
 from ballot.ledger.format.base64url import b64, unb64
 from tests.stories.console import list_candidates
 from tests.support import node
-from tests.support.town import Town
+from tests.support.in_process import InProcessCluster
+from tests.support.town import Town, running_town
 from tests.web.test_chair import add_vote, annul, cast, hold, look, save_vote
 from tests.web.test_console_codes import go
 from tests.web.test_rounds import record
@@ -147,28 +148,44 @@ async def test_the_withdrawal_form_lets_a_candidate_concede_and_return(town, con
             assert await room.seats(first) == seats
 
 
-@pytest.mark.parametrize("at_desk", [True, False])
-async def test_annulling_a_runoff_undoes_a_mistaken_withdrawal(town, console, at_desk):
+async def runoff_with_a_mistaken_withdrawal(town):
     room = await Room.of(town, 1, 1)
     first = await room.first_round(office("Chair?", "Ada Bo", ties="open"))
     second = await room.runoff(first)
     await town.organiser.withdraw_candidate(second, 0, "Bo")
-    if at_desk:
-        async with console.at(room.desk) as sue:
-            await annul(sue.page)
-            await expect(sue.page.locator(".now").last).to_contain_text("Open the vote")
-    else:
-        await cast(room.members[0], 0)
-        await town.counted(second)
-        await room.chair.annul(second, "Nobody had withdrawn.")
+    return room, first, second
+
+
+async def bo_wins_the_repeat(room, first):
     assert await room.seats(first) == {}
     [repeat] = [unb64(vote["id"]) for vote in (await room.chair.show())["votes"] if vote["status"] == "draft"]
-    await town.organiser.open(repeat)
+    await room.town.organiser.open(repeat)
     await cast(room.members[0], 1)
-    await town.counted(repeat)
+    await room.town.counted(repeat)
     assert await room.seats(first) == {"Bo": None}
-    if not at_desk:
-        with node.running_verifier() as verify:
-            for report in ((await town.audit()).to_json(), verify(await town.export(), None, ())):
-                [found] = [election for election in report["elections"] if election["election"] == first.hex()]
-                assert (report["findings"], found["decision"][0]["seats"][0]["name"]) == ([], "Bo")
+
+
+async def test_annulling_an_open_runoff_undoes_a_mistaken_withdrawal(town, console):
+    room, first, _ = await runoff_with_a_mistaken_withdrawal(town)
+    async with console.at(room.desk) as sue:
+        await annul(sue.page)
+        await expect(sue.page.locator(".now").last).to_contain_text("Open the vote")
+    await bo_wins_the_repeat(room, first)
+
+
+@pytest.fixture
+def empty_town():
+    """The shared town's log takes too long to audit."""
+    yield from running_town(InProcessCluster, nodes=1)
+
+
+async def test_both_audits_undo_the_withdrawal_from_a_runoff_that_was_counted_and_annulled(empty_town):
+    room, first, second = await runoff_with_a_mistaken_withdrawal(empty_town)
+    await cast(room.members[0], 0)
+    await empty_town.counted(second)
+    await room.chair.annul(second, "Nobody had withdrawn.")
+    await bo_wins_the_repeat(room, first)
+    with node.running_verifier() as verify:
+        for report in ((await empty_town.audit()).to_json(), verify(await empty_town.export(), None, ())):
+            [found] = [election for election in report["elections"] if election["election"] == first.hex()]
+            assert (report["findings"], found["decision"][0]["seats"][0]["name"]) == ([], "Bo")
