@@ -58,7 +58,9 @@ async def test_a_correction_asks_who_is_meant_and_keeps_a_limit_as_the_saved_fil
         await (await chooser.value).set_files(file)
         await page.wait_for_url("**/summary")
         from_file = await Vote(committee, election_on(page)).contests()
-    assert from_file == await (await corrected.make("/copy")).contests()
+    copied = await (await corrected.make("/copy")).contests()
+    copied[0]["candidates"][0].pop("person")  # It joined Lea's two candidacies. A file leaves out what names imply.
+    assert from_file == copied
     assert from_file[2]["details"][0]["at_most"] == 1
 
 
