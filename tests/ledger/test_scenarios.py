@@ -32,7 +32,7 @@ GUARDS: dict[str, list[pytest.MarkDecorator]] = {
     "trap-01-vote-before-durable": [fails_without(RaftCore._on_vote, SENT_EARLY)],
     "trap-02-vote-forgotten": [fails_without(RaftCore._become_follower, always("term"))],
     "trap-03-restart-forgets-terms": [
-        fails_without(RaftCore.__init__, instead("durable.hard.term, durable.hard.vote", "0, 0"))
+        fails_without(RaftCore.__init__, instead("durable.hard.term", "0"), instead("durable.hard.vote", "0"))
     ],
     "trap-04-commit-by-counting-old-terms": [fails_without(Leadership.advance_commit, always("term"))],
     "trap-05-over-acknowledging": [
