@@ -178,4 +178,5 @@ async def test_trustees_are_called_only_when_the_time_of_the_count_has_come(club
     await until(lambda: town.letters("Your key is needed: Dinner"))
     await tess.release(await tess.board(election))
     await town.organiser.wait_for(election, ["tallied"], PATIENCE_S)
-    await mailed(town, otto.email, "=Ada is elected. Withdrawn, and cannot be elected: Grace")
+    await mailed(town, otto.email, "=Ada is elected.")
+    await mailed(town, otto.email, "Withdrawn: Grace.")
