@@ -37,9 +37,14 @@ async def test_drills_are_listed_where_they_are_enabled():
 
 @pytest.mark.cluster
 async def test_the_monitor_fails_when_nobody_can_sign_in_vote_or_be_alarmed(redis, no_redis, tmp_path, monkeypatch):
+    status = {"node": 1, "voters": [1, 2], "connected": [2]}
+
     class ReadyNode(Diagnosis):
         async def ready(self):
             return READY
+
+        async def _status(self):
+            return status
 
     def monitor(problem="disk", redis=redis, logins=None):
         host = HostView(datetime.now(UTC), True, 1, 2, None, None, 0, "", [HostProblem(problem, "detail")])
