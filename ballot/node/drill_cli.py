@@ -56,10 +56,21 @@ def _tell(drill: str, step: Step) -> None:
     say(f"{drill}: {step.what}: {step.saw if step.ok else f'FAILED: {step.saw}'} ({step.ms:.0f} ms)", err=True)
 
 
+def _figure(name: str, value: float) -> str:
+    """A name that ends in a unit gets it after the number.
+
+    >>> _figure("back_after_s", 5.1), _figure("no_answer", 2)
+    ('back after 5.1 s', 'no answer 2')
+    """
+    words = name.split("_")
+    unit = [words.pop()] if words[-1] in ("s", "us") else []
+    return " ".join([*words, f"{value:g}", *unit])
+
+
 def _print(reports: list[DrillResult]) -> None:
     table = Table("drill", "", "seconds", "steps", "measured", title="drills")
     for report in reports:
         verdict = "PASS" if report.passed else "[red]FAIL[/red]"
-        figures = ", ".join(f"{name.replace('_', ' ')} {value:g}" for name, value in report.measured.items())
+        figures = ", ".join(_figure(name, value) for name, value in report.measured.items())
         table.add_row(report.drill, verdict, f"{report.seconds:.1f}", str(len(report.steps)), figures)
     Console().print(table)
