@@ -44,6 +44,7 @@ async def test_the_search_for_namesakes_reads_the_roll_once_however_many_voters_
 
         async def work(tags):
             asked = {"election": b"e", "names": [b"name"], "likenesses": [tag.to_bytes(6) for tag in range(tags)]}
+            asked["lacks_number"] = True  # Then everybody on the roll is compared.
             [[explained]] = await (
                 await connection.execute(f"explain (analyze, format json) {_NAMESAKES}", asked)
             ).fetchone()
