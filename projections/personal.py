@@ -82,7 +82,7 @@ async def tags_to_erase(connection: Connection, private: PrivateReader, person: 
     """
     tag = await tag_of(connection, person)
     tags = await tags_of(connection, private, person, tag) if tag else []
-    needed = [one for one in tags if await needed_by(connection, one)]
+    needed = [tag for tag in tags if await needed_by(connection, tag)]
     return needed + [one for one in reversed(tags) if one not in needed]
 
 

@@ -13,7 +13,7 @@ from .life_cycle import FINISHED
 from .state import R, View
 
 WAIT_DAYS = 14
-"""So long after a count, members may still contest it, and the committee needs the roll to answer."""
+"""For this time after a count, members may still contest it, and the committee needs the roll to answer."""
 DAY_US = 86_400 * 1_000_000
 
 

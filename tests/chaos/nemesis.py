@@ -50,7 +50,7 @@ class Nemesis:
         self._cluster, self._leader = cluster, leader
         self._rng = random.Random(seed)
         self.done: Counter[str] = Counter()
-        self.unnoticed_until = 0.0  # So long a node may look ready although its connections went silent.
+        self.unnoticed_until = 0.0  # Until then, a node may look ready although its connections went silent.
         self._links, self._rolling = asyncio.Lock(), asyncio.Lock()
         self._faults: list[tuple[str, int, Fault]] = [
             ("kill -9 ledger", 4, partial(self._kill, ledger)),

@@ -16,7 +16,7 @@ import { Timeline } from "./timeline.mjs";
 import { Verifier } from "./verifier.mjs";
 
 const LOOK_MS = 1000;
-/** So many of the newest events are verified unasked, but only a few at each look, to spare a busy server. */
+/** How many of the newest events are verified automatically. Only a few go at a time, to spare a busy server. */
 const UNASKED = 20;
 const UNASKED_AT_ONCE = 5;
 const ALL_KINDS = Object.keys(KINDS).sort();

@@ -56,7 +56,8 @@ export function quorumOf({ contest: { rules } }) {
  */
 export function majorityFields(form, rules, set, { prefix = "", method = form.contest.method } = {}) {
   const conditions = conditionsOf({ method, rules });
-  const [isMotion, mayList] = [traitsOf(method).isMotion, traitsOf(method).isMotion || takesConditions(form.contest)];
+  const { isMotion } = traitsOf(method);
+  const mayList = isMotion || takesConditions(form.contest);
   const save = (/** @type {Condition[]} */ changed) => set({ ...NO_MAJORITY, conditions: changed });
   const wholes = [
     ...menu("motion.whole.is", [isMotion ? "yes_no" : "counted", "took_part"]),

@@ -31,7 +31,8 @@ export function tidyCondition({ needs, of, by, group }) {
 function withShortMajority(method, rules, allowed = SHORT_FORM) {
   if (!rules.conditions) return rules;
   const [{ conditions: _, ...others }, conditions] = [rules, conditionsOf({ method, rules }).map(tidyCondition)];
-  const [{ needs, of, by }, usual] = [conditions[0], traitsOf(method).isMotion ? "yes_no" : "counted"];
+  const { needs, of, by } = conditions[0];
+  const usual = traitsOf(method).isMotion ? "yes_no" : "counted";
   const short = {
     needs,
     of: of === usual ? undefined : of,
