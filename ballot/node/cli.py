@@ -49,13 +49,16 @@ def node(context: click.Context) -> None:
     with collector_paused():
         import psycopg
 
+        from .restart import await_database, reconnecting
         from .run import prepare_database, run_node
 
     settings = settings_or_exit()
     configure(settings.log_level, node=settings.node)
     with in_one_line(psycopg.OperationalError):
-        prepare_database(settings)
-    run_node(settings)
+        last_epoch = await_database(settings.dsn)
+        with reconnecting(last_epoch):
+            prepare_database(settings)
+    run_node(settings, last_epoch)
 
 
 @node.command("add")

@@ -3,8 +3,8 @@
 import asyncio
 import logging
 import signal
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 from typing import Any, Protocol
 
 import uvloop
@@ -35,7 +35,7 @@ from ..voting.tables import TABLES
 from .collector import collect_often, relax_collector
 from .config import Settings
 from .mail_sender import make_post
-from .restart import DatabaseLost, await_lost_database, reconnect, start_again
+from .restart import DatabaseLost, reconnect, reconnecting, start_again
 
 log = logging.getLogger("ballot.node.run")
 
@@ -48,19 +48,20 @@ class _Job(Protocol):
 
 def prepare_database(settings: Settings) -> None:
     """Updates or checks the database's schema, and writes the genesis."""
-    await_lost_database(settings.dsn)
     (migrate if settings.migrate else require_migrated)(settings.dsn)
     install_genesis(settings.dsn, settings.genesis())
 
 
-def run_node(settings: Settings) -> None:
-    """Runs until SIGTERM or SIGINT. Raises the error if the node fails."""
+def run_node(settings: Settings, last_epoch: int) -> None:
+    """Runs until SIGTERM or SIGINT. `last_epoch` comes from `await_database`. Raises the error if the node fails."""
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-        runner.run(prepare_tables(settings.dsn, settings.vault()))
+        with reconnecting(last_epoch):
+            runner.run(prepare_tables(settings.dsn, settings.vault()))
         try:
             starts_again = runner.run(_run(settings))
         except DatabaseLost as lost:
-            reconnect(lost)  # At once: an orderly end might wait for the database.
+            # At once, because an orderly end might wait for the database. The answer with the new epoch may be lost.
+            reconnect(lost, lost.epoch or last_epoch + 1)
     if starts_again:
         start_again()
 
@@ -75,9 +76,10 @@ async def _run(settings: Settings) -> bool:
     node = Node(node_settings, ElectionMachine(settings.dsn, node_settings.vault))
     rpc = RpcServer(node, asked_to_restart.set)
     watch = TableWatch(settings.dsn, node_settings.vault, node.machine)
-    node.damage = await watch.damage()
-    await Confirming.start(node, settings.dsn)
-    await node.start()
+    with _noticing_loss(node, asked_to_end):
+        node.damage = await watch.damage()
+        await Confirming.start(node, settings.dsn)
+        await node.start()
     post = make_post(settings)
     mailing, notifying = Mailing(node, settings.dsn, post), Notifying(node, settings.dsn, post)
     by_the_clock = [kind(node, settings.dsn) for kind in (Schedule, Abandoning, Reminding)]
@@ -100,10 +102,9 @@ async def _run(settings: Settings) -> bool:
     endings = [asyncio.ensure_future(asked.wait()) for asked in (asked_to_end, asked_to_restart)]
     waited: set[asyncio.Future[Any]] = {*endings, node.failed}
     await asyncio.wait(waited, return_when=asyncio.FIRST_COMPLETED)
-    if node.failed.done() and (error := node.failed.exception()):
-        if is_connection_lost(error) and not asked_to_end.is_set():
-            raise DatabaseLost(node.table.epoch) from error
-        raise error
+    if node.failed.done():
+        with _noticing_loss(node, asked_to_end):
+            node.failed.result()
     await asyncio.gather(mailing.stop(), notifying.stop())
     await _hand_over(node)
     await saved_usage.synchronise()
@@ -111,6 +112,17 @@ async def _run(settings: Settings) -> bool:
     await node.stop()
     log.info("node has ended")
     return not asked_to_end.is_set()
+
+
+@contextmanager
+def _noticing_loss(node: Node, asked_to_end: asyncio.Event) -> Iterator[None]:
+    """Raises DatabaseLost for a lost connection, unless the process is to end anyway."""
+    try:
+        yield
+    except Exception as error:
+        if is_connection_lost(error) and not asked_to_end.is_set():
+            raise DatabaseLost(node.table.epoch) from error
+        raise
 
 
 async def _work_while_sound(node: Node, watch: TableWatch, jobs: Sequence[_Job]) -> None:

@@ -1,4 +1,4 @@
-"""What the leader decides from all rounds of an election: rulings, the opening of a round, and their one committee.
+"""What the leader decides from all rounds of an election: rulings, openings, annulments, and their one committee.
 
 No rule can do this, because it takes the derived decision. `projections/engine/leader_rounds.py` loads it.
 """
@@ -6,6 +6,7 @@ No rule can do this, because it takes the derived decision. `projections/engine/
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import chain, repeat
 
 import msgspec
 from msgspec.structs import asdict, replace
@@ -16,22 +17,37 @@ from ..ledger.format.base64url import b64
 from ..ledger.format.frame import frame_hash
 from . import tables as t
 from .commands import Command
-from .counting.seat_rules import candidates_of, is_about_things
 from .decide import decide, reads
 from .definitions.definition import Definition
 from .definitions.one_office import nominee_stands_twice
+from .definitions.unopposed import vacancies_in
+from .election.annulment import AnnulVote, VoteAnnulled
 from .election.book import Denied, Happening, definition_of, election_of, happens, organised_by
 from .election.committee import Appoint, CommitteeChanged, HandOver
 from .election.drafts import ElectionDrafted
 from .election.erasing_voters import VotersErased
 from .election.opening import ElectionOpened, RollFrozen
-from .election.rounds import RulesFixed
+from .election.rounds import RulesFixed, require_continuing
 from .election.rulings import RulingMade, RulingTakenBack
 from .further_rounds.rounds import FixedRules, matched_by_text
 from .further_rounds.standing import ContestStanding
-from .rounds import OpenedRound, being_voted_on, require_due, require_electable, require_recognisable
-from .rulings import fixed_rules_of, misfit
-from .seating.decision_types import SEAT_KEEPING, Decision, RoundLink, Ruling
+from .inherited_rules import require_inherited_rules
+from .life_cycle import OPEN
+from .rounds import (
+    ContinuedContest,
+    OpenedRound,
+    being_voted_on,
+    continued_contests,
+    everybody_in,
+    require_due,
+    require_electable,
+    require_known_spellings,
+    require_out_of_line,
+    require_recognisable,
+    require_same_nominee,
+)
+from .rulings import fixed_rules_of, misfit, ruling_of
+from .seating.decision_types import DEPARTURES, SEAT_KEEPING, Decision, RoundLink, Ruling
 from .seating.editions import editions_can_differ
 from .state import Place, View
 from .voters_erasure import Related, erasures_of
@@ -66,12 +82,41 @@ class DraftLinks(msgspec.Struct, frozen=True):
 
 
 @dataclass(frozen=True)
+class PlannedRound:
+    """A further round that is about to open."""
+
+    definition: Definition
+    fixed: FixedRules | None
+    has_vacancies: bool = False
+
+    @property
+    def follows(self) -> bytes:
+        return bytes.fromhex(self.definition.first_round or "")
+
+    @property
+    def renames(self) -> bool:
+        """Whether it says anything about who is who, which would hold for the earlier rounds too."""
+        fixed = self.fixed or FixedRules()
+        lists_people = fixed.across_meeting and isinstance(self.definition.one_office, list)
+        return bool(fixed.continues and (fixed.respelled or lists_people))
+
+    def can_follow(self, earlier: Definition) -> bool:
+        try:
+            require_continuing(self.definition, self.fixed or FixedRules(), earlier)
+        except Denied:
+            return False
+        return True
+
+
+@dataclass(frozen=True)
 class Family:
     """The opened `rounds` that belong together, as this node's tables had them.
 
     `standings` are None while they are being derived. `unopposed` has the decisions of one election's positions.
     `drafts` follow these rounds, and a further one would get one of the `free_ids`. An erasure of voters reaches
-    all that are `related`.
+    all that are `related`. Of the rows, those of running further rounds have their definitions.
+
+    `would_change`: the names in the round that is about to open would change these rounds.
     """
 
     rounds: Sequence[OpenedRound] = ()
@@ -80,6 +125,7 @@ class Family:
     drafts: Sequence[bytes] = ()
     free_ids: Sequence[bytes] = ()
     related: Related = field(default_factory=Related)
+    would_change: bool = False
 
     def places(self) -> list[Place]:
         places = [row.place(own.row.election) for own in self.rounds for row in (t.Election, t.Round)]
@@ -99,6 +145,14 @@ class Family:
             election = earlier[election]
         return election
 
+    def rounds_after(self, election: bytes) -> list[bytes]:
+        """Those that continue this one, directly or not, and still stand. The latest comes first."""
+        found = []
+        for later in self.rounds:
+            if later.link.first_round == election and not later.is_dropped:
+                found += [*self.rounds_after(later.row.election), later.row.election]
+        return found
+
     def questions(self, election: bytes) -> Sequence[ContestStanding]:
         return (self.standings or {}).get(b64(election), ())
 
@@ -112,9 +166,22 @@ class Family:
         unsettled = {own.decision.rounds[0] for named in silent for own in self.questions(named) if own.can_continue}
         return being_voted_on(self.rounds, b64) | unsettled
 
+    def running_contests(self) -> list[ContinuedContest]:
+        """Those that running rounds say they continue."""
+        contests = []
+        for own in self.rounds:
+            if own.is_running and own.link.first_round and own.row.definition and (fixed := own.fixed):
+                earlier = self.questions(own.link.first_round)
+                contests += continued_contests(earlier, definition_of(own.row.definition), fixed, fixed.continues)
+        return contests
+
     def in_open_round(self, election: bytes) -> list[int]:
-        """The questions on which a ruling could settle what is being voted on."""
+        """The questions on which a ruling could settle what is being voted on, or seat a newcomer elsewhere."""
         voted_on = self.voted_on()
+        new_names = {name for contest in self.running_contests() for name in contest.new_names}
+        for standing in self.all_questions if new_names else ():
+            if standing.has_one_office and not new_names.isdisjoint(everybody_in(standing)):
+                voted_on.update(standing.decision.rounds)
         return [at for at, own in enumerate(self.questions(election)) if not voted_on.isdisjoint(own.related)]
 
     def next_round(self, election: bytes) -> list[int]:
@@ -156,6 +223,8 @@ def _completed(
         case RulingMade() | RulingTakenBack():
             organised_by(view, family.first_round(event.election), event.by)
             _require_fitting(family, view, event)
+        case VoteAnnulled():
+            _require_rounds_can_follow(family, view, event)
         case VotersErased():
             return erasures_of(view, event, family.related, family.all_questions, now_us)
         case ElectionOpened():
@@ -191,6 +260,17 @@ def require_harmless(family: Family, election: bytes, question: int, kind: str) 
         raise Denied("RoundRunning", "this could settle what a further round is about: wait for it, or cancel it")
 
 
+def require_reversible(family: Family, election: bytes, ruling: Ruling) -> None:
+    """Raises Denied if taking this ruling back could disturb a running round, or give somebody a second office."""
+    require_harmless(family, election, ruling.question, ruling.kind)
+    questions = family.questions(election)
+    if ruling.kind in DEPARTURES and ruling.question < len(questions):
+        name = ruling.candidates[0]
+        if other := questions[ruling.question].moved_on.get(name):
+            detail = f"{name} has since stood for another office, in {other!r}, and may hold only one"
+            raise Denied("BadRuling", detail, cause="has_stood_since", values={"name": name, "other": other})
+
+
 def _require_fitting(family: Family, view: View, event: RulingMade | RulingTakenBack) -> None:
     if not family.questions(event.election):
         return  # The life cycle refuses it.
@@ -198,7 +278,16 @@ def _require_fitting(family: Family, view: View, event: RulingMade | RulingTaken
         ruling = Ruling(event.question, event.kind, event.candidates, event.chosen, event.new_vote)
         require_fitting(family, event.election, ruling)
     elif made := view.get(t.Ruling, event.election, event.number):
-        require_harmless(family, event.election, made.question, made.kind)
+        require_reversible(family, event.election, ruling_of(made))
+
+
+# -- annulment
+
+
+def _require_rounds_can_follow(family: Family, view: View, event: VoteAnnulled) -> None:
+    """Its further rounds are annulled with it. But an open one must be cancelled, and an order is for one vote."""
+    if any(event.order or election_of(view, later).status is OPEN for later in family.rounds_after(event.election)):
+        raise Denied("SecondRoundExists", "annul its further round first, because that would still fill the seats")
 
 
 # -- the opening
@@ -226,26 +315,47 @@ def _with_rules(new: Happening, fixed: FixedRules | None) -> Happening:
 def _require_round_due(family: Family, view: View, event: ElectionOpened, fixed: FixedRules | None) -> None:
     definition = definition_of(event.definition)
     named = bytes.fromhex(definition.first_round or "")
-    if not (earlier := family.questions(named)):
+    if not family.questions(named):
         return  # It is a first round, or a rule refuses it.
     organised_by(view, family.first_round(named), event.actor or election_of(view, event.election).organiser)
-    continued = fixed.continues if fixed else _matched(definition, election_of(view, named), earlier)
-    offices = []
-    for at, (question, number) in enumerate(zip(definition.questions, continued, strict=False)):
-        if number is not None and number < len(earlier):
-            require_due(earlier[number], family.voted_on())
-            former_name = partial((fixed or FixedRules()).former_name, at)
-            require_electable(earlier[number], question, former_name)
-            people = [name for name in candidates_of(question).values() if name != question.rules.get("default_option")]
-            if not is_about_things(question):
-                offices.append((earlier[number], list(map(former_name, people))))
-    first = definition_of(election_of(view, family.first_round(named)).definition)
-    require_recognisable(first.one_office or False, offices)
+    earlier, first = (definition_of(election_of(view, own).definition) for own in (named, family.first_round(named)))
+    planned = PlannedRound(definition, fixed, has_vacancies=bool(vacancies_in(event.draft or b"")))
+    require_round_can_open(family, planned, earlier, first)
 
 
-def _matched(definition: Definition, named: t.Election, earlier: Sequence[ContestStanding]) -> list[int | None]:
-    questions = definition_of(named.definition).questions
-    return matched_by_text(definition.questions, questions, [own.decision for own in earlier])
+def require_round_can_open(family: Family, planned: PlannedRound, earlier: Definition, first: Definition) -> None:
+    """Raises Denied unless the round is due, could seat each of its candidates, and leaves the other rounds alone.
+
+    It follows the `earlier` round, and that goes back to the `first`, some of whose rules it must state.
+    """
+    definition = planned.definition
+    fixed = planned.fixed
+    standings = family.questions(planned.follows)
+    if fixed:
+        require_continuing(definition, fixed, earlier)
+    if fixed and (definition.unopposed or planned.has_vacancies):
+        detail = "a further round fills seats only by a vote: put every position on its ballot, or take it out"
+        raise Denied("BadDefinition", detail, cause="round_without_vote")
+    decisions = [standing.decision for standing in standings]
+    numbers = fixed.continues if fixed else matched_by_text(definition.questions, earlier.questions, decisions)
+    contests = continued_contests(standings, definition, fixed, numbers)
+    one_office = first.one_office or False
+    for contest, nominee in zip(contests, chain(fixed.nominees if fixed else (), repeat("")), strict=False):
+        related = family.all_questions if one_office else [contest.standing]
+        require_due(contest.standing, family.voted_on())
+        require_same_nominee(contest.standing, nominee)
+        require_electable(contest)
+        require_known_spellings(contest, related)
+        require_out_of_line(one_office, contest, related)
+    require_recognisable(one_office, [*contests, *family.running_contests()])
+    if fixed and family.would_change:
+        detail = (
+            "a new spelling would change an earlier round, because voters wrote the name in, or it is another "
+            "candidate's too: keep the earlier spelling"
+        )
+        raise Denied("BadDefinition", detail, cause="round_changes_earlier")
+    if fixed:
+        require_inherited_rules(contests, definition, fixed, earlier)
 
 
 # -- one committee
@@ -259,7 +369,12 @@ def _with_committee(event: ElectionDrafted, draft: bytes | None, first: t.Electi
 
 
 def _for_other_rounds(family: Family, command: Command) -> list[Command]:
-    """The same change of the committee, for each other round. A meeting's votes follow its list instead."""
+    """The same annulment for each later round, or the same change of the committee for each other one.
+
+    A meeting's votes have the committee of its list instead.
+    """
+    if isinstance(command, AnnulVote):
+        return [replace(command, election=later, reinstate=False) for later in family.rounds_after(command.election)]
     if not isinstance(command, Appoint | HandOver):
         return []
     others = [*(own.row.election for own in family.rounds if not own.row.meeting), *family.drafts]

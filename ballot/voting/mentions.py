@@ -13,6 +13,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from copy import copy
 from typing import Self
 
+from .definitions.language import Language
+from .name_forms import GIVEN_NAMES, genitive
+
 # In Thai, Japanese, Chinese and Korean, no space ends a name. Each of their characters is a token by itself.
 _UNSPACED = r"\u0e00-\u0e7f\u3040-\u30ff\u3400-\u9fff\uac00-\ud7af"
 _LETTER = rf"(?:[^\W_{_UNSPACED}]|[\u0300-\u036f])"
@@ -24,6 +27,7 @@ _TITLES = re.compile(r"^(?:\w{2,5}\.\s+)+(?=\S+\s+\S)")
 _BRACKETS = re.compile(r" \([^()]*\)$")
 _NUMBER_BEFORE = re.compile(r"\d(?:\.|st|nd|rd|th)? $")
 _NUMBER_AFTER = re.compile(r" \d")
+_WORD_AFTER = re.compile(r"[ \u00a0]\w")
 SHORTEST_DOUBT = 3
 FEW_WORDS = 50
 
@@ -41,12 +45,13 @@ def _phrase(text: str) -> Phrase:
     return tuple(map(_folded, _TOKEN.findall(text)))
 
 
-def _spellings(name: str) -> set[Phrase]:
-    """The name as a list has it, without a group in brackets, with the surname last, and without titles."""
+def _spellings(name: str, language: Language) -> set[Phrase]:
+    """The name as a list has it, without a group in brackets, surname last, without titles, and in the genitive."""
     bare = _BRACKETS.sub("", name)
     surname, _, given = bare.partition(",")
     spoken = f"{given} {surname}".strip()
-    forms = {name, bare, spoken, _TITLES.sub("", spoken)}
+    untitled = _TITLES.sub("", spoken)
+    forms = {name, bare, spoken, untitled, genitive(untitled, language)}
     return {_phrase(form) for form in forms if sum(map(str.isalpha, form)) > 1}
 
 
@@ -54,17 +59,31 @@ def _is_beside_number(text: str, start: int, end: int) -> bool:
     return bool(_NUMBER_BEFORE.search(text, max(0, start - 4), start) or _NUMBER_AFTER.match(text, end))
 
 
+def _is_given_name(token: re.Match[str]) -> bool:
+    """Whether it is a given name that the next word may continue."""
+    is_name = token[0][0].isupper() and _folded(token[0]) in GIVEN_NAMES
+    return is_name and bool(_WORD_AFTER.match(token.string, token.end()))
+
+
 class Mentions:
-    """The names of `others` stay, even if one is the same as an erased name, or contains it."""
+    """The names of `others` stay, even if one is the same as an erased name, or contains it.
+
+    So does a name that has another given name before it: Mary Ann Lee may be a guest, and not Ann Lee.
+    """
 
     def __init__(
-        self, names: Iterable[str], addresses: Iterable[str], others: Iterable[str] = (), mark: str = "[erased]"
+        self,
+        names: Iterable[str],
+        addresses: Iterable[str],
+        others: Iterable[str] = (),
+        mark: str = "[erased]",
+        language: Language = "en",
     ) -> None:
         self.mark = mark
         self._as_listed = {*names}
-        self._names = {phrase for name in self._as_listed for phrase in _spellings(name)}
+        self._names = {phrase for name in self._as_listed for phrase in _spellings(name, language)}
         self._addresses = {_phrase(address) for address in addresses if address}
-        self._others = {_phrase(mark), *(phrase for name in others for phrase in _spellings(name))}
+        self._others = {_phrase(mark), *(phrase for name in others for phrase in _spellings(name, language))}
         self._lengths = sorted({*map(len, self._names | self._addresses | self._others)}, reverse=True)
         self._words = {word for phrase in self._names | self._addresses for word in phrase}
 
@@ -74,12 +93,15 @@ class Mentions:
         narrower._others = self._others | {phrase for _, _, phrase in self._phrases(public_text)}
         return narrower
 
-    def redact(self, text: str) -> str:
+    def redact(self, text: str, *, is_about_them: bool = False) -> str:
+        """If the text `is_about_them`, a part of the name and a namesake's name mean them too."""
         pieces = []
         copied = 0
         for start, end, phrase in self._phrases(text):
             may_be_month = len(phrase) == 1 and phrase in self._names and _is_beside_number(text, start, end)
-            if phrase not in self._others and self._is_whole(phrase, text[start:end]) and not may_be_month:
+            is_whole = self._is_whole(phrase, text[start:end]) and not may_be_month
+            is_certain = is_whole and phrase not in self._others
+            if is_certain or (is_about_them and (is_whole or self._is_part(phrase, text[start:end]))):
                 pieces += [text[copied:start], self.mark]
                 copied = end
         return "".join([*pieces, text[copied:]])
@@ -92,11 +114,15 @@ class Mentions:
         found = []
         for start, end, phrase in self._phrases(text):
             written = text[start:end]
-            is_part = phrase not in self._others and not self._words.isdisjoint([phrase[0], *phrase[0].split("-")])
-            looks_like_name = len(written) >= SHORTEST_DOUBT and not written.islower()
-            if self._is_whole(phrase, written) or (is_part and looks_like_name and not whole_only):
+            has_whole = self._is_whole(phrase, written) or (phrase not in self._others and phrase[1:] in self._names)
+            if has_whole or (not whole_only and self._is_part(phrase, written)):
                 found.append(written)
         return list(dict.fromkeys(found))
+
+    def _is_part(self, phrase: Phrase, written: str) -> bool:
+        word = phrase[-1]
+        is_shared = not self._words.isdisjoint([word, word.removesuffix("s"), *word.split("-")])
+        return is_shared and phrase not in self._others and len(written) >= SHORTEST_DOUBT and not written.islower()
 
     def _is_whole(self, phrase: Phrase, written: str) -> bool:
         """A name of one word needs its capital: Will is erased, and "will" stays."""
@@ -112,6 +138,10 @@ class Mentions:
         position = 0
         while position < len(tokens):
             phrase = self._longest(words, position)
+            if len(phrase) == 1 and phrase not in self._names and _is_given_name(tokens[position]):
+                following = self._longest(words, position + 1)
+                if len(following) > 1 and following in self._names:
+                    phrase += following
             yield tokens[position].start(), tokens[position + len(phrase) - 1].end(), phrase
             position += len(phrase)
 

@@ -1,7 +1,7 @@
 """Entries of the log as people and programs read them. The fields follow from the events' declarations."""
 
 from collections.abc import Iterable
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from difflib import get_close_matches
 from typing import Annotated, Any
 
@@ -10,13 +10,12 @@ from msgspec import UNSET, UnsetType
 
 from ..ledger.format.base64url import b64
 from ..ledger.format.entry import Entry, EntryError
-from .definitions.moment import EPOCH, from_time
+from .definitions.moment import EPOCH, LATEST_US
 from .events import KINDS, EventError, UnknownKind, read_event
 
 LONG_BYTES = 256
 """Lists leave out a value that takes more than this in the log."""
 ELECTION_ID_BYTES = 16
-_LATEST_US = from_time(datetime.max.replace(tzinfo=UTC))
 
 
 class LedgerEvent(msgspec.Struct, frozen=True, kw_only=True):
@@ -51,7 +50,7 @@ class EventFilter(msgspec.Struct, frozen=True):
 
 def describe(entry: Entry, *, void: bool, with_fields: bool = True, whole: bool = False) -> LedgerEvent:
     """Reads only the header and the public part. Long values are left out, unless the `whole` event is wanted."""
-    time = EPOCH + timedelta(microseconds=min(entry.time_us, _LATEST_US))
+    time = EPOCH + timedelta(microseconds=min(entry.time_us, LATEST_US))
     event = LedgerEvent(
         index=entry.index,
         term=entry.term,

@@ -48,12 +48,14 @@ def without_ballot(draft: bytes) -> bytes:
 class Redactor:
     """`ids` are the people's ids in the log. Drafts know them, and their nominations, by `candidate_ids`.
 
+    `named_ids` are those whose names are known.
     `is_published`: the ballot is public, so a candidate keeps the name that it shows.
     """
 
     mentions: Mentions
     ids: Set[bytes] = frozenset()
     candidate_ids: Set[str] = frozenset()
+    named_ids: Set[bytes] = frozenset()
     is_published: bool = False
 
     def agenda(self, agenda: Agenda) -> Agenda:
@@ -92,13 +94,19 @@ class Redactor:
     def mail_reason(self, recipient: bytes, reason: str) -> str:
         return "" if recipient in self.ids else self.mentions.redact(reason)
 
+    def exclusion_reason(self, excluded: bytes | None, reason: str) -> str:
+        """The reason is part of the record. It goes only if the member's name is unknown, and cannot be found in it."""
+        if excluded in self.ids and excluded not in self.named_ids:
+            return self.mentions.mark
+        return self.mentions.redact(reason, is_about_them=excluded in self.ids)
+
     def draft(self, draft: bytes) -> bytes:
         fields = document.decode(draft)
         redacted = self._value(fields)
         return draft if redacted == fields else document.encode(redacted)
 
     def fields(self, packed: bytes) -> bytes:
-        """For the parts that hold little but text, such as a reason, or a nominee's profile."""
+        """For the parts that hold little but text, such as a call, or a nominee's profile."""
         fields = msgspec.msgpack.decode(packed)
         redacted = self._value(fields)
         return packed if redacted == fields else msgspec.msgpack.encode(redacted)

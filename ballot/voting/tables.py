@@ -133,6 +133,23 @@ class RedactedCopy(TableRow, frozen=True):
     election: bytes = b""
 
 
+@table("redacted_notes", Scope.NODES)
+class RedactedNotes(TableRow, frozen=True):
+    """The latest redaction of an election's agenda or remarks, by the `kind` of their entries."""
+
+    election: bytes
+    kind: str
+    redacted_at: int = 0
+
+
+@table("conclusions", Scope.NODES)
+class Conclusion(TableRow, frozen=True):
+    """When an election ended that needed no vote: see `election/concluding.py`."""
+
+    election: bytes
+    time_us: int = 0
+
+
 @table("erased_rolls", Scope.RULES)
 class ErasedRoll(TableRow, frozen=True):
     """When the details of all the election's voters were erased."""

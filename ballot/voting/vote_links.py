@@ -4,7 +4,7 @@ The later vote's id ends in a digest of the earlier one's. So the link is record
 erasure of personal data can take it away.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Literal
 
 from ..ledger.format.frame import frame_hash
@@ -44,6 +44,14 @@ def amendments_among(votes: Sequence[bytes]) -> dict[bytes, bytes]:
 
     amendments = links_among(votes, "amends").items()
     return {attempt: attempts(motion)[-1] for amendment, motion in amendments for attempt in attempts(amendment)}
+
+
+def amendments_before(opened_at: Mapping[bytes, int], motion: bytes) -> list[bytes]:
+    """The amendments that were put before a motion. `opened_at` has all votes of its meeting, with 0 if not opened."""
+    amendments = amendments_among(sorted(opened_at, key=opened_at.__getitem__))
+    return [
+        vote for vote, amended in amendments.items() if amended == motion and 0 < opened_at[vote] < opened_at[motion]
+    ]
 
 
 def _digest(link: Link, vote: bytes) -> bytes:

@@ -1,8 +1,8 @@
 """Applies committed entries to the Merkle tree and the tables.
 
 An entry goes into the tree first: a receipt needs no more. The tables follow at once if somebody waits for that on this
-node. Otherwise the entries of a moment share one transaction. After a large action, the tree goes on growing between
-the transactions, so a receipt waits for only one of them. Each stores the tiles that its own entries completed, so the
+node. Otherwise the entries of a moment share one transaction. The tree goes on growing while the tables are written, so
+a receipt does not wait for a large action. Each transaction stores the tiles that its own entries completed, so the
 stored tree, the tables and the position always change together (rule R4 in docs/develop/architecture.md).
 """
 
@@ -32,6 +32,9 @@ URGENT = CONF_KINDS | {"TermOpened"}
 """The node itself waits until these are applied."""
 REST_S = 0.05
 """So long the tables rest after a transaction, unless somebody waits."""
+BUSY_BATCH = 10
+BUSY_REST_S = 0.2
+"""After a transaction of `BUSY_BATCH` entries or more, the rest is longer: fewer transactions cost less in all."""
 MAX_BATCH, MAX_BATCH_BYTES = 200, 256 << 10
 """A transaction is full with so many entries, or bytes. More would hold the event loop for too long."""
 MAX_BACKLOG = 32
@@ -79,7 +82,7 @@ class Applier:
         self._on_grown, self._on_applied = on_grown, on_applied
         self._lane: Lane | None = None
         self._reader: AsyncConnection[Any] | None = None
-        self._target = 0
+        self._committed = Watermark()
         self._more = asyncio.Event()
         self._batch: list[Entry] = []
         self._batch_bytes = 0
@@ -152,43 +155,66 @@ class Applier:
 
     def advance(self, target: int) -> None:
         """Entries up to `target` are committed and on the disk: apply them."""
-        if target > self._target:
-            self._target = target
-            self._more.set()
+        if target > self._committed.index:
+            self._committed.rise(target)
 
     async def run(self) -> None:
-        while True:
-            await self._more.wait()
-            self._more.clear()
-            while self.tree.size < self._target or self._backlog:
-                if self.tree.size < self._target:
-                    await self._grow(await self._read(self.tree.size + 1, self._target), MAX_BACKLOG)
-                else:
-                    await self._apply(self._backlog.popleft())
-            if self._resting is None or self._applied.is_awaited(self.tree.size):
-                await self._end_batch(may_wait=0)
+        """Ends only with the first error of the tree or the tables."""
+        tasks = [asyncio.create_task(self._grow_tree()), asyncio.create_task(self._write_tables())]
+        try:
+            await asyncio.gather(*tasks)
+        finally:
+            for task in tasks:
+                task.cancel()
 
     async def catch_up(self, target: int) -> None:
         """Instead of `run`: applies the entries up to `target`, and returns."""
         while self.tree.size < target:
-            await self._grow(await self._read(self.tree.size + 1, target), may_wait=0)
-        await self._end_batch(may_wait=0)
+            await self._grow(await self._read(self.tree.size + 1, target), self._apply_backlog)
+        self._end_batch()
+        await self._apply_backlog()
 
-    async def _grow(self, entries: Sequence[Entry], may_wait: int) -> None:
+    async def _grow_tree(self) -> None:
+        while True:
+            await self._committed.reached(self.tree.size + 1)
+            await self._grow(await self._read(self.tree.size + 1, self._committed.index), self._wait_for_room)
+            if self._is_batch_due():
+                self._more.set()
+
+    async def _write_tables(self) -> None:
+        while True:
+            await self._more.wait()
+            self._more.clear()
+            if self._is_batch_due():
+                self._end_batch()
+            await self._apply_backlog()
+
+    def _is_batch_due(self) -> bool:
+        return self._resting is None or self._applied.is_awaited(self.tree.size)
+
+    async def _wait_for_room(self) -> None:
+        """Holds the tree back after an urgent entry, and while it is too far ahead of the tables."""
+        self._more.set()
+        if self._backlog[-1].entries[-1].kind in URGENT:
+            await self._applied.reached(self.tree.size)
+        while len(self._backlog) > MAX_BACKLOG:
+            await self._applied.reached(self.applied + 1)
+        await take_turn()
+
+    async def _grow(self, entries: Sequence[Entry], after_batch: Callable[[], Awaitable[None]]) -> None:
         for entry in entries:
-            if entry.kind in ERASURES:
-                await self._end_batch(may_wait)  # An erasure begins a batch: it depends on everything before it.
+            if entry.kind in ERASURES and self._batch:
+                self._end_batch()  # An erasure begins a batch: it depends on everything before it.
+                await after_batch()
             self._check_follows(entry.index, entry.prev_hash)
             self.tree.append(leaf_hash(entry.header))
             log.debug("entry committed", extra={"index": entry.index, "kind": entry.kind, "term": entry.term})
             self._head = entry.hash
             self._batch.append(entry)
             self._batch_bytes += entry.size
-            if entry.kind in URGENT:
-                await self._end_batch(may_wait=0)
-            elif len(self._batch) == MAX_BATCH or self._batch_bytes >= MAX_BATCH_BYTES:
-                await self._end_batch(may_wait)
-                await take_turn()
+            if entry.kind in URGENT or len(self._batch) == MAX_BATCH or self._batch_bytes >= MAX_BATCH_BYTES:
+                self._end_batch()
+                await after_batch()
         self._tell_grown()
 
     def _tell_grown(self) -> None:
@@ -196,15 +222,18 @@ class Applier:
             self._on_grown(self._batch[-new:])
             self.grown.rise(self.tree.size)
 
-    async def _end_batch(self, may_wait: int) -> None:
-        """Makes a transaction of the batch, and carries out the oldest ones until at most `may_wait` are left."""
+    def _end_batch(self) -> None:
+        """Makes a transaction of the batch."""
         if self._batch:
             self._tell_grown()
             self._backlog.append(_Transaction(self._batch, self.tree.completed_tiles()))
             self._batch = []
             self._batch_bytes = 0
-        while len(self._backlog) > may_wait:
-            await self._apply(self._backlog.popleft())
+
+    async def _apply_backlog(self) -> None:
+        while self._backlog:
+            await self._apply(self._backlog[0])
+            self._backlog.popleft()
 
     async def _apply(self, transaction: _Transaction) -> None:
         assert self._lane is not None
@@ -222,7 +251,8 @@ class Applier:
         self._on_applied(entries)
         if self._resting is not None:
             self._resting.cancel()
-        self._resting = asyncio.get_running_loop().call_later(REST_S, self._end_rest)
+        rest_s = BUSY_REST_S if len(entries) >= BUSY_BATCH else REST_S
+        self._resting = asyncio.get_running_loop().call_later(rest_s, self._end_rest)
 
     def _end_rest(self) -> None:
         self._resting = None

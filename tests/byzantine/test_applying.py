@@ -70,8 +70,9 @@ def copied() -> list[NewEvent]:
 LIVE_DRAFTS = [
     [entry.index, entry.kind]
     for entry in MADE.entries
-    if entry.kind == "ElectionDrafted" and entry.fields["election"] != OVER.election
+    if entry.kind == "ElectionAmended" and entry.fields["election"] != OVER.election
 ]
+"""The versions in force. Those that they superseded may be redacted."""
 CHEATS = {
     "a command's key that no index holds": [said("PagesPublished", digest=bytes(32), command=LONG)],
     "such a role": [said("RoleGranted", user=NEW, role=LONG.hex(), by=b"")],

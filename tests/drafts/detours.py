@@ -3,7 +3,7 @@
 from copy import deepcopy
 from dataclasses import dataclass, field
 
-from tests.support.drafting import EMPLOYER, STUDENT, contest, names_in
+from tests.support.drafting import EMPLOYER, STUDENT, WEIGHTS, contest, names_in
 
 NAMES = ("Anna Berg", "Jonas Berg", "Eva McKay", "Pat O'Neil", "Иван Петров", "Lea Roth", "Noe Faure")
 EMPLOYERS = ("Acme Ltd", "Birch's", "Ward 1.1", "Ward 11")
@@ -29,13 +29,18 @@ PEOPLE = {text: person for person, name in enumerate(NAMES) for text in (*spelli
 
 @dataclass
 class Office:
-    """`names` has the candidates as they are written, and `totals` the votes that each person would get."""
+    """`names` has the candidates as they are written.
+
+    `totals` has the approvals or Yes votes that each person would get, and `rankings` each voter's order of people.
+    """
 
     title: str
+    method: str
     rules: dict
     details: list
     names: list
     totals: list
+    rankings: list
     is_nominated: bool
 
 
@@ -55,12 +60,11 @@ class Plan:
         return {"name": name, "details": details}
 
     def contest(self, office):
+        fields = {"method": office.method, "rules": office.rules}
         if office.is_nominated:
-            return contest(office.title, rules=office.rules, nominations={"details": office.details})
+            return contest(office.title, **fields, nominations={"details": office.details})
         candidates = [self.candidate(office, name) for name in office.names]
-        return contest(
-            office.title, *candidates, rules=office.rules, details=office.details, if_unopposed=self.unopposed
-        )
+        return contest(office.title, *candidates, **fields, details=office.details, if_unopposed=self.unopposed)
 
     def with_all(self, *, nominated):
         plan = deepcopy(self)
@@ -84,11 +88,15 @@ def _random_office(rng, title):
     rules = {"seats": seats} if seats > 1 else {}
     if seats > 1 and rng.random() < 0.3:
         rules["terms"] = ["3 years", "2 years", "1 year"][:seats]
-    if rng.random() < 0.3:
-        rules["needs"] = ">=2/3"
+    method = rng.choice(["approval", "stv"] if seats > 1 else ["approval", "plurality", "plurality", "irv"])
+    if method != "approval":
+        rules["ties"] = "open"  # Each election draws its own lots.
+    if method != "stv" and rng.random() < 0.4:
+        rules["needs"] = rng.choice([">1/2", ">=2/3"])
     details = rng.choice([[], [EMPLOYER], [EMPLOYER], [STUDENT]]) if seats > 1 else []
     names = rng.sample(NAMES, rng.choice([0, 1, 2, 3, 3, 4, 4]))
-    return Office(title, rules, details, names, rng.sample(range(1, 8), 7), rng.random() < 0.3)
+    rankings = [rng.sample(range(len(NAMES)), len(NAMES)) for _ in WEIGHTS]
+    return Office(title, method, rules, details, names, rng.sample(range(1, 8), 7), rankings, rng.random() < 0.3)
 
 
 @dataclass
@@ -124,12 +132,17 @@ def with_mistakes(plan, rng):
 
 @dataclass
 class Course:
-    """One way from a plan to its result. The `plan` always says what has been entered so far."""
+    """One way from a plan to its result. The `plan` always says what has been entered so far.
+
+    `erases`: nominations are erased once their ballot is open.
+    """
 
     committee: object
     plan: Plan
     mistakes: list = field(default_factory=list)
+    erases: bool = False
     vote: object = None
+    erasable: list = field(default_factory=list)
     is_open: bool = False
 
     async def begin(self, *, in_meeting=False):
@@ -150,11 +163,20 @@ class Course:
         offices = [office for office in self.plan.offices if office.is_nominated]
         if positions := [[self.plan.candidate(office, name) for name in office.names] for office in offices]:
             await self.vote.nominate(positions, self.plan.unopposed)
+            self.erasable = (await self.vote.nominations("GET"))["nominations"] if self.erases else []
 
     async def open(self):
         if not self.is_open:
             await self.vote.open()
+            await self._erase_nominations()
         self.is_open = True
+
+    async def _erase_nominations(self):
+        """Only what the ballot still shows. It has no answers of the unopposed, and does not tell two of them apart."""
+        unopposed = {entry["position"]: entry for entry in self.erasable if entry["elected"] and not entry["details"]}
+        for entry in [*(entry for entry in self.erasable if not entry["elected"]), *unopposed.values()]:
+            await self.vote.nominations("DELETE", f"/entries/{entry['id']}")
+        self.erasable = []
 
     def _mend(self, contests):
         """Mends the next mistake, unless that is up to the nominations."""
@@ -231,12 +253,12 @@ class Course:
 
     async def _go_on_with(self, copy):
         """A copy has neither the nominees nor those who were elected without a vote, so they are entered again."""
-        unopposed = [position["position"] for position in (await self.vote.get())["unopposed"]]
+        unopposed = [self._office(position["position"]) for position in (await self.vote.get())["unopposed"]]
         self.vote = copy
         self.is_open = False
         contests = await copy.contests()
         for office, copied in zip(self.plan.offices, contests, strict=False):
-            if office.title in unopposed and not office.is_nominated:
+            if office in unopposed and not office.is_nominated:
                 assert names_in(copied) == []
                 copied["candidates"] = [self.plan.candidate(office, name) for name in office.names]
                 await copy.patch(contests=contests)
@@ -250,7 +272,10 @@ class Course:
             steps += [self.correct, self.resend_questions, self.copy, self.save_and_open_file]
         for step in rng.choices(steps, k=rng.randint(1, 4)):
             print(step.__name__)
+            before = self.vote
             await step()
+            if (await before.get())["replaced_by"]:
+                assert not (await before.get("/results"))["unopposed"], "only its correction elects anybody"
         while remaining := len(self.mistakes):
             await self.edit()
             if len(self.mistakes) == remaining:
@@ -260,8 +285,11 @@ class Course:
         office = self._office(question["text"])
         if office is None:
             return 7
-        if question["method"] != "motion":
+        if question["method"] == "approval":
             return {name: office.totals[PEOPLE[name]] for name in question["options"]}
+        if question["method"] != "motion":
+            names = {PEOPLE[name]: name for name in question["options"]}
+            return [[names[person] for person in ranking if person in names] for ranking in office.rankings]
         return next(office.totals[person] for name, person in PEOPLE.items() if name in question["text"])
 
     def _office(self, text):

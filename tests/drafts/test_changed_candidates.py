@@ -77,3 +77,18 @@ async def test_a_forgotten_candidate_needs_the_same_majority_as_the_nominees(com
         "rules": auditors["rules"],
         "nominations": terms,
     }
+
+
+@pytest.mark.parametrize("remedy", ["correct", "decline"])
+async def test_the_advice_for_a_yes_no_candidate_who_withdraws_comes_true(committee, remedy):
+    vote = await committee.opened(contests=[contest("Board", "Ada", "Bo", rules={"seats": 2}, if_unopposed="yes_no")])
+    assert "correct or repeat the vote" in str(await refused(vote.post("/withdraw", name="Bo")))
+    if remedy == "correct":
+        [board] = (await vote.get("/reissue"))["contests"]
+        del board["candidates"][1]
+        corrected = await vote.make("/reissue", contests=[board], mail=False)
+        assert winners(await corrected.count(7)) == [["Ada"]]
+    else:
+        await vote.count(7, 7)
+        results = await vote.post("/rulings", question=1, kind="declined", candidates=["Bo"], reason="By letter.")
+        assert winners(results) == [["Ada"], []]

@@ -135,6 +135,14 @@ async def test_a_correction_is_refused_if_its_original_has_changed(
     assert (await vote.get())["status"] != "cancelled"
 
 
+async def test_a_correction_cannot_drop_a_statement_that_was_added_after_its_review(committee):
+    vote = await committee.opened(contests=[BOARD])
+    start = await vote.get("/reissue")
+    await vote.post("/statement", name="Bo", text="I can add.")
+    refusal = await refused(corrected(vote, contests=start["contests"], basis=start["basis"]))
+    assert refusal.refusal == "OriginalChanged"
+
+
 async def test_the_saved_file_and_the_copy_of_a_correction_keep_positions_and_nominations(committee):
     vote = await nominated(committee, proxies=2)
     await vote.post("/withdraw", question=0, name="Cy")

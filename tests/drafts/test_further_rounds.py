@@ -11,7 +11,7 @@ from ballot.voting.definitions.draft import without_contests
 from ballot.voting.seating.decision_types import Ruling
 from tests.support import node
 from tests.support.coded import in_days
-from tests.support.drafting import EMPLOYER, contest, employee, question, refused, winners
+from tests.support.drafting import WEIGHTS, Vote, contest, question, refused, winners
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -60,6 +60,26 @@ async def test_an_office_that_had_to_wait_gets_the_latest_voters_too(committee):
     await second.open()
     await second.count({"Ada": 7})
     assert await addresses(await first.make("/second-round")) == await addresses(second)
+
+
+async def test_an_office_that_had_to_wait_keeps_the_voters_whom_the_runoff_did_not_concern(committee):
+    offices = [
+        question("Chair", "Ada", "Bo", ties="open") | {"groups": ["North"]},
+        question("Clerk", "Ada", "Cy", "Di", ties="open") | {"groups": ["North", "South"]},
+    ]
+    body = {"title": "Vote", "scheme": "open", "questions": offices, "one_office": True}
+    first = Vote(committee, (await committee.ask("POST", "/elections", body))["id"])
+    north = [
+        {"email": voter.email, "weight": weight, "group": "North"}
+        for voter, weight in zip(committee.voters, WEIGHTS, strict=True)
+    ]
+    await first.post("/roll", voters=[*north, {"email": "south@example.org", "group": "South"}])
+    await first.open()
+    await first.count(TIE, {"Ada": 7, "Cy": 1, "Di": 1})
+    second = await first.make("/second-round")
+    await second.open()
+    await second.count({"Ada": 7})
+    assert await addresses(await first.make("/second-round")) == await addresses(first)
 
 
 @pytest.mark.parametrize("one_office", [True, [["Jo", "Joe"]]])
@@ -134,18 +154,18 @@ async def test_a_limited_key_changes_neither_a_round_nor_a_nominee(committee):
     assert (await script.ask("PATCH", f"/api/elections/{nominated.id}", {"title": "AGM"})).json()["title"] == "AGM"
 
 
-async def test_a_limit_that_restricted_nobody_binds_new_candidates(committee):
-    staff = [
-        employee(name, employer)
-        for name, employer in {"Ada": "Acme", "Bo": "Birch", "Cy": "Cedar", "Di": "Dale"}.items()
-    ]
-    first = await committee.opened(
-        contests=[contest("Board", *staff, rules={"seats": 3, "ties": "open"}, details=[EMPLOYER])]
-    )
-    results = await first.count({"Ada": 7, "Bo": 3, "Cy": 3, "Di": 3})
-    assert {"name": "Employer: Acme", "candidates": ["Ada"], "at_most": 1} in results["unstated_limits"][0]
-    refusal = await refused(first.post("/second-round", nominated=[{"name": "Eve", "limits": ["Employer: Acme"]}]))
-    assert refusal.cause == "candidate_barred"
-    second = await first.make("/second-round", nominated=[{"name": "Eve", "limits": ["Employer: Birch"]}])
+async def test_correcting_a_runoff_after_a_withdrawal_does_not_hand_the_seat_to_the_rival(committee):
+    second = await (await tied(committee, "Ada", "Bo")).make("/second-round", nominated=[{"name": "Eve"}])
     await second.open()
-    assert winners(await second.count({"Eve": 7, "Bo": 6, "Cy": 2})) == [["Ada", "Eve", "Cy"]]
+    await second.post("/withdraw", name="Bo")
+    assert (await refused(second.post("/reissue", title="Runoff"))).cause == "round_settled"
+    assert winners(await second.count({"Eve": 6, "Ada": 1})) == [["Eve"]]
+
+
+async def test_everybody_can_stand_again_after_all_ballots_were_blank(committee):
+    vote = await committee.opened(contests=[contest("Treasurer", "Bo", if_unopposed="ballot")])
+    await vote.count({})
+    assert (await refused(vote.post("/second-round"))).cause == "round_needs_nominees"
+    again = await vote.make("/second-round", field="all")
+    await again.open()
+    assert winners(await again.count({"Bo": 7})) == [["Bo"]]

@@ -5,12 +5,26 @@ import random
 
 import pytest
 
+from tests.drafts.chairing import Sitting
 from tests.drafts.detours import NAMES, PEOPLE, Course, random_plan, with_mistakes
-from tests.support.drafting import question, refused, winners
+from tests.support.drafting import Committee, question, refused, winners
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 BALLOT = ("questions", "unopposed", "vacancies")
+
+
+@pytest.fixture(scope="module")
+def regular_committee(town):
+    return town.run(Committee.of(town))
+
+
+@pytest.fixture
+def committee(town, regular_committee):
+    """The same voters serve all seeds. A long run would outlast their tokens."""
+    for voter in regular_committee.voters:
+        town.run(voter.refresh())
+    return regular_committee
 
 
 def seeded(count):
@@ -27,9 +41,18 @@ async def test_a_detour_changes_nothing(committee, seed):
     rng = random.Random(seed)
     plan = random_plan(rng)
     direct = await Course(committee, plan.with_all(nominated=False)).begin()
-    detour = await Course(committee, *with_mistakes(plan, rng)).begin(in_meeting=seed % 4 == 3)
+    detour = await Course(committee, *with_mistakes(plan, rng), erases=seed % 3 > 0).begin(in_meeting=seed % 4 == 3)
     await detour.wander(rng)
     assert await detour.seats() == await direct.seats()
+
+
+@seeded(3)
+async def test_a_meeting_gives_nobody_two_offices_and_loses_none(committee, seed):
+    sitting = Sitting(committee, random.Random(seed))
+    await sitting.play(length=(3, 6, 10)[seed % 3])
+    holders = await sitting.holders()
+    assert len({name for _, name in holders}) == len(holders), holders
+    assert sitting.promised <= set(holders)
 
 
 @seeded(8)

@@ -3,7 +3,7 @@
 import pytest
 
 from ballot.voting.contests.names import are_near, same_key
-from tests.support.drafting import EMPLOYER, contest, employee, question, refused, winners
+from tests.support.drafting import EMPLOYER, contest, employee, names_in, question, refused, winners
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -81,6 +81,16 @@ async def test_the_review_asks_about_a_name_until_it_is_told(committee):
     assert (review["near_matches"], review["people"]) == ([], [])
 
 
+@pytest.mark.parametrize(("person", "is_asked"), [("", True), ("mother", True), ("daughter", False)])
+async def test_a_meeting_asks_about_capitals_unless_ids_tell_two_people_apart(committee, person, is_asked):
+    meeting = await committee.meeting(one_office=True)
+    await committee.add_vote(meeting, contests=[contest("Chair", {"name": "Ann Lee", "person": person}, "Bo")])
+    clerk = await committee.add_vote(
+        meeting, contests=[contest("Clerk", {"name": "Ann lee", "person": "mother"}, "Cy")]
+    )
+    assert texts(await clerk.post("/review")) == [["Ann lee", "Ann Lee"]] * is_asked
+
+
 async def test_a_nominee_keeps_one_name_in_a_meeting_after_a_repeat(committee):
     meeting = await committee.meeting(("Eva Lund", "Bo", "Cy"), one_office=True)
     chair = await committee.add_vote(meeting, contests=[contest("Chair", nominations={})])
@@ -105,3 +115,39 @@ async def test_a_name_that_changes_in_one_vote_of_a_meeting_is_noticed(committee
     await clerk.patch(contests=[contest("Clerk", {"name": "Eva Mueller", "person": "eva"}, "Cy")])
     assert texts(await clerk.post("/review")) == [["Eva Mueller", "Eva Muller"]]
     assert (await refused(clerk.open())).cause == "two_spellings"
+
+
+async def rename(vote, name, form):
+    [office] = await vote.contests()
+    office["candidates"][0]["name"] = name
+    office["candidates"][0].pop("person", None)
+    await vote.patch(**{form: [office if form == "contests" else question(office["text"], *names_in(office))]})
+
+
+@pytest.mark.parametrize(("form", "name"), [("contests", "Eva Meyer"), ("questions", "Dr Eva Lund")])
+async def test_a_name_that_changes_in_one_unopened_vote_must_change_in_the_other(committee, form, name):
+    meeting = await committee.meeting(one_office=True)
+    chair = await committee.add_vote(meeting, questions=[question("Chair", "Eva Lund", "Bo")])
+    clerk = await committee.add_vote(meeting, questions=[question("Clerk", "Eva Lund", "Cy")])
+    for vote in (chair, clerk):
+        await rename(clerk, name, form)
+        assert (await refused(vote.open())).cause == "two_spellings"
+    await rename(chair, name, form)
+    await chair.open()
+    await chair.count({name: 7})
+    assert (await refused(clerk.open())).cause == "holds_office"
+
+
+async def test_a_new_candidate_with_a_similar_name_is_somebody_else(committee):
+    meeting = await committee.meeting(one_office=True)
+    chair = await committee.add_vote(meeting, contests=[contest("Chair", "Eva Lund", "Bo")])
+    clerk = await committee.add_vote(meeting, contests=[contest("Clerk", "Eva Lund", "Cy")])
+    await chair.open()
+    repeat = await chair.make("/annul", reason="A typo.", repeat={"contests": [contest("Chair", "Eve Lund", "Bo")]})
+    assert (await refused(clerk.open())).cause == "two_spellings"
+    [office] = await repeat.contests()
+    office["candidates"][0] = {"name": "Eve Lund"}
+    await repeat.patch(contests=[office])
+    for vote, name in ((repeat, "Eve Lund"), (clerk, "Eva Lund")):
+        await vote.open()
+        assert winners(await vote.count({name: 7})) == [[name]]

@@ -7,7 +7,6 @@ from ballot.voting import nomination_tables as n
 from ballot.voting.contests.copies import Original, new_draft
 from ballot.voting.contests.model import Detail, Nominee
 from ballot.voting.contests.sources import BallotSources, StoredDraft
-from ballot.voting.contests.words import ballot_words
 from ballot.voting.definitions.draft import DraftChange, amended
 from ballot.voting.definitions.question import About, Question
 from ballot.voting.nominations import CallText, OpenPosition
@@ -27,7 +26,7 @@ def stored(jons_firm, limits):
     ]
     text = CallText([OpenPosition("Board", 2, [Detail("Firm", at_most=1)])], "elected")
     drafts = {ID: StoredDraft(replace(EMPTY, questions=[board]))}
-    return BallotSources(ID, n.NominationCall(ID, is_on_ballot=True), text, drafts, nominees, ballot_words, 0)
+    return BallotSources(ID, n.NominationCall(ID, is_on_ballot=True), text, drafts, nominees, 0)
 
 
 @pytest.mark.parametrize(

@@ -21,7 +21,7 @@ TRAPS = (
 APPLIED = "Verdict(self._core.log.term(self._core.applied), self._core.applied"
 
 BUGS: Mapping[str, Guard] = {name: GUARDS[name][0].mark.args[0] for name in TRAPS} | {
-    "in-flight-ignored": Guard(LeaderView.proposed, (instead("in entries", "in ()"),)),
+    "in-flight-ignored": Guard(LeaderView.proposed, (instead("extend(entries)", "extend(())"),)),
     "decided-before-the-first-entry-is-applied": Guard(CommandQueue._may_decide, (always("applied"),)),
     "refusal-does-not-wait": Guard(
         CommandQueue._decide_one, (instead("Verdict(last.term, last.index, False", f"{APPLIED}, False"),)

@@ -8,7 +8,6 @@ import pytest
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ballot.projections.ballot_sources import ballot_words
 from ballot.voting import commands as c
 from ballot.voting import nomination_tables as n
 from ballot.voting.contests import checks
@@ -50,7 +49,7 @@ def nominee(name, **details):
 
 
 def called(*nominees, unopposed="elected"):
-    return Nominations({"n0": nominees}, unopposed, ballot_words)
+    return Nominations({"n0": nominees}, unopposed)
 
 
 def saved(draft, nominations, **changes):
@@ -180,7 +179,7 @@ def test_a_further_round_and_a_withdrawal_follow_a_moved_and_respelled_question(
     )
     draft = amended(held, change)
     assert (draft.continues, draft.respelled) == ([3, 2], [{}, {"Müller": "Muller"}])
-    sources = BallotSources(ID, None, CallText([], "elected"), {ID: StoredDraft(held)}, [], ballot_words, 0)
+    sources = BallotSources(ID, None, CallText([], "elected"), {ID: StoredDraft(held)}, [], 0)
     assert new_draft(Original(ID, held, sources, {0: {0}}), "correction", change).questions[1].options == ["Bo", "Cy"]
 
 
@@ -208,7 +207,7 @@ def attempted_draft(rng):
                 [Detail("Employer", 1, id="firm")] if question.seats > 1 and "limits" not in question.rules else []
             )
             contests[-1] = replace(contest, nominations=NominationTerms(details=details))
-    nominations = Nominations(nominees, "yes_no", ballot_words)
+    nominations = Nominations(nominees, "yes_no")
     return amended(EMPTY, DraftChange(contests=contests, one_office=rng.random() < 0.7), nominations), nominations
 
 
@@ -260,7 +259,7 @@ def sources_of(draft, *nominees, unopposed="elected", position=None):
     text = CallText([position], unopposed) if position else CallText([], unopposed, contests=[ContestLink(ID, "n0")])
     rows = [(n.Nomination(ID, 0, own.id.encode()), own) for own in nominees]
     call = n.NominationCall(ID, closes_us=1, changes=1, is_on_ballot=True)
-    return BallotSources(ID, call, text, {ID: StoredDraft(draft, source=1)}, rows, ballot_words, 2)
+    return BallotSources(ID, call, text, {ID: StoredDraft(draft, source=1)}, rows, 2)
 
 
 def refusal(command, sources):

@@ -5,7 +5,14 @@ from itertools import product
 import pytest
 from msgspec.structs import replace
 
-from ballot.voting.contests.model import NO_NOMINATIONS, DraftCandidate, DraftContest, NominationTerms, YesNo
+from ballot.voting.contests.model import (
+    NO_NOMINATIONS,
+    DraftCandidate,
+    DraftContest,
+    EarlierRules,
+    NominationTerms,
+    YesNo,
+)
 from ballot.voting.counting import NO_SEED, Tally
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.definitions.question import DefinitionError
@@ -69,6 +76,12 @@ def test_she_gets_the_easier_round_that_the_rules_announce():
     assert question.rules == {"needs": ">=2/3", "further_rounds": [{"needs": ">1/2"}]}
 
 
+@pytest.mark.parametrize(("base", "in_motion"), [("roll", "roll"), ("counted", "yes_no")])
+def test_the_ceiling_on_abstentions_also_holds_for_a_lone_candidate(base, in_motion):
+    [question] = ballot_of(office("Ada", abstention_ceiling=">1/2", abstentions_of=base)).questions
+    assert question.rules == {"abstention_ceiling": ">1/2", "abstentions_of": in_motion}
+
+
 def test_each_candidate_faces_a_vote_and_the_other_seats_stay_vacant():
     draft = ballot_of(office("Ada", "Bo", "Cy", seats=4))
     assert (draft.nominees, draft.vacancies) == (["Ada", "Bo", "Cy"], [Vacancy("Treasurer", 1)])
@@ -97,8 +110,8 @@ def test_the_ordinary_ballot_stays_where_voters_have_to_choose_or_order(rule, se
     assert question.options == ["Ada", "Bo"]
 
 
-def test_nominees_who_were_told_that_they_are_elected_stay_elected():
-    told = called(*(nominee(name)._replace(was_declared=True) for name in ("Ada", "Bo")))
+def test_nominees_whom_an_earlier_version_declared_elected_stay_elected():
+    told = called(nominee("Ada"), nominee("Bo"))._replace(earlier_rules=EarlierRules())
     draft = drafted(by_nomination(office(seats=2, terms=["2 years", "1 year"])), told)
     assert draft.unopposed == [Unopposed("Treasurer", ["Ada", "Bo"])]
 

@@ -31,3 +31,28 @@ def test_a_mark_replaces_the_whole_name_or_address(name, text, left):
 def test_remarks_stay_within_their_limit():
     remarks = Remarks("Bo. " * (MAX_REMARKS // 4))
     assert Redactor(Mentions(["Bo"], [])).remarks(remarks).text == "…. " * (MAX_REMARKS // 4)
+
+
+@pytest.mark.parametrize(
+    ("language", "name", "text", "left"),
+    [
+        ("de", "Berg, Anna", "Anna Bergs Antrag, Kassiererin Anna Berg", "[erased] Antrag, Kassiererin [erased]"),
+        ("de", "Andrea", "Andreas sprach.", None),
+        ("de", "Jan Peter", "Jan Peters sprach.", None),
+        ("nl", "Els Smit", "Els Smits voorstel", "[erased] voorstel"),
+        ("pl", "Anna Kowalska", "wniosek Anny Kowalskiej", "wniosek [erased]"),
+        ("pl", "Marek Nowak", "wniosek Marka Nowaka", "wniosek [erased]"),
+        ("uk", "Олена Шевченко", "заява Олени Шевченко", "заява [erased]"),
+        ("uk", "Андрій Шевченко", "заява Андрія Шевченка", "заява [erased]"),
+    ],
+)
+def test_a_genitive_goes_unless_it_is_another_members_name(language, name, text, left):
+    assert Mentions([name], [], ["Jan Peters"], language=language).redact(text) == (left or text)
+
+
+def test_a_longer_name_stays_and_the_committee_is_asked():
+    mentions = Mentions(["Ann Lee"], [], ["Tom James"])
+    text = "Mary Ann Lee thanked Treasurer {0}. Then {0} left. Present: Mary, {0}, Tom James {0}, Mary\n{0}. The Lees."
+    left = mentions.redact(text.format("Ann Lee"))
+    assert left == text.format("[erased]")
+    assert mentions.doubts(left) == ["Mary Ann Lee", "Lees"]

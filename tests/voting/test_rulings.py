@@ -47,7 +47,8 @@ def test_an_audit_derives_the_decision_from_the_rulings_in_force(log):
     assert (dues.verdict, dues.by_ruling, treasurer.by_ruling, board.by_ruling) == ("carried", True, True, False)
     assert (board.seats[1].name, board.seats[1].term, board.passed_over[0].detail) == ("Flo", "short", "Acme")
     lines = "\n".join(election_lines(election))
-    assert "Cy is elected." in lines and "Bo was passed over" in lines and "TAKEN BACK: A mistake." in lines
+    assert "Cy is elected." in lines and "Bo was passed over" in lines
+    assert "This was taken back. The reason: “A mistake.”" in lines
     assert "This result takes account of a ruling after the count." in lines
 
 

@@ -83,7 +83,8 @@ def everything() -> list[c.Command]:
         *with_api_key(Life("script")),
         *nominating(Life("nominating")),
         *ruled(NamedLife()),
-        *settled(Life("settled")),
+        *settled(unopposed := Life("settled")),
+        c.ConcludeElection(unopposed.command("conclude"), unopposed.election, unopposed.organiser),
         *on_paper(PaperLife("paper")),
         *waiting(WaitingLife()),
         *(

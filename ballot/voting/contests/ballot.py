@@ -2,18 +2,20 @@
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import pairwise
 from typing import NamedTuple
 
 import msgspec
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from ...ledger.causes import CauseValues
 from ..counting import METHODS
 from ..counting.conditions import MOTION
 from ..counting.method import Form
-from ..counting.seat_rules import SeatLimit, limits_of, terms_of
+from ..counting.seat_rules import SeatLimit, terms_of
 from ..counting.traits import traits_of
 from ..definitions.definition import MAX_NAME
 from ..definitions.exact_half import with_exact_half
@@ -27,25 +29,30 @@ from .model import (
     NO_NOMINATIONS,
     NUMBERED_RULES,
     SHARED_FIELDS,
-    BallotWords,
     DraftCandidate,
     DraftContest,
     Nominations,
     Nominee,
     QuestionIds,
     as_question,
+    is_empty_cap,
     translated,
+    with_limits,
     with_seats,
 )
-from .names import same_key
+from .names import Spellings, same_key
+from .words import BallotWords, ballot_words
 from .yes_no import with_more_yes, yes_no_rules
 
 
 class DraftCandidacy(NamedTuple):
+    """`is_kept`: she is unopposed only because the ballot keeps the rules of version 0.5."""
+
     contest: DraftContest
     candidate: DraftCandidate
     is_contested: bool
     is_yes_no: bool = False
+    is_kept: bool = False
 
 
 @dataclass
@@ -85,6 +92,14 @@ class DerivedBallot:
                 Vacancy(contest.title, seats, beside, (names if has_winners else names[-seats:]) or UNSET)
             )
 
+    def candidacies_for(self, position: str, name: str) -> list[DraftCandidacy]:
+        """Those of this name for an unopposed `position`, whose title may include its term."""
+        return [
+            own
+            for own in self.candidacies
+            if own.candidate.name == name and position in (own.contest.title, title_with_term(own.contest))
+        ]
+
 
 def derive_ballot(
     contests: Sequence[DraftContest],
@@ -99,45 +114,53 @@ def derive_ballot(
     With one office each, only a count can tell which office somebody gets who stands twice. So her unopposed position
     goes on the ballot too.
     """
-    everybody = people_of(derive_ballot(contests, nominations).candidacies) if one_office else []
+    were_elected = _elected_in_0_5(contests, nominations, one_office=one_office)
+    everybody = _everybody(contests, nominations) if one_office else []
     twice = [candidacy.contest for person in everybody if len(person) > 1 for candidacy in person]
     shared = {contest.id for contest in twice if not contest.unopposed}
     spellings = _common_spellings(everybody)
-    elsewhere = set(map(same_key, nominations.elsewhere))
+    elsewhere = Spellings(nominations.elsewhere, nominations.people)
     ballot = DerivedBallot()
-    for drafted in contests:
-        if drafted.nominations and not (nominations.is_closed and drafted.id in nominations.nominees):
-            continue
-        has_details = bool(drafted.nominations or drafted.details)
+    for drafted in filter(nominations.is_ready, contests):
+        was_elected = were_elected.get(drafted.id)
+        inherits_caps = drafted.unstated_limits is not None
+        has_details = bool(drafted.nominations or drafted.details) and not inherits_caps
         accepted = nominations.accepted(drafted) if drafted.nominations else []
         contest = with_nominees(drafted, accepted) if has_details else drafted
-        contest = _spelled(contest, spellings)
+        contest = _with_caps_in_force(contest) if inherits_caps else contest
+        contest = contest if was_elected else _spelled(contest, spellings)
         people = list(filter(contest.is_person, contest.candidates))
         rule = nominations.rule_for(contest)
         is_contested = has_ordinary_ballot(contest, nominations)
         asks_yes_no = rule == "yes_no" and not is_contested
         officers = [] if contest.is_about_things else people
-        if not asks_yes_no and (
-            contest.id in shared or (elsewhere and any(same_key(own.name) in elsewhere for own in officers))
-        ):
+        if not asks_yes_no and (contest.id in shared or any(elsewhere.find(own.name) for own in officers)):
             is_contested = True
+        is_kept = is_contested and bool(was_elected)
+        if was_elected is not None:
+            is_contested = not was_elected
         if is_contested:
             needs_fitting = has_details or (rule is not None and len(people) <= contest.seats)
             asked = with_marks_fitted(contest) if rule else contest
             ballot.ask(contest, question_of(fitted(contest) if needs_fitting else asked))
         for person in people if asks_yes_no else ():
-            ballot.ask(contest, yes_no_question(contest, person, nominations.words(language)), person)
+            ballot.ask(contest, yes_no_question(contest, person, ballot_words(language)), person)
         if rule and (nominations.is_confirmed or not contest.nominations):
             ballot.declare(contest, people, are_elected=not (is_contested or asks_yes_no))
-        ballot.candidacies += [DraftCandidacy(contest, person, is_contested, asks_yes_no) for person in officers]
+        ballot.candidacies += [DraftCandidacy(contest, own, is_contested, asks_yes_no, is_kept) for own in officers]
     return ballot
+
+
+def _everybody(contests: Sequence[DraftContest], nominations: Nominations) -> list[list[DraftCandidacy]]:
+    return people_of(derive_ballot(contests, nominations._replace(earlier_rules=None)).candidacies)
 
 
 def question_of(contest: DraftContest) -> Question:
     """Only here do ids become names and numbers."""
     listed = [candidate for candidate in contest.candidates if not candidate.declared]
     names = {candidate.id: candidate.name for candidate in contest.candidates}
-    rules = translated(contest.rules, names, drop_unknown=True)
+    limits = [limit for limit in contest.limits if not is_empty_cap(limit)]
+    rules = translated(with_limits(contest, limits).rules, names, drop_unknown=True)
     for rule in rules.keys() & NUMBERED_RULES:
         rules[rule] = list(names).index(str(contest.rules[rule]))
     method = contest.method or ("stv" if contest.seats > 1 else "irv")
@@ -213,7 +236,9 @@ def statement_of(contest: DraftContest, nominee: Nominee) -> str:
     return "\n\n".join(filter(None, ["\n".join(lines), nominee.statement]))
 
 
-def detail_limits(contest: DraftContest, accepted: Sequence[Nominee]) -> Iterator[SeatLimit]:
+def detail_limits(
+    contest: DraftContest, accepted: Sequence[Nominee], key: Callable[[str], str] = same_key
+) -> Iterator[SeatLimit]:
     """The limits that follow from the details of the nominees, and of those whom the organiser has listed."""
     listed = [Nominee(own.id, own.name, details=own.details) for own in contest.candidates if not own.nominated]
     for detail in contest.terms.details:
@@ -224,21 +249,37 @@ def detail_limits(contest: DraftContest, accepted: Sequence[Nominee]) -> Iterato
             yield SeatLimit(detail.label, ids, at_least=detail.at_least, unfilled=detail.unfilled)
         groups = defaultdict[str, list[Nominee]](list)
         for nominee in members if detail.at_most else ():
-            groups[same_key(nominee.details[detail.key])].append(nominee)
+            groups[key(nominee.details[detail.key])].append(nominee)
         for answer, group in groups.items():
-            room = max(0, detail.at_most - [*map(same_key, detail.sitting)].count(answer))
+            room = max(0, detail.at_most - [*map(key, detail.sitting)].count(answer))
             name = f"{detail.label}: {group[0].details[detail.key]}"
             yield SeatLimit(name, [nominee.id for nominee in group], at_most=room)
 
 
-def with_nominees(contest: DraftContest, accepted: Sequence[Nominee]) -> DraftContest:
+def with_nominees(
+    contest: DraftContest, accepted: Sequence[Nominee], key: Callable[[str], str] = same_key
+) -> DraftContest:
     """A limit of the contest that has the name of a detail's limit adds members to that, and sets its numbers."""
-    limits = {limit.name: limit for limit in limits_of(as_question(contest.rules))}
-    for derived in detail_limits(contest, accepted):
+    limits = {limit.name: limit for limit in contest.limits}
+    for derived in detail_limits(contest, accepted, key):
         own = limits.pop(derived.name, derived)
         limits[derived.name] = replace(own, candidates=list(dict.fromkeys([*derived.candidates, *own.candidates])))
     rules = contest.rules | {"limits": msgspec.to_builtins(list(limits.values()))}
     return with_candidates(replace(contest, rules=rules), standing(contest, accepted))
+
+
+def _with_caps_in_force(contest: DraftContest) -> DraftContest:
+    """A further round states its announced limits as they are, because auditors compare them, and others if need be."""
+    limits = contest.limits
+    announced = {limit.name for limit in limits}.difference(contest.unstated_limits or ())
+    places = {same_key(limit.name): place for place, limit in enumerate(limits)}
+    for derived in detail_limits(contest, []):
+        if (place := places.get(same_key(derived.name))) is None:
+            limits.append(derived)
+        else:
+            members = dict.fromkeys([*limits[place].candidates, *derived.candidates])
+            limits[place] = replace(limits[place], candidates=list(members))
+    return with_limits(contest, [limit for limit in limits if limit.name in announced or _is_exceeded(limit)])
 
 
 def with_candidates(contest: DraftContest, candidates: list[DraftCandidate]) -> DraftContest:
@@ -257,7 +298,7 @@ def _is_exceeded(limit: SeatLimit) -> bool:
 
 def needs_a_vote(contest: DraftContest) -> bool:
     """Whether somebody may lose, for lack of seats or because of a limit, or who gets which named seat is open."""
-    people, limits = sum(map(contest.is_person, contest.candidates)), limits_of(as_question(contest.rules))
+    people, limits = sum(map(contest.is_person, contest.candidates)), contest.limits
     if len(set(contest.seat_names[:people])) > 1:
         return True
     return people > 0 and (people > contest.seats - sum(map(_shortfall, limits)) or any(map(_is_exceeded, limits)))
@@ -270,9 +311,7 @@ def has_ordinary_ballot(contest: DraftContest, nominations: Nominations) -> bool
         return False
     if rule is None or needs_a_vote(contest):
         return True
-    accepted = nominations.accepted(contest)
-    are_declared = bool(accepted) and all(nominee.was_declared for nominee in accepted)
-    if are_declared or not any(map(contest.is_person, contest.candidates)):
+    if not any(map(contest.is_person, contest.candidates)):
         return False
     has_pairwise_majority = rule == "yes_no" and not contest.rules.keys().isdisjoint(("ratios", "option_quorum"))
     is_ordinary = rule == "ballot" or bool(contest.write_ins) or has_pairwise_majority
@@ -295,7 +334,7 @@ def fitted(contest: DraftContest) -> DraftContest:
     """
     seats = min(contest.seats, sum(map(contest.is_person, contest.candidates)))
     vacant, limits = contest.seats - seats, []
-    for limit in limits_of(as_question(contest.rules)):
+    for limit in contest.limits:
         vacant -= (unclaimed := min(vacant, _shortfall(limit)))
         if (reserved := (limit.at_least or 0) - unclaimed) or (_is_exceeded(limit) and (limit.at_most or 0) < seats):
             limits.append(replace(limit, at_least=reserved or UNSET, unfilled=limit.unfilled if reserved else UNSET))
@@ -312,17 +351,37 @@ def fitted(contest: DraftContest) -> DraftContest:
 # -- one office each
 
 
+def candidacies_in(contests: Sequence[DraftContest]) -> list[DraftCandidacy]:
+    """Those of all whom these contests list for an office, whatever the ballot will be."""
+    offices = [contest for contest in contests if not contest.is_about_things]
+    return [DraftCandidacy(own, it, True) for own in offices for it in own.candidates if own.is_person(it)]
+
+
 def is_given_by_server(person: str) -> bool:
     """Whether this `person` only records that typed candidates had the same name."""
     return re.fullmatch(r"p\d+", person) is not None
 
 
+def stated_person(candidate: DraftCandidate) -> str:
+    """Only a `person` that a nomination or the organiser chose means the same in other votes."""
+    return "" if is_given_by_server(candidate.person.partition(".")[0]) else candidate.person
+
+
+def _name_key(candidacy: DraftCandidacy) -> str:
+    """A further round cannot make one person of two, because its count follows the first round's rule."""
+    name = candidacy.candidate.name
+    return same_key(name) if candidacy.contest.continues is None else name
+
+
 def people_of(candidacies: Sequence[DraftCandidacy]) -> list[list[DraftCandidacy]]:
     """The candidacies of each person. Somebody whose `person` is not recorded is the first one with that name.
 
-    Somebody who was typed into several contests is also the nominee who comes later with that name.
+    Somebody who was typed into several contests is also the nominee who comes later with that name. Whoever `is_kept`
+    stands only once, as version 0.5 found.
     """
-    named = [(same_key(candidacy.candidate.name), candidacy.candidate) for candidacy in candidacies]
+    kept = [[candidacy] for candidacy in candidacies if candidacy.is_kept]
+    candidacies = [candidacy for candidacy in candidacies if not candidacy.is_kept]
+    named = [(_name_key(candidacy), candidacy.candidate) for candidacy in candidacies]
     recorded = {name: candidate.person for name, candidate in reversed(named) if candidate.person}
     nominees = {
         name: candidate.person for name, candidate in reversed(named) if candidate.nominated and candidate.person
@@ -336,7 +395,7 @@ def people_of(candidacies: Sequence[DraftCandidacy]) -> list[list[DraftCandidacy
     for candidacy, (name, candidate) in zip(candidacies, named, strict=True):
         person = candidate.person or recorded.get(name, "")
         people[joined.get(person, person), "" if person else name].append(candidacy)
-    return list(people.values())
+    return [*people.values(), *kept]
 
 
 def _common_spellings(people: Sequence[Sequence[DraftCandidacy]]) -> dict[tuple[str, str], str]:
@@ -389,6 +448,8 @@ def check_people(candidacies: Sequence[DraftCandidacy], *, by_name: bool = False
     for person in people:
         if len(person) > 1 and (alone := [own for own in person if not (own.is_contested or own.is_yes_no)]):
             raise unopposed_twice(alone[0].candidate.name, alone[0].contest.title)
+        if not by_name:
+            _check_order_of_offices(person)
         known = {person_of(rule, name) for name in _names(person)}
         is_lost = len(person) > 1 and any(own.is_yes_no for own in person) and (None in known or len(known) > 1)
         if is_lost and not shared:
@@ -399,3 +460,58 @@ def check_people(candidacies: Sequence[DraftCandidacy], *, by_name: bool = False
         if (rule is True or len(person) > 1) and (name := min(names, default="")):
             detail = f"two different people stand as {name!r}: name one of them differently"
             raise DefinitionError(detail, cause="namesakes", values={"name": name})
+
+
+def check_people_at_opening(candidacies: Sequence[DraftCandidacy]) -> None:
+    """A draft of an earlier version has not passed `check_people`. And whoever `is_kept` must not win a vote too."""
+    check_people(candidacies)
+    kept = {(own.contest.id, own.candidate.id) for own in candidacies if own.is_kept}
+    for person in people_of([own._replace(is_kept=False) for own in candidacies]) if kept else ():
+        held = [own for own in person if (own.contest.id, own.candidate.id) in kept]
+        if held and any(own.is_contested or own.is_yes_no for own in person):
+            raise unopposed_twice(held[0].candidate.name, held[0].contest.title)
+
+
+def _check_order_of_offices(person: Sequence[DraftCandidacy]) -> None:
+    """The seating rules let no later office wait for the further round of a failed Yes/No vote."""
+    for candidacy, later in pairwise(person):
+        contest = candidacy.contest
+        if candidacy.is_yes_no and contest.continues is None and "further_rounds" in yes_no_rules(contest.rules):
+            name, position, other = candidacy.candidate.name, contest.title, later.contest.title
+            detail = (
+                f"{name!r} also stands for {other!r}, which could not wait for a further Yes/No vote on {position!r}: "
+                "remove that further round, or elect the two offices in separate votes"
+            )
+            values: CauseValues = {"name": name, "position": position, "other": other}
+            raise DefinitionError(detail, cause="office_cannot_wait", values=values)
+
+
+# -- the rules of version 0.5, which must not change: they say whom it has elected without a vote
+
+
+def _elected_in_0_5(contests: Sequence[DraftContest], nominations: Nominations, *, one_office: bool) -> dict[str, bool]:
+    """For each contest that can do without a vote, whether it does. Empty unless the ballot follows these rules."""
+    if nominations.earlier_rules is None:
+        return {}
+    ready = filter(nominations.is_ready, contests)
+    whole = [with_nominees(own, nominations.accepted(own) if own.nominations else [], normal_form) for own in ready]
+    candidacies = candidacies_in(whole)
+    twice = [candidacy for person in people_in_0_5(candidacies) if len(person) > 1 for candidacy in person]
+    shared = {own.contest.id for own in twice if one_office and own.contest.nominations}
+    shared |= {own.contest.id for own in candidacies if own.candidate.name in nominations.earlier_rules.elsewhere}
+    return {
+        contest.id: contest.id not in shared and (contest.unopposed or not needs_a_vote(contest))
+        for contest in whole
+        if contest.unopposed or (contest.nominations and nominations.unopposed == "elected")
+    }
+
+
+def people_in_0_5(candidacies: Sequence[DraftCandidacy]) -> list[list[DraftCandidacy]]:
+    """As `people_of`, but by exact names."""
+    recorded = {own.candidate.name: own.candidate.person for own in reversed(candidacies) if own.candidate.person}
+    people = defaultdict[tuple[str, str], list[DraftCandidacy]](list)
+    for candidacy in candidacies:
+        name = candidacy.candidate.name
+        person = candidacy.candidate.person or recorded.get(name, "")
+        people[person, "" if person else name].append(candidacy)
+    return list(people.values())

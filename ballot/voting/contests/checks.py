@@ -11,21 +11,24 @@ from .. import nomination_tables as n
 from .. import tables as t
 from ..counting.seat_rules import limits_of
 from ..counting.traits import traits_of
-from ..definitions.draft import BALLOT_FIELDS, ElectionDraft, decode_draft, encode_ballot, is_derived
+from ..definitions.draft import BALLOT_FIELDS, ElectionDraft, decode_draft, encode_ballot, is_derived, without_half_rule
 from ..definitions.question import DefinitionError
 from ..election.book import Denied
+from ..election.concluding import ConcludeElection
 from ..election.drafts import AmendElection
-from ..election.nominations import CONSENTED, REJECTED, WITHDRAWN, CallForNominations, FillBallot
+from ..election.meetings import EndMeeting
+from ..election.nominations import CONSENTED, REJECTED, WITHDRAWN, CallForNominations, EraseNominations, FillBallot
 from ..election.opening import OpenElection
-from ..election.rulings import NO_FURTHER_ROUND, RuleOnUnopposed, TakeUnopposedRulingBack
+from ..election.rulings import NO_FURTHER_ROUND, RuleOnUnopposed, TakeRulingBack, TakeUnopposedRulingBack
 from ..election.vote_opening import OpenMeetingVote
-from ..life_cycle import CANCELLED
+from ..life_cycle import CANCELLED, DRAFT
 from ..nominations import CallText
 from ..rulings import misfit
-from ..seating.decision_types import Decision, Ruling
+from ..seating.decision_types import Ruling
 from ..state import Place, View
-from .ballot import check_people, is_given_by_server
-from .names import same_key
+from .across_votes import as_in_meeting, require_same_spellings
+from .ballot import check_people, check_people_at_opening
+from .offices import require_free_to_return, require_no_office_holder, require_sole_offices
 from .positions import announced
 from .sources import BallotSources, on_ballot
 
@@ -36,7 +39,11 @@ Checked = (
     | OpenElection
     | OpenMeetingVote
     | RuleOnUnopposed
+    | TakeRulingBack
     | TakeUnopposedRulingBack
+    | ConcludeElection
+    | EndMeeting
+    | EraseNominations
 )
 
 
@@ -49,7 +56,10 @@ def are_current(view: View, sources: BallotSources) -> bool:
     call = view.get(n.NominationCall, sources.host)
     rows = [(view.get(t.Election, election), stored) for election, stored in sources.drafts.items()]
     are_same = all(
-        row and (row.draft_changes, row.ruled_at) == (stored.version, stored.ruled_at) for row, stored in rows
+        row
+        and (row.draft_changes, row.ruled_at) == (stored.version, stored.ruled_at)
+        and (row.status is DRAFT) == (stored.status is DRAFT)
+        for row, stored in rows
     )
     return are_same and (None if call is None or call.is_erased else call) == sources.call
 
@@ -68,16 +78,24 @@ def check_command(command: Checked, sources: BallotSources) -> None:
                 text = msgspec.msgpack.decode(command.text, type=CallText)
                 _require_same_terms(sources, dataclasses.replace(_amended(sources, command.amendments), text=text))
             case FillBallot():
-                _require_finished(confirmed(_amended(sources, [command.amendment])))
+                after = confirmed(_amended(sources, [command.amendment]))
+                _require_finished(dataclasses.replace(after, has_earlier_rules=not command.has_corrected_rules))
             case AmendElection() if not is_derived(command.draft):
                 _require_positions_kept(command.election, sources, _amended(sources, [command]))
             case RuleOnUnopposed():
                 ruling = Ruling(command.question, command.kind, command.candidates, command.chosen, command.new_vote)
                 require_fitting_without_vote(sources, command.election, ruling, command.version)
-                if sources.drafts[command.election].is_waiting:
-                    _require_derived(
-                        sources, command.election, decode_draft(command.amendment.draft if command.amendment else b"")
-                    )
+                _require_fixed(sources, command, ruling)
+            case ConcludeElection():
+                if not sources.current(command.election).needs_no_vote:
+                    raise Denied("NotCounted", "it has a result without a vote only if every position is unopposed")
+                _require_fixed(sources, command)
+            case EndMeeting():
+                _require_ready_to_end(sources)
+            case EraseNominations():
+                _require_declared_kept(sources, _waiting(sources))
+            case TakeRulingBack():
+                require_free_to_return(sources, command.election, command.number)
             case TakeUnopposedRulingBack():
                 require_fitting_without_vote(sources, command.election, command.number, command.version)
             case _:
@@ -85,6 +103,51 @@ def check_command(command: Checked, sources: BallotSources) -> None:
     except DefinitionError as error:
         is_pending = isinstance(command, FillBallot) and error.grounds.get("cause") == "unopposed_with_other_office"
         raise Denied("NominationsPending" if is_pending else "BadDefinition", str(error), **error.grounds) from error
+
+
+def _require_fixed(
+    sources: BallotSources, command: RuleOnUnopposed | ConcludeElection, ruling: Ruling | int = 0
+) -> None:
+    if sources.drafts[command.election].is_waiting:
+        fixed = decode_draft(command.amendment.draft if command.amendment else b"")
+        _require_derived(sources, command.election, fixed, ruling)
+
+
+def _waiting(sources: BallotSources) -> list[bytes]:
+    return [election for election, stored in sources.drafts.items() if stored.is_waiting]
+
+
+def _require_ready_to_end(sources: BallotSources) -> None:
+    """The end of a meeting cannot be undone, and makes the items that need no vote final."""
+    votes = [vote for vote in _waiting(sources) if vote != sources.host]
+    _require_declared_kept(sources, [vote for vote in votes if not confirmed(sources).current(vote).questions])
+    for vote in votes:
+        if sources.current(vote).needs_no_vote:
+            try:
+                require_confirmed(sources, vote)
+            except Denied as denied:
+                raise _unconfirmed(sources.unopposed(vote)[0].position) from denied
+            require_sole_offices(sources, vote)
+
+
+def _require_declared_kept(sources: BallotSources, elections: Sequence[bytes]) -> None:
+    """Any change of the nominations suspends every unopposed result, even one that its nominee has been told."""
+    if sources.call is None or sources.call.is_on_ballot:
+        return
+    declared = {nominee.id for _, nominee in sources.nominees if nominee.was_declared}
+    for election in elections if declared else ():
+        ballot = confirmed(sources).ballot(election)
+        for candidacy in ballot.candidacies:
+            if candidacy.candidate.id in declared.intersection(ballot.elected):
+                raise _unconfirmed(candidacy.contest.title)
+
+
+def _unconfirmed(position: str) -> Denied:
+    detail = (
+        f"{position!r} needs no vote, but its result waits for the nominations: confirm their ballot first, or remove "
+        "that position"
+    )
+    return Denied("NominationsPending", detail, cause="unopposed_unconfirmed", values={"position": position})
 
 
 def confirmed(sources: BallotSources) -> BallotSources:
@@ -160,7 +223,8 @@ def _check_ballots(sources: BallotSources) -> None:
             for key, own in sources.drafts.items()
             if own.status is not CANCELLED and not (own.is_annulled or own.draft.first_round or own.rulings)
         ]
-        check_people([own for vote in votes for own in sources.ballot(vote).candidacies], by_name=True)
+        candidacies = [as_in_meeting(candidacy) for vote in votes for candidacy in sources.ballot(vote).candidacies]
+        check_people(candidacies, by_name=True)
 
 
 def require_confirmed(sources: BallotSources, election: bytes) -> None:
@@ -172,12 +236,13 @@ def require_confirmed(sources: BallotSources, election: bytes) -> None:
         raise Denied("NominationsPending", "put the accepted candidates on the ballot first, or erase the nominations")
 
 
-def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDraft) -> None:
+def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDraft, ruling: Ruling | int = 0) -> None:
     require_confirmed(sources, election)
     stored = sources.drafts[election]
     if sources.has_one_office_across_votes:
         require_no_office_holder(sources, opened)
-        _require_same_spellings(sources, election, opened)
+        require_same_spellings(sources, election, on_ballot(opened))
+        require_sole_offices(sources, election, ruling)
     if sources.has_copy(election) and _essence(opened) != _essence(sources.derived(election)):
         detail = "the ballot differs from the nominations: put the accepted candidates on it again"
         raise Denied("NominationsPending", detail, cause="ballot_outdated")
@@ -186,52 +251,13 @@ def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDr
     derived = sources.derived(election)
     if opened.across_meeting:
         derived = replace(derived, one_office=derived.one_office or True)
+    if opened == without_half_rule(opened):  # It may have been opened while some node ran version 0.5.
+        derived = without_half_rule(derived)
     differs = any(getattr(opened, name) != getattr(derived, name) for name in BALLOT_FIELDS)
     if differs or opened.derived_from != stored.source:
         raise Denied("DraftChanged", "the ballot does not follow from the contests: look at it and open again")
-
-
-def _require_same_spellings(sources: BallotSources, election: bytes, opened: ElectionDraft) -> None:
-    """The counts of a meeting's votes know people only by their exact names."""
-    ballots = {vote: ballot for vote in sources.other_offices(election) if (ballot := sources.drafts[vote].fixed)}
-    printed = [name for ballot in ballots.values() for name in on_ballot(ballot)]
-    spellings = {same_key(name): name for name in printed}
-    earlier = {person: name for vote in ballots for name, person in _stated_people(sources, vote).items()}
-    people = _stated_people(sources, election) if earlier else {}
-    for name in on_ballot(opened):
-        other = spellings.get(same_key(name)) or earlier.get(people.get(name, ""), name)
-        if name not in printed and other != name:
-            detail = f"{name!r} stood as {other!r} in an earlier vote: use that spelling, or tell the two apart"
-            raise DefinitionError(detail, cause="two_spellings", values={"name": name, "other": other})
-
-
-def _stated_people(sources: BallotSources, vote: bytes) -> dict[str, str]:
-    """Each name's `person`, if a nomination or the organiser chose it. Only then does it mean the same elsewhere."""
-    candidates = (candidacy.candidate for candidacy in sources.ballot(vote).candidacies)
-    return {
-        candidate.name: candidate.person
-        for candidate in candidates
-        if candidate.person and not is_given_by_server(candidate.person.partition(".")[0])
-    }
-
-
-def require_no_office_holder(
-    sources: BallotSources, opened: ElectionDraft, counted: Sequence[tuple[str, Decision]] = ()
-) -> None:
-    """Raises Denied if somebody on this ballot holds another office of the meeting, unopposed or `counted`.
-
-    The leader checks only the unopposed. A count does not know of them, but passes over those who won a vote.
-    """
-    names, votes = on_ballot(opened), [vote for vote, stored in sources.drafts.items() if stored.can_elect]
-    unopposed = [(won.position, won.decision) for vote in votes if names for won in sources.unopposed(vote)]
-    keys = set(map(same_key, names))
-    for position, decision in (*unopposed, *counted):
-        if name := next((seat.name for seat in decision.seats if same_key(seat.name) in keys), None):
-            detail = (
-                f"{name!r} is elected for {position!r}, and may hold only one office: take the name off this ballot, "
-                "or record that the other office is declined"
-            )
-            raise Denied("BadDefinition", detail, cause="holds_office", values={"name": name, "position": position})
+    if opened.questions and opened.one_office and stored.status is DRAFT:
+        check_people_at_opening(sources.ballot(election).candidacies)
 
 
 def require_fitting_without_vote(
@@ -244,16 +270,17 @@ def require_fitting_without_vote(
     if version not in (None, stored.ruled_at):
         raise Denied("DecisionChanged", "a ruling has changed the decision: read it again")
     if isinstance(change, int):
-        if (ruling := stored.rulings.get(change)) is None:
+        if change not in stored.rulings:
             raise Denied("NoSuchRuling", "no such ruling is in force")
-        if ruling.kind != "accepted" and ruling.candidates[0] in sources.nominations(election).elsewhere:
-            raise Denied("BadRuling", f"{ruling.candidates[0]} has since stood for another office of this meeting")
+        require_free_to_return(sources, election, change)
     elif change.question >= len(positions) or not set(change.candidates) <= set(positions[change.question].names):
         raise Denied("BadRuling", "it must name a position, and somebody who was elected to it")
     elif change.new_vote:
         raise Denied("BadRuling", NO_FURTHER_ROUND)
     elif problem := misfit(change, positions[change.question].decision):
         raise Denied("BadRuling", problem)
+    elif stored.is_waiting:
+        require_sole_offices(sources, election, change)
 
 
 def _essence(draft: ElectionDraft) -> object:

@@ -6,19 +6,46 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Literal
 
-import msgspec
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ..counting.seat_rules import limits_of
+from ..counting.seat_rules import SeatLimit
 from ..counting.traits import traits_of
 from ..counting.withdrawal import Withdrawn, rules_among
-from ..definitions.draft import DraftChange, ElectionDraft, amended, contests_of, with_contests, without_contests
+from ..definitions.draft import (
+    DraftChange,
+    ElectionDraft,
+    amended,
+    contests_of,
+    with_contests,
+    without_contests,
+    without_half_rule,
+)
 from ..definitions.one_office import OneOffice, among
 from ..definitions.question import DefinitionError
-from .ballot import derive_ballot, has_ordinary_ballot, introduced, with_candidates, with_marks_fitted, with_nominees
+from .ballot import (
+    DerivedBallot,
+    derive_ballot,
+    has_ordinary_ballot,
+    introduced,
+    needs_a_vote,
+    with_candidates,
+    with_marks_fitted,
+    with_nominees,
+)
+from .checks import confirmed
 from .entering import as_listed, with_ids, without_nominees
-from .model import NO_NOMINATIONS, DraftCandidate, DraftContest, Nominations, YesNo, as_question
+from .model import (
+    NO_NOMINATIONS,
+    DraftCandidate,
+    DraftContest,
+    Nominations,
+    QuestionIds,
+    YesNo,
+    as_question,
+    is_empty_cap,
+    with_limits,
+)
 from .renaming import CandidateId, check_withdrawals, still_listed
 from .sources import BallotSources
 
@@ -31,6 +58,7 @@ class Original:
     """The election from which a draft is made. `held` has its settings and its ballot, with the late statements.
 
     If it is a correction or a repeat itself, `first` is the election that began the line, and that had the nominations.
+    `departed` has those whom a ruling took out, each with the number of the question or unopposed position.
     """
 
     election: bytes
@@ -38,6 +66,7 @@ class Original:
     sources: BallotSources
     withdrawn: Withdrawn = field(default_factory=dict)
     first: "Original | None" = None
+    departed: Sequence[tuple[int, str]] = ()
 
     @cached_property
     def nominations(self) -> Nominations:
@@ -60,25 +89,61 @@ class Original:
             derived = self.sources.derived(self.election)
             opened = self.sources.current(self.election)
             return (derived.questions, derived.unopposed) != (opened.questions, opened.unopposed)
-        return self.sources.call is None and any(contest.nominations for contest in self.stored_contests)
+        if self.sources.call is None:
+            return any(contest.nominations for contest in self.stored_contests)
+        return self.has_erased_nominees and not self._follows_from_contests()
+
+    @property
+    def has_erased_nominees(self) -> bool:
+        return any(nominee.is_erased for nominees in self.nominations.nominees.values() for nominee in nominees)
+
+    def _follows_from_contests(self) -> bool:
+        """Whether its contests still give the same ballot, with the erased nominees as that printed them."""
+        derived = without_half_rule(confirmed(self.sources).derived(self.election))
+        opened = without_half_rule(self.sources.current(self.election))
+        return (derived.questions, derived.unopposed) == (opened.questions, opened.unopposed)
 
     def contests(self, purpose: Purpose) -> list[DraftContest]:
         if self.stored_contests is None or (purpose == "correction" and self.has_only_ballot):
             return contests_of(without_contests(self.held))
         return self.stored_contests
 
+    def _ballot(self, purpose: Purpose) -> DerivedBallot:
+        contests = self.contests(purpose)
+        return self.sources.ballot(self.election) if contests is self.stored_contests else derive_ballot(contests)
+
+    def _question_ids(self, purpose: Purpose) -> list[QuestionIds]:
+        has_own_ids = self.contests(purpose) is self.stored_contests
+        return (has_own_ids and self.held.question_ids) or self._ballot(purpose).ids
+
     def places(self, purpose: Purpose) -> dict[CandidateId, tuple[int, int]]:
         """The numbers of each candidate's question and option on the ballot."""
-        contests = self.contests(purpose)
-        if contests is self.stored_contests:
-            ids = self.held.question_ids or self.sources.ballot(self.election).ids
-        else:
-            ids = derive_ballot(contests).ids
         return {
             (asked.contest, candidate): (question, option)
-            for question, asked in enumerate(ids)
+            for question, asked in enumerate(self._question_ids(purpose))
             for option, candidate in enumerate(asked.candidates)
         }
+
+    def gone(self, purpose: Purpose) -> set[CandidateId]:
+        """Those who withdrew or departed. Whom a motion elects without listing her has an empty id."""
+        places, questions = self.places(purpose), self.held.questions
+        gone = {key for key, (question, option) in places.items() if option in self.withdrawn.get(question, ())}
+        for number, name in self.departed:
+            if number >= len(questions):
+                position = (self.held.unopposed or [])[number - len(questions)].position
+                candidacies = self._ballot(purpose).candidacies_for(position, name)
+                gone |= {(own.contest.id, own.candidate.id) for own in candidacies}
+            elif traits_of(questions[number].method).is_motion:
+                asked = self._question_ids(purpose)[number]
+                gone.add((asked.contest, asked.nominee))
+            elif name in questions[number].candidates:
+                place = number, questions[number].candidates.index(name)
+                gone |= {key for key in places if places[key] == place}
+        return gone
+
+    def asks(self, contest: DraftContest) -> bool:
+        """Whether its ballot has a question for this contest."""
+        return any(ids.contest == contest.id for ids in self.held.question_ids or ())
 
     def positions(self) -> dict[str, DraftContest]:
         """The contests that took nominations at the beginning of the line, by their ids."""
@@ -88,10 +153,10 @@ class Original:
 
 
 def new_draft(original: Original, purpose: Purpose, change: DraftChange | None = None) -> ElectionDraft:
-    """All contests with their rules and these changes, without those who withdrew. Raises DefinitionError."""
+    """All contests with their rules and these changes, without those who are gone. Raises DefinitionError."""
     change = change or DraftChange()
     places = original.places(purpose)
-    gone = {key for key, (question, option) in places.items() if option in original.withdrawn.get(question, ())}
+    gone = original.gone(purpose)
     settings = replace(original.held, derived_from=UNSET)
     contests = [_with_statements(contest, original, places) for contest in _with_nominees_typed(original, purpose)]
     if purpose == "copy":
@@ -115,7 +180,8 @@ def new_draft(original: Original, purpose: Purpose, change: DraftChange | None =
 def as_stored(draft: ElectionDraft, original: Original, change: DraftChange) -> ElectionDraft:
     """The new draft in the form for the log. What programs have drafted as questions stays so, if nothing is lost."""
     contests = contests_of(draft)
-    if original.stored_contests or change.contests or any(contest.if_unopposed for contest in contests):
+    has_unshown_rules = any(contest.if_unopposed or contest.has_empty_cap for contest in contests)
+    if original.stored_contests or change.contests or has_unshown_rules:
         return with_contests(draft, _without_unpublished_profiles(draft, original))
     stated = (original.held.one_office if change.one_office is UNSET else change.one_office) or False
     if not _names_in(draft.one_office or False) <= _names_in(stated):
@@ -143,21 +209,36 @@ def _with_nominees_typed(original: Original, purpose: Purpose) -> list[DraftCont
     if purpose == "copy":
         return contests
     listed = as_listed(contests, original.nominations)
-    return [_typed(contest, original.nominations) if contest.nominations else contest for contest in listed]
+    typed = [_typed(contest, original) if contest.nominations else contest for contest in listed]
+    if not (original.nominations.earlier_rules and original.nominations.unopposed == "elected"):
+        return typed
+    declared = {contest.id for contest in contests if contest.nominations and not original.asks(contest)}
+    asked = {ids.contest for ids in derive_ballot(typed, one_office=bool(original.held.one_office)).ids}
+    return [_as_declared(contest) if contest.id in declared & asked else contest for contest in typed]
 
 
-def _typed(contest: DraftContest, nominations: Nominations) -> DraftContest:
-    accepted = nominations.accepted(contest)
+def _as_declared(contest: DraftContest) -> DraftContest:
+    """Whoever was declared elected stays so, even if listed candidates would get a ballot under today's rules."""
+    declared = replace(contest, unopposed=True, if_unopposed=None, yes_no=None)
+    if not needs_a_vote(with_nominees(declared, [])):
+        return declared
+    return replace(declared, details=[replace(detail, at_most=0, sitting=[]) for detail in contest.details])
+
+
+def _typed(contest: DraftContest, original: Original) -> DraftContest:
+    nominations = original.nominations
     asked = {detail.key for detail in contest.terms.details}
 
     def listed(candidate: DraftCandidate) -> DraftCandidate:
         details = {key: answer for key, answer in candidate.details.items() if answer and key in asked}
         return replace(candidate, nominated=False, details=details)
 
-    text = contest.text if has_ordinary_ballot(with_nominees(contest, accepted), nominations) else contest.title
+    is_ordinary = has_ordinary_ballot(with_nominees(contest, nominations.accepted(contest)), nominations)
+    if nominations.earlier_rules:
+        is_ordinary &= not derive_ballot([contest], nominations).unopposed
     typed = replace(
         contest,
-        text=text,
+        text=contest.text if is_ordinary else contest.title,
         nominations=None,
         details=contest.terms.details,
         yes_no=None if contest.terms.yes_no == YesNo() else contest.terms.yes_no,
@@ -180,8 +261,7 @@ def _with_statements(
     contest: DraftContest, original: Original, places: Mapping[CandidateId, tuple[int, int]]
 ) -> DraftContest:
     """Each candidate has the statement that the ballot showed last, or else that of her nomination."""
-    is_asked = any(ids.contest == contest.id for ids in original.held.question_ids or ())
-    profiles = {} if is_asked else _profiles(original)
+    profiles = {} if original.asks(contest) else _profiles(original)
     shown = {
         (number, option, name): about.text
         for number, question in enumerate(original.held.questions)
@@ -221,6 +301,8 @@ def _without(contests: Sequence[DraftContest], gone: set[CandidateId]) -> list[D
     """
     remaining = []
     for contest in contests:
+        if contest.nominee and (contest.id, "") in gone:
+            continue
         candidates = [candidate for candidate in contest.candidates if (contest.id, candidate.id) not in gone]
         people = sum(map(contest.is_person, candidates))
         if len(candidates) == len(contest.candidates):
@@ -232,20 +314,25 @@ def _without(contests: Sequence[DraftContest], gone: set[CandidateId]) -> list[D
             ids = {candidate.id for candidate in candidates}
             rules = contest.rules | rules_among(as_question(contest.rules), ids, min(contest.seats, people))
             rules = {rule: value for rule, value in rules.items() if value not in ([], {})}
-            remaining.append(_among(replace(contest, rules=rules), candidates))
+            remaining.append(_among(_with_caps_of(contest, replace(contest, rules=rules)), candidates))
     return remaining
 
 
 def _among(contest: DraftContest, candidates: list[DraftCandidate]) -> DraftContest:
-    """The contest with only these candidates. A cap on a list of people ends with its last member."""
+    """The contest with only these candidates. Its caps stay, even without members, for whoever is added later."""
     contest = with_candidates(contest, candidates)
-    if contest.details:
-        return contest  # Its ballot is fitted to the candidates whenever it is derived.
-    limits = [limit for limit in limits_of(as_question(contest.rules)) if limit.candidates or limit.at_least]
-    contest = with_candidates(
-        replace(contest, rules=contest.rules | {"limits": msgspec.to_builtins(limits)}), candidates
+    contest = with_limits(
+        contest, [limit for limit in contest.limits if limit.candidates or limit.at_least or is_empty_cap(limit)]
     )
-    return contest if NO_NOMINATIONS.rule_for(contest) else with_marks_fitted(contest)
+    is_fitted_when_derived = (contest.details and contest.unstated_limits is None) or NO_NOMINATIONS.rule_for(contest)
+    return contest if is_fitted_when_derived else with_marks_fitted(contest)
+
+
+def _with_caps_of(earlier: DraftContest, contest: DraftContest) -> DraftContest:
+    kept = {limit.name: limit for limit in contest.limits}
+    return with_limits(
+        contest, [kept.get(limit.name, SeatLimit(limit.name, [], limit.at_most)) for limit in earlier.limits]
+    )
 
 
 # -- next year's
@@ -254,7 +341,6 @@ def _among(contest: DraftContest, candidates: list[DraftCandidate]) -> DraftCont
 def _for_next_time(contests: Sequence[DraftContest], original: Original) -> Iterator[DraftContest]:
     """Every position stays, but without its nominees, and without those who were elected with no vote."""
     positions = original.positions()
-    asked = {ids.contest for ids in original.held.question_ids or ()}
     members = {profile.person for profile in _profiles(original).values()}
     renamed = {member: f"p{number}" for number, member in enumerate(sorted(members - {""}), 1000)}
     for contest in contests:
@@ -270,11 +356,11 @@ def _for_next_time(contests: Sequence[DraftContest], original: Original) -> Iter
             )
         if contest.nominations:
             contest = without_nominees(contest)
-        elif contest.unopposed or (contest.if_unopposed and contest.id not in asked):
+        elif contest.unopposed or (contest.if_unopposed and not original.asks(contest)):
             contest = _among(contest, [answer for answer in contest.candidates if not contest.is_person(answer)])
         # A member has another id on the new roll.
         candidates = [
             replace(candidate, earlier_name="", person=renamed.get(candidate.person, candidate.person))
             for candidate in contest.candidates
         ]
-        yield replace(contest, candidates=candidates, continues=None)
+        yield replace(contest, candidates=candidates, continues=None, unstated_limits=None)

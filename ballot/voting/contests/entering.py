@@ -14,9 +14,11 @@ from ..definitions.looks import check_apart, check_looks
 from ..definitions.question import DefinitionError, checking
 from .ballot import (
     DraftCandidacy,
+    candidacies_in,
     fitted,
     is_given_by_server,
     needs_a_vote,
+    people_in_0_5,
     people_of,
     question_of,
     standing,
@@ -27,7 +29,6 @@ from .ballot import (
 from .model import (
     MAX_DETAIL,
     NAME,
-    BallotWords,
     DraftCandidate,
     DraftContest,
     Nominations,
@@ -37,6 +38,7 @@ from .model import (
     with_terms,
 )
 from .names import same_key
+from .words import BallotWords
 
 
 def stored_contests(contests: Sequence[DraftContest], nominations: Nominations) -> list[DraftContest]:
@@ -45,7 +47,7 @@ def stored_contests(contests: Sequence[DraftContest], nominations: Nominations) 
     for number, contest in enumerate(with_ids(contests, nominations.nominees)):
         with checking(f"/contests/{number}", repr(contest.title[:MAX_NAME])):
             whole.append(_checked(contest, nominations))
-    return [_without_profiles(contest, nominations) for contest in _with_people(whole)]
+    return [_without_profiles(contest, nominations) for contest in _with_people(whole, nominations)]
 
 
 def with_ids(contests: Sequence[DraftContest], taken: Iterable[str] = ()) -> list[DraftContest]:
@@ -77,6 +79,8 @@ def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:
     contest = replace(contest, candidates=sorted(candidates, key=lambda candidate: candidate.declared), rules=rules)
     if contest.nominee and not traits_of(contest.method).is_motion:
         raise DefinitionError("only a motion has a nominee", field="/nominee")
+    if contest.unstated_limits is not None and (contest.continues is None or contest.nominations):
+        raise DefinitionError("only a further round without nominations has unstated_limits", field="/unstated_limits")
     if contest.yes_no and not contest.if_unopposed:
         raise DefinitionError("yes_no needs if_unopposed, and that of nominees goes into nominations", field="/yes_no")
     if contest.nominations or contest.unopposed:
@@ -152,16 +156,18 @@ def _check_rules(contest: DraftContest) -> None:
 
 def as_listed(contests: Sequence[DraftContest], nominations: Nominations) -> list[DraftContest]:
     """The stored contests with their accepted nominees, each of whom is one person wherever she stands."""
-    return _with_people(
-        [replace(contest, candidates=standing(contest, nominations.accepted(contest))) for contest in contests]
-    )
+    whole = [replace(contest, candidates=standing(contest, nominations.accepted(contest))) for contest in contests]
+    return _with_people(whole, nominations)
 
 
-def _with_people(contests: Sequence[DraftContest]) -> list[DraftContest]:
-    """Records who stands more than once, so that respelling a name cannot make two people of one."""
-    offices = [contest for contest in contests if not contest.is_about_things]
-    candidacies = [DraftCandidacy(own, it, True) for own in offices for it in own.candidates if own.is_person(it)]
-    people = [person for person in people_of(candidacies) if len(person) > 1]
+def _with_people(contests: Sequence[DraftContest], nominations: Nominations) -> list[DraftContest]:
+    """Records who stands more than once, so that respelling a name cannot make two people of one.
+
+    Under the earlier rules it joins only equal names, or saving the draft would take an office from somebody.
+    """
+    candidacies = candidacies_in(contests)
+    everybody = people_in_0_5(candidacies) if nominations.earlier_rules else people_of(candidacies)
+    people = [person for person in everybody if len(person) > 1]
     recorded = list(map(_recorded_person, people))
     keys = completed_ids("p", recorded, (candidacy.candidate.person for candidacy in candidacies))
     found: dict[tuple[str, str], str] = {}

@@ -34,7 +34,6 @@ from .model import (
     NAME,
     NUMBERED_RULES,
     SHARED_FIELDS,
-    BallotWords,
     DraftCandidate,
     DraftContest,
     Nominations,
@@ -49,6 +48,7 @@ from .model import (
 )
 from .names import are_near, are_similar, may_be_respelled, same_key
 from .unshown_rules import with_stored_limits, with_unshown_rules
+from .words import BallotWords, ballot_words
 from .yes_no import quorum_rules, yes_no_rules
 
 T = TypeVar("T")
@@ -325,7 +325,7 @@ class Revision:
 
     def _all_words(self) -> list[BallotWords]:
         has_yes_no = "yes_no" in map(self._nominations.rule_for, self._contests.values())
-        return list(map(self._nominations.words, get_args(Language))) if has_yes_no else []
+        return list(map(ballot_words, get_args(Language))) if has_yes_no else []
 
     def _nominee_in(self, question: Question) -> str | None:
         """The name in a Yes/No question that has the usual wording of some language."""
@@ -358,7 +358,10 @@ class Revision:
             )
             is_new = self._is_strict and contest.nominations and not self._shown_question(contest)
             accepted = self._nominations.accepted(contest)
-            if is_new and not has_ordinary_ballot(with_nominees(contest, accepted), self._nominations):
+            if is_new and (
+                not has_ordinary_ballot(with_nominees(contest, accepted), self._nominations)
+                or derive_ballot([contest], self._nominations).unopposed
+            ):
                 raise _from_nominations(contest)
         return self._with_yes_no(contest, [own for own in sent if own not in ballots])
 
@@ -446,7 +449,7 @@ class Revision:
         self, contest: DraftContest, sent: DraftContest, question: Question, shown: Question | None
     ) -> Rules:
         """Without the limits that follow from details, and with whatever the ballot had no room to show."""
-        own = {limit.name: limit for limit in limits_of(as_question(contest.rules))}
+        own = {limit.name: limit for limit in contest.limits}
         before, limits = {limit.name: limit for limit in (limits_of(shown) if shown else ())}, dict[str, SeatLimit]()
         derived = {limit.name: limit for limit in detail_limits(contest, self._nominations.accepted(contest))}
         gone = {nominee.id for nominee in self._nominations.nominees.get(contest.id, ()) if not nominee.is_accepted}
@@ -494,7 +497,7 @@ class Revision:
             about, name = next(iter(question.about), About()), self._nominee_in(question) or nominee.name
             nominee = replace(nominee, name=name, statement=about.text, link=about.link, photo=about.photo or "")
         whole = with_nominees(contest, self._nominations.accepted(contest))
-        usual = yes_no_question(whole, replace(nominee, yes_no=YesNo()), self._nominations.words(self._language))
+        usual = yes_no_question(whole, replace(nominee, yes_no=YesNo()), ballot_words(self._language))
         fields = [name for name in YesNo.__struct_fields__ if getattr(question, name) != getattr(usual, name)]
         special: dict[str, Any] = {name: getattr(question, name) for name in fields}
         if contest.nominations and not self._is_strict and self._nominee_in(question):

@@ -1,6 +1,6 @@
 """Contests and candidates as a draft holds them. Rules refer to ids, so every text is only a label."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import count
 from typing import Annotated, Any, Literal, NamedTuple
 
@@ -8,13 +8,10 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 from msgspec.structs import replace
 
-from ..counting.seat_rules import is_about_things, limits_of, read_rule, seat_names_of
+from ..counting.seat_rules import SeatLimit, is_about_things, limits_of, read_rule, seat_names_of
 from ..counting.traits import traits_of
 from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
-from ..definitions.language import Language
 from ..definitions.question import DefinitionError, Question, Rules
-from .words import BallotWords as BallotWords
-from .words import ballot_words
 
 MAX_DETAILS, MAX_DETAIL = 8, 90
 MAX_SUPPORTERS = 1000
@@ -121,6 +118,9 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
     stands on the ordinary `ballot`. Other seats stay vacant. If it is left out, the ballot is ordinary, and needs a
     candidate for each seat. With `nominations`, the call's rule applies instead. `yes_no`: with `if_unopposed`, what
     is special about all of its Yes/No votes.
+
+    A cap that lists nobody stays off the ballot. `unstated_limits`: in a further round, the names of the caps that no
+    earlier ballot had. These, and those that follow from `details`, join the ballot once they could be exceeded.
     """
 
     text: str
@@ -141,6 +141,15 @@ class DraftContest(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit
     details: Details = []
     if_unopposed: IfUnopposed | None = None
     yes_no: YesNo | None = None
+    unstated_limits: list[str] | None = None
+
+    @property
+    def limits(self) -> list[SeatLimit]:
+        return limits_of(as_question(self.rules))
+
+    @property
+    def has_empty_cap(self) -> bool:
+        return any(map(is_empty_cap, self.limits))
 
     @property
     def seats(self) -> int:
@@ -188,7 +197,8 @@ class QuestionIds(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 class Nominee(NamedTuple):
     """`person` is empty for somebody who was never on the roll. `details` are those in force, by their keys.
 
-    `was_declared`: she has been told that she is elected without a vote.
+    `was_declared`: she has been told that she is elected without a vote. `is_erased`: she was accepted, and the texts
+    of her nomination are gone.
     """
 
     id: str
@@ -200,23 +210,36 @@ class Nominee(NamedTuple):
     is_accepted: bool = True
     version: int = 0
     was_declared: bool = False
+    is_erased: bool = False
+
+
+class EarlierRules(NamedTuple):
+    """Who is unopposed follows the rules of version 0.5. It found these names `elsewhere` in the meeting."""
+
+    elsewhere: frozenset[str] = frozenset()
 
 
 class Nominations(NamedTuple):
     """What a call has brought: the `nominees` of each contest that it announces, by the contest's id.
 
-    `elsewhere`: the names that stand in other votes of a meeting with one office each.
+    `elsewhere`: the names that stand in other votes of a meeting with one office each. `people`: the id of each name
+    in that meeting whose bearer is known. `earlier_rules`: the ballot keeps the rules of version 0.5.
     """
 
     nominees: Mapping[str, Sequence[Nominee]]
     unopposed: UnopposedRule
-    words: Callable[[Language], BallotWords]
     is_closed: bool = True
     is_confirmed: bool = True
     elsewhere: frozenset[str] = frozenset()
+    people: Mapping[str, str] = {}
+    earlier_rules: EarlierRules | None = None
 
     def accepted(self, contest: DraftContest) -> list[Nominee]:
         return [nominee for nominee in self.nominees.get(contest.id, ()) if nominee.is_accepted]
+
+    def is_ready(self, contest: DraftContest) -> bool:
+        """Whether it is known who stands."""
+        return not contest.nominations or (self.is_closed and contest.id in self.nominees)
 
     def rule_for(self, contest: DraftContest) -> IfUnopposed | None:
         """What happens if there are seats for all its candidates. None if its ballot is taken as it is."""
@@ -228,7 +251,7 @@ class Nominations(NamedTuple):
         return contest.if_unopposed if elects_people and contest.continues is None else None
 
 
-NO_NOMINATIONS = Nominations({}, "elected", ballot_words, is_closed=False, is_confirmed=False)
+NO_NOMINATIONS = Nominations({}, "elected", is_closed=False, is_confirmed=False)
 
 
 def as_question(rules: Rules) -> Question:
@@ -239,6 +262,15 @@ def as_question(rules: Rules) -> Question:
 def with_seats(contest: DraftContest, seats: int) -> DraftContest:
     rules = {rule: value for rule, value in contest.rules.items() if rule != "seats"}
     return replace(contest, rules=rules | ({"seats": seats} if seats != 1 else {}))
+
+
+def is_empty_cap(limit: SeatLimit) -> bool:
+    return limit.at_most is not UNSET and not (limit.candidates or limit.at_least)
+
+
+def with_limits(contest: DraftContest, limits: Sequence[SeatLimit]) -> DraftContest:
+    rules = {rule: value for rule, value in contest.rules.items() if rule != "limits"}
+    return replace(contest, rules=rules | ({"limits": msgspec.to_builtins(limits)} if limits else {}))
 
 
 def with_terms(contest: DraftContest, **changes: object) -> DraftContest:

@@ -5,6 +5,8 @@ This serves drafts only. A count compares exact texts, so that its result never 
 
 import re
 import unicodedata
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
 from difflib import SequenceMatcher
 
 from ..definitions.looks import look
@@ -20,6 +22,29 @@ def same_key(text: str) -> str:
     (True, False)
     """
     return look(_APOSTROPHES.sub("'", text).upper()).replace("i\N{COMBINING DOT ABOVE}", "i")
+
+
+class Spellings:
+    """Finds a person among these names. `people` has the id of each name whose bearer is known.
+
+    >>> spellings = Spellings(["Jan de Vries"], {"Jan de Vries": "one", "Jan De Vries": "another"})
+    >>> spellings.find("JAN DE VRIES"), spellings.find("Jan De Vries")
+    ('Jan de Vries', None)
+    """
+
+    def __init__(self, names: Iterable[str], people: Mapping[str, str]) -> None:
+        self._people = people
+        self._by_key = defaultdict[str, list[str]](list)
+        for name in names:
+            self._by_key[same_key(name)].append(name)
+
+    def find(self, name: str) -> str | None:
+        """Her spelling among them, and the exact one if there are several."""
+        alike = self._by_key.get(same_key(name), []) if self._by_key else []
+        if name in alike:
+            return name
+        person = self._people.get(name)
+        return next((other for other in alike if not person or self._people.get(other, person) == person), None)
 
 
 def _words(text: str) -> list[str]:

@@ -39,11 +39,11 @@ def _renamings(before: Sequence[DraftContest], after: Sequence[DraftContest]) ->
         if contest.id in revised and not contest.nominations:
             arrived = _only_in(revised[contest.id], contest)
             for old in _only_in(contest, revised[contest.id]):
-                similar = (new for new in arrived if are_similar(old.name, new.name) or _may_be_same(old, new))
+                similar = (new for new in arrived if are_similar(old.name, new.name) or may_be_same(old, new))
                 yield from (_Renaming(contest, old, new) for new in similar)
 
 
-def _may_be_same(old: DraftCandidate, new: DraftCandidate) -> bool:
+def may_be_same(old: DraftCandidate, new: DraftCandidate) -> bool:
     return may_be_respelled(old.name, new.name) or is_part_of_name(old.name, new.name)
 
 
@@ -56,7 +56,7 @@ def _only_in(contest: DraftContest, other: DraftContest) -> list[DraftCandidate]
 def check_withdrawals(before: Sequence[DraftContest], after: Sequence[DraftContest], gone: Set[CandidateId]) -> None:
     """Raises DefinitionError if a new name may be that of somebody who withdrew."""
     for renaming in _renamings(before, after):
-        if (renaming.contest.id, renaming.old.id) in gone and _may_be_same(renaming.old, renaming.new):
+        if (renaming.contest.id, renaming.old.id) in gone and may_be_same(renaming.old, renaming.new):
             raise renaming.refusal("a withdrawal")
 
 
@@ -88,7 +88,7 @@ def _names(contest: DraftContest) -> set[str]:
 
 def _has_withdrawn(candidate: DraftCandidate, sent: DraftContest, held: DraftContest, gone: Set[CandidateId]) -> bool:
     """A replacement may have been given the free id of somebody who withdrew, so the name must fit too."""
-    withdrawn = [old for old in held.candidates if (held.id, old.id) in gone and _may_be_same(old, candidate)]
+    withdrawn = [old for old in held.candidates if (held.id, old.id) in gone and may_be_same(old, candidate)]
     if candidate.id:
         return any(old.id == candidate.id for old in withdrawn)
     if same_key(candidate.name) in _names(held):

@@ -7,12 +7,12 @@ from itertools import combinations
 
 from msgspec import UNSET, Struct
 
-from ..counting.seat_rules import SeatLimit, limits_of
+from ..counting.seat_rules import SeatLimit
 from ..definitions.draft import ElectionDraft, contests_of
 from ..definitions.question import Question
 from ..definitions.unopposed import Unopposed, Vacancy
-from .ballot import DraftCandidacy, derive_ballot, is_given_by_server, people_of, with_nominees
-from .model import DraftContest, Nominations, QuestionIds, as_question
+from .ballot import DraftCandidacy, derive_ballot, is_given_by_server, people_of, stated_person, with_nominees
+from .model import DraftContest, Nominations, QuestionIds
 from .names import near_keys, same_key
 
 
@@ -65,7 +65,11 @@ def review_of(
     contests = contests_of(draft)
     whole = [with_nominees(contest, nominations.accepted(contest)) for contest in contests]
     candidacies = derive_ballot(contests, nominations).candidacies
-    elsewhere = [_mention(vote, candidacy) for vote, standing in other_votes.items() for candidacy in standing]
+    elsewhere = {
+        _mention(vote, candidacy): stated_person(candidacy.candidate)
+        for vote, standing in other_votes.items()
+        for candidacy in standing
+    }
     people = []
     for person in people_of(candidacies):
         names = {candidacy.candidate.name for candidacy in person}
@@ -94,7 +98,7 @@ def _limits(contest: DraftContest) -> Iterator[ReviewedLimit]:
     answered = {key for candidate in contest.candidates for key, answer in candidate.details.items() if answer}
     caps = [detail for detail in contest.terms.details if detail.at_most and detail.key not in answered]
     unanswered = [SeatLimit(detail.label, [], at_most=detail.at_most) for detail in caps]
-    for limit in (*limits_of(as_question(contest.rules)), *unanswered):
+    for limit in (*contest.limits, *unanswered):
         members = [name for key, name in names.items() if key in limit.candidates]
         at_most = None if limit.at_most is UNSET else limit.at_most
         reserved = min(limit.at_least or 0, len(members)) if limit.unfilled else limit.at_least or 0
@@ -119,15 +123,22 @@ def _is_variant(name: str, other: str) -> bool:
 
 
 def _near_names(
-    election: str, candidacies: Sequence[DraftCandidacy], people: Sequence[list[Mention]], elsewhere: Sequence[Mention]
+    election: str,
+    candidacies: Sequence[DraftCandidacy],
+    people: Sequence[list[Mention]],
+    elsewhere: Mapping[Mention, str],
 ) -> Iterator[NearMatch]:
-    """Rivals are different people, and so are two whose `person` somebody has stated."""
+    """Rivals are different people, and so are two for whom somebody has stated different persons.
+
+    `elsewhere` has the names in a meeting's other votes, each with its stated `person`, if any.
+    """
     person_at = {mention: number for number, person in enumerate(people) for mention in person}
     stated = {
-        _mention(election, candidacy)
+        _mention(election, candidacy): candidacy.candidate.person
         for candidacy in candidacies
         if candidacy.candidate.person and not is_given_by_server(candidacy.candidate.person)
     }
+    stated |= {mention: person for mention, person in elsewhere.items() if person}
     asked = set()
     here = [_mention(election, candidacy) for candidacy in candidacies]
     # No id links a meeting's votes, so a name that was corrected in only one of them is asked about too.
@@ -135,7 +146,8 @@ def _near_names(
     respelled = [(first, second) for first in here for second in unmatched if _is_variant(first.text, second.text)]
     for first, second in (*_near_pairs([*here, *elsewhere]), *respelled):
         are_rivals = (first.election, first.contest) == (second.election, second.contest)
-        is_known = are_rivals or person_at.get(first) == person_at.get(second) or {first, second} <= stated
+        are_told_apart = first in stated and second in stated and stated[first] != stated[second]
+        is_known = are_rivals or are_told_apart or person_at.get(first) == person_at.get(second)
         texts = frozenset((first.text, second.text))
         if first.election == election and not is_known and texts not in asked:
             asked.add(texts)

@@ -1,7 +1,7 @@
 """Everything from which ballots are derived: a call, the drafts whose contests it announces, and its nominations."""
 
 import dataclasses
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
@@ -12,24 +12,25 @@ from ...ledger.format.base64url import b64
 from .. import nomination_tables as n
 from ..counting.seat_rules import candidates_of, is_about_things
 from ..definitions.draft import ElectionDraft, contests_of, with_contests, without_contests
-from ..definitions.language import Language
 from ..definitions.one_office import among
 from ..definitions.question import DefinitionError
 from ..life_cycle import CANCELLED, DRAFT, FROZEN, Status
 from ..nominations import CallText, ContestLink, OpenPosition
 from ..seating.decision_types import Ruling
 from ..seating.unopposed import UnopposedResult, decide_unopposed
-from .ballot import DerivedBallot, derive_ballot
+from ..vote_links import links_among
+from .ballot import DerivedBallot, derive_ballot, stated_person
 from .entering import stored_contests
 from .from_questions import Revision, with_one_office, with_unopposed
-from .model import NO_NOMINATIONS, BallotWords, DraftContest, Nominations, Nominee, NomineeEdit, with_seats, with_terms
+from .model import NO_NOMINATIONS, DraftContest, EarlierRules, Nominations, Nominee, NomineeEdit, with_seats, with_terms
 
 
 class StoredDraft(NamedTuple):
     """`source`: the entry that has its contests. `printed`: the names on its opened ballot, by their ids.
 
-    `fixed`: the ballot, once it was opened or settled without a vote. `rulings`: those in force on a draft that was
-    never opened, by their numbers.
+    `fixed`: the ballot, once it was opened or settled without a vote. `rulings`: those in force on its unopposed
+    positions, by their numbers. `other_rounds`: if there are such rulings, the opened ballots that share its
+    "one office each".
     """
 
     draft: ElectionDraft
@@ -41,6 +42,7 @@ class StoredDraft(NamedTuple):
     rulings: Mapping[int, Ruling] = {}
     ruled_at: int = 0
     is_annulled: bool = False
+    other_rounds: Sequence[ElectionDraft] = ()
 
     @property
     def is_waiting(self) -> bool:
@@ -75,15 +77,19 @@ def with_position(contest: DraftContest, position: OpenPosition) -> DraftContest
 
 @dataclasses.dataclass(frozen=True, repr=False)
 class BallotSources:
-    """`host` is the election or meeting that has the call. A meeting's contests are in the `drafts` of its votes."""
+    """`host` is the election or meeting that has the call. A meeting's contests are in the `drafts` of its votes.
+
+    `has_earlier_rules`: the ballot was confirmed, or the meeting began, under version 0.5 or before. Its rules then say
+    who is unopposed.
+    """
 
     host: bytes
     call: n.NominationCall | None
     text: CallText
     drafts: Mapping[bytes, StoredDraft]
     nominees: Sequence[tuple[n.Nomination, Nominee]]
-    words: Callable[[Language], BallotWords]
     now_us: int
+    has_earlier_rules: bool = False
 
     @property
     def links(self) -> list[ContestLink]:
@@ -121,17 +127,30 @@ class BallotSources:
         return [ContestLink(key, own.id) for key, draft in waiting for own in draft.contests or () if own.nominations]
 
     def nominations(self, election: bytes) -> Nominations:
+        earlier_rules = EarlierRules(self._elsewhere_in_0_5(election)) if self.follows_0_5(election) else None
+        elsewhere, people = self._elsewhere(election), self.people()
         if self.call is None:
-            return NO_NOMINATIONS._replace(elsewhere=self._elsewhere(election))
+            return NO_NOMINATIONS._replace(elsewhere=elsewhere, people=people, earlier_rules=earlier_rules)
         names, nominees = self._names_in_meeting(), {}
         for number, link in enumerate(self.links):
             if link.election == election:
                 own = (nominee for row, nominee in self.nominees if row.position == number)
                 nominees[link.contest] = [it._replace(name=names.get(it.person, it.name)) for it in own]
         is_closed = self.call.is_on_ballot or 0 < self.call.closes_us <= self.now_us
-        return Nominations(
-            nominees, self.text.unopposed, self.words, is_closed, self.call.is_on_ballot, self._elsewhere(election)
-        )
+        is_confirmed = self.call.is_on_ballot
+        return Nominations(nominees, self.text.unopposed, is_closed, is_confirmed, elsewhere, people, earlier_rules)
+
+    def follows_0_5(self, election: bytes) -> bool:
+        """Whether that version's rules say who is unopposed in this vote. It made no repeat from contests."""
+        return self.has_earlier_rules and election not in links_among(self.drafts, "repeats")
+
+    def people(self) -> dict[str, str]:
+        """In a meeting with one office each, the id of each name whose bearer a nomination or the organiser states."""
+        if not self.has_one_office_across_votes:
+            return {}
+        contests = [own for stored in self.drafts.values() if stored.can_elect for own in stored.draft.contests or ()]
+        listed = {it.name: person for own in contests for it in own.candidates if (person := stated_person(it))}
+        return listed | {name: person for person, name in self._names_in_meeting().items()}
 
     def other_offices(self, election: bytes) -> list[bytes]:
         """The votes with which this one shares the rule "one office each". A further round follows its first one."""
@@ -143,19 +162,41 @@ class BallotSources:
         return [vote for vote in first_rounds if vote not in (election, self.host)]
 
     def _elsewhere(self, election: bytes) -> frozenset[str]:
-        """The names in the meeting's other votes: nominated, on an opened ballot, or entered as unopposed earlier."""
+        """The names in the meeting's other votes: nominated, on an opened ballot, or entered as unopposed earlier.
+
+        A draft without contests cannot put its unopposed to a vote, so it counts as earlier wherever it stands.
+        """
         if not self.has_one_office_across_votes:
             return frozenset()
         spelled, links, order = self._names_in_meeting(), self.links, list(self.drafts)
         votes = self.other_offices(election)
+        repeats = links_among(self.drafts, "repeats")
         others = [own for row, own in self.nominees if own.is_accepted and links[row.position].election in votes]
         names = {spelled.get(nominee.person, nominee.name) for nominee in others}
         for place, (vote, stored) in enumerate(self.drafts.items()):
-            if vote != election and stored.can_elect and (stored.fixed or place < order.index(election)):
+            is_earlier = stored.fixed or stored.draft.contests is UNSET or place < order.index(election)
+            if vote != election and stored.can_elect and is_earlier:
                 names |= {name for won in (stored.fixed or stored.draft).unopposed or () for name in won.names}
             if vote != election and stored.is_waiting:
                 names |= _typed_like_nominees(stored.draft)
+                # Whoever still stands in a repeat counts too, even if that has only questions, as in version 0.5.
+                if vote in repeats and (repeated := self.drafts[repeats[vote]].fixed):
+                    names |= set(on_ballot(stored.draft)) & set(on_ballot(repeated))
             if stored.fixed and stored.can_elect:  # Its own too: whoever was voted on never becomes unopposed.
+                names |= set(on_ballot(stored.fixed))
+        return frozenset(names)
+
+    def _elsewhere_in_0_5(self, election: bytes) -> frozenset[str]:
+        """That version also counted annulled votes and the nominees of cancelled ones. This must not change."""
+        if not self.has_one_office_across_votes:
+            return frozenset()
+        spelled, links, order = self._names_in_meeting(), self.links, list(self.drafts)
+        others = [own for row, own in self.nominees if own.is_accepted and links[row.position].election != election]
+        names = {spelled.get(nominee.person, nominee.name) for nominee in others}
+        for place, (vote, stored) in enumerate(self.drafts.items()):
+            if vote != election and not stored.is_dropped and (stored.fixed or place < order.index(election)):
+                names |= {name for won in (stored.fixed or stored.draft).unopposed or () for name in won.names}
+            if stored.fixed and not stored.is_dropped:
                 names |= set(on_ballot(stored.fixed))
         return frozenset(names)
 
@@ -164,7 +205,9 @@ class BallotSources:
         draft = self.current(election)
         rulings = [ruling for number, ruling in self.drafts[election].rulings.items() if number != change]
         rulings += [change] if isinstance(change, Ruling) else []
-        return decide_unopposed(b64(election), 0, draft.unopposed or (), rulings, draft.vacancies or ())
+        return decide_unopposed(
+            b64(election), len(draft.questions), draft.unopposed or (), rulings, draft.vacancies or ()
+        )
 
     @property
     def has_one_office_across_votes(self) -> bool:

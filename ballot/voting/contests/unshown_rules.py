@@ -6,9 +6,9 @@ import msgspec
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ..counting.seat_rules import SeatLimit, limits_of
+from ..counting.seat_rules import SeatLimit
 from .ballot import detail_limits, with_candidates
-from .model import Detail, DraftContest, Nominee, as_question, with_terms
+from .model import Detail, DraftContest, Nominee, with_terms
 
 _FITTED_RULES = ("seats", "terms", "seat_names", "points")
 
@@ -25,7 +25,8 @@ def with_unshown_rules(contest: DraftContest, shown: DraftContest, sent: DraftCo
         whole = own.get(name) or derived.get(name)
         if whole and name in before and _bounds(limit) == _bounds(before[name]):
             limit = replace(whole, candidates=limit.candidates)
-        limits |= _beyond(limit, derived.get(name))
+        is_announced = contest.unstated_limits is not None and name in own
+        limits |= {name: limit} if is_announced else _beyond(limit, derived.get(name))
     untouched = [rule for rule in _FITTED_RULES if sent.rules.get(rule) == shown.rules.get(rule)]
     rules = sent.rules | {"limits": msgspec.to_builtins(list(limits.values()))}
     if "seats" in untouched:
@@ -52,7 +53,7 @@ def with_stored_limits(stored: DraftContest, accepted: Sequence[Nominee]) -> Dra
 
 
 def _limits_by_name(contest: DraftContest) -> dict[str, SeatLimit]:
-    return {limit.name: limit for limit in limits_of(as_question(contest.rules))}
+    return {limit.name: limit for limit in contest.limits}
 
 
 def _bounds(limit: SeatLimit) -> SeatLimit:

@@ -60,7 +60,8 @@ class MeetingBody(QuorumBody, frozen=True, forbid_unknown_fields=True, kw_only=T
 
 class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """`title`: by default the first question. `scheme`: by default that of the meeting. `named`: whether it is a
-    named vote, or a secret one that follows the meeting's trustees.
+    named vote, or a secret one that follows the meeting's trustees. `one_office`: by default false, and in a repeat
+    that of the annulled vote.
     """
 
     questions: list[Question] = []
@@ -68,7 +69,7 @@ class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     description: str = ""
     scheme: SchemeName | msgspec.UnsetType = msgspec.UNSET
     named: bool | msgspec.UnsetType = msgspec.UNSET
-    one_office: OneOffice = False
+    one_office: OneOffice | msgspec.UnsetType = msgspec.UNSET
     contests: Contests | msgspec.UnsetType = msgspec.UNSET
 
     def __post_init__(self) -> None:
@@ -80,9 +81,10 @@ class VoteBody(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         """Without what it takes from its meeting."""
         text = (self.contests or self.questions)[0].text
         title = self.title or (text if len(text) <= MAX_TITLE else text[: MAX_TITLE - 1] + "…")
+        one_office = self.one_office or False
         words = draft_of(
             DraftBody(
-                title, self.questions, description=self.description, one_office=self.one_office, contests=self.contests
+                title, self.questions, description=self.description, one_office=one_office, contests=self.contests
             )
         )
         return amended_vote(words, DraftChange(scheme=self.scheme, named=self.named))

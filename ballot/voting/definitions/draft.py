@@ -34,7 +34,7 @@ from .attachment import Attachment
 from .decision_rules import is_newer, rules_version_of
 from .definition import CommonDefinition, DefinitionError, Question, Roll, check_definition, check_questions
 from .entering import as_defined
-from .exact_half import with_exact_half
+from .exact_half import with_exact_half, without_exact_half
 from .language import Language
 from .looks import check_looks, check_shown
 from .moment import from_time, offset_of, to_time, zone_of
@@ -343,6 +343,17 @@ def with_people_recognised(draft: ElectionDraft) -> ElectionDraft:
     return draft if len(set(map(same_key, names))) == len(names) else with_contests(draft, contests_of(draft))
 
 
+def with_half_rule(draft: ElectionDraft) -> ElectionDraft:
+    """The draft as it is shown and opened. See `exact_half`."""
+    return draft if draft.first_round else replace(draft, questions=list(map(with_exact_half, draft.questions)))
+
+
+def without_half_rule(draft: ElectionDraft) -> ElectionDraft:
+    """The draft as it is stored, which version 0.5 can read."""
+    questions = [replace(question, rules=without_exact_half(question.rules)) for question in draft.questions]
+    return draft if draft.first_round else replace(draft, questions=questions)
+
+
 def changes_contests(change: DraftChange) -> bool:
     return any(part is not UNSET for part in (change.contests, change.questions, change.one_office, change.unopposed))
 
@@ -491,14 +502,15 @@ def _time_zone(draft: ElectionDraft, change: DraftChange) -> str | msgspec.Unset
     return draft.time_zone
 
 
-def encode_draft(draft: ElectionDraft, *, unfinished: bool = False) -> bytes:
+def encode_draft(draft: ElectionDraft, *, unfinished: bool = False, is_entered: bool = True) -> bytes:
     """The draft as a document. Raises DefinitionError if an election could not open like this.
 
-    An `unfinished` one need not have a question yet.
+    An `unfinished` one need not have a question yet. Unless it `is_entered`, its questions come from nominations, which
+    have said who is who.
     """
     if draft.contests is UNSET:
         encoded = _checked_document(draft, without_contests(draft), unfinished=unfinished)
-        if recognised := with_people_recognised(draft).contests:
+        if is_entered and (recognised := with_people_recognised(draft).contests):
             check_people(derive_ballot(recognised, one_office=True).candidacies)
         return encoded
     if draft.one_office:

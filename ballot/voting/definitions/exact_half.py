@@ -1,7 +1,8 @@
 """Gives a new motion the rule `half_suffices` if it lists a condition of "at least half".
 
 Counts that were signed without the rule asked for one more vote there, and must stay as they are. Earlier programs
-cannot read it, so no other motion gets it. A further round keeps what its first round had.
+cannot read it, so no other motion gets it, and only the opening records it. A further round keeps what its first
+round had.
 """
 
 from msgspec.structs import replace
@@ -10,6 +11,8 @@ from ..counting.conditions import check_conditions, conditions_of
 from ..counting.seat_rules import check_seat_rules, further_rounds_of
 from ..counting.traits import traits_of
 from .question import DefinitionError, Question, Rules
+
+HALF_SUFFICES_SINCE = 7
 
 
 def without_exact_half(rules: Rules) -> Rules:

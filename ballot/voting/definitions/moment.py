@@ -11,13 +11,14 @@ from zoneinfo import ZoneInfo, available_timezones
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _MICROSECOND = timedelta(microseconds=1)
+LATEST_US = (datetime.max.replace(tzinfo=UTC) - EPOCH) // _MICROSECOND
 _OFFSET = re.compile(r"([+-])([01][0-9]|2[0-3]):([0-5][0-9])")
 _zone_names = cache(available_timezones)
 
 
 def to_time(us: int) -> datetime | None:
-    """Microseconds since 1970 as a time in UTC. 0 means that there is none."""
-    return EPOCH + timedelta(microseconds=us) if us else None
+    """Microseconds since 1970 as a time in UTC. 0 means that there is none. The calendar ends at `LATEST_US`."""
+    return EPOCH + timedelta(microseconds=min(us, LATEST_US)) if us else None
 
 
 def from_time(time: datetime | None) -> int:

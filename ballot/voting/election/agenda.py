@@ -9,10 +9,11 @@ from typing import Literal
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..life_cycle import CANCELLED, DRAFT, When
-from ..state import View, put
+from ..state import Place, View, put
 from .book import Changes, Decided, Denied, change, decision, happens, organised_by, rule
 from .meetings import meeting_of, require_no_open_vote, require_not_ended, require_running
 from .messages import Cause, Command, Event, Id
+from .redaction import notes_version
 from .topic import Topic
 
 TOPIC = Topic(findings={}, refusals={})
@@ -22,7 +23,7 @@ AgendaPart = Literal["record", "items", "debate"]
 
 
 class WriteAgenda(Command, frozen=True):
-    """`agenda` is an encoded `Agenda`. It was made from the one in entry `version`, or from none."""
+    """`agenda` is an encoded `Agenda`. It was made from the one of this `version`, or from none."""
 
     command: bytes
     election: bytes
@@ -37,10 +38,15 @@ class AgendaWritten(Event, frozen=True, kw_only=True):
     election: Id
 
 
-@decision(lambda cmd: [t.Meeting.place(cmd.election), t.OpenVote.place(cmd.election)])
+def _agenda_rows(cmd: WriteAgenda) -> list[Place]:
+    meeting = cmd.election
+    return [t.Meeting.place(meeting), t.OpenVote.place(meeting), t.RedactedNotes.place(meeting, "AgendaWritten")]
+
+
+@decision(_agenda_rows)
 def write_agenda(view: View, cmd: WriteAgenda, now_us: int) -> Decided:
     organised_by(view, cmd.election, cmd.organiser)
-    if cmd.version != meeting_of(view, cmd.election).written_at:
+    if cmd.version != notes_version(view, cmd.election, "AgendaWritten", meeting_of(view, cmd.election).written_at):
         raise Denied("DraftChanged", "somebody changed the agenda meanwhile: read it again, and repeat your change")
     if cmd.changes == "items":
         require_not_ended(view, cmd.election)

@@ -33,11 +33,6 @@ def archives(message: Archive) -> bool:
     return True
 
 
-def is_over(election: t.Election) -> bool:
-    """An election that needed no vote stays a draft, and a ruling makes it final."""
-    return election.status in FINISHED or election.rulings > 0
-
-
 @decision(lambda cmd: [t.ArchiveState.place(cmd.election)])
 def archive(view: View, cmd: Archive, now_us: int) -> Decided:
     election = organised_by(view, cmd.election, cmd.organiser)
@@ -46,8 +41,8 @@ def archive(view: View, cmd: Archive, now_us: int) -> Decided:
     state = view.get(t.ArchiveState, cmd.election) or t.ArchiveState(cmd.election)
     if state.archived == cmd.archived:
         return Known(election.at)
-    if not is_over(election):
-        raise Denied("NotOver", "only what is counted, ended or cancelled can be archived")
+    if election.status not in FINISHED:
+        raise Denied("NotOver", "only what is counted, concluded, ended or cancelled can be archived")
     event = RecordsKept(command=cmd.command, election=cmd.election, until_us=election.kept_until_us)
     return happens(event, Archived(cmd.archived))
 

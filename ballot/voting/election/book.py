@@ -100,6 +100,7 @@ TOPIC_ORDER = (
     "election.redaction",
     "election.erasing_voters",
     "election.archiving",
+    "election.concluding",
     "mixnet.counting",
     "election.count",
     "election.rulings",

@@ -2,12 +2,15 @@
 
 from typing import cast
 
+import msgspec
 from msgspec import UNSET, UnsetType, field
 from msgspec.structs import replace
 
 from ...ledger.decision import Known
 from ...ledger.format.entry import Entry
 from .. import tables as t
+from ..contests.model import DraftContest
+from ..definitions.question import DefinitionError
 from ..life_cycle import IN_DRAFT, Status
 from ..state import Place, Plus, Put, View, put
 from ..versions import needs_version
@@ -144,13 +147,16 @@ class DeleteDraft(Command, frozen=True):
 
 
 def _deletion_rows(cmd: DeleteDraft) -> list[Place]:
-    return [t.Meeting.place(cmd.election), *(rows_for(cmd.amendment) if cmd.amendment else ())]
+    places = [t.Meeting.place(cmd.election), t.Conclusion.place(cmd.election)]
+    return [*places, *(rows_for(cmd.amendment) if cmd.amendment else ())]
 
 
 @decision(_deletion_rows)
 def delete_draft(view: View, cmd: DeleteDraft, now_us: int) -> Decided:
     election, meeting = organised_by(view, cmd.election, cmd.by), view.get(t.Meeting, cmd.election)
     require_no_rulings(election)
+    if view.get(t.Conclusion, cmd.election):
+        raise Denied("NotADraft", "it was concluded, so its result stays: archive it instead")
     if election.eid or (meeting and meeting.began_us):
         raise Denied("NotADraft", "it has begun, so its record stays: it can only be cancelled or ended")
     if election.status is Status.CANCELLED:
@@ -179,5 +185,21 @@ def has_contests(message: DraftElection | AmendElection) -> bool:
 
 
 @needs_version(7)
-def has_rule_for_the_unopposed(message: DraftElection | AmendElection) -> bool:
-    return b'"if_unopposed":' in message.draft
+def has_newer_fields_in_contests(message: DraftElection | AmendElection) -> bool:
+    return b'"if_unopposed":' in message.draft or b'"unstated_limits":' in message.draft
+
+
+class _Contests(msgspec.Struct):
+    contests: list[DraftContest] = []
+
+
+@needs_version(7)
+def has_cap_without_members(message: DraftElection | AmendElection) -> bool:
+    """Earlier versions leave such a cap off the ballot only if its contest has nominations or details."""
+    if b'"candidates":[]' not in message.draft:
+        return False
+    try:
+        contests = msgspec.json.decode(message.draft, type=_Contests).contests
+        return any(contest.has_empty_cap for contest in contests if not (contest.nominations or contest.details))
+    except (msgspec.DecodeError, DefinitionError, UnicodeDecodeError, RecursionError):
+        return False

@@ -16,9 +16,10 @@ from ...ledger.format.frame import frame_hash
 from .. import tables as t
 from ..life_cycle import CANCELLED, DRAFT, IN_MEETING, Status, When
 from ..state import Place, Plus, View, clear, put
+from ..versions import Since
 from .book import Changes, Decided, Denied, Violation, change, decision, election_of, happens, organised_by, rule
 from .closing import ElectionCancelled, ElectionClosed
-from .messages import Cause, Command, Event, Id, Name
+from .messages import Cause, Command, Event, Id, Name, PrivatePart
 from .roll import weight_of
 from .topic import Topic
 
@@ -212,11 +213,20 @@ def agenda_ordered(event: AgendaOrdered, entry: Entry) -> Changes:
 # -- beginning and ending
 
 
+CORRECTED_RULES_SINCE = 7
+
+
 class BeginMeeting(Command, frozen=True):
+    """Unless it `has_corrected_rules`, the rules of version 0.5 say who is unopposed in this meeting.
+
+    The leader sets that field, because it knows whether some node still runs that version.
+    """
+
     command: bytes
     election: bytes
     organiser: bytes
     title: Name
+    has_corrected_rules: Annotated[bool, Since(CORRECTED_RULES_SINCE)] = False
 
 
 @TOPIC.event(Cause.ORGANISER, IN_MEETING, correction=None, since=3)
@@ -225,6 +235,9 @@ class MeetingBegan(Event, frozen=True, kw_only=True):
 
     election: Id
     title: Name
+
+    class Private(PrivatePart, frozen=True):
+        has_corrected_rules: bool  # As in the command. Earlier versions pass over it.
 
 
 class EndMeeting(Command, frozen=True):
@@ -245,7 +258,8 @@ def begin(view: View, cmd: BeginMeeting, now_us: int) -> Decided:
     election, meeting = organised_by(view, cmd.election, cmd.organiser), meeting_of(view, cmd.election)
     if meeting.began_us and election.status is Status.DRAFT:
         return Known(meeting.at)
-    return happens(MeetingBegan(command=cmd.command, election=cmd.election, title=cmd.title))
+    mark = MeetingBegan.Private(has_corrected_rules=True) if cmd.has_corrected_rules else None
+    return happens(MeetingBegan(command=cmd.command, election=cmd.election, title=cmd.title), mark)
 
 
 def _open_vote_rows(said: EndMeeting | MeetingEnded) -> list[Place]:

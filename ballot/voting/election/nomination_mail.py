@@ -4,6 +4,7 @@ The public log must not show whether a proposal named a member. So every proposa
 leads to no mail, and the public counts are always the same.
 """
 
+import hashlib
 from collections.abc import Sequence
 
 from msgspec.structs import asdict
@@ -32,12 +33,22 @@ def _put(mail: n.WaitingMail) -> Put:
 
 
 class UpdateNominationMail(Command, frozen=True):
-    """The news that is `claimed` waits no longer. Only nodes of 0.4.0 send this alone, or add `waiting` mail."""
+    """The news that is `claimed` waits no longer, and the `waiting` mail joins the queue."""
 
     command: bytes
     election: bytes
     claimed: list[bytes]
     waiting: list[n.WaitingMail]
+
+
+def news_of_shortfall(row: n.Nomination) -> UpdateNominationMail:
+    """Tells a nominee that she had too few supporters. The key follows from the nomination, so she is told once.
+
+    The news of her consent says how her support stands when it is written, and nodes of every version can send it.
+    """
+    key = hashlib.sha256(b"shortfall" + row.nomination).digest()[:16]
+    mail = n.WaitingMail(u64(row.at) + key, row.election, row.position, row.nominee, "consented", recipient=row.nominee)
+    return UpdateNominationMail(key, row.election, [], [mail])
 
 
 @TOPIC.event(Cause.NODE, None, correction=None, since=5)

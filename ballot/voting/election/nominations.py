@@ -12,6 +12,7 @@ and `contests/checks.py` the rules that need them.
 from typing import Annotated, Any, Literal
 
 import msgspec
+from msgspec import UNSET, UnsetType
 from msgspec.structs import asdict, replace
 
 from ...ledger.decision import Known
@@ -80,6 +81,10 @@ def call_of(view: View, election: bytes) -> n.NominationCall:
     if call is None or call.is_erased:
         raise Denied("NoNominations", "no nominations were called for, or they were erased")
     return call
+
+
+def lacks_support(row: n.Nomination, needed: int) -> bool:
+    return row.state == CONSENTED and row.supporters < needed
 
 
 def _call_rows(cmd: Any) -> list[Place]:
@@ -187,6 +192,7 @@ class ChangeNomination(Command, frozen=True, kw_only=True):
     A nominee who is not on the roll has a random id. `text`: an encoded `Profile` or `Reason`. `supporters` signed on
     paper. `version`: the entry of the profile that the committee has read. `parts`: the texts to erase. `vote`: in a
     meeting, the one that fills the position. `draft_version`: that of the draft in which the position was found.
+    `new_id`: the id of the nomination, if this step begins it. Version 0.5 uses the `command`, which the log shows.
     """
 
     command: bytes
@@ -205,6 +211,7 @@ class ChangeNomination(Command, frozen=True, kw_only=True):
     vote: Annotated[bytes, Since(6)] = b""
     waives_support: Annotated[bool, Since(6)] = False
     draft_version: Annotated[int | None, Since(6)] = None
+    new_id: Annotated[bytes, Since(7)] = b""
 
 
 @needs_version(6)
@@ -259,7 +266,7 @@ def change_nomination(view: View, cmd: ChangeNomination, now_us: int) -> Decided
     known = view.get(n.Nomination, cmd.election, cmd.position, cmd.nominee)
     if known is None and cmd.step not in ("propose", "consent", "enter"):
         raise Denied("UnknownNomination", "there is no such nomination")
-    before = known or n.Nomination(cmd.election, cmd.position, cmd.nominee, cmd.command[:16], PROPOSED)
+    before = known or n.Nomination(cmd.election, cmd.position, cmd.nominee, cmd.new_id or cmd.command[:16], PROPOSED)
     support = _support(view, cmd, before)
     after = replace(_after(view, cmd, call, before, now_us), supporters=before.supporters + _gain(support))
     text = "reason_at" if accepts_with_a_reason(cmd) else _TEXT_COLUMNS.get(cmd.step, "")
@@ -267,7 +274,7 @@ def change_nomination(view: View, cmd: ChangeNomination, now_us: int) -> Decided
         return Known(before.at)
     news = _news(view, cmd, call, before, after)
     after = replace(after, told=" ".join(dict.fromkeys([*before.told.split(), *news])))
-    changes_ballot = ACCEPTED in (before.state, after.state) and cmd.step not in ("propose", "support")
+    changes_ballot = ACCEPTED in (before.state, after.state) and _may_change_ballot(view, cmd)
     private = NominationChanged.Private(after, cmd.member, cmd.step, text, support, news, cmd.organiser)
     stored = happens(NominationTextStored(election=cmd.election), cmd.text) if text else []
     changed = happens(
@@ -276,10 +283,18 @@ def change_nomination(view: View, cmd: ChangeNomination, now_us: int) -> Decided
     return stored + changed + _texts_erased(cmd.command + b"texts", cmd.parts if cmd.step == "erase" else ())
 
 
+def _may_change_ballot(view: View, cmd: ChangeNomination) -> bool:
+    """A nomination can be erased at any time, but only a ballot on which voting has not begun follows it."""
+    is_to_come = election_of(view, cmd.vote or cmd.election).status in (Status.DRAFT, Status.FROZEN, Status.SCHEDULED)
+    return is_to_come and cmd.step not in ("propose", "support")
+
+
 def _require_allowed(view: View, cmd: ChangeNomination, call: n.NominationCall, now_us: int) -> None:
     election = election_of(view, cmd.vote or cmd.election)
     if election.status is not Status.DRAFT and cmd.step != "erase":
         raise Denied("NominationsClosed", f"the election is {election.status}")
+    if election_of(view, cmd.election).status is not Status.DRAFT and cmd.step != "erase":
+        raise Denied("NominationsClosed", "the meeting has ended")
     if election.rulings and cmd.step != "erase":
         raise Denied("NominationsClosed", "a ruling has made the result final")
     require_draft_version(election, cmd.draft_version)
@@ -445,7 +460,8 @@ class FillBallot(Command, frozen=True):
     """Confirms the candidates who were accepted after this many `changes`, under the call in `version`.
 
     `elected`: the positions and nominees that are elected without a vote. Unless the ballot `is_derived`, the
-    `amendment` has a copy of the candidates, as in version 0.4.
+    `amendment` has a copy of the candidates, as in version 0.4. Unless it `has_corrected_rules`, the rules of version
+    0.5 say who is unopposed, for as long as the call lasts.
     """
 
     command: bytes
@@ -456,6 +472,7 @@ class FillBallot(Command, frozen=True):
     version: Number
     elected: tuple[tuple[Count, Id], ...] = ()
     is_derived: Annotated[bool, Since(6)] = False
+    has_corrected_rules: Annotated[bool, Since(7)] = False
 
 
 @TOPIC.event(Cause.ORGANISER, IN_DRAFT, correction=None, since=5)
@@ -467,6 +484,7 @@ class BallotFilled(Event, frozen=True, kw_only=True):
 
         elected: list[tuple[int, bytes]]
         told: list[str] = msgspec.field(default_factory=list)
+        has_corrected_rules: bool | UnsetType = UNSET  # As in the command. Earlier versions pass over it.
 
 
 def _ballot_rows(cmd: FillBallot) -> list[Place]:
@@ -488,7 +506,8 @@ def fill_ballot(view: View, cmd: FillBallot, now_us: int) -> Decided:
     rows = (view.get(n.Nomination, cmd.election, *key) for key in cmd.elected)
     new = [row for row in rows if row and "elected" not in row.told.split()]
     told = [f"{row.told} elected" for row in new if cmd.is_derived]
-    return amendment + happens(filled, BallotFilled.Private([(row.position, row.nominee) for row in new], told))
+    elected = [(row.position, row.nominee) for row in new]
+    return amendment + happens(filled, BallotFilled.Private(elected, told, cmd.has_corrected_rules or UNSET))
 
 
 @change

@@ -37,9 +37,11 @@ TEXTS = (*COPIED, "HolderInstructed")
 """The kinds that have free text. Instructions may be signed, so they can only be erased whole."""
 
 
-def may_redact(kind: str, status: Status) -> bool:
-    """Until an election is over, its ballot and its mail depend on all texts but the notes."""
-    return kind in NOTES or (kind in TEXTS and status in FINISHED)
+def may_redact(index: int, kind: str, status: Status, draft_at: int) -> bool:
+    """Until an election is over, its ballot and its mail depend on its newest draft and on most other texts."""
+    if status in FINISHED:
+        return kind in TEXTS
+    return kind in (*NOTES, "ExclusionChanged") or (kind in DRAFTS and index < draft_at)
 
 
 class MailStates(NamedTuple):
@@ -97,9 +99,9 @@ def _as_they_are(view: View, election: bytes, mail: MailStates) -> MailStates:
 def redact(view: View, cmd: Redact, now_us: int) -> Decided:
     election = election_of(view, cmd.election)
     require_not_kept(election, now_us)
-    if not cmd.parts or not all(may_redact(part.kind, election.status) for part in cmd.parts):
-        raise Denied("MalformedCommand", "a part is no text, or its election still needs it")
     parts = [(part.index, part.kind) for part in cmd.parts]
+    if not parts or not all(may_redact(*part, election.status, election.draft_at) for part in parts):
+        raise Denied("MalformedCommand", "a part is no text, or its election still needs it")
     erasure = PrivateErased(command=cmd.command, reason=REDACTION, kind="", first=0, last=0)
     if not cmd.copy:
         return happens(erasure, PrivateErased.Private([], [], parts))
@@ -123,4 +125,13 @@ def part_copied(event: AddressesKept, entry: Entry) -> Changes:
 def part_replaced(event: PrivateErased, entry: Entry) -> Changes:
     """The copy's row once more, so that a rebuild finds it even after the copy has been erased in its turn."""
     if (replaced := read_private(entry, ReplacedPart)) and replaced.parts:
-        yield put(t.RedactedCopy, entry.index - 1, source=replaced.parts[0][0], election=replaced.election)
+        source, kind = replaced.parts[0]
+        yield put(t.RedactedCopy, entry.index - 1, source=source, election=replaced.election)
+        if kind in NOTES:
+            yield put(t.RedactedNotes, replaced.election, kind, redacted_at=entry.index)
+
+
+def notes_version(view: View, election: bytes, kind: str, written_at: int) -> int:
+    """A redaction makes a new version, so that nobody can save a text that was read before it."""
+    redacted = view.get(t.RedactedNotes, election, kind)
+    return max(written_at, redacted.redacted_at if redacted else 0)

@@ -40,10 +40,15 @@ def is_from_list(key: bytes) -> bool:
     return key[:-1].endswith(_FROM_LIST)
 
 
+def correcting_command(key: bytes) -> bytes | None:
+    """The id of the command, if this is one of the natural keys of a correction."""
+    return key[len(_MARK) + 2 * 16 : -1] if len(key) == _KEY_BYTES and key.startswith(_MARK) else None
+
+
 def replacement_in(event: Event) -> Replaced | None:
     """The ids, if the event is one of the two of a correction."""
     key = event.command or b""
-    if len(key) != _KEY_BYTES or not key.startswith(_MARK):
+    if correcting_command(key) is None:
         return None
     ids = key.removeprefix(_MARK)
     return Replaced(ids[:16], ids[16:32])

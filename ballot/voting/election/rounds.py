@@ -12,7 +12,7 @@ from msgspec import Meta
 from ...ledger.format.entry import Entry
 from .. import tables as t
 from ..counting.traits import traits_of
-from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS
+from ..definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, Definition
 from ..further_rounds.rounds import FixedRules, continues
 from ..rulings import fixed_rules_of
 from ..state import Put, View, put
@@ -71,10 +71,15 @@ def a_round_continues_contests_of_the_round_before(view: View, event: ElectionOp
         if fixed_rules_of(view, named):
             raise _wrong("this round does not say which questions it continues: draft it again")
         return
-    earlier = definition_of(election_of(view, named).definition)
+    require_continuing(definition, fixed, definition_of(election_of(view, named).definition))
+
+
+def require_continuing(definition: Definition, fixed: FixedRules, earlier: Definition) -> None:
+    """Raises Violation unless this round can continue the `earlier` one."""
     if not continues(definition, earlier):
         raise _wrong("a further round needs the voting codes and the code file of the round before")
-    if len(set(fixed.continues)) < len(fixed.continues) or max(fixed.continues) >= len(earlier.questions):
+    numbers = set(fixed.continues).intersection(range(len(earlier.questions)))
+    if not len(numbers) == len(fixed.continues) == len(definition.questions):
         raise _wrong("each question of a further round must continue another one of the round before")
     for question, number in zip(definition.questions, fixed.continues, strict=True):
         if (traits_of(question.method).is_motion) != (traits_of(earlier.questions[number].method).is_motion):

@@ -100,7 +100,7 @@ def ballot_for(
         rules["none_of_these"] = len(options)
         options.append(model.options[none])
     limits = to_builtins(all_limits(counts)) if seats_at_stake(decision) else []
-    holders, terms = {seat.name for seat in decision.seats}, _open_terms(first, decision)
+    holders, terms = {seat.name for seat in decision.seats}, open_terms(first, decision)
     rules |= rules_among(replace(model, rules=model.rules | {"limits": limits}), set(options), seats, holders)
     rules |= {rule: [] for rule in SEAT_LABELS}
     rules |= {"seats": seats if seats > 1 else [], label_rule(first): terms[:seats] if len(terms) >= seats else []}
@@ -146,7 +146,8 @@ def with_newcomers(counts: Sequence[Contest], newcomers: Mapping[str, Sequence[s
     return [*counts[:-1], dataclasses.replace(latest, question=question)]
 
 
-def _open_terms(question: Question, decision: Decision) -> list[str]:
+def open_terms(question: Question, decision: Decision) -> list[str]:
+    """The terms or seat names of the first round's `question` that nobody holds."""
     terms = terms_of(question)
     for seat in decision.seats:
         if seat.term is not None and seat.term in terms:

@@ -38,6 +38,11 @@ class FixedRules(msgspec.Struct, frozen=True):
     def former_name(self, question: int, name: str) -> str:
         return next((old for number, (old, new) in self.respelled if (number, new) == (question, name)), name)
 
+    def respellings(self, question: int, known: Sequence[str], standing: Sequence[str]) -> dict[str, str]:
+        """Those that take effect, by the old names. The contest had the `known` candidates before this ballot."""
+        pairs = ((self.former_name(question, name), name) for name in standing if name not in known)
+        return {old: new for old, new in pairs if old in known and old not in standing}
+
 
 @dataclass(frozen=True)
 class CountedRound:
@@ -225,9 +230,8 @@ class Chain:
         fixed = self.rounds[link.election].fixed
         if not (fixed and fixed.respelled):
             return
-        known, standing = names_in(self.counts(place)), names_in([contest])
-        pairs = ((fixed.former_name(link.question, name), name) for name in standing if name not in known)
-        names = self.respelled[link] = {old: new for old, new in pairs if old in known and old not in standing}
+        names = fixed.respellings(link.question, names_in(self.counts(place)), names_in([contest]))
+        self.respelled[link] = names
         first = self.counts(place)[0]
         self.contests = [respelled_contest(own, names) if own is first else own for own in self.contests]
         for at, (since, until, step) in enumerate(self._steps):

@@ -64,7 +64,9 @@ def next_question(
     counts: Sequence[Contest], decision: Decision, plan: FurtherRound | None, nominated: Mapping[str, Sequence[str]]
 ) -> Question | None:
     """None if the contest needs no round, or nobody would stand. `nominated` has the limits of each new candidate."""
-    if not can_continue(counts, decision) or (needs_new_candidates(decision) and not nominated):
+    if not can_continue(counts, decision):
+        return None
+    if needs_new_candidates(decision) and not (nominated or _recalls_those_without_votes(decision, plan)):
         return None
     latest = counts[-1]
     if traits_of(latest.question.method).is_motion:
@@ -73,6 +75,11 @@ def next_question(
     if not (names := list(dict.fromkeys([*field, *nominated]))):
         return None
     return ballot_for(with_newcomers(counts, nominated), decision, names, plan)
+
+
+def _recalls_those_without_votes(decision: Decision, plan: FurtherRound | None) -> bool:
+    """Somebody who merely got no vote was not rejected, and stands again if everybody does."""
+    return plan is not None and plan.field == "all" and any(gap.reason == "no_votes" for gap in decision.unfilled)
 
 
 def _planned_field(counts: Sequence[Contest], decision: Decision, plan: FurtherRound) -> list[str]:

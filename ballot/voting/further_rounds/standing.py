@@ -5,23 +5,22 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
-from typing import cast
+from itertools import product
 
 import msgspec
 
-from ..counting import Tally
-from ..counting.conditions import Electorate
-from ..counting.result_types import CountDocument
 from ..counting.seat_rules import SeatLimit, limits_of
 from ..definitions.definition import Definition
-from ..definitions.one_office import person_of
+from ..definitions.one_office import OneOffice, person_of
+from ..definitions.question import Rules
 from ..seating.contest import Contest
-from ..seating.decision_types import Decision, RoundLink
+from ..seating.decision_types import DEPARTURES, Decision, RoundLink
 from ..seating.editions import CURRENT
 from ..seating.look_ahead import SeatLimits
 from ..seating.unopposed import decide_unopposed
 from ..seating.workable import MAX_SEARCH
 from .next_round import all_limits, announced_field, ballot_for, can_continue, standing_in, with_newcomers
+from .rehearsal import uncounted_round
 from .round_changes import (
     ComparedRoll,
     RoundChange,
@@ -34,7 +33,7 @@ from .round_changes import (
     voter_changes,
     wording_changes,
 )
-from .rounds import END_OF_LOG, Chain, CountedRound, FixedRules, names_in
+from .rounds import Chain, CountedRound, FixedRules, names_in
 
 
 class RoundSummary(msgspec.Struct, frozen=True, kw_only=True):
@@ -58,7 +57,10 @@ class ContestStanding(msgspec.Struct, frozen=True, kw_only=True):
 
     Those `barred` could not win a further round. A ruling on it can affect the `related` questions.
     With "one office each", `changed_since` has the further rounds that opened before it was decided as it is now.
-    Those `displaced` won a vote on a vacancy that was then taken back.
+    Those `displaced` won a vote on a vacancy that was then taken back. `candidates` has everybody who stood in a
+    counted round, in the newest spelling. A Yes/No vote elects its `nominee`. Those who have `moved_on` have left,
+    and stand for another office to which no count follows them. Each comes with that office's title.
+    `first_rules` are those of its first round, and `one_office` is the rule that decides all its rounds.
     """
 
     decision: Decision
@@ -70,6 +72,16 @@ class ContestStanding(msgspec.Struct, frozen=True, kw_only=True):
     related: list[RoundLink]
     changed_since: list[str] = []
     displaced: list[str] = []
+    candidates: list[str] = []
+    nominee: str = ""
+    has_one_office: bool = False
+    moved_on: dict[str, str] = {}
+    first_rules: Rules = {}
+    one_office: OneOffice = False
+
+    @property
+    def gone(self) -> list[str]:
+        return _gone(self.decision)
 
 
 def standings(chain: Chain, rolls: Mapping[str, ComparedRoll]) -> dict[str, list[ContestStanding]]:
@@ -109,17 +121,26 @@ def standings(chain: Chain, rolls: Mapping[str, ComparedRoll]) -> dict[str, list
 
     def standing(place: int, decision: Decision) -> ContestStanding:
         counts, able = chain.counts(place), {*decision.eligible, *decision.runoff}
-        known = dict.fromkeys([*standing_in(counts), *([] if chain.is_about_things(place) else officers)])
+        has_one_office = bool(chain.one_office) and not chain.is_about_things(place)
+        known = dict.fromkeys([*standing_in(counts), *_gone(decision), *(officers if has_one_office else [])])
+        nominee = counts[0].nominee
+        is_nominee_out = nominee in _gone(decision) or (nominee in officers and person_of(chain.one_office, nominee))
         return ContestStanding(
             decision=decision,
             corrected=corrected[place] if _outcome(corrected[place]) != _outcome(decision) else None,
             rounds=[summary(place, link) for link in decision.rounds] if counts[1:] else [],
-            can_continue=can_continue(counts, decision),
+            can_continue=can_continue(counts, decision) and not is_nominee_out,
             barred=[name for name in known if name not in able] if chain.edition == CURRENT else [],
             limits=all_limits(counts),
             related=related[place],
             changed_since=list(changed_since(place)),
             displaced=chain.displaced(place, decision),
+            candidates=names_in(counts),
+            nominee=nominee,
+            has_one_office=has_one_office,
+            moved_on=dict(_moved_on(chain, decisions, place)) if has_one_office else {},
+            first_rules=counts[0].question.rules,
+            one_office=chain.one_office,
         )
 
     found = [standing(place, decision) for place, decision in enumerate(decisions)]
@@ -136,18 +157,9 @@ def changes_before_count(
 ) -> list[list[RoundChange]]:
     """For each question of a further round, or of its draft without `opened_at`. Raises BallotsNeeded.
 
-    The changes do not depend on the round's votes, so it joins the chain as if nobody had voted.
+    The changes do not depend on the round's votes.
     """
-    blank, seed, somebody = Tally(definition.questions), bytes(32), Electorate(1, 1)
-    held = CountedRound(
-        election="uncounted",
-        definition=definition,
-        tally=cast(CountDocument, {"lot": seed.hex(), "questions": blank.results(seed, somebody, somebody)}),
-        counted_at=END_OF_LOG - 1,
-        fixed=fixed,
-        follows=follows,
-        opened_at=opened_at or END_OF_LOG - 1,
-    )
+    held = uncounted_round(follows, definition, fixed, opened_at)
     chain = Chain([*earlier, held])
     decisions = chain.decide(held.opened_at)
     return [
@@ -159,6 +171,26 @@ def changes_before_count(
 def corrected_decision(questions: Sequence[ContestStanding]) -> list[Decision] | None:
     """What the current rules would make of an earlier election, if that differs."""
     return [own.corrected or own.decision for own in questions] if any(own.corrected for own in questions) else None
+
+
+def _gone(decision: Decision) -> list[str]:
+    """Those who have left or withdrawn, even if they stood only in a round that was dropped."""
+    return [own.name for own in decision.passed_over if own.reason in (*DEPARTURES, "withdrawn")]
+
+
+def _moved_on(chain: Chain, decisions: Sequence[Decision], place: int) -> Iterator[tuple[str, str]]:
+    """If the rule lists its people, a name that it lacks is two people's only if both stood in their first round."""
+
+    def first_field(contest: int) -> list[str]:
+        link = chain.links[contest][0]
+        return names_in([chain.rounds[link.election].contest(link.question)])
+
+    unlisted = [name for name in _gone(decisions[place]) if person_of(chain.one_office, name) is None]
+    for name, (other, decision) in product(unlisted, enumerate(decisions)):
+        counts = chain.counts(other)
+        stands = name in names_in(counts) and name not in _gone(decision) and not chain.is_about_things(other)
+        if stands and not (name in first_field(place) and name in first_field(other)):
+            yield name, counts[0].question.text
 
 
 def _is_too_entangled(contest: Contest) -> bool:

@@ -152,12 +152,29 @@ async def test_a_long_run_of_entries_is_applied_in_short_batches(dsn: str) -> No
     assert (await applied(dsn, await log(dsn, texts(250)), 251)).told == [1, 201, 251]
 
 
-async def test_a_ballot_behind_a_large_action_waits_for_one_transaction_only(dsn: str) -> None:
-    async with applying(dsn, await log(dsn, texts(900))) as bench:
-        bench.machine.applied = lambda entries: entries[-1].index == 201 and bench.applier.advance(901)
-        bench.applier.advance(900)
-        await bench.applier.reached(901)
-    assert bench.grown[-1] == (901, 901, 201)
+async def test_the_tree_grows_while_a_transaction_lasts_but_only_so_far(dsn: str, monkeypatch) -> None:
+    monkeypatch.setattr("ballot.ledger.store.applier.MAX_BACKLOG", 2)
+    begun = asyncio.Event()
+    may_end = asyncio.Event()
+
+    async def apply_slowly(entries):
+        begun.set()
+        await may_end.wait()
+        return []
+
+    async with applying(dsn, await log(dsn, texts(900))) as bench, asyncio.timeout(30):
+        applier = bench.applier
+        applier.advance(1)
+        await applier.reached(1)
+        bench.machine.apply = apply_slowly
+        applier.advance(2)
+        await begun.wait()
+        applier.advance(901)
+        await applier.grown.reached(402)
+        await asyncio.sleep(0.05)
+        assert (applier.tree.size, applier.applied) == (402, 1)
+        may_end.set()
+        await applier.reached(901)
 
 
 async def test_a_crash_while_the_tree_is_far_ahead_leaves_only_the_tiles_of_applied_entries(dsn: str) -> None:

@@ -48,7 +48,7 @@ def test_the_command_says_the_verdict_with_its_rule(tmp_path):
     rules = ("--rule", "needs=>=2/3", "--rule", "quorum=1/4")
     said = count_file(tmp_path, "count,choice\n10,No\n21,YES\n2,abstain\n", *rules, "--roll", 60).output
     assert "Carried." in said and "Quorum reached: 33 voted (needed: 15)." in said
-    assert "67.7% voted Yes, leaving out abstentions. At least 2/3 was needed." in said and "elected" not in said
+    assert "67.7% voted in favour, leaving out abstentions. At least 2/3 was needed." in said and "elected" not in said
 
 
 @pytest.mark.parametrize(

@@ -77,5 +77,6 @@ def test_without_seat_rules_the_winners_of_the_count_are_seated(method):
 
 
 @pytest.mark.parametrize("edition", [1, 2])
+@pytest.mark.slow
 def test_the_browser_counts_and_decides_the_same(edition):
     compare_with_browser(histories(edition))

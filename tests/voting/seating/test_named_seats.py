@@ -86,7 +86,7 @@ def test_with_too_few_nominees_the_last_offices_stay_vacant():
         f"Elected unopposed, without a vote: Ada (Representative). Not filled: Deputy. {short}"
     ]
     assert without_vote(alone, ruling("resigned", ["Ada"])) == [
-        f"Ada resigned. Not filled: Representative and Deputy. {short}"
+        f"Elected unopposed, without a vote: Ada. Ada resigned. Not filled: Representative and Deputy. {short}"
     ]
     assert [own.rules for own in contests_of(without_contests(alone))] == [RULES]
     asked = drafted(POSITION, called(nominee("Ada"), unopposed="yes_no"))

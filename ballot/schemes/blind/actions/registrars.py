@@ -12,7 +12,7 @@ from ....projections.anonymity import sets_of
 from ....voting.anonymity import exposure
 from ....voting.election.preparing import unknown_groups
 from ....voting.election.roll_call import drops_weights
-from ....voting.franchise import unweighted
+from ....voting.franchise import decimals_of, unweighted
 from ....voting.merging import merged
 from ....voting.weight import Weight, as_number
 from ..projections import registrar_keys
@@ -35,7 +35,7 @@ class RegistrarsView(msgspec.Struct, frozen=True):
 
     `exposed`, `alone` and `warnings` are as in `GET …/secrecy`. `unknown_groups`: named by a question, but nobody is in
     them. `classes`: how many combinations of weight and group the ballots have. `weight`: the sum of the roll's
-    weights, as they were listed.
+    weights, as they were listed. `decimals`: the most decimal places that one of them has.
     """
 
     keys_wanted: int
@@ -47,6 +47,7 @@ class RegistrarsView(msgspec.Struct, frozen=True):
     classes: int
     warnings: list[SecrecyWarning]
     weight: int | float
+    decimals: int = 0
 
 
 async def registrars_view(services: Services, user: bytes, election: bytes) -> RegistrarsView:
@@ -71,4 +72,6 @@ async def registrars_view(services: Services, user: bytes, election: bytes) -> R
         for name in sorted(sizes)
     ]
     unknown, total = unknown_groups(questions, listed), as_number(sum(weights.values()))
-    return RegistrarsView(wanted, ready, *exposure(sets), groups, unknown, len(voters), warning_views(sets), total)
+    return RegistrarsView(
+        wanted, ready, *exposure(sets), groups, unknown, len(voters), warning_views(sets), total, decimals_of(listed)
+    )

@@ -92,6 +92,7 @@ def ballot_id(bpk: bytes) -> bytes:
     return frame_hash("rsa-key", bpk)
 
 
+@lru_cache
 def envelope_size(n_trustees: int, pad_len: int, trustee_bytes: int = 384) -> int:
     """The size of all envelopes of an election, if trustees' keys have `trustee_bytes`."""
     return len(frame("envelope", bytes(pad_len + _TAG_BYTES))) + n_trustees * (4 + trustee_bytes)

@@ -1,0 +1,147 @@
+"""A further round opens only if its ballot states the rules that will decide it."""
+
+import pytest
+
+from tests.support.drafting import EMPLOYER, Vote, contest, employee, refused, winners
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+OPEN_TIES = {"ties": "open"}
+TIE = {"Ada": 3, "Bo": 3}
+CHAIR = contest("Chair", "Ada", "Bo", rules=OPEN_TIES)
+CLERK = contest("Clerk", "Cy", "Di", rules=OPEN_TIES)
+CLERK_TIE = {"Cy": 3, "Di": 3}
+ACME = {"name": "Acme", "candidates": ["Ada", "Bo"], "at_most": 1}
+STUDENTS = {"name": "Students", "candidates": ["Di"], "at_least": 1}
+
+
+async def held(vote, *totals):
+    await vote.open()
+    return await vote.count(*totals)
+
+
+async def cause_with(vote, **change):
+    await vote.patch(**change)
+    return (await refused(vote.open())).cause
+
+
+def with_rules(drafted, **changes):
+    """A rule that is set to None is removed."""
+    rules = {rule: value for rule, value in (drafted["rules"] | changes).items() if value is not None}
+    return drafted | {"rules": rules}
+
+
+async def board_runoff(committee):
+    """Cy is elected, and two seats are open."""
+    candidates = [{"name": name, "id": name} for name in ("Ada", "Bo", "Cy", "Di", "Eve")]
+    rules = {"seats": 3, "needs": ">1/2", "terms": ["3 years", "2 years", "1 year"], "limits": [ACME, STUDENTS]}
+    first = await committee.opened(contests=[contest("Board", *candidates, rules=rules)])
+    await first.count({"Cy": 7, "Ada": 3, "Bo": 2, "Di": 1, "Eve": 1})
+    second = await first.make("/second-round")
+    [board] = await second.contests()
+    return first, second, board
+
+
+async def test_seats_terms_and_limits_stay_those_of_the_first_round(committee):
+    _, second, board = await board_runoff(committee)
+    acme, students = board["rules"]["limits"]
+    changes = [
+        ("round_seats", {"seats": None, "terms": ["2 years"]}),
+        ("round_seats", {"seats": 3, "terms": ["2 years", "1 year", "1 year"]}),
+        ("round_terms", {"terms": ["1 year", "2 years"]}),
+        ("round_terms", {"terms": None}),
+        ("round_terms", {"terms": None, "seat_names": ["2 years", "1 year"]}),
+        ("round_kind", {"things": True}),
+        ("round_limit", {"limits": [students]}),
+        ("round_limit", {"limits": [acme]}),
+        ("round_limit", {"limits": [acme | {"at_most": 2}, students]}),
+        ("round_limit", {"limits": [acme | {"candidates": acme["candidates"][:1]}, students]}),
+        ("round_limit", {"limits": [acme | {"at_least": 1}, students]}),
+        ("round_limit", {"limits": [acme, students | {"at_most": 1}]}),
+        ("round_limit", {"limits": [acme, students | {"unfilled": "release"}]}),
+    ]
+    for cause, change in changes:
+        assert await cause_with(second, contests=[with_rules(board, **change)]) == cause, change
+    await second.patch(contests=[board])
+    await second.open()
+    assert (await refused(second.post("/reissue", contests=[with_rules(board, terms=None)]))).cause == "round_terms"
+    assert winners(await second.count({"Ada": 7, "Bo": 6, "Di": 1})) == [["Cy", "Ada", "Di"]]
+
+
+async def test_a_round_may_change_whatever_takes_effect(committee):
+    _, second, board = await board_runoff(committee)
+    acme, students = board["rules"]["limits"]
+    limits = [acme, students | {"candidates": [*students["candidates"], "zed"]}]
+    board = with_rules(board, needs=">1/3", ties="decide", limits=limits)
+    candidates = [
+        own | {"details": {"Employer": "Ajax"}} if own["name"] == "Di" else own for own in board["candidates"]
+    ]
+    candidates += [{"name": "Zed", "id": "zed"}, employee("Max", "Ajax")]
+    await second.patch(contests=[board | {"text": "Council", "candidates": candidates, "details": [EMPLOYER]}])
+    assert winners(await held(second, {"Max": 7, "Di": 6, "Zed": 5})) == [["Cy", "Max", "Zed"]]
+
+
+async def test_a_round_is_prepared_again_if_another_seat_has_fallen_vacant(committee):
+    first, second, _ = await board_runoff(committee)
+    await first.post("/rulings", question=0, kind="declined", candidates=["Cy"], reason="By letter.")
+    assert (await refused(second.open())).cause == "round_seats"
+    await second.post("/cancel")
+    second = await first.make("/second-round")
+    assert winners(await held(second, {"Ada": 7, "Eve": 6, "Di": 5})) == [["Ada", "Eve", "Di"]]
+
+
+async def test_a_round_about_terms_only_orders_those_who_are_tied(committee):
+    rules = OPEN_TIES | {"seats": 3, "terms": ["3 years", "2 years", "1 year"]}
+    first = await committee.opened(contests=[contest("Board", "Ada", "Bo", "Cy", "Di", rules=rules)])
+    await first.count({"Ada": 3, "Bo": 3, "Cy": 3})
+    second = await first.make("/second-round")
+    [board] = await second.contests()
+    listed = board["candidates"]
+    cap = {"name": "Acme", "candidates": [own["id"] for own in listed], "at_most": 1}
+    for changed in (
+        board | {"candidates": listed[:2], "max_choices": 1},
+        board | {"candidates": [*listed, {"name": "Zed"}]},
+        with_rules(board, limits=[cap]),
+    ):
+        assert await cause_with(second, contests=[changed]) == "round_about_terms"
+    await second.patch(contests=[with_rules(board, seats=2, terms=["3 years", "2 years"])])
+    assert winners(await held(second, {"Cy": 7, "Bo": 3})) == [["Cy", "Bo", "Ada"]]
+
+
+@pytest.mark.parametrize("has_rule", [False, True])
+async def test_one_office_each_stays_as_in_the_first_round(committee, has_rule):
+    first = await committee.opened(contests=[CHAIR, CLERK], one_office=has_rule)
+    await first.count(TIE, CLERK_TIE)
+    second = await first.make("/second-round")
+    cause = await cause_with(second, one_office=not has_rule)
+    assert cause == ("round_drops_one_office" if has_rule else "round_adds_one_office")
+    await second.patch(one_office=has_rule)
+    await second.open()
+
+
+@pytest.mark.parametrize("has_rule", [False, True])
+async def test_a_meeting_holds_a_round_under_the_rule_of_its_first(committee, has_rule):
+    meeting = Vote(committee, await committee.meeting(one_office=has_rule))
+    first = await committee.add_vote(meeting.id, contests=[CHAIR])
+    await held(first, TIE)
+    await meeting.patch(one_office=not has_rule)
+    second = await first.make("/second-round")
+    cause = (await refused(second.open())).cause
+    assert cause == ("round_drops_one_office" if has_rule else "round_adds_one_office")
+    await meeting.patch(one_office=has_rule)
+    assert (await second.open())["one_office"] == has_rule
+
+
+async def test_a_round_keeps_the_order_of_offices_and_who_is_who(committee):
+    first = await committee.opened(contests=[CHAIR, CLERK], one_office=True)
+    await first.count(TIE, CLERK_TIE)
+    second = await first.make("/second-round", nominated=[{"name": "Zed", "question": at} for at in (0, 1)])
+    chair, clerk = await second.contests()
+    assert await cause_with(second, contests=[clerk, chair]) == "round_order"
+    joined = [
+        own | {"candidates": [own["candidates"][0] | {"person": "ada"}, *own["candidates"][1:]]}
+        for own in (chair, clerk)
+    ]
+    assert await cause_with(second, contests=joined) == "round_joins_people"
+    await second.patch(contests=[clerk | {"candidates": clerk["candidates"][:2], "max_choices": 1}, chair])
+    assert winners(await held(second, {"Cy": 7}, {"Zed": 7})) == [["Cy"], ["Zed"]]
