@@ -5,6 +5,7 @@ made by a language model. In a text `$name` stands for a value, and a line whose
 letter gets its greeting, and the organisation's name and contact, from here.
 """
 
+import re
 import tomllib
 from collections.abc import Mapping
 from functools import cache
@@ -33,6 +34,9 @@ Kind = Literal[
     "result",
     "decision",
     "issued",
+    "proxy_offered",
+    "proxy_given",
+    "proxy_held",
     "proxy_used",
     "trustee",
     "release",
@@ -111,11 +115,8 @@ def letter(
     """Raises KeyError for a missing value, TypeError for one too many."""
     if unused := values.keys() - placeholders(kind, language):
         raise TypeError(f"{language}/{kind} has no place for {', '.join(sorted(unused))}")
-    subject, organisation = _words(language)[kind]["subject"], head.organisation or head.branding.name
-    if head.title:
-        subject = word("titled", language, subject=subject, title=head.title)
-    if organisation:
-        subject = f"{organisation} \N{EN DASH} {subject}"
+    organisation = head.organisation or head.branding.name
+    subject = _subject(kind, language, organisation, head.title)
     words, member = _words(language)["words"], to.name or to.number
     is_personal = to.link_secret is not None and "link" in values
     texts = [words["greeting_by_name" if to.name else "greeting"]]
@@ -136,6 +137,22 @@ def letter(
     paragraphs = [Paragraph(lines, values) for text in texts if (lines := _lines(text, values))]
     html = as_html(paragraphs, language, subject, organisation, head.branding)
     return Letter(subject, as_text(paragraphs), html, organisation, address_within(head.contact), head.branding.logo)
+
+
+def _subject(kind: Kind, language: Language, organisation: str, title: str) -> str:
+    """It begins with the organisation's name, or with a title that already has that name."""
+    subject = _words(language)[kind]["subject"]
+    if organisation and _mentions(title, organisation):
+        return f"{title} \N{EN DASH} {subject}"
+    if title:
+        subject = word("titled", language, subject=subject, title=title)
+    return f"{organisation} \N{EN DASH} {subject}" if organisation else subject
+
+
+def _mentions(text: str, name: str) -> bool:
+    """Whether the name occurs as whole words. Chinese has no spaces between them."""
+    word_letter = r"[^\W\u3400-\u9fff]"
+    return re.search(f"(?<!{word_letter}){re.escape(name)}(?!{word_letter})", text, re.IGNORECASE) is not None
 
 
 def _lines(text: str, values: Mapping[str, str]) -> list[Template]:

@@ -1,7 +1,7 @@
 """The letters about an election: what goes into each, from the election's draft."""
 
 from collections.abc import Iterator, Sequence
-from datetime import tzinfo
+from datetime import MAXYEAR, UTC, tzinfo
 from typing import NamedTuple
 
 from babel import Locale
@@ -13,11 +13,10 @@ from ..reports.wording import option_names
 from ..voting.agenda import NO_AGENDA, Agenda
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.moment import to_time, zone_of
-from ..voting.definitions.question import Question
 from ..voting.election.branding import NO_BRANDING, Branding
-from ..voting.seating.decision import Decision
+from ..voting.scheme import DEFAULT_SCHEME, scheme_named
 from .letter import ANYBODY, Addressee, Kind, Language, Letter, Letterhead, letter, placeholders, word
-from .results import result_paragraphs
+from .results import OtherOffice, result_paragraphs
 
 PAGES = {
     "nominations": "nominate",
@@ -57,7 +56,7 @@ class Occasion(NamedTuple):
     items: Sequence[str] = ()  # and the titles of its items and votes, each with its wording below.
     why: str = ""  # It was cancelled.
     positions: Sequence[str] = ()  # For which members may nominate.
-    other_offices: Sequence[tuple[Question, Decision]] = ()  # That a further round settled too.
+    other_offices: Sequence[OtherOffice] = ()
     page: str = ""  # Where the link leads, if not to the usual page for the kind of letter.
     ends_proxies: bool = False  # It replaces an election that allowed them.
 
@@ -67,6 +66,8 @@ class Occasion(NamedTuple):
         by_hand = word("by_hand", language)
         numbered = [f"{number}. {title}" for number, title in enumerate(self.items, 1) if title]
         named = [word("named_meeting" if self.is_meeting else "named", language)] if draft.is_named else []
+        # Such a vote is confirmed after its first step, because no server knows whose ballot arrives.
+        has_two_steps = bool(scheme_named(draft.scheme or DEFAULT_SCHEME).reserving_kinds)
         known = {
             "link": f"{self.site}/{self.page or PAGES.get(kind, 'vote')}/#{self.id}",
             "description": "\n\n".join(filter(None, [*self._further_round(language), draft.description, *named])),
@@ -81,6 +82,7 @@ class Occasion(NamedTuple):
             "begins": moment(draft.opens_us, zone, language),
             "closes": moment(draft.closes_us, zone, language) or by_hand,
             "count": self._count_wait(zone, language),
+            "interrupted": word("interrupted", language) if has_two_steps else "",
             "positions": "\n".join(self.positions),
             "outcome": "\n\n".join([*self._result(kind, language), *named]),
         }
@@ -143,7 +145,10 @@ def moment(us: int, zone: tzinfo, language: Language) -> str:
     """
     if (time := to_time(us)) is None:
         return ""
-    local, locale = time.astimezone(zone), Locale.parse(LOCALES.get(language, language))
+    if time.year == MAXYEAR:  # Further east, the calendar may have ended.
+        zone = UTC
+    local = time.astimezone(zone)
+    locale = Locale.parse(LOCALES.get(language, language))
     pattern = str(get_datetime_format("full", locale)).replace("'", "")  # Its words are in quotes.
     day = format_date(local.date(), "full", locale)
     written = pattern.format(f"{local:%H:%M}", day.replace(" 1 ", " 1er ") if language == "fr" else day)

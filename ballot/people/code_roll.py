@@ -7,6 +7,7 @@ from typing import Any
 from ..client.code_file import CodeHolder, new_voter_id
 from ..client.code_keeper import CodeKeeper, ComparedRoll
 from ..client.voter import NotReady
+from ..lists.likeness import is_recognised
 from ..lists.members import Register, RollMember, differ
 from ..replay.terminal import say
 from .prompts import confirm, tell
@@ -71,7 +72,7 @@ def _merged(
     on_roll = {member.voter for member in compared.followed.members.values()}
     are_named = compared.election["way"] != "code"
     for line in listed:
-        member = register.find(line)
+        member = _holder_of(line, register, on_roll)
         if compared.election["way"] == "both" and not (line.email or (member and member.email)):
             refused.append((line, "with the way both, every voter needs an address"))
             continue
@@ -88,9 +89,19 @@ def _merged(
         elif (Decimal(member.weight), member.group) != (line.weight, line.group):
             refused.append((line, "on the roll with another weight or group: take the member off it first"))
             continue
-        elif are_named and differ(RollMember(name=member.name, email=member.email), line):
+        elif not is_recognised(member, line) or (are_named and differ(_details(member), line)):
             refused.append((line, "on the roll with another name or address: take the member off it first"))
             continue
         member.number, member.name, member.email = who
         member.postal = "\n".join(line.postal) or member.postal
     return new, refused
+
+
+def _holder_of(line: RollMember, register: Register[CodeHolder], on_roll: set[str]) -> CodeHolder | None:
+    """The file keeps those who have left, whose numbers may be somebody else's by now."""
+    listed = register.find(line, lambda known: known.voter in on_roll)
+    return listed or register.find(line, lambda known: is_recognised(known, line))
+
+
+def _details(member: CodeHolder) -> RollMember:
+    return RollMember(name=member.name, email=member.email)

@@ -11,6 +11,8 @@ from ..replay.audit.show import WAYS
 from ..replay.corrections import correction_words, period
 from ..reports.catalogue import catalogue, fraction, rounded_percent
 from ..reports.count import CountReport
+from ..reports.statements.doubts import unconfirmed_statement
+from ..reports.wording import worded
 from ..voting.counting.words import figure_of
 from ..voting.definitions.moment import zone_of
 from .named_votes import is_named, named_lines
@@ -121,7 +123,8 @@ def _vote(election: Fields, results: Results, numbered: str) -> Iterator[str]:
     else:
         which = "Online ballots" if results.get("paper") else "Ballots"
         yield f"{which}: {figures['valid']} valid, {figures['invalid']} invalid"
-        yield from [] if results["final"] else ["Provisional result: the count is not confirmed yet."]
+        if not results["final"]:
+            yield worded(catalogue("en"), unconfirmed_statement(is_disputed=results.get("disputed", False)))
         yield from _secrecy(results.get("exposed", 0), results.get("alone", 0))
         yield from _decisions(results, numbered)
     yield from _count_wait(election)

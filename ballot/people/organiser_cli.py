@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from datetime import UTC, datetime
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -195,7 +196,9 @@ def roll(election: bytes, file: Path, check: bool, replace: bool, yes: bool, **o
         replacement, done = RollReplacement(at, keeper, shown, listed.unanswered), dict[str, Any]()
         refused = listed.refused
         if replace:
-            done, members = await replacement.replace(listed.upload, yes=yes, max_removals=max_removals)
+            done, members = await replacement.replace(
+                listed.upload, yes=yes, max_removals=max_removals, are_all_distinct=listed.are_all_distinct
+            )
         else:
             members = await replacement.without_lookalikes(members, yes=yes)
             refused += len(listed.upload.members) - len(members)
@@ -328,13 +331,16 @@ def close(election: bytes, yes: bool, **options: Any) -> None:
 @organiser.command(cls=ElectionCommand)
 @election_argument
 @click.option("--csv", "as_csv", is_flag=True, help="Print all rounds of the count as CSV, for a spreadsheet.")
+@click.option("--all-counts", is_flag=True, help="With --csv, add the recounts and further rounds that decided.")
 @click.option("--wait", is_flag=True, help="Wait until the election is counted.")
 @click.option("--timeout", type=click.IntRange(0), metavar="SECONDS", help="With --wait, give up after this long.")
 @reach_options
-def results(election: bytes, as_csv: bool, wait: bool, timeout: int | None, **options: Any) -> None:
+def results(election: bytes, as_csv: bool, all_counts: bool, wait: bool, timeout: int | None, **options: Any) -> None:
     """Show who won ELECTION, and how many people voted. --json prints the outcome and every round of the count."""
     if timeout is not None and not wait:
         raise click.UsageError("--timeout needs --wait")
+    if all_counts and not as_csv:
+        raise click.UsageError("--all-counts needs --csv")
 
     async def work(at: Organiser) -> dict[str, Any]:
         if wait:
@@ -346,7 +352,7 @@ def results(election: bytes, as_csv: bool, wait: bool, timeout: int | None, **op
             await advise_on_code_file(at, election)
         return found
 
-    run(organising, work, options, result_sheet if as_csv else result_text)
+    run(organising, work, options, partial(result_sheet, all_counts=all_counts) if as_csv else result_text)
 
 
 async def _wait_for_count(at: Organiser, election: bytes, timeout_s: float) -> None:

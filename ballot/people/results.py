@@ -6,15 +6,18 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from ..reports.basis import judged
+from ..reports.basis import DecidingCount, judged
 from ..reports.catalogue import catalogue, rounded_percent
 from ..reports.count import needed_shares
 from ..reports.record import PollFacts, ResultRecord, has_shares
 from ..reports.statements import statements_of, subjects_of
-from ..reports.statements.count import counts_shares
+from ..reports.statements.count import count_title, counts_shares
+from ..reports.statements.doubts import unconfirmed_statement
 from ..reports.statements.model import ResultStatement, headline, only, without
+from ..reports.statements.names import shortened
+from ..reports.statements.rounds import turnout_statement
 from ..reports.wording import lines_of
-from ..voting.counting.outcome import QuestionOutcome, left_blank, outcomes_of, percent, with_point
+from ..voting.counting.outcome import QuestionOutcome, left_blank, outcomes_of, with_point
 from ..voting.counting.words import amount
 from ..voting.definitions.question import Question
 from ..voting.harmless import csv_file
@@ -23,7 +26,7 @@ Results = Mapping[str, Any]
 """What GET /api/elections/ID/results answers, once there is a tally."""
 
 COLUMNS = ("question", "round", "option", "votes", "elected", "percent", "of", "points", "options_beaten", "note")
-"""`of` is the whole that `percent` is a share of. The console's file has the same columns and rows."""
+"""`of` is the whole that `percent` is a share of. The console's file has the same columns, and all counts."""
 
 
 def took_part(results: Results) -> int:
@@ -44,10 +47,9 @@ def record_in(results: Results) -> ResultRecord:
 
 def result_text(results: Results) -> str:
     record = record_in(results)
-    poll = record.poll
-    lines = [f"{poll.voted} of {poll.entitled} have voted ({percent(poll.voted, poll.entitled) or 0} %)"]
+    lines = _lines([turnout_statement(record.poll)])
     if results["disputed"] or not results["final"]:
-        lines.append("DISPUTED: a server found another result." if results["disputed"] else "NOT FINAL yet.")
+        lines += _lines([unconfirmed_statement(is_disputed=results["disputed"])])
     for number, question in enumerate(record.questions):
         verdict, *details = question_lines(record, number)
         lines += ["", f"{question.text} {verdict}", *(f"  {line}" for line in details)]
@@ -64,10 +66,6 @@ def question_lines(record: ResultRecord, number: int) -> Iterator[str]:
     for count in record.deciding_counts(number):
         own = [statement for statement in details if statement.round == count.round]
         yield from _lines(without(own, "total", "trust"))
-        if count.is_recount:
-            yield "The recount that decided:"
-        elif record.decision_of(number).differs and not record.basis_of(number).counts:
-            yield "The figures before rules, rulings and further rounds:"
         yield from standing(count.question, count.outcome, has_shares=counts_shares(record, count.question))
         yield from _lines(only(own, "total", "trust"))
 
@@ -81,17 +79,19 @@ def _lines(statements: list[ResultStatement]) -> list[str]:
     return [line.replace("\n", " ") for line in lines_of(catalogue("en"), statements)]
 
 
-def result_sheet(results: Results) -> bytes:
+def result_sheet(results: Results, *, all_counts: bool = False) -> bytes:
     """Every round of every question, an option a line; then blank votes, written names, and the result in words.
 
-    Where the decision differs from the count, those who hold the seats come first, and only they are `elected`.
+    Only those who hold a seat are `elected`. They come first, unless they are exactly the winners of the count.
+    With `all_counts`, recounts and other rounds follow the signed count, with their title beside the question.
     """
     record = record_in(results)
     rows: list[dict[str, object]] = []
     for number, (subject, statements) in enumerate(subjects_of(record)):
-        note = " ".join(_lines([headline(statements), *_details(statements)]))
+        note = " ".join(_lines([headline(statements), *without(_details(statements), "caption")]))
         if number < len(record.questions):
-            own: list[dict[str, object]] = [*_rows(record, number), {"note": note}]
+            further = _further_rows(record, number) if all_counts else ()
+            own: list[dict[str, object]] = [*_rows(record, number), *further, {"note": note}]
         else:
             names = [] if record.annulled else record.unopposed[number - len(record.questions)].names
             own = [{"option": name, "elected": "yes", "note": note} for name in names] or [{"note": note}]
@@ -107,7 +107,10 @@ def standing(question: Question, outcome: QuestionOutcome, *, has_shares: bool) 
             if line.percent is None
             else f" ({rounded_percent(line.votes, deciding.whole, needed_shares(question))} % of {deciding.whole})"
         )
-        has = amount(line.votes, "shares" if has_shares and deciding.unit == "votes" else deciding.unit)
+        has = amount(
+            shortened(line.votes, max(5, outcome.decimals)),
+            "shares" if has_shares and deciding.unit == "votes" else deciding.unit,
+        )
         yield f"{names[line.option]}: {has}{share} {_grade(question, outcome.round)}".strip()
 
 
@@ -117,16 +120,26 @@ def _grade(question: Question, round_: int) -> str:
 
 
 def _rows(record: ResultRecord, number: int) -> Iterator[dict[str, object]]:
-    count = record.signed_count(number)
+    count, seats = record.signed_count(number), [] if record.annulled else record.decision_of(number).seats
+    count_stands = {seat.name for seat in seats} == set(count.winners)
+    for seat in () if count_stands else seats:
+        yield {"option": seat.name, "elected": "yes", "note": seat.term}
+    yield from _count_rows(count, count_stands=count_stands)
+
+
+def _further_rows(record: ResultRecord, number: int) -> Iterator[dict[str, object]]:
+    for count in () if record.annulled else record.further_counts(number):
+        [title] = _lines([count_title(count, record.decision_of(number))])
+        subject = f"{record.questions[number].text} \N{EN DASH} {title}"
+        yield from (row | {"question": subject} for row in _count_rows(count, count_stands=False))
+
+
+def _count_rows(count: DecidingCount, *, count_stands: bool) -> Iterator[dict[str, object]]:
     question = count.question
     result = count.result
     outcome = count.outcome
     names = question.candidates
     decimals = outcome.decimals
-    decision = record.decision_of(number)
-    count_stands = not (decision.differs or record.annulled)
-    for seat in decision.seats if decision.differs and not record.annulled else ():
-        yield {"option": seat.name, "elected": "yes", "note": seat.term}
     for stage, entry in zip(outcome.rounds, result["rounds"], strict=True):
         for line in stage.standing:
             yield {

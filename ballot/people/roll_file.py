@@ -146,6 +146,10 @@ class ListedMembers:
     def refused(self) -> int:
         return len(self.upload.refused)
 
+    @property
+    def are_all_distinct(self) -> bool:
+        return self._chosen.distinct == ALL
+
     def require_answers(self) -> None:
         """Fails the command, so that no script overlooks a member who has no vote. --distinct answers for all lines."""
         if self.unanswered and not self._chosen.distinct:

@@ -16,9 +16,10 @@ from ..ledger.format.base64url import unb64
 from ..lists.comparison import DETAILS, ChangedMember, Comparison, RollEntry, compare
 from ..lists.likeness import are_alike, unpadded
 from ..lists.members import RollMember
+from ..lists.renumbering import plan_numbers
 from ..lists.upload import Upload
 from ..replay.terminal import say
-from ..voting.identity import Identity, folded
+from ..voting.identity import Identity, are_different, folded
 from ..voting.weight import Weight, as_number, normal_weight
 from .prompts import tell
 
@@ -41,6 +42,7 @@ class RollReplacement:
         self._version, self._unanswered = 0, unanswered
         self._holders: Mapping[str, CodeHolder] = {}
         self._with_code: set[str] = set()
+        self._roll: list[RollEntry] = []
 
     async def _compare(
         self, members: Sequence[RollMember], *, has_weights: bool = False, faulty: Sequence[str] = ()
@@ -50,7 +52,8 @@ class RollReplacement:
         if self._keeper and self._shown["organiser_key"]:
             self._holders = (await self._keeper.compare(self._election)).followed.members
         self._with_code = {voter["id"] for voter in voters if voter["key"]}
-        return compare([self._entry(voter) for voter in voters], members, has_weights=has_weights, faulty=faulty)
+        self._roll = list(map(self._entry, voters))
+        return compare(self._roll, members, has_weights=has_weights, faulty=faulty)
 
     def _entry(self, voter: Mapping[str, Any]) -> RollEntry:
         holder = self._holders.get(voter["id"]) if self._is_nameless else None
@@ -81,23 +84,31 @@ class RollReplacement:
         if self._keeper:  # Otherwise the server says so. The code file must not get these lines.
             say(*_outdated(found), err=True)
             left_out = {id(member) for _, member in found.outdated}
-        doubts = [doubt for doubt in found.doubts if doubt.entry.began or not _is_partner(doubt)]
+        doubts = [doubt for doubt in found.doubts if _may_be_added_twice(doubt)]
+        numbers = {folded(entry.number) for entry in self._roll if entry.number}
         for doubt in (*(change for change in found.changed if change.is_guess), *doubts):
-            if not _is_another(doubt, yes=yes):
+            is_refused_anyway = folded(doubt.member.number) in numbers
+            if not (is_refused_anyway or _is_another(doubt, yes=yes)):
                 tell("left out: --replace corrects the roll, and --distinct names the lines that are other persons")
                 left_out.add(id(doubt.member))
                 self._unanswered.extend([] if _can_ask(yes) else [doubt.member])
         return [member for member in members if id(member) not in left_out]
 
     async def replace(
-        self, upload: Upload, *, yes: bool, max_removals: int | None = None
+        self, upload: Upload, *, yes: bool, max_removals: int | None = None, are_all_distinct: bool = False
     ) -> tuple[dict[str, int], list[RollMember]]:
-        """Returns what was done, and the new members who are left to add: those who need codes, or a long list."""
+        """Returns what was done, and the new members who are left to add: those who need codes, or a long list.
+
+        `are_all_distinct`: the lines were not marked one by one, so the mark does not hold for a mere new number.
+        """
         has_weights = any(column.role == "weight" for column in upload.columns)
         found = await self._compare(upload.members, has_weights=has_weights, faulty=upload.faulty)
+        for change in found.changed if are_all_distinct else ():
+            change.member.distinct = "name" in change.fields or "email" in change.fields
         left_out = _settle_doubts(found, yes=yes)
         self._unanswered.extend([] if _can_ask(yes) else left_out)
         accepted = self._accepted(found, yes=yes)
+        left_out += self._settle_numbers(accepted)
         if max_removals is not None and len(accepted.gone) > max_removals:
             raise NotReady(
                 f"{len(accepted.gone)} voters would be removed, more than {max_removals}. Nothing was changed"
@@ -132,6 +143,22 @@ class RollReplacement:
             changed=changed if agrees(changed, "Correct the {} changed?") else [],
             gone=gone if agrees(gone, "Take the {} gone off the roll?") else [],
         )
+
+    def _settle_numbers(self, accepted: Comparison) -> list[RollMember]:
+        """Takes out of `accepted` what needs the number of a voter who keeps it. Returns the lines concerned."""
+        gone = set(accepted.gone)
+        staying = [entry for entry in self._roll if entry not in gone]
+        ordered, kept = plan_numbers(staying, accepted.changed, on_server=not self._is_nameless)
+        refused = [member for member in accepted.new if folded(member.number) in kept]
+        accepted.new = [member for member in accepted.new if folded(member.number) not in kept]
+        for change in ordered:
+            if "number" in change.fields and folded(change.member.number) in kept:
+                refused.append(change.member)
+                del change.fields["number"]
+        accepted.changed = [change for change in ordered if change.fields]
+        reason = "this number stays with another voter, so give the line a free one"
+        say(*(f"line {member.line}: {reason}: {member}" for member in refused), err=True)
+        return refused
 
     def _possible(self, found: ChangedMember) -> ChangedMember | None:
         """What the election still lets change. It tells the rest."""
@@ -184,6 +211,12 @@ def _is_another(doubt: ChangedMember, *, yes: bool) -> bool:
     return member.distinct
 
 
+def _may_be_added_twice(doubt: ChangedMember) -> bool:
+    """In a list that only adds, another number is another person."""
+    has_other_number = are_different(unpadded(doubt.member.number), unpadded(doubt.entry.number))
+    return not has_other_number and (doubt.entry.began or not _is_partner(doubt))
+
+
 def _is_partner(doubt: ChangedMember) -> bool:
     """Whether the line has another name than the voter, and nothing but the address in common."""
     member, entry = doubt.member, doubt.entry
@@ -222,7 +255,8 @@ def _for_file(found: ChangedMember) -> dict[str, str | Weight]:
 
 def _described(found: ChangedMember) -> str:
     steps = (f"{name} {getattr(found.entry, name) or 'none'} -> {new or 'none'}" for name, new in found.fields.items())
-    return f"{found.entry}: {', '.join(steps)}{' (probably the same person)' if found.is_guess else ''}"
+    guess = f" (probably the same person; if not, give --distinct {found.member.line})" if found.is_guess else ""
+    return f"{found.entry}: {', '.join(steps)}{guess}"
 
 
 def _outdated(found: Comparison) -> Iterator[str]:

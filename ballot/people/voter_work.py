@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from hashlib import sha256
-from secrets import SystemRandom
+from secrets import SystemRandom, token_hex
 from typing import Any, NamedTuple
 
 import click
@@ -17,7 +17,7 @@ from ..client.trust import Untrusted, doubting
 from ..client.vote import TrustedElection
 from ..client.voter import NotReady
 from ..client.wallet import Secrets
-from ..ledger.format.base64url import b64, unb64
+from ..ledger.format.base64url import unb64
 from ..voting.definitions.definition import decode_definition, election_id
 from ..voting.definitions.question import Question
 from ..voting.franchise import CROWD, Franchise
@@ -99,7 +99,7 @@ async def cast(at: VoterSession, election: bytes, votes: Sequence[str], within: 
     else:
         opened = await at.election(election, to_vote=True)
         _tell_of_proxies(at)
-        answers = _choose(opened, votes, f"{b64(opened.id)} {at.voter.member or b64(at.voter.account.id)}")
+        answers = _choose(opened, votes)
         confirm(yes, "Seal and cast this ballot? It cannot be changed afterwards")
         wait_s = await _get_credential(at, opened, wait_s, casting=True)
     await _wait(opened, wait_s, "casting")
@@ -156,7 +156,7 @@ async def _wait(election: TrustedElection, most_s: float, what: str) -> None:
     await asyncio.sleep(SystemRandom().uniform(0, most_s))
 
 
-def _choose(election: TrustedElection, votes: Sequence[str], whose: str) -> list[Marks]:
+def _choose(election: TrustedElection, votes: Sequence[str]) -> list[Marks]:
     """Asks for the answers and shows them as they will be sealed. Raises AnswerError."""
     definition = election.definition
     asked = [question for question in definition.questions if question.is_for(election.group)]
@@ -172,7 +172,7 @@ def _choose(election: TrustedElection, votes: Sequence[str], whose: str) -> list
         tell(line)
     answers: list[Marks] = []
     for number, question in enumerate(asked, 1):
-        tell(f"\nQuestion {number} of {count}: " + "\n".join(show_question(question, whose=whose)))
+        tell(f"\nQuestion {number} of {count}: " + "\n".join(show_question(question, whose=token_hex())))
         place = next(at for at, other in enumerate(definition.questions) if other is question)
         if names := sorted(name for at, name in election.withdrawn if at == place):
             tell(f"     withdrawn, and cannot be elected: {', '.join(names)}")

@@ -10,7 +10,7 @@ from ..voting.counting.result_types import Result
 from ..voting.counting.traits import traits_of
 from ..voting.definitions.question import Question
 from ..voting.seating.decision import Decision
-from .decisions import last_recounts
+from .decisions import fills_vacancy, last_recounts
 from .influence import Influence
 
 
@@ -28,17 +28,43 @@ class DecidingCount(msgspec.Struct, frozen=True):
     is_recount: bool = False
     is_own: bool = True
 
+    @property
+    def winners(self) -> list[str]:
+        return [self.question.candidates[winner] for winner in self.outcome.winners]
+
 
 class Basis(msgspec.Struct, frozen=True):
     """`counts` decided a question. It is empty if this election's own tally did so alone.
 
     `paper` and `unfinished` say whether this election's paper ballots, and the votes that were begun but not cast,
     could have changed the decision. `none` and `possible` are proven, and `unknown` means that neither is.
+
+    If a recount only filled a vacancy, `before_vacancy` has the counts that gave the seats in the first place.
+    If there were several rounds, `winners` are those whom the signed count of any of them elected.
     """
 
     counts: list[DecidingCount] = []
     paper: Influence = "none"
     unfinished: Influence = "none"
+    before_vacancy: list[DecidingCount] = []
+    winners: list[str] = []
+
+
+def basis_in(decision: Decision, rounds: Sequence[DecidingCount], own: int, *, in_meeting: bool) -> Basis:
+    """From the signed counts of all `rounds`, for the round numbered `own`. A meeting shows each round by itself."""
+    signed = {
+        number: replace(count, round=number)
+        for number, count in enumerate(rounds, 1)
+        if number == own or not in_meeting
+    }
+    counts = deciding_counts(decision, signed, own)
+    seating = [recount for recount in decision.recounts if not fills_vacancy(decision, recount)]
+    earlier = deciding_counts(replace(decision, recounts=seating), signed, own)
+    return Basis(
+        counts,
+        before_vacancy=[] if earlier == counts else earlier or [signed[own]],
+        winners=[name for count in rounds for name in count.winners] if len(rounds) > 1 else [],
+    )
 
 
 def deciding_counts(decision: Decision, signed: Mapping[int, DecidingCount], own: int) -> list[DecidingCount]:

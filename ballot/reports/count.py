@@ -1,6 +1,6 @@
 """The count of one question for the minutes: its method and limits, and tables that add up."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
@@ -16,7 +16,7 @@ from ..voting.definitions.question import Question
 from ..voting.harmless import plain
 from .catalogue import Catalogue
 from .document import Cell, TableBlock, TableColumn
-from .statements.names import for_subject
+from .statements.names import for_subject, for_unit
 from .wording import option_names
 
 COLUMNS_PER_TABLE = 5
@@ -66,8 +66,37 @@ class CountReport:
         quotas = [quota for entry in self.result["rounds"] if (quota := self._votes(entry["threshold"]))]
         if not quotas or not self._traits.quota:
             return method
-        key = "minutes.quota" if quotas[0] == quotas[-1] else "minutes.quota.falling"
-        return f"{method} {words(key, first=quotas[0], last=quotas[-1])}"
+        first = self._approximately(quotas[0])
+        last = self._approximately(quotas[-1])
+        key = "minutes.quota" if first == last else "minutes.quota.falling"
+        return f"{method} {words(key, first=first, last=last)}"
+
+    def _approximately(self, votes: Decimal) -> str:
+        shown = self._rounded(votes)
+        return self.words.number(votes) if shown == votes else self.words("minutes.about", number=shown)
+
+    def _rounded(self, votes: Decimal) -> Decimal:
+        """Only a falling quota leaves more decimals than anybody reads."""
+        return round(votes, self._decimals) if self._traits.quota == "falling" else votes
+
+    @cached_property
+    def _decimals(self) -> int:
+        """Three, or as many as it takes to see who had the fewest votes whenever somebody was excluded."""
+        decimals = max(3, self.outcome.decimals)
+        for stage in self.result["rounds"]:
+            lowest = sorted(set(map(self._votes, stage["votes"].values())))[:2] if stage["eliminated"] else []
+            while len({round(votes, decimals) for votes in lowest}) < len(lowest):
+                decimals += 1
+        return decimals
+
+    def _with_rounding(self, rows: Sequence[Row]) -> list[Row]:
+        """Rounds the figures. A further row has the difference, so that each column still adds up."""
+        rounded: list[Row] = [(name, [figure and self._rounded(figure) for figure in votes]) for name, votes in rows]
+        differences: list[Decimal | None] = [
+            sum((figure - self._rounded(figure) for figure in column if figure), Decimal(0))
+            for column in zip(*(votes for _, votes in rows), strict=True)
+        ]
+        return [*rounded, (self.words("minutes.rounding"), differences)] if any(differences) else rounded
 
     def limits(self) -> Iterator[str]:
         """Without those that could never apply."""
@@ -77,17 +106,6 @@ class CountReport:
                 yield self.words("rule.at_least", number=limit.at_least, **values)
             if isinstance(limit.at_most, int) and limit.at_most < len(limit.candidates):
                 yield self.words("rule.at_most", number=limit.at_most, **values)
-
-    def below_quota(self, holders: Collection[str]) -> Iterator[str]:
-        """Those of the holders whom a transferable vote elected because no rival was left."""
-        names = [
-            self._names[option]
-            for entry in (self.result["rounds"] if self._traits.quota else ())
-            for option in entry["elected"]
-            if Decimal(entry["votes"][str(option)]) < Decimal(entry["threshold"]) and self._names[option] in holders
-        ]
-        if names:
-            yield self.words("minutes.below_quota", names=self.words.join(names))
 
     def tables(self) -> Iterator[TableBlock]:
         words, result = self.words, self.result
@@ -134,7 +152,7 @@ class CountReport:
         """In every round, each vote counts for one candidate or for nobody."""
         words, rounds = self.words, self.result["rounds"]
         idle: list[Decimal | None] = [sum(map(self._votes, entry["inactive"].values()), Decimal(0)) for entry in rounds]
-        rows = [*self._by_round(), *([(words("charts.none"), idle)] if any(idle) else [])]
+        rows = self._with_rounding([*self._by_round(), *([(words("charts.none"), idle)] if any(idle) else [])])
         labels = [words("minutes.stage", number=entry["round"]) for entry in rounds]
         labels = labels if len(rounds) > 1 or self.is_recount else [words("charts.first_preferences")]
         caption = words("minutes.stages") if any(None in votes for _, votes in rows) else ""
@@ -157,7 +175,11 @@ class CountReport:
     def _pairs(self) -> Iterator[TableBlock]:
         wins, order = self.result["pairwise"], self._order
         rows = [(self._names[a], [None if a == b else self._votes(wins[a][b]) for b in order]) for a in order]
-        return self._split([self._names[option] for option in order], rows, caption=self.words("charts.pairs"))
+        return self._split(
+            [self._names[option] for option in order],
+            rows,
+            caption=self.words(for_unit("charts.pairs", self.is_weighted)),
+        )
 
     def _by_round(self) -> list[Row]:
         rounds = [{line.option: Decimal(str(line.votes)) for line in entry.standing} for entry in self.outcome.rounds]

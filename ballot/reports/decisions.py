@@ -1,5 +1,7 @@
 """What follows from a decision: who left, which recounts decided, and which reserves are listed."""
 
+from collections.abc import Iterable
+
 from ..voting.definitions.question import Question
 from ..voting.seating.decision import Decision
 from ..voting.seating.decision_types import DEPARTURES, FurtherCount
@@ -30,3 +32,8 @@ def listed_reserves(question: Question, decision: Decision) -> list[str]:
 def last_recounts(decision: Decision) -> dict[int, FurtherCount]:
     """The one that decided in each round that was counted again, by the round's number."""
     return {recount.round: recount for recount in decision.recounts}
+
+
+def carried_motion(decisions: Iterable[Decision]) -> str | None:
+    """If a vote has carried a motion, the id of the election in which it was first put."""
+    return next((decision.rounds[0].election for decision in decisions if decision.verdict == "carried"), None)

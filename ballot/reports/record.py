@@ -3,19 +3,25 @@
 A node loads it in `projections/results.py`, a command reads it from the API, and the audit builds its own.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
 from typing import Annotated
 
 import msgspec
 from msgspec import Meta
+from msgspec.structs import replace
 
+from ..voting import tables as t
 from ..voting.counting.at_opening import OtherVerdict
 from ..voting.counting.outcome import QuestionOutcome, outcomes_of
 from ..voting.counting.result_types import CountDocument
+from ..voting.definitions.definition import decode_definition
+from ..voting.definitions.moment import to_time
 from ..voting.definitions.question import Question
+from ..voting.definitions.unopposed import vacancies_in
 from ..voting.further_rounds.standing import RoundSummary
-from ..voting.seating.decision_types import Decision, RulingKind, Seat
+from ..voting.rulings import ruling_of
+from ..voting.seating.decision_types import Decision, RoundLink, RulingKind, Seat
 from ..voting.seating.unopposed import UnopposedResult
 from .basis import Basis, DecidingCount
 
@@ -84,10 +90,16 @@ class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
     notices: Annotated[list[BallotNotice], Meta(description="They may correct a question, so show them with it.")] = []
     in_meeting: Annotated[bool, Meta(description="It is a vote of a meeting, whose roll has those present.")] = False
     unopposed: Annotated[list[UnopposedResult], Meta(description="Who is elected without a vote, after rulings.")] = []
+    vacant_seats: Annotated[
+        list[int], Meta(description="By question: the further seats of its position, for which nobody stood.")
+    ] = []
     basis: Annotated[
         list[Basis], Meta(description="By question: the deciding counts, and what could change them.")
     ] = []
     rounds: Annotated[list[list[RoundSummary]], Meta(description="By question, if it had several rounds.")] = []
+    amended: Annotated[bool, Meta(description="The meeting carried an amendment before it carried this motion.")] = (
+        False
+    )
 
     def signed_count(self, number: int) -> DecidingCount:
         """This election's own count of a question."""
@@ -98,11 +110,20 @@ class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def basis_of(self, number: int) -> Basis:
-        """Without a stated basis, nothing is known about the influence of paper ballots."""
-        return self.basis[number] if self.basis else Basis(paper="unknown")
+        """Without a stated basis, nothing is known about the influence of unverified votes."""
+        return self.basis[number] if self.basis else Basis(paper="unknown", unfinished="unknown")
 
     def deciding_counts(self, number: int) -> list[DecidingCount]:
-        return self.basis_of(number).counts or [self.signed_count(number)]
+        """The counts that gave the seats."""
+        basis = self.basis_of(number)
+        return basis.before_vacancy or basis.counts or [self.signed_count(number)]
+
+    def further_counts(self, number: int) -> list[DecidingCount]:
+        """The recounts and other rounds on which the decision rests."""
+        basis = self.basis_of(number)
+        counts = [*basis.before_vacancy, *(count for count in basis.counts if count not in basis.before_vacancy)]
+        signed = self.signed_count(number).outcome
+        return [count for count in counts if not count.is_own or count.outcome.rounds != signed.rounds]
 
     def decision_of(self, number: int) -> Decision:
         """Without a stated decision, the count decides alone."""
@@ -111,6 +132,43 @@ class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
         outcome = self.signed_count(number).outcome
         seats = [Seat(self.questions[number].candidates[winner]) for winner in outcome.winners]
         return Decision(verdict=outcome.verdict, seats=seats, open_seats=outcome.open_seats, by_lot=outcome.by_lot)
+
+
+def ruling_view(row: t.Ruling, encode_id: Callable[[bytes], str]) -> RulingView:
+    ruling = ruling_of(row)
+    taken_back = TakenBack(row.taken_back_for, encode_id(row.taken_back_by), to_time(row.taken_back_us))
+    return RulingView(
+        election=encode_id(row.election),
+        number=row.number,
+        question=row.question,
+        kind=ruling.kind,
+        candidates=list(ruling.candidates),
+        chosen=list(ruling.chosen),
+        new_vote=ruling.new_vote,
+        reason=row.reason,
+        by=encode_id(row.made_by),
+        at=to_time(row.made_us),
+        taken_back=taken_back if row.taken_back_us else None,
+    )
+
+
+def rulings_on(decisions: Sequence[Decision], rulings: Iterable[RulingView]) -> list[RulingView]:
+    """Selects the rulings on any round of these decisions, and numbers their questions like the decisions."""
+    numbers = {link: number for number, decision in enumerate(decisions) for link in decision.rounds}
+    return [
+        replace(ruling, question=numbers[link])
+        for ruling in rulings
+        if (link := RoundLink(ruling.election, ruling.question)) in numbers
+    ]
+
+
+def vacant_seats_of(draft: bytes | None, definition: bytes | None, number: int) -> int:
+    """The seats that a first round left off the ballot of this question. The log links them to it only by its text."""
+    vacancies = [vacancy for vacancy in vacancies_in(draft) if vacancy.unopposed is msgspec.UNSET]
+    if not (vacancies and definition):
+        return 0
+    text = decode_definition(definition).questions[number].text
+    return sum(vacancy.seats for vacancy in vacancies if vacancy.position == text)
 
 
 def record_of_count(questions: Sequence[Question], tally: CountDocument) -> ResultRecord:

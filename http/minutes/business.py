@@ -38,13 +38,6 @@ class Business:
         """The failed attempts at an item, and then the item itself."""
         return [*(attempt for attempt in self.items if self.replaced_by.get(attempt) == name), name]
 
-    def has_carried_amendment(self, name: str) -> bool:
-        """Whether an amendment to this motion was carried before the vote on it."""
-        before = list(self.held)[: list(self.held).index(name)]
-        results = [self.held[vote].results for vote in before if self.amends.get(vote) == name]
-        decisions = [decision for result in results if not result.annulled for decision in result.decision or ()]
-        return any(decision.verdict == "carried" for decision in decisions)
-
     def _repeated_by(self, name: str) -> list[str]:
         chain = [name]
         while (earlier := self.repeats.get(chain[-1])) and earlier not in chain:

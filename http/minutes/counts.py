@@ -7,10 +7,10 @@ from msgspec.structs import replace
 from ...reports.basis import DecidingCount, as_recounted
 from ...reports.catalogue import Catalogue
 from ...reports.count import CountReport
-from ...reports.decisions import departed, fills_vacancy
+from ...reports.decisions import fills_vacancy
 from ...reports.document import Block, HeadingBlock, paragraph
 from ...reports.statements.count import count_statements, counts_shares
-from ...reports.statements.decision import explanations
+from ...reports.statements.minutes import before_departure
 from ...reports.statements.model import only
 from ...reports.wording import worded
 from ...voting.seating.decision import Decision
@@ -57,8 +57,7 @@ def other_counts(words: Catalogue, votes: Iterable[VoteRecord]) -> Iterator[Bloc
 
 def _history(words: Catalogue, vote: VoteRecord, number: int, decision: Decision) -> Iterator[Block]:
     """The other counts, and the result before somebody left if the present decision no longer explains it."""
-    ordinal, earlier = round_number(vote, decision), vote.before_departures[number] if vote.before_departures else None
-    holders = [seat.name for seat in earlier.seats if seat.round == ordinal] if earlier else []
+    ordinal = round_number(vote, decision)
     recounts = [recount for recount in decision.recounts if recount.round == ordinal]
     shown = seating_recount(vote, number)
     if own_count(vote, number, shown).is_recount:
@@ -68,12 +67,8 @@ def _history(words: Catalogue, vote: VoteRecord, number: int, decision: Decision
         if recount != shown and recount.result and recount.without:
             yield from paragraph(words("decision.recount", names=words.join(recount.without)))
             yield from _count(words, vote, number, recount)
-    if not (earlier and holders and departed(decision)):
-        return
-    is_explained = earlier.recounts == decision.recounts and set(earlier.passed_over) <= set(decision.passed_over)
-    if len(departed(decision)) > 1 or not is_explained:
-        held = words("minutes.before", name=departed(decision)[0], names=words.join(holders))
-        yield from paragraph(held, worded(words, *explanations(None, replace(earlier, rounds=[], recounts=[]))))
+    if vote.before_departures and (earlier := vote.before_departures[number]):
+        yield from paragraph(worded(words, *before_departure(earlier, decision, ordinal)))
 
 
 def _count(words: Catalogue, vote: VoteRecord, number: int, recount: FurtherCount | None) -> Iterator[Block]:

@@ -48,21 +48,14 @@ class MeetingSheet(MinutesSheet):
         for name in self._held.keys() & self._business.replaced_by:
             self.labels[name] = words("minutes.attempt", title=self.labels[name])
 
-    def is_amended(self, vote: VoteRecord, number: int) -> bool:
-        """A correction at the desk is no amendment. The minutes show both wordings anyway."""
-        if super().is_amended(vote, number):
-            return True
-        first = vote.results.decision[number].rounds[0] if vote.results.decision else None
-        if first and first.election != vote.id:
-            return self.is_amended(self._held[first.election], first.question)
-        return self._business.has_carried_amendment(vote.id)
-
     def document(self) -> MinutesDocument:
         words = self.words
         convened = [TextBlock(words("minutes.convened"))] if self.record.remarks.duly_convened else []
         body = [
             *self.summary(self._decided(), self._undecided()),
+            *self._missed_quorum(),
             *self.section("minutes.meeting", [self._facts(), *convened]),
+            *self.nominations(),
             *chain.from_iterable(map(self._item, self._business.agenda)),
             *self.section("minutes.corrected.list", self._changes_of_list()),
         ]
@@ -77,6 +70,15 @@ class MeetingSheet(MinutesSheet):
         ]
         participation = self.section("minutes.annex.participation", counted)
         return self.assemble(body, lines, [*attempts, *participation, *self.section("minutes.annex.present", people)])
+
+    def _missed_quorum(self) -> Iterator[Block]:
+        """Each vote states its own quorum, but a meeting may also end without any, or fill offices without one."""
+        view = self._meeting.view
+        came = self._meeting.total_attendance
+        had_quorum = any(vote.presence and vote.presence.has_quorum for vote in self.record.votes)
+        if view.ended_at and came and came.needed and not came.has_quorum and not had_quorum:
+            needed = "minutes.quorum.votes" if view.quorum_by == "weight" else "minutes.quorum.members"
+            yield from paragraph(self.words("minutes.inquorate"), self.words(needed, count=came.needed), style="notice")
 
     def _failed_attempts(self) -> Iterator[Block]:
         for name, vote in self._held.items():
@@ -137,7 +139,7 @@ class MeetingSheet(MinutesSheet):
             ("minutes.attended.proxy", words.number(len(came - in_person)) if came - in_person else None),
             ("minutes.represented", self.share(float(present), weight) if came and weight != members else None),
             ("minutes.code_file", words("minutes.code_file.lost", time=self.dated(lost_at)) if lost_at else None),
-            *self.election_facts(),
+            self.one_office(),
             self.attachments(),
         )
 
@@ -158,8 +160,9 @@ class MeetingSheet(MinutesSheet):
                 yield HeadingBlock(self.words("minutes.main_vote", number=number), 2)
             if name in self._held:
                 yield from self._vote(self._held[name])
-            elif settled := self.unopposed(name):
-                yield from (TextBlock(self.unopposed_verdict(seats), "decision") for seats in settled)
+                yield from self._positions(name)
+            elif self.unopposed(name):
+                yield from self._positions(name)
             elif self._items[name].is_vote:
                 yield TextBlock(self._why_not_held(name))
             elif self._items[name] not in self._details.items:
@@ -168,6 +171,14 @@ class MeetingSheet(MinutesSheet):
                 yield from self.rulings_on_unopposed(vote) if vote.id == name else ()
             for attempt in self._business.attempts(name):
                 yield from note(self.record.remarks.after.get(attempt, ""))
+
+    def _positions(self, name: str) -> Iterator[Block]:
+        """Those of an item that needed no vote. Each has a heading, unless the item is about nothing else."""
+        positions = self.unopposed(name)
+        for seats in positions:
+            if name in self._held or len(positions) > 1 or seats.position not in self._items[name].title:
+                yield HeadingBlock(seats.position, 2)
+            yield TextBlock(self.unopposed_verdict(seats), "decision")
 
     def _introduction(self, name: str) -> Iterator[Block]:
         yield from paragraph(self._items[name].text, style="quote")

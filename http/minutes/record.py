@@ -1,6 +1,5 @@
 """Reads everything that the minutes state. Names, notes and remarks are read only for the committee."""
 
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -9,7 +8,7 @@ from falcon.asgi import Request
 
 from ...ledger.format.base64url import b64, unb64
 from ...mail.letter import word
-from ...projections import agenda, decisions, franchises, meetings, nominations, paper, queries
+from ...projections import agenda, decisions, franchises, meetings, paper, queries
 from ...projections.branding import current_branding
 from ...projections.erased import has_erasures
 from ...projections.remarks import newest_remarks
@@ -32,11 +31,12 @@ from ..views.agenda import ExclusionView, exclusion_list, notes_view
 from ..views.attendance import PeriodView, period_list
 from ..views.committee import PersonView, committee_view, person_view
 from ..views.elections import ElectionView, election_view
-from ..views.meetings import MeetingView
+from ..views.meetings import MeetingView, total_attendance
 from ..views.members import member_cell, member_views
 from ..views.minutes import minutes_view, representations
 from ..views.proxies import CommitteeProxyList
 from ..views.results import ResultsView, results_of, time_of_entry
+from .nominations import PositionNominations, read_nominations
 
 
 @dataclass(frozen=True)
@@ -91,6 +91,7 @@ class MeetingRecord:
     names: Mapping[str, str] = field(default_factory=dict)
     tellers: Sequence[str] = ()
     newest: Mapping[str, str] = field(default_factory=dict)
+    total_attendance: Presence | None = None
 
 
 @dataclass(frozen=True)
@@ -111,7 +112,7 @@ class MinutesRecord:
     without_vote: Sequence[VoteRecord] = ()
     unasked: int = 0
     finished_at: datetime | None = None
-    nominations: Counter[str] = field(default_factory=Counter)  # By their states.
+    nominations: Sequence[PositionNominations] = ()
     shares: Weight = 0
     has_erasures: bool = False
 
@@ -134,7 +135,7 @@ async def read_record(services: Services, req: Request, user: bytes, election: b
     return replace(
         record,
         votes=[await _with_names(services, user, vote, record.meeting) for vote in record.votes],
-        nominations=Counter(nomination.state for nomination in await services.ask(nominations.of, bytes(shown.id))),
+        nominations=await services.ask(read_nominations, services.private, bytes(shown.id)),
         remarks=(await services.ask(newest_remarks, services.private, bytes(shown.id)))[0],
         proxies=await committee_proxy_list(services, user, bytes(shown.id)) if has_proxies else None,
     )
@@ -187,9 +188,10 @@ async def _vote(services: Services, user: bytes, election: bytes) -> VoteRecord:
 async def _meeting(services: Services, req: Request, user: bytes, election: bytes) -> MinutesRecord:
     minutes = await minutes_view(services, req, user, election)
     view, adjournments = minutes.meeting, await services.ask(agenda.adjournments, election)
-    written_at = (await services.ask(meeting_row, election)).written_at
-    written = await services.ask(agenda.agenda_at, services.private, written_at)
-    meeting = MeetingRecord(view, minutes.attended, written, adjournments=adjournments)
+    stored = await services.ask(meeting_row, election)
+    written = await services.ask(agenda.agenda_at, services.private, stored.written_at)
+    came = await services.ask(total_attendance, stored)
+    meeting = MeetingRecord(view, minutes.attended, written, adjournments=adjournments, total_attendance=came)
     shown = {vote.id: vote for vote in view.votes}
     votes = [
         VoteRecord(shown[held.id], held.results, held.by_proxy, held.presence, represented=held.represented)

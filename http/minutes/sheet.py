@@ -22,12 +22,15 @@ from ...reports.document import (
 from ...reports.influence import Influence
 from ...reports.statements import statements_of
 from ...reports.statements.decision import unopposed_statement
+from ...reports.statements.doubts import effect_of
 from ...reports.statements.model import only
-from ...reports.wording import worded
+from ...reports.wording import value_text, worded
 from ...voting.scheme import is_named_vote
 from ...voting.seating.unopposed import UnopposedResult
 from ..actions.scheme import actions_of
 from .counts import other_counts, round_number
+from .nominations import nomination_table
+from .offices import keeps_one_office
 from .people import proxy_table
 from .record import MinutesRecord, VoteRecord
 from .roll_calls import NamedQuestion, roll_call_tables
@@ -103,8 +106,7 @@ class MinutesSheet(VoteWriter):
         held, found = {vote.election.id: vote for vote in (*self.record.votes, *self.record.without_vote)}, []
         for election in self.record.meeting.view.votes if self.record.meeting else [self.record.election]:
             is_annulled = any(correction.kind == "annulled" for correction in election.corrections)
-            is_void = self.record.meeting and election.eid and (is_annulled or election.status == "cancelled")
-            if vote_id in ("", b64(election.id)) and not is_void:
+            if vote_id in ("", b64(election.id)) and not is_annulled:
                 found += held[election.id].results.unopposed if election.id in held else []
         return found
 
@@ -142,13 +144,12 @@ class MinutesSheet(VoteWriter):
         begun = [(held.id, at) for held in self.record.votes for at in first_rounds_in(held)]
         return str(begun.index((first.election, first.question)) + 1)
 
-    def election_facts(self) -> Iterator[Fact]:
-        """The nominations, and the rule that spans the questions."""
-        if states := self.record.nominations:
-            counts = {state: states[state] for state in ("accepted", "rejected", "withdrawn")}
-            yield "minutes.nominations", self.words("minutes.nominations.states", **counts)
-        if any(vote.election.one_office for vote in self.record.votes):
-            yield "minutes.offices", self.words("rule.one_office")
+    def nominations(self) -> list[Block]:
+        return self.section("minutes.nominations", nomination_table(self.words, self.record.nominations))
+
+    def one_office(self) -> Fact:
+        applies = keeps_one_office(self.record, self.unopposed())
+        return "minutes.offices", self.words("rule.one_office") if applies else None
 
     def rulings_on_unopposed(self, vote: VoteRecord) -> Iterator[Block]:
         for number, seats in enumerate(vote.results.unopposed, len(vote.results.questions)):
@@ -180,6 +181,7 @@ class MinutesSheet(VoteWriter):
             trust = " ".join(words(ONLY_KEY.get(key, key) if len(holders) == 1 else key) for key in messages)
             concerned = words.join(dict.fromkeys(self.number(vote) for vote in votes if vote.election.scheme == scheme))
             yield TextBlock(words("minutes.trust", votes=concerned, text=trust) if len(schemes) > 1 else trust)
+        yield TextBlock(words("minutes.trust.more", link=f"{self.record.site}/help/guide/limits"))
         has_keys = not all(map(is_named_vote, schemes))
         yield self.facts(
             ("minutes.way", words(f"minutes.way.{way}")),
@@ -207,19 +209,19 @@ class MinutesSheet(VoteWriter):
             yield "minutes.count", words("minutes.count.time" if time else "minutes.count.organiser", time=time)
         if results.paper:
             entered = self._entered_by(vote)
-            influence = self._influence({basis.paper for basis in results.basis}, "charts.paper.cannot")
+            influence = self._influence({basis.paper for basis in results.basis})
             sentences = [entered, words("minutes.tellers.trust"), influence]
             yield "charts.paper.label", " ".join(filter(None, sentences))
         if any(warning.cause in ("repeat", "second_round") for warning in results.secrecy):
             yield "minutes.secrecy", words("minutes.exposed.repeat")
         if results.accounting.silent and (found := {basis.unfinished for basis in results.basis}):
-            yield "minutes.unfinished.label", self._influence(found, "minutes.unfinished.harmless")
+            yield "minutes.unfinished.label", self._influence(found)
 
-    def _influence(self, found: set[Influence], harmless: str) -> str:
+    def _influence(self, found: set[Influence]) -> str:
         """What could have changed a decision is said beside that decision."""
-        return (
-            "" if "possible" in found else self.words("minutes.influence.unknown" if "unknown" in found else harmless)
-        )
+        if "possible" in found:
+            return ""
+        return value_text(self.words, effect_of("unknown" if "unknown" in found else "none"))
 
 
 class UnopposedSheet(MinutesSheet):
@@ -228,7 +230,8 @@ class UnopposedSheet(MinutesSheet):
     def document(self) -> MinutesDocument:
         self.title = self.record.election.title
         signatories = [SignatureLine(self.words(f"minutes.{role}")) for role in ("officer", "secretary")]
-        return self.assemble([*self.summary([]), *self.rulings_on_unopposed(self.record.without_vote[0])], signatories)
+        body = [*self.summary([]), *self.nominations(), *self.rulings_on_unopposed(self.record.without_vote[0])]
+        return self.assemble(body, signatories)
 
     def _technical_annex(self) -> Iterator[Block]:
         return iter(())
@@ -258,12 +261,13 @@ class ElectionSheet(MinutesSheet):
             ("minutes.shares", words.number(self.record.shares) if first.results.poll.has_shares else None),
             ("minutes.ballot", self.secrecy(first)),
             ("minutes.tellers", next(iter(first.tellers), None)),
-            *self.election_facts(),
+            self.one_office(),
             self.attachments(),
         )
         body = [
             *self.summary(questions),
             *self.section("minutes.vote.first" if len(self.record.votes) > 1 else "minutes.vote", [facts]),
+            *self.nominations(),
             *chain.from_iterable(self._question(*asked) for asked in questions),
             *self.rulings_on_unopposed(first),
             *self.section("corrected", self._corrections()),

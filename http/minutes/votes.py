@@ -3,23 +3,21 @@
 from collections.abc import Iterator
 from datetime import datetime
 
-from babel.dates import format_date
+from babel.dates import format_date, get_timezone_name
 from msgspec.structs import replace
 
-from ...reports.basis import moved_up
 from ...reports.catalogue import Catalogue, fraction
-from ...reports.decisions import last_recounts
 from ...reports.document import Block, TextBlock, paragraph
 from ...reports.record import RulingView
 from ...reports.statements import statements_of
 from ...reports.statements.count import count_statements
-from ...reports.statements.decision import interim_statement, ruling_statement
+from ...reports.statements.decision import ruling_statement
+from ...reports.statements.doubts import unconfirmed_statement
+from ...reports.statements.minutes import interim_statement, table_statements
 from ...reports.statements.model import only
 from ...reports.statements.rounds import as_withdrawal
 from ...reports.wording import lines_of, worded
 from ...voting.anonymity import Exposure
-from ...voting.counting.conditions import conditions_of
-from ...voting.counting.traits import traits_of
 from ...voting.definitions.moment import from_time, zone_of
 from ...voting.scheme import is_named_vote
 from ..views.corrections import CorrectionView
@@ -42,7 +40,12 @@ class VoteWriter:
         local = time.astimezone(self._zone)
         day = format_date(local.date(), "long", self.words.locale)
         day = day.replace("1 ", "1er ", 1) if (self.words.language, local.day) == ("fr", 1) else day
-        return self.words("minutes.time", day=day, time=f"{local:%H:%M}", zone=local.tzname() or "")
+        return self.words("minutes.time", day=day, time=f"{local:%H:%M}", zone=self._zone_name(local))
+
+    def _zone_name(self, local: datetime) -> str:
+        """The language's own abbreviation if it has one, such as the German MEZ for CET."""
+        name = get_timezone_name(local, "short", locale=self.words.locale)
+        return name if name.isalpha() and name.isupper() else local.tzname() or ""
 
     def clock(self, time: datetime | None) -> str:
         """On the day that the meeting began, the time alone."""
@@ -129,7 +132,7 @@ class VoteWriter:
             return
         yield words("minutes.present", present=presence.present, members=presence.members)
         if vote.represented:
-            yield words("minutes.present.how", own=presence.present - vote.represented, represented=vote.represented)
+            yield words("minutes.present.how", represented=vote.represented)
         is_weighted = (presence.present_weight, presence.members_weight) != (presence.present, presence.members)
         by_weight = is_weighted and self.record.meeting.view.quorum_by == "weight"
         if is_weighted:
@@ -155,13 +158,7 @@ class VoteWriter:
         statements = only(statements_of(vote.results, number), "decision", "next")
         if not statements:
             return [self.words("minutes.vote.cancelled" if vote.results.status == "cancelled" else "minutes.uncounted")]
-        if statements[0].key == "charts.verdict.carried" and self.is_amended(vote, number):
-            statements[0] = replace(statements[0], key="minutes.carried.amended")
         return lines_of(self.words, statements)
-
-    def is_amended(self, vote: VoteRecord, number: int) -> bool:
-        """Whether the wording that was decided on is not the one that was first moved."""
-        return len({(held.text, held.full_text) for held in vote.results.rounds[number]}) > 1
 
     def warnings(self, vote: VoteRecord, number: int) -> Iterator[str]:
         """The caveats that could change the decision. All others are in the annex."""
@@ -169,7 +166,7 @@ class VoteWriter:
         if results.outcome is None or results.annulled:
             return
         if not results.final:
-            yield words("charts.disputed" if results.disputed else "charts.notyet")
+            yield worded(words, unconfirmed_statement(is_disputed=results.disputed))
         yield from lines_of(words, only(statements_of(results, number), "doubt"))
 
     def decision_and_count(self, vote: VoteRecord, number: int) -> Iterator[Block]:
@@ -182,7 +179,6 @@ class VoteWriter:
             return
         decision = results.decision_of(number)
         count = own_count(vote, number, seating_recount(vote, number))
-        winners = [seat.name for seat in decision.seats if seat.round == count.round and not seat.replaces]
         for change in only(statements_of(results, number), "change"):
             if change.values["number"] == count.round:
                 yield TextBlock(worded(words, change))
@@ -190,21 +186,17 @@ class VoteWriter:
             yield TextBlock(verdict, "decision")
             yield from paragraph(*reasons)
         else:
-            yield TextBlock(worded(words, interim_statement(count, winners)))
-        statements = [] if results.annulled else count_statements(results, number, count)
-        moved = moved_up(decision, count.round, count.question, results.tally["questions"][number])
-        successors = words("minutes.moved_up", names=words.join(moved)) if moved and not results.annulled else ""
-        yield from paragraph(successors, worded(words, *only(statements, "reason")))
+            yield TextBlock(worded(words, interim_statement(count, decision)))
+        statements = []
+        if not results.annulled:
+            statements = [*table_statements(results, number, count), *count_statements(results, number, count)]
+        yield from paragraph(worded(words, *only(statements, "reason")))
         doubted = {statement.topic for statement in only(statements, "warning")}  # A warning comes with its figures.
         yield from paragraph(*self.warnings(vote, number), worded(words, *only(statements, *doubted)))
         report = count_report(words, vote, count)
-        method = [report.method()]
-        if count.round > 1 and traits_of(count.question.method).ticks and not conditions_of(count.question):
-            method.append(words("minutes.round.most"))
-        if seating_recount(vote, number) != last_recounts(decision).get(count.round):
-            method.append(words("minutes.vacancy"))
-        method += [*report.below_quota([] if results.annulled else winners), *report.limits()]
-        yield from paragraph(*method, worded(words, *only(statements, "method")), style="detail")
+        yield from paragraph(
+            report.method(), *report.limits(), worded(words, *only(statements, "method")), style="detail"
+        )
         yield from report.tables()
         yield from self.rulings(vote, number)
 

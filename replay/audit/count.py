@@ -54,8 +54,8 @@ class Recount:
         count = Count(definition, row.eid, election.scheme.lot)
         for ballot in ballots:
             count.add(ballot)
-        self.document = made = count.document(roll, self._paper(), self._withdrawn())
-        self.answers = count.answers(self._paper())
+        self.document = made = count.document(roll, self.entered_paper(), self._withdrawn())
+        self.answers = count.answers(self.entered_paper())
         self.outcomes = _outcomes(definition, made)
         election.scheme.counted(made)
         if row.tally_at and made != row.tally:
@@ -70,7 +70,7 @@ class Recount:
                 found.setdefault(row.question, set()).add(row.option)
         return found
 
-    def _paper(self) -> EnteredPaper | None:
+    def entered_paper(self) -> EnteredPaper | None:
         entered = self._state.tables.get(t.PaperBallots, self._election.election)
         return (
             EnteredPaper(entered.document, entered.entered_us) if entered and self._election.row.paper_final else None

@@ -10,6 +10,7 @@ from ...voting.election.roll import franchise_of
 from ...voting.further_rounds.round_changes import ComparedRoll, RollLine
 from ...voting.further_rounds.rounds import Chain, CountedRound, chained
 from ...voting.further_rounds.standing import ContestStanding, corrected_decision, standings
+from ...voting.life_cycle import CANCELLED
 from ...voting.presence import Headcount, is_quorate
 from ...voting.rounds import OpenedRound
 from ...voting.rulings import in_force, ruling_of
@@ -50,7 +51,7 @@ def with_decision(report: ElectionReport, questions: list[ContestStanding] | Non
 
 def _round(state: AuditState, opened: OpenedRound, recount: Recount) -> CountedRound:
     election = state.elections[opened.row.election]
-    counted = opened.counted(_rulings(state, election), bytes.hex, recount.document)
+    counted = opened.counted(rulings_of(state, election), bytes.hex, recount.document)
     is_void = bool(election.definition.needs_quorum) and has_quorum(state, election) is False
     return replace(counted, lacks_quorum=is_void, ballots=recount.answers)
 
@@ -80,15 +81,15 @@ def has_quorum(state: AuditState, election: AuditedElection) -> bool | None:
     return is_quorate(election.definition, roll, meeting.quorum, "weight" if meeting.quorum_by == "weight" else "heads")
 
 
-def _rulings(state: AuditState, election: AuditedElection) -> list[t.Ruling]:
+def rulings_of(state: AuditState, election: AuditedElection) -> list[t.Ruling]:
     rows = (state.tables.get(t.Ruling, election.election, number + 1) for number in range(election.row.rulings))
     return [row for row in rows if row]
 
 
 def unopposed_in(state: AuditState, election: AuditedElection) -> list[UnopposedResult]:
-    if not election.row.eid:
+    if not election.row.eid or election.row.status is CANCELLED:
         return []
-    definition, rulings = election.definition, [ruling for _, ruling in in_force(_rulings(state, election))]
+    definition, rulings = election.definition, [ruling for _, ruling in in_force(rulings_of(state, election))]
     return decide_unopposed(
         election.election.hex(),
         len(definition.questions),
@@ -100,7 +101,7 @@ def unopposed_in(state: AuditState, election: AuditedElection) -> list[Unopposed
 
 def ruling_reports(state: AuditState, election: AuditedElection) -> list[RulingReport]:
     reports = []
-    for row in _rulings(state, election):
+    for row in rulings_of(state, election):
         ruling = ruling_of(row)
         names = list(ruling.candidates), list(ruling.chosen)
         reports.append(

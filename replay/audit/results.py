@@ -1,60 +1,46 @@
 """Builds the record of a result from the audit's own count, so that it is stated as everywhere else."""
 
-from collections.abc import Mapping
-from dataclasses import asdict, replace
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 import msgspec
 
-from ...reports.basis import Basis, DecidingCount, deciding_counts
+from ...reports.basis import Basis, basis_in
 from ...reports.catalogue import catalogue
-from ...reports.record import ResultRecord, RulingView, record_of_count
+from ...reports.decisions import carried_motion
+from ...reports.record import (
+    PollFacts,
+    ResultRecord,
+    RulingView,
+    record_of_count,
+    ruling_view,
+    rulings_on,
+    vacant_seats_of,
+)
 from ...reports.statements import statements_of
 from ...reports.statements.model import headline
+from ...reports.unverified import UnverifiedVotes
 from ...reports.wording import worded
+from ...voting import tables as t
 from ...voting.counting.at_opening import OtherVerdict
-from ...voting.seating.decision import Decision
+from ...voting.election.roll import franchise_of
+from ...voting.seating.decision_types import RoundLink
+from ...voting.vote_links import amendments_before
 from .count import Recount
-from .decisions import has_quorum
-from .report import ElectionReport, RulingReport
-from .state import AuditState
+from .decisions import has_quorum, rulings_of
+from .report import ElectionReport
+from .state import AuditedElection, AuditState
 
 
-def with_result(state: AuditState, report: ElectionReport, recounts: Mapping[bytes, Recount]) -> ElectionReport:
-    if not report.recounted:
-        return report
+def with_results(
+    state: AuditState, reports: Sequence[ElectionReport], recounts: Mapping[bytes, Recount]
+) -> list[ElectionReport]:
+    records = _Records(state, reports, recounts)
+    return [_with_result(report, records.of(report)) if report.recounted else report for report in reports]
 
-    def counted(election: str) -> ResultRecord:
-        name = bytes.fromhex(election)
-        return record_of_count(state.elections[name].definition.questions, msgspec.json.decode(recounts[name].document))
 
-    def basis(decision: Decision) -> Basis:
-        """A meeting shows each of its rounds by itself."""
-        signed: dict[int, DecidingCount] = {}
-        for ordinal, link in enumerate(decision.rounds, 1):
-            if link.election == report.election or not in_meeting:
-                count = (own if link.election == report.election else counted(link.election)).signed_count(
-                    link.question
-                )
-                signed[ordinal] = msgspec.structs.replace(count, round=ordinal)
-        ordinal = [link.election for link in decision.rounds].index(report.election) + 1
-        return Basis(deciding_counts(decision, signed, ordinal), paper="unknown")
-
-    own = counted(report.election)
-    election = state.elections[bytes.fromhex(report.election)]
-    in_meeting = bool(election.row.meeting)
-    others = {other.question: msgspec.convert(other, OtherVerdict, from_attributes=True) for other in report.at_opening}
-    record = msgspec.structs.replace(
-        own,
-        poll=msgspec.structs.replace(own.poll, has_quorum=has_quorum(state, election)),
-        rulings=[_ruling_view(report.election, number, ruling) for number, ruling in enumerate(report.rulings, 1)],
-        at_opening=[others.get(number) for number in range(len(own.questions))],
-        annulled=next((correction.text for correction in report.corrections if correction.kind == "annulled"), None),
-        decision=list(report.decision or ()) or None,
-        in_meeting=in_meeting,
-        unopposed=list(report.unopposed) if report.status == "tallied" else [],
-        basis=[basis(decision) for decision in report.decision or ()],
-        rounds=[list(rounds) for rounds in report.rounds],
-    )
+def _with_result(report: ElectionReport, record: ResultRecord) -> ElectionReport:
     outcomes = [
         replace(outcome, headline=worded(catalogue("en"), headline(statements_of(record, number))))
         for number, outcome in enumerate(report.outcomes)
@@ -62,8 +48,96 @@ def with_result(state: AuditState, report: ElectionReport, recounts: Mapping[byt
     return replace(report, result=record, outcomes=outcomes)
 
 
-def _ruling_view(election: str, number: int, ruling: RulingReport) -> RulingView:
-    """Statements need neither who ruled nor when."""
-    taken_back = {"reason": ruling.taken_back, "by": "", "at": None} if ruling.taken_back else None
-    fields = {"election": election, "number": number, "by": "", "at": None, "taken_back": taken_back}
-    return msgspec.convert(asdict(ruling) | fields, RulingView)
+def _annulment(report: ElectionReport) -> str | None:
+    return next((correction.text for correction in report.corrections if correction.kind == "annulled"), None)
+
+
+class _Records:
+    """A record also draws on the election's other rounds, and on the amendments to it."""
+
+    def __init__(self, state: AuditState, reports: Sequence[ElectionReport], recounts: Mapping[bytes, Recount]) -> None:
+        self._state = state
+        self._recounts = recounts
+        self._reports = {report.election: report for report in reports}
+        self._counts = {
+            name.hex(): record_of_count(
+                state.elections[name].definition.questions, msgspec.json.decode(recount.document)
+            )
+            for name, recount in recounts.items()
+            if recount.document
+        }
+        self._openings: dict[bytes, dict[bytes, int]] = {}
+        for row in (election.row for election in state.elections.values()):
+            self._openings.setdefault(row.meeting, {})[row.election] = row.opened_at
+
+    def of(self, report: ElectionReport) -> ResultRecord:
+        counted = self._counts[report.election]
+        election = self._election(report.election)
+        others = {
+            other.question: msgspec.convert(other, OtherVerdict, from_attributes=True) for other in report.at_opening
+        }
+        poll = PollFacts(
+            entitled=report.accounting.roll,
+            voted=report.accounting.cast + election.row.voted_offline,
+            unfinished=max(0, report.accounting.silent),
+            has_shares=counted.poll.has_shares,
+            is_named=report.named,
+            has_quorum=has_quorum(self._state, election),
+        )
+        return msgspec.structs.replace(
+            counted,
+            poll=poll,
+            rulings=self._rulings(report),
+            at_opening=[others.get(number) for number in range(len(counted.questions))],
+            annulled=_annulment(report),
+            amended=self._is_amended(report),
+            decision=list(report.decision or ()) or None,
+            in_meeting=bool(election.row.meeting),
+            unopposed=list(report.unopposed) if report.status == "tallied" else [],
+            vacant_seats=[self._vacant_seats(decision.rounds[0]) for decision in report.decision or ()],
+            basis=self._bases(report, poll.unfinished),
+            rounds=[list(rounds) for rounds in report.rounds],
+        )
+
+    def _election(self, name: str) -> AuditedElection:
+        return self._state.elections[bytes.fromhex(name)]
+
+    def _vacant_seats(self, first: RoundLink) -> int:
+        row = self._election(first.election).row
+        return vacant_seats_of(row.draft, row.definition, first.question)
+
+    def _rulings(self, report: ElectionReport) -> list[RulingView]:
+        decisions = [*(report.decision or ()), *(position.decision for position in report.unopposed)]
+        rounds = {link.election for decision in decisions for link in decision.rounds}
+        rows = [row for name in rounds for row in rulings_of(self._state, self._election(name))]
+        return rulings_on(decisions, (ruling_view(row, bytes.hex) for row in sorted(rows, key=lambda row: row.made_at)))
+
+    def _is_amended(self, report: ElectionReport) -> bool:
+        meeting = self._election(report.election).row.meeting
+        if not (meeting and (motion := carried_motion(report.decision or ()))):
+            return False
+        amendments = (
+            self._reports[name.hex()] for name in amendments_before(self._openings[meeting], bytes.fromhex(motion))
+        )
+        return any(carried_motion(amendment.decision or ()) and not _annulment(amendment) for amendment in amendments)
+
+    def _bases(self, report: ElectionReport, silent: int) -> list[Basis]:
+        election = self._election(report.election)
+        row = election.row
+        bases = []
+        for decision in report.decision or ():
+            rounds = [self._counts[link.election].signed_count(link.question) for link in decision.rounds]
+            own = [link.election for link in decision.rounds].index(report.election) + 1
+            bases.append(basis_in(decision, rounds, own, in_meeting=bool(row.meeting)))
+        tally = self._counts[report.election].tally
+        if not (report.decision and tally and (silent or report.paper)):
+            return bases
+        tables = self._state.tables
+        began = tables.under(t.Participation, row.eid) if silent else ()
+        issued = Counter(
+            franchise_of(tables.get(t.Voter, row.election, own.voter))
+            for own in began
+            if own.issued_at and not own.offline
+        )
+        paper = self._recounts[row.election].entered_paper()
+        return UnverifiedVotes(election.definition, row.eid, tally, issued, silent, paper).judge(report.decision, bases)

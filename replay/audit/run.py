@@ -36,7 +36,7 @@ from .decisions import ruling_reports, standings_in, unopposed_in, with_decision
 from .meetings import meetings_in
 from .pool import Pool
 from .report import ElectionReport, Findings, Level, Report, SkippedElection, reaches
-from .results import with_result
+from .results import with_results
 from .state import HANDLERS, AuditedElection, AuditState, Progress
 
 PROGRESS_ENTRIES = 256
@@ -133,7 +133,7 @@ def _count(
             recount.run(progress)
         reports.append(with_codes(state, election, _report(state, election, recount), organisers))
     decided = standings_in(state, recounts)
-    return [with_result(state, with_decision(report, decided.get(report.election)), recounts) for report in reports]
+    return with_results(state, [with_decision(report, decided.get(report.election)) for report in reports], recounts)
 
 
 class _Reader:

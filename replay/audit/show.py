@@ -4,15 +4,18 @@ import json
 from collections.abc import Iterator
 from dataclasses import asdict
 
+import msgspec
+
 from ...ledger.format.base64url import b64
 from ...ledger.format.newer import NEWER
 from ...reports.catalogue import catalogue
+from ...reports.record import ResultRecord, RulingView
 from ...reports.statements import subjects_of
-from ...reports.statements.decision import verdict_statement
-from ...reports.statements.model import only, without
+from ...reports.statements.decision import ruling_statement, verdict_statement
+from ...reports.statements.model import without
+from ...reports.statements.rounds import as_withdrawal
 from ...reports.wording import worded
 from ...voting.definitions.moment import to_time
-from ...voting.seating.decision import Decision
 from ..corrections import correction_words, period, written
 from ..terminal import say
 from .report import CAVEAT, LEVELS, CorrectionReport, ElectionReport, Level, Minting, RejectedStep, Report, RulingReport
@@ -74,17 +77,13 @@ def _changed_rounds(*elections: ElectionReport) -> str:
     return "; but the organiser CHANGED a further round (see CORRECTED)" if is_changed else ""
 
 
-def _says_more(decision: Decision) -> bool:
-    """Whether the count alone does not tell it."""
-    return decision.differs or bool(decision.passed_over) or any(seat.term for seat in decision.seats)
-
-
-def _ruling_line(ruling: RulingReport) -> str:
-    names = ", ".join(ruling.candidates)
-    what = f"the tie of {names} went to {', '.join(ruling.chosen)}" if ruling.chosen else f"{names}: {ruling.kind}"
-    taken_back = f"; TAKEN BACK: {ruling.taken_back}" if ruling.taken_back else ""
-    line = f"ruling on question {ruling.question + 1} (entry {ruling.index}): {what} ({ruling.reason}){taken_back}"
-    return "  " + line.replace("\n", " ")
+def _ruling_line(ruling: RulingReport, record: ResultRecord | None) -> str:
+    """An election that was not counted again has no record, but its rulings are listed too."""
+    taken_back = {"reason": ruling.taken_back, "by": "", "at": None} if ruling.taken_back else None
+    unstated = {"election": "", "number": 0, "by": "", "at": None}
+    statement = ruling_statement(msgspec.convert(asdict(ruling) | unstated | {"taken_back": taken_back}, RulingView))
+    text = worded(catalogue("en"), as_withdrawal(record, ruling.question, statement) if record else statement)
+    return f"  ruling on question {ruling.question + 1} (entry {ruling.index}): {text}".replace("\n", " ")
 
 
 def election_lines(election: ElectionReport, *, counted: bool = True) -> list[str]:
@@ -96,7 +95,7 @@ def election_lines(election: ElectionReport, *, counted: bool = True) -> list[st
     lines.append("  " + "  ".join(f"{name} {number}" for name, number in shown))
     lines += [_correction_line(one) for one in election.corrections if not one.on_list]
     lines += (line.replace("\n", " ") for line in _result_lines(election))
-    lines += map(_ruling_line, election.rulings)
+    lines += (_ruling_line(ruling, election.result) for ruling in election.rulings)
     lines += _paper_lines(election)
     lines += _code_lines(election)
     if election.proxies_given or election.proxies_used:
@@ -110,7 +109,7 @@ def election_lines(election: ElectionReport, *, counted: bool = True) -> list[st
     elif election.recounted and election.named:
         lines.append("  named vote: each ballot is the one that its id committed to. The log has no names")
     elif election.recounted:
-        lines += _silent_lines(election)
+        lines += [f"  {CAVEAT}"] if election.accounting.silent > 0 else []
         lines.append(f"  ballots opened by their seeds: {election.by_seed}, with the released keys: {election.by_keys}")
     elif counted and election.status == "tallied":
         lines.append("  the count could not be made again")
@@ -133,7 +132,7 @@ def _result_lines(election: ElectionReport) -> Iterator[str]:
             continue
         outcome = election.outcomes[number]
         yield f"  {subject} {outcome.headline} ({outcome.method}, rounds: {outcome.rounds}, margin: {outcome.margin})"
-        for statement in only(without(statements, "history"), "reason", "warning", "rounds", "heading", "votes"):
+        for statement in without(statements, "verdict", "lead", "history", "method", "paper", "total"):
             label = "CORRECTED: " if statement.topic == "change" else "NOTICE: "
             yield f"    {label if statement.role == 'warning' else ''}{worded(words, statement)}"
         if corrected and corrected[number] != record.decision_of(number):
@@ -187,26 +186,8 @@ def _code_lines(election: ElectionReport) -> list[str]:
 def _paper_lines(election: ElectionReport) -> list[str]:
     if (paper := election.paper) is None:
         return []
-    close = [election.outcomes[number].text for number in paper.could_change]
-    verdict = f"they could change the outcome of: {', '.join(close)}" if close else "they could change no outcome"
-    if not close and any(map(_says_more, election.decision or ())):
-        verdict = "they could change no count's winners, but perhaps who took a seat in their place"
-    is_annulled = election.result and election.result.annulled
     who = "confirmed by a second organiser" if paper.confirmed else "entered by one organiser"
-    share = f"{paper.ballots} ballots with {paper.votes} votes"
-    return [
-        f"  on paper or by hand: {share} rest on the committee's word, {who}",
-        *([] if is_annulled else [f"    {verdict}"]),
-    ]
-
-
-def _silent_lines(election: ElectionReport) -> list[str]:
-    votes = election.accounting.silent_votes
-    if not votes or votes < 0:
-        return []
-    close = [outcome.text for outcome in election.outcomes if votes >= outcome.margin]
-    verdict = f"as much as the margin of: {', '.join(close)}" if close else "less than every margin"
-    return [f"  the silent could have been worth {votes} votes, {verdict}", f"  {CAVEAT}"]
+    return [f"  on paper or by hand: {paper.ballots} ballots of weight {paper.votes}, {who}"]
 
 
 def _minting_lines(minting: Minting) -> list[str]:

@@ -33,6 +33,7 @@ VALUES = {
     "name": "Ada (Verein)",
     "positions": "Chair\nBoard",
     "position": "Treasurer",
+    "interrupted": "You can finish.",
     "news": "Ada stands.",
     "words": "Berg, Ada",
     "outcome": "Who?\nAda",
@@ -152,4 +153,17 @@ def test_what_ends_a_line_does_not_end_a_header(character: str) -> None:
     """Titles in older logs may have them."""
     words = f"Tenants of 2{character}Rue Haute"
     message = sent(written("invitation", head=Letterhead(words, words)))
-    assert message["Subject"].endswith(": Tenants of 2 Rue Haute") and "Tenants of 2 Rue Haute" in message["From"]
+    assert message["Subject"].startswith("Tenants of 2 Rue Haute ") and "Tenants of 2 Rue Haute" in message["From"]
+
+
+@pytest.mark.parametrize(
+    ("organisation", "title", "subject"),
+    [
+        ("Alumni e.V.", "Alumni e.V. board", "Alumni e.V. board - Reminder to vote"),
+        ("The Choir", "Board of the choir", "Board of the choir - Reminder to vote"),
+        ("校友会", "校友会选举", "校友会选举 - Reminder to vote"),
+        ("Art", "Party", "Art - Reminder to vote: Party"),
+    ],
+)
+def test_a_subject_names_the_organisation_once(organisation, title, subject) -> None:
+    assert written("reminder", head=Letterhead(organisation, title)).subject == subject.replace("-", "\N{EN DASH}")

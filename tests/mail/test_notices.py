@@ -133,3 +133,8 @@ def test_the_invitation_to_a_runoff_says_between_whom_it_is() -> None:
     runoff = msgspec.structs.replace(drafted(), first_round="ab" * 16)
     assert "between Mira and Joon." in Occasion("https://vote.example", "ID", runoff).letter("invitation").text
     assert "between" not in text(drafted())
+
+
+@pytest.mark.parametrize("scheme", ["blind", "mixnet", "open"])
+def test_a_confirmation_speaks_of_finishing_only_where_a_vote_takes_two_steps(scheme) -> None:
+    assert ("can be finished" in text(drafted(scheme=scheme), "issued")) == (scheme == "blind")

@@ -73,6 +73,7 @@ async def follow(log, election, followed):
         ("other", "no election", set()),
     ],
 )
+@pytest.mark.slow
 async def test_only_related_elections_lose_their_verdict(held, tmp_path, newer, what, judged):
     original, elections = held
     log, index = from_newer_version(original, elections[newer], what)

@@ -1,5 +1,6 @@
 """The count in the minutes: its tables add up, and it says the same as the pages."""
 
+import re
 from decimal import Decimal
 
 import pytest
@@ -10,6 +11,8 @@ from msgspec.structs import replace
 from ballot.reports.basis import moved_up
 from ballot.reports.catalogue import catalogue
 from ballot.reports.count import CountReport
+from ballot.reports.statements.minutes import below_quota
+from ballot.reports.wording import lines_of
 from ballot.voting.counting.outcome import PaperShare, outcome_of, outcomes_of
 from ballot.voting.definitions.question import Question
 from ballot.voting.seating.decision_types import Decision, Seat
@@ -46,10 +49,11 @@ def test_every_total_is_the_sum_of_its_column_and_every_ballot_is_in_a_table(met
 def test_a_winner_whom_the_table_does_not_explain_is_named():
     question = Question("Who?", "stv", ["Ada", "Bo", "Cy"], 3, {"seats": 2})
     counted = report(question, [((0,), 6), ((1,), 2), ((2,), 1)])
-    assert list(counted.below_quota(["Ada", "Bo"])) == [
+    count = record_of(question, counted.result).signed_count(0)
+    assert lines_of(ENGLISH, below_quota(count, ["Ada", "Bo"])) == [
         "Elected without reaching the quota, because no rival was left: Bo."
     ]
-    assert list(counted.below_quota(["Ada", "Cy"])) == []
+    assert list(below_quota(count, ["Ada", "Cy"])) == []
     assert "A dash means" in next(counted.tables()).caption
     for last, moved in [(Seat("Bo"), []), (Seat("Cy"), ["Cy"]), (Seat("Cy", replaces="Bo"), [])]:
         assert moved_up(Decision(verdict="elected", seats=[Seat("Ada"), last]), 1, question, counted.result) == moved
@@ -77,7 +81,7 @@ def test_a_blank_answer_is_called_what_the_ballot_called_it(options, label):
     [table] = counted.tables()
     assert table.rows[-1] == [label, "2", ""]
     assert (
-        "75% voted Yes, leaving out abstentions."
+        "75% voted in favour, leaving out abstentions."
         in sentences(record_of(counted.question, counted.result), "threshold")[0]
     ) == (label == "Abstain")
 
@@ -86,7 +90,7 @@ def test_a_majority_of_those_present_is_given_in_heads():
     question = Question("Ändern?", "motion", ["Ja", "Nein"], 1, {"needs": ">=3/4", "of": "roll"})
     result = decided(question, "11 A 3 B", roll=16)
     assert sentences(record_of(question, result, in_meeting=True), "threshold", language="de") == [
-        "11 von 16 anwesenden Stimmen lauteten auf Ja, nötig waren 12 (mindestens 3/4)."
+        "11 von 16 anwesenden Stimmen waren dafür, nötig waren 12 (mindestens 3/4)."
     ]
 
 
@@ -114,3 +118,10 @@ def test_the_minutes_state_the_ticks_and_the_limits_that_can_apply():
     board = report(Question("Board", "approval", ["Ada", "Bo", "Cy"], 2, {"seats": 2, "limits": limits}), [((0, 2), 3)])
     assert board.method() == "2 seats, by approval voting. Choices for each voter: 2."
     assert list(board.limits()) == ["Seats for Acme (Ada, Bo): at most 1.", "Seats for Students (Cy): at least 1."]
+
+
+def test_meek_is_printed_to_three_decimals():
+    question = Question("Who?", "meek", ["Ada", "Bo", "Cy", "Di"], 4, {"seats": 2})
+    counted = report(question, [((0, 1), 5), ((0, 2), 4), ((0,), 2), ((1,), 2), ((2,), 2), ((3, 2), 1)])
+    printed = counted.method() + str(list(counted.tables()))
+    assert max(map(len, re.findall(r"\.(\d+)", printed))) == 3 and "Quota: about 5.333 at first" in printed

@@ -1,5 +1,6 @@
 """A result is stated once: Python and JavaScript agree, every language has the words, and what decided comes first."""
 
+import csv
 import random
 import re
 from typing import get_args
@@ -11,7 +12,7 @@ from msgspec.structs import replace
 from ballot.mail.letter import LANGUAGES
 from ballot.mail.results import result_paragraphs
 from ballot.people.results import result_sheet, result_text
-from ballot.reports.basis import Basis, DecidingCount, deciding_counts
+from ballot.reports.basis import DecidingCount, basis_in
 from ballot.reports.catalogue import catalogue
 from ballot.reports.record import BallotNotice, PollFacts, ResultRecord, RulingView, TakenBack, record_of_count
 from ballot.reports.statements import statements_of, subjects_of
@@ -22,15 +23,16 @@ from ballot.voting.counting.at_opening import OtherVerdict, Verdict
 from ballot.voting.counting.conditions import Electorate
 from ballot.voting.counting.outcome import outcome_of
 from ballot.voting.definitions.question import Question
-from ballot.voting.definitions.unopposed import Unopposed
+from ballot.voting.definitions.unopposed import Unopposed, Vacancy
 from ballot.voting.further_rounds.round_changes import RoundChange
 from ballot.voting.further_rounds.standing import RoundSummary
 from ballot.voting.seating.decision import decide_election
-from ballot.voting.seating.decision_types import Decision, RoundLink, Ruling
+from ballot.voting.seating.decision_types import Decision, RoundLink, Ruling, Seat
 from ballot.voting.seating.unopposed import decide_unopposed
+from tests.support import node
 from tests.support.decisions import contest, lettered
 from tests.support.histories import random_history
-from tests.support.statements import ported, record_of, sentences
+from tests.support.statements import page_sentences, ported, record_of, sentences
 
 ENGLISH = catalogue("en")
 CHANGES = [RoundChange("added", [], ["G"]), RoundChange("threshold", ["needs: >1/2", "of: roll"], [])]
@@ -56,7 +58,15 @@ def random_motion(rng):
         [{}, {"quorum": ">1/2", "quorum_by": "weight"}]
     )
     yes, no = (rng.choices([1, 1, 7, 1203], k=rng.randrange(5)) for _ in range(2))
-    return motion(yes, no, rules, rng.randint(1, 3), rng.choice([0, 0, 3, 9]), in_meeting=rng.random() < 0.5)
+    return motion(
+        yes,
+        no,
+        rules,
+        rng.randint(1, 3),
+        rng.choice([0, 0, 3, 9]),
+        in_meeting=rng.random() < 0.5,
+        amended=rng.random() < 0.3,
+    )
 
 
 def random_record(seed) -> ResultRecord:
@@ -80,17 +90,21 @@ def random_record(seed) -> ResultRecord:
         for at, own in enumerate(held, 1)
     }
     signed[1] = record.signed_count(0)
+    basis = basis_in(decision, list(signed.values()), 1, in_meeting=False)
+    influences = ["none", "possible", "unknown"]
     summary = RoundSummary(
         election="", question=0, text="", full_text="", candidates=[], voters=99, voted=9, changes=[]
     )
+    vacant = int(seed % 5 == 0)
     backs = [None, None, TakenBack("A mistake.", "", None)]
     return replace(
         record,
         decision=[decision],
-        basis=[Basis(deciding_counts(decision, signed, 1), *rng.choices(["none", "possible", "unknown"], k=2))],
+        basis=[replace(basis, paper=rng.choice(influences), unfinished=rng.choice(influences))],
         poll=replace(
             record.poll,
             entitled=100,
+            has_shares=seed % 3 == 0,
             has_quorum=rng.choice([None, True, False]),
             voted=20,
             unfinished=rng.randrange(2),
@@ -106,7 +120,14 @@ def random_record(seed) -> ResultRecord:
         annulled="Wrong year" if rng.random() < 0.08 else None,
         notices=[BallotNotice(1, "Read 2027")] if rng.random() < 0.1 else [],
         in_meeting=rng.random() < 0.5,
-        unopposed=decide_unopposed("", 1, [Unopposed("Auditor", ["Jo"])] if rng.random() < 0.1 else []),
+        unopposed=decide_unopposed(
+            "",
+            1,
+            [Unopposed("Auditor", ["Jo"])] if rng.random() < 0.1 else [],
+            [Ruling(1, "resigned", ["Jo"])] if seed % 2 else [],
+            [Vacancy(held[0].question.text, vacant)] if vacant else [],
+        ),
+        vacant_seats=[vacant],
     )
 
 
@@ -157,25 +178,73 @@ def test_every_layout_has_the_verdict_and_the_deciding_reasons(generated):
             assert worded(ENGLISH, verdict) in text or worded(ENGLISH, headline(statements)) in text
             for reason in lines_of(ENGLISH, only(statements, "threshold", "count", "ruling", "next", "doubt")):
                 assert reason in text
+            for _, [position, *_] in [] if record.annulled else list(subjects_of(record))[1:]:
+                assert worded(ENGLISH, position) in text
+            open_seats = record.decision_of(0).open_seats + sum(record.vacant_seats)
+            stated = re.findall(r"(?<!Jo resigned\. )\b(\d+) seats? stays? open", text)
+            assert set(stated) <= {str(open_seats)}, text
             assert not (record.annulled and re.search(r"Carried|(is|are) elected|wins|unopposed|,yes,", text))
+
+
+def test_the_spreadsheets_of_every_round_mark_exactly_those_who_hold_a_seat():
+    records = []
+    for history in map(random_history, range(220)):
+        held = history.counts(0)
+        if len(held) > 1 and held[0].question.method != "motion":
+            decision = replace(history.states[-1][0], rounds=[RoundLink(str(at), 0) for at in range(len(held))])
+            records += [record_of(count.question, count.result, decision=[decision]) for count in held]
+    assert len(records) > 20
+    for record, port in zip(records, ported(records, []), strict=True):
+        for sheet in (result_sheet(msgspec.to_builtins(record)).decode(), port["sheet"]):
+            _, *rows = csv.reader(sheet.splitlines())
+            marked = {option for _, _, option, _, elected, *_ in rows if elected}
+            assert marked == {seat.name for seat in record.decision[0].seats}
+
+
+@pytest.mark.parametrize("seats", [["Ada"], []])
+def test_the_spreadsheets_mark_the_winner_of_a_yes_no_vote(seats):
+    record = motion([1, 1], [1], {}, decision=[Decision(verdict="carried", seats=list(map(Seat, seats)))])
+    for sheet in (result_sheet(msgspec.to_builtins(record)).decode(), ported([record], [])[0]["sheet"]):
+        _, *rows = csv.reader(sheet.splitlines())
+        assert [option for _, _, option, _, elected, *_ in rows if elected] == seats
+
+
+def test_the_captions_of_rounds_call_shares_shares():
+    counts = [
+        lettered("irv", "ABCD", "6 A 4 B 3 C 1 DC"),
+        lettered("stv", "ABCD", "16 AB 2 B 5 C 1 DC", seats=2),
+    ]
+    records = [replace(decided(counted), poll=PollFacts(has_shares=True)) for counted in counts]
+    keys = node.evaluate(f"""
+        import {{ stageCaption }} from "./web/ui/charts/stages.mjs";
+        import {{ storyOf }} from "./web/ui/charts/story.mjs";
+        for (const {{ questions: [question], tally, outcome }} of {msgspec.json.encode(records).decode()})
+          for (const round of storyOf(question, tally.questions[0], outcome[0]).rounds)
+            for (const {{ key }} of stageCaption(question, round, true)) console.log(JSON.stringify(key));
+    """)
+    stated = ("round.out", "round.moves", "round.surplus", "tie.earlier.leaves")
+    assert set(keys) == {"charts.bracketed", *(f"charts.{name}.shares" for name in stated)}
+    for record, port in zip(records, ported(records), strict=True):
+        assert port["texts"]["en"] == lines_of(ENGLISH, statements_of(record, 0))
+        assert "votes" not in " ".join(port["texts"]["en"])
 
 
 @pytest.mark.parametrize(
     ("record", "reasons"),
     [
-        (motion([1] * 5, [1] * 3, {"needs": ">=2/3"}), ["62.5% voted Yes. At least 2/3 was needed."]),
+        (motion([1] * 5, [1] * 3, {"needs": ">=2/3"}), ["62.5% voted in favour. At least 2/3 was needed."]),
         (motion([], [], {}, absent=3), ["Nobody voted in favour."]),
-        (motion([500], [300, 35], {}), ["59.9% of the shares voted Yes. More than half was needed."]),
+        (motion([500], [300, 35], {}), ["59.9% of the shares voted in favour. More than half was needed."]),
         (
             motion([1] * 5, [1], {"min_yes": 6, "of": "roll"}, in_meeting=True),
             [
-                "Minimum number of Yes votes: 6. Not met.",
-                "5 of the 6 votes present were Yes, and 4 were needed (more than half).",
+                "Minimum number of votes in favour: 6. Not met.",
+                "5 of the 6 votes present were in favour, and 4 were needed (more than half).",
             ],
         ),
         (
             motion([1] * 45, [1] * 15, {"quorum": ">=1/2"}, absent=60),
-            ["75% voted Yes. More than half was needed.", "Quorum reached: 60 voted (needed: 60)."],
+            ["75% voted in favour. More than half was needed.", "Quorum reached: 60 voted (needed: 60)."],
         ),
         (
             motion([1, 1], [], {}, in_meeting=True, decision=[Decision(verdict="no_quorum")]),
@@ -203,9 +272,21 @@ def test_a_mail_says_who_is_in_the_runoff_and_how_an_instant_one_ended():
     assert "Round 2 · Votes \N{EN DASH} B: 5 · A: 4" in mail_of(decided(lettered("irv", "ABC", "4 A 3 B 2 CB")))
 
 
+def test_a_winner_who_drew_with_a_rival_was_not_preferred_to_everybody():
+    record = decided(lettered("schulze", "ABC", "2 ACB 1 BAC 1 CBA"))
+    [lead] = sentences(record, "lead")
+    assert lead == "A wins with the strongest head-to-head results. Nobody beat all the others."
+    assert lead in ported([record])[0]["texts"]["en"]
+
+
 def test_a_candidate_who_loses_a_vote_of_yes_and_no_is_not_elected():
     record = motion([1], [1, 1], {}, decision=[Decision(verdict="not_carried", order=[["Ada"]])])
     assert sentences(record, "verdict") == ["Ada is not elected."]
+    assert (
+        sentences(record, "decision")
+        == ported([record])[0]["texts"]["en"][:2]
+        == ["Ada is not elected.", "This seat stays open."]
+    )
 
 
 @pytest.mark.parametrize(("votes", "is_passed_over"), [("3 A 2 B", True), ("2 A 3 B", False)])
@@ -225,8 +306,11 @@ def test_no_browser_may_translate_a_name():
     assert port["card"].count("Rose") == port["card"].count('translate="no">Rose<') == 2
 
 
-@pytest.mark.parametrize(("votes", "sentence"), [("12 A 9 B 5 C", "B withdrew."), ("12 B 5 A 4 C", "B declined.")])
-def test_only_somebody_who_could_have_won_declines(votes, sentence):
+@pytest.mark.parametrize(
+    ("votes", "sentence"),
+    [("12 A 9 B 5 C", "B withdrew."), ("12 B 9 A 5 C", "B withdrew."), ("12 B 5 A 4 C", "B declined.")],
+)
+def test_only_somebody_who_has_won_declines(votes, sentence):
     counted = lettered("plurality", "ABC", votes, needs=">1/2")
     assert sentence in mail_of(
         replace(decided(counted), decision=decide_election([counted], [Ruling(0, "declined", ["B"])]))
@@ -238,7 +322,60 @@ def test_a_vote_without_a_quorum_is_repeated_and_has_no_runoff():
         assert sentences(decided(lettered(method, options, "1 A 1 B", quorum=3)), "next") == ["A new vote is needed."]
 
 
+def test_no_rule_calls_for_the_new_vote_after_a_winner_has_declined():
+    counted = lettered("plurality", "ABC", "5 A 2 B 1 C")
+    decision = decide_election([counted], [Ruling(0, "declined", ["A"], new_vote=True)])
+    record = replace(decided(counted), decision=decision)
+    assert sentences(record, "verdict") == ["Nobody is elected. A new vote is needed."]
+    assert sentences(record, "next") == []
+
+
 def test_a_majority_is_not_denied_because_its_winner_declined():
     counted = lettered("plurality", "ABC", "5 A 2 B 1 C", needs=">1/2")
     record = replace(decided(counted), decision=decide_election([counted], [Ruling(0, "declined", ["A"])]))
     assert sentences(record, "verdict") == ["Nobody is elected. None of those remaining reached the majority needed."]
+
+
+def test_a_motion_with_answers_of_its_own_says_neither_yes_nor_no():
+    question = Question("Strike?", "motion", ["For", "Against"], 1, {"min_yes": 2})
+    mail = mail_of(decided(contest(question, [((0,), 3), ((1,), 1)])))
+    assert "75% voted in favour." in mail and not re.search(r"\b(Yes|No)\b", mail)
+
+
+def test_thresholds_and_charts_call_shares_shares(generated):
+    for record, statements, port in generated:
+        if record.poll.has_shares and not {"count_by", "conditions"} & record.questions[0].rules.keys():
+            hints = re.findall(r'<p class="hint">.*?</p>', port["card"])
+            text = " ".join([*hints, *lines_of(ENGLISH, only(statements, "threshold", "total"))])
+            assert not re.search(
+                r"(?i)voter|votes (needed|counted|were|present were|that still)|seat: [\d.]+ vote", text
+            ), text
+
+
+def test_shares_for_a_withdrawn_candidate_are_called_shares():
+    question = Question("Who?", "plurality", ["A", "B", "C"], 1)
+    tally = Tally([question])
+    tally.add([[0]], 35)
+    tally.add([[1]], 40)
+    [result] = tally.results(NO_SEED, withdrawn={0: {1}})
+    record = record_of(question, result, poll=PollFacts(has_shares=True))
+    assert sentences(record, "count") == ["Withdrawn: B. Shares for withdrawn candidates only: 40."]
+    assert page_sentences([record], "count") == [sentences(record, "count")]
+
+
+def test_after_a_resignation_the_chart_shows_the_count_that_gave_the_seats_and_the_sheet_both():
+    counted = lettered("stv", "ABC", "5 AC 4 B 1 C", seats=2)
+    [decision] = decide_election([counted], [Ruling(0, "resigned", ["A"])])
+    basis = basis_in(decision, [decided(counted).signed_count(0)], 1, in_meeting=False)
+    record = replace(decided(counted), decision=[decision], basis=[basis])
+    card = plain(ported([record])[0]["card"])
+    assert "A 5 50% B wins 4 40% C 1 10%" in card and "These figures still include A." in card
+    [mail] = result_paragraphs(ENGLISH, record, [], "Board", is_change=True)
+    assert re.search(r"These figures still include A\.\n.*A: 5", mail)
+    answer = msgspec.to_builtins(record)
+    signed = csv.DictReader(result_sheet(answer).decode("utf-8-sig").splitlines())
+    assert {row["question"] for row in signed} == {record.questions[0].text}
+    rows = csv.DictReader(result_sheet(answer, all_counts=True).decode("utf-8-sig").splitlines())
+    first, again = (row for row in rows if (row["round"], row["option"]) == ("1", "C"))
+    assert (float(first["votes"]), float(again["votes"])) == (1, 6)
+    assert again["question"].endswith("The ballots were counted again without A.")

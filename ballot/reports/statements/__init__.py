@@ -7,7 +7,9 @@ Each module has a port of the same name in `web/lib/statements/`, because the ch
 | `decision` | The verdict, how the seats were filled, rulings, and what happens next |
 | `thresholds` | Majorities, quorums and other conditions |
 | `count` | Ties, withdrawals, written names and figures |
+| `doubts` | What could have changed the decision, and which votes nobody can verify |
 | `lead` | By how much a sole winner won |
+| `minutes` | What only the minutes say about single rounds and counts. It needs no port |
 | `rounds` | The turnout of each round, and what the organiser changed in it |
 """
 
@@ -18,11 +20,10 @@ from msgspec.structs import replace
 from ..record import ResultRecord
 from .count import count_statements, written_winners
 from .decision import explanations, next_steps, ruling_statements, unopposed_statement, verdict_statement
+from .doubts import doubt_statements
 from .lead import lead_of
 from .model import ResultStatement, in_round, only, phrase, state
 from .rounds import as_withdrawal, round_statements, turnout_statements
-
-OTHER_VERDICTS = {"quorum": "opening", "majority": "opening", "no_majority": "open"}
 
 
 def statements_of(record: ResultRecord, number: int) -> list[ResultStatement]:
@@ -59,13 +60,14 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
     decision = record.decision_of(number)
     counts = record.deciding_counts(number)
     written = written_winners(counts[-1])
-    verdict = verdict_statement(question, decision)
+    vacant = record.vacant_seats[number] if record.vacant_seats else 0
+    verdict = verdict_statement(question, decision, is_amended=_is_amended(record, number), vacant=vacant)
     yield replace(verdict, more=[*verdict.more, *written])
     if lead := lead_of(record, number):
         yield state("figure", "lead", lead, *written)
     for statement in (*explanations(question, decision), *ruling_statements(record.rulings, number)):
         yield as_withdrawal(record, number, statement)
-    yield from _doubts(record, number)
+    yield from doubt_statements(record, number)
     yield from round_statements(record, number)
     for count in counts:
         if len(decision.rounds) > 1:
@@ -75,11 +77,7 @@ def _decided(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
     yield from next_steps(counts[-1], decision)
 
 
-def _doubts(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
-    if record.poll.has_quorum is False and record.decision_of(number).verdict != "no_quorum":
-        yield state("warning", "doubt", phrase("charts.quorum.absent"))
-    if record.at_opening and (other := record.at_opening[number]):
-        verdict = phrase(f"charts.{OTHER_VERDICTS.get(other.verdict, 'verdict')}.{other.verdict}")
-        yield state("warning", "doubt", phrase(f"charts.opening.{other.of}", voters=other.voters, verdict=verdict))
-    if record.poll.unfinished and record.basis_of(number).unfinished == "possible":
-        yield state("warning", "doubt", phrase("decision.unfinished", count=record.poll.unfinished))
+def _is_amended(record: ResultRecord, number: int) -> bool:
+    """Whether an amendment was carried, or a further round had another wording. A correction of a draft is neither."""
+    rounds = record.rounds[number] if record.rounds else []
+    return record.amended or len({(held.text, held.full_text) for held in rounds}) > 1

@@ -9,11 +9,13 @@ from ...voting.counting.outcome import RoundOutcome, Tie, left_blank
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.question import Question
 from ...voting.harmless import plain
+from ...voting.seating.decision_types import Decision
 from ..basis import DecidingCount
 from ..record import ResultRecord
+from .doubts import effect_of
 from .model import Phrase, ResultStatement, Value, in_round, listed, phrase, state
-from .names import option_list, option_name, shortened, votes_of
-from .thresholds import threshold_statements, weighted
+from .names import for_unit, option_list, option_name, shortened, votes_of
+from .thresholds import threshold_statements
 
 MOST_FIGURES = 12
 TIE_BREAKS = {"majority_value": "grades", "earlier_round": "earlier"}
@@ -27,8 +29,9 @@ def count_statements(record: ResultRecord, number: int, count: DecidingCount) ->
     statements = [
         *threshold_statements(count, in_meeting=record.in_meeting, has_shares=has_shares, lacks_quorum=lacks_quorum),
         *(state("reason", "count", remark) for remark in _remarks(count)),
-        *_withdrawals(count),
-        *_ties(count, has_decision=bool(record.decision)),
+        *_withdrawals(count, has_shares),
+        *_ties(count, has_decision=bool(record.decision), has_shares=has_shares),
+        *_caption(count, decision),
         *(state("figure", "votes", stage) for stage in _votes(count, has_shares)),
         state("figure", "total", *_totals(count, has_shares)),
         *_paper(record, number, count),
@@ -46,6 +49,22 @@ def written_winners(count: DecidingCount) -> list[Phrase]:
     return [phrase("charts.written.most", name=plain(written.name), count=written.votes) for written in names]
 
 
+def count_title(count: DecidingCount, decision: Decision) -> ResultStatement:
+    """Tells a further count from the election's signed one."""
+    phrases = [phrase("decision.round", number=count.round)] if len(decision.rounds) > 1 else []
+    if count.is_recount and (left_out := count.result.get("withdrawn")):
+        phrases.append(phrase("decision.recount", names=option_list(count.question, left_out["options"])))
+    if len(phrases) > 1:
+        phrases = [phrase("charts.standing", label=phrases[0], figures=phrases[1])]
+    return state("figure", "heading", *(phrases or [phrase("decision.by_ruling")]))
+
+
+def _caption(count: DecidingCount, decision: Decision) -> Iterator[ResultStatement]:
+    passed_over = {candidate.name for candidate in decision.passed_over}
+    if names := [name for name in count.winners if name in passed_over]:
+        yield state("figure", "caption", phrase("decision.includes", names=listed(names)))
+
+
 def _remarks(count: DecidingCount) -> Iterator[Phrase]:
     if (count_by := rule_of(count.question, "count_by")) != "weight":
         yield phrase(f"motion.count_by.{count_by}")
@@ -57,7 +76,7 @@ def _remarks(count: DecidingCount) -> Iterator[Phrase]:
             yield phrase("charts.written.many", name=plain(written.name), count=written.votes)
 
 
-def _withdrawals(count: DecidingCount) -> Iterator[ResultStatement]:
+def _withdrawals(count: DecidingCount, has_shares: bool) -> Iterator[ResultStatement]:
     question = count.question
     if not ((withdrawn := count.outcome.withdrawn) and withdrawn.options):
         return
@@ -65,22 +84,22 @@ def _withdrawals(count: DecidingCount) -> Iterator[ResultStatement]:
     # Papers with several ticks are entered as totals, which do not tell what else a paper marked.
     has_several_ticks = traits_of(question.method).marking == "some"
     if withdrawn.votes and not count.is_recount and not has_several_ticks:
-        phrases.append(phrase("charts.withdrawn.votes", votes=withdrawn.votes))
+        phrases.append(phrase(for_unit("charts.withdrawn.votes", has_shares), votes=withdrawn.votes))
     yield state("reason", "count", *phrases)
 
 
-def _ties(count: DecidingCount, *, has_decision: bool) -> Iterator[ResultStatement]:
+def _ties(count: DecidingCount, *, has_decision: bool, has_shares: bool) -> Iterator[ResultStatement]:
     """A decision states the ties that the count left to a ruling."""
     for tie in count.outcome.ties:
         if tie.broken_by in ("open", "ruling") and has_decision:
             continue
         if tie.decisive or tie.broken_by == "open":
-            yield state("reason", "count", _tie(count.question, tie))
+            yield state("reason", "count", _tie(count.question, tie, has_shares))
         elif tie.broken_by == "lot":
-            yield state("figure", "method", _tie(count.question, tie))
+            yield state("figure", "method", _tie(count.question, tie, has_shares))
 
 
-def _tie(question: Question, tie: Tie) -> Phrase:
+def _tie(question: Question, tie: Tie, has_shares: bool) -> Phrase:
     """How a tie was settled. The option "none of these" wins one by rule, so no lot decided that."""
     names = option_list(question, tie.options)
     is_by_rule = tie.broken_by == "lot" and none_of(question) in (tie.chosen if len(tie.options) > 2 else tie.options)
@@ -88,7 +107,9 @@ def _tie(question: Question, tie: Tie) -> Phrase:
         return phrase("decision.tied", names=names)
     rule = TIE_BREAKS.get(tie.broken_by, tie.broken_by)
     key = f"charts.tie.{rule}.leaves" if tie.leaves and rule in ("lot", "earlier") else f"charts.tie.{rule}"
-    return phrase(key, names=names, chosen=option_list(question, tie.chosen))
+    return phrase(
+        for_unit(key, has_shares and rule == "earlier"), names=names, chosen=option_list(question, tie.chosen)
+    )
 
 
 def _votes(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
@@ -123,11 +144,11 @@ def _totals(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
     spoilt = paper.spoilt if paper else 0
     is_separable = not (paper and spoilt and paper.votes != paper.ballots)
     blank = Decimal(str(left_blank(count.question, count.outcome))) - (spoilt if is_separable else 0)
-    yield phrase("charts.counted.shares" if has_shares else "charts.counted", count=count.outcome.counted)
+    yield phrase(for_unit("charts.counted", has_shares), count=count.outcome.counted)
     if blank and is_separable and blank_means_abstain(count.question):
-        yield weighted(phrase("charts.abstained", votes=votes_of(blank)), has_shares)
+        yield phrase(for_unit("charts.abstained", has_shares), votes=votes_of(blank))
     elif blank:
-        yield phrase("charts.blank.shares" if has_shares else "charts.blank", count=votes_of(blank))
+        yield phrase(for_unit("charts.blank", has_shares), count=votes_of(blank))
     if spoilt:
         yield phrase("charts.spoilt" if is_separable else "charts.paper.spoilt", count=spoilt)
 
@@ -143,8 +164,7 @@ def _paper(record: ResultRecord, number: int, count: DecidingCount) -> Iterator[
     yield state("figure", "paper", phrase("decision.paper", votes=votes))
     # If all voted on paper, it goes without saying that the papers decided. In a named vote, members can check them.
     is_part = paper.votes < votes_of(count.result["ballots"], outcome.decimals)
-    effect = [phrase("charts.paper.cannot")] if influence == "none" else []
     if influence == "possible" and is_part and not record.poll.is_named:
-        effect = [phrase("charts.paper.could")]
-        yield state("warning", "paper", *effect)
+        yield state("warning", "paper", effect_of(influence))
+    effect = [effect_of(influence)] if count.is_own and is_part else []
     yield state("figure", "trust", phrase("charts.paper", votes=votes), *effect)

@@ -13,41 +13,57 @@ from ...voting.seating.finishing_order import VOID
 from ..basis import DecidingCount
 from ..decisions import departed, fills_vacancy, last_recounts, listed_reserves
 from ..record import RulingView
-from .model import Enumeration, Phrase, ResultStatement, listed, phrase, state
+from .model import Phrase, ResultStatement, Value, listed, phrase, state
 from .names import bracketed, for_subject, none_label, shortened, votes_of
 
 
-def verdict_statement(question: Question | None, decision: Decision) -> ResultStatement:
-    return state("verdict", "decision", *_verdict(question, decision))
+def verdict_statement(
+    question: Question | None, decision: Decision, *, is_amended: bool = False, vacant: int = 0
+) -> ResultStatement:
+    """`vacant`: so many seats of the position were not on the ballot, because nobody stood for them."""
+    if is_amended and decision.verdict == "carried" and _is_motion(decision):
+        return state("verdict", "decision", phrase("charts.verdict.amended"))
+    return state("verdict", "decision", *_verdict(question, decision, vacant))
 
 
-def _verdict(question: Question | None, decision: Decision) -> Iterator[Phrase]:
+def _verdict(question: Question | None, decision: Decision, vacant: int) -> Iterator[Phrase]:
     verdict = decision.verdict
     awaits_ruling = verdict == "tied" and bool(decision.tie and decision.tie.decidable)
-    if verdict == "not_carried" and decision.order:  # A vote of Yes and No on one candidate.
+    if _rejects_candidate(decision):
         yield phrase("charts.not_elected", name=decision.order[0][0])
         return
     if decision.seats:
-        yield phrase(for_subject("charts.elected", question), names=_holders(decision), count=len(decision.seats))
+        yield phrase(
+            for_subject("charts.elected", question), names=listed(_holders(decision)), count=len(decision.seats)
+        )
     elif not decision.open_seats or verdict in VOID or awaits_ruling:
         yield phrase(f"charts.verdict.{verdict}")
         return
     else:
         yield phrase(for_subject("charts.unelected", question))
-    gaps = [(gap.seats, str(gap.reason), gap.detail) for gap in decision.unfilled]
+    gaps = [(str(gap.reason), gap.detail) for gap in decision.unfilled]
     if decision.open_seats and not gaps:  # Under the seating rules of version 0.4, the verdict is the only reason.
-        gaps = [(decision.open_seats, verdict, "")]
+        gaps = [(verdict, "")]
+    if not gaps:
+        return
     if named := _open_seat_names(decision) if decision.seats else []:
         yield phrase("charts.seats.open.named", names=listed(named))
-    for count, reason, detail in gaps:
-        if not named and (decision.seats or len(gaps) > 1):
-            yield phrase(for_subject("charts.seats.open", question), count=count)
+    elif decision.seats or len(gaps) > 1:
+        yield phrase(for_subject("charts.seats.open", question), count=decision.open_seats + vacant)
+    for reason, detail in gaps:
         if awaits_ruling and reason == "tied":
             yield phrase("charts.verdict.tied")
         elif reason == "no_majority" and _has_lost_leader(decision):
             yield phrase("charts.open.no_majority.remaining")
         else:
-            yield from _why_open(question, reason, detail)
+            yield from why_open(question, reason, detail)
+    if vacant and not named:
+        yield phrase("decision.vacant")
+
+
+def _rejects_candidate(decision: Decision) -> bool:
+    """Whether a candidate has lost a vote of Yes and No."""
+    return decision.verdict == "not_carried" and bool(decision.order)
 
 
 def _has_lost_leader(decision: Decision) -> bool:
@@ -58,7 +74,7 @@ def _has_lost_leader(decision: Decision) -> bool:
     return any(candidate.name in place for place in leaders for candidate in decision.passed_over)
 
 
-def _why_open(question: Question | None, reason: str, detail: str = "") -> list[Phrase]:
+def why_open(question: Question | None, reason: str, detail: str = "") -> list[Phrase]:
     """Why a seat is open. Nothing for a verdict that gives no reason."""
     if reason in ("elected", "nobody", "carried", "not_carried"):
         return []
@@ -66,15 +82,8 @@ def _why_open(question: Question | None, reason: str, detail: str = "") -> list[
     return [phrase(f"charts.{area}.{reason}", name=none_label(question), detail=detail)]
 
 
-def interim_statement(count: DecidingCount, winners: list[str]) -> ResultStatement:
-    """What came of a round that another followed. Only minutes tell each round by itself, so it has no port."""
-    phrases = [phrase(for_subject("minutes.round.elected", count.question), names=listed(winners))] if winners else []
-    reasons = _why_open(count.question, count.outcome.verdict)
-    return state("reason", "decision", *phrases, *reasons, phrase("minutes.round.followed"))
-
-
-def _holders(decision: Decision) -> Enumeration:
-    return listed(bracketed(seat.name, seat.term) for seat in decision.seats)
+def _holders(decision: Decision) -> list[Value]:
+    return [bracketed(seat.name, seat.term) for seat in decision.seats]
 
 
 def _open_seat_names(decision: Decision) -> list[str]:
@@ -86,6 +95,8 @@ def _open_seat_names(decision: Decision) -> list[str]:
 def explanations(question: Question | None, decision: Decision) -> list[ResultStatement]:
     """How the decision came about, where the count alone does not show it."""
     phrases = [*_ties(decision), *_seating(decision), *_acceptances(decision)]
+    if _rejects_candidate(decision):
+        phrases.append(phrase("charts.seat.open"))
     if question:
         phrases += _reserves(question, decision)
     if len(decision.rounds) > 1:
@@ -182,16 +193,19 @@ def _reserves(question: Question, decision: Decision) -> Iterator[Phrase]:
 
 
 def next_steps(last: DecidingCount, decision: Decision) -> Iterator[ResultStatement]:
-    """What it takes to settle whatever is still open after the `last` count."""
-    steps = {gap.next_step for gap in decision.unfilled}
+    """What it takes to settle whatever is still open after the `last` count.
+
+    If a ruling has called for a new vote, the verdict says so. That vote is no runoff.
+    """
+    needs_round = decision.verdict != "new_vote" and any(gap.next_step == "further_round" for gap in decision.unfilled)
     is_latest = last.round >= len(decision.rounds)
     if decision.tie and decision.tie.decidable:
         yield state("reason", "next", phrase("decision.next.ruling"))
     elif decision.verdict in VOID:
         yield state("reason", "next", phrase("charts.open.new_vote"))
-    elif "further_round" in steps and len(decision.runoff) > 1:
+    elif needs_round and len(decision.runoff) > 1:
         yield state("reason", "next", phrase("decision.next.runoff", names=listed(sorted(decision.runoff))))
-    elif "further_round" in steps and decision.verdict != "new_vote":
+    elif needs_round:
         yield state("reason", "next", phrase("charts.open.new_vote"))
     elif decision.verdict == "not_carried" and is_latest and "further_rounds" in last.question.rules:
         yield state("reason", "next", phrase("decision.next.repeat"))
@@ -223,10 +237,18 @@ def _because(reason: str) -> list[Phrase]:
 
 
 def unopposed_statement(decision: Decision) -> ResultStatement:
-    """The verdict on a position that needed no vote."""
-    phrases = [phrase("decision.unopposed", names=_holders(decision))] if decision.seats else []
+    """The verdict on a position that needed no vote. Somebody who has resigned was elected all the same.
+
+    If nobody got a seat in this way, other seats of the position may be on the ballot, and may stay open too.
+    """
+    named = _open_seat_names(decision)
+    if not (decision.seats or decision.passed_over or named):
+        return state("verdict", "decision", phrase("decision.no_candidate", count=decision.open_seats))
+    resigned = [candidate.name for candidate in decision.passed_over if candidate.reason == "resigned"]
+    elected = [*_holders(decision), *resigned]
+    phrases = [phrase("decision.unopposed", names=listed(elected))] if elected else []
     phrases += [*_acceptances(decision), *map(_passed_over, decision.passed_over)]
-    if named := _open_seat_names(decision):
+    if named:
         phrases.append(phrase("charts.seats.open.named", names=listed(named)))
     elif decision.open_seats:
         phrases.append(phrase("charts.seats.open", count=decision.open_seats))

@@ -14,7 +14,7 @@ def lead_of(record: ResultRecord, number: int) -> Phrase | None:
     """There is one only if the signed count alone gave the only seat, so that it says all that the verdict says."""
     count = record.signed_count(number)
     decision = record.decision_of(number)
-    winners = [count.question.candidates[winner] for winner in count.outcome.winners]
+    winners = count.winners
     if len(winners) != 1 or decision.open_seats or record.basis_of(number).counts:
         return None
     if [(seat.name, seat.term) for seat in decision.seats] != [(winners[0], None)]:

@@ -21,11 +21,12 @@ StatementTopic = Literal[
     "threshold",  # A majority, quorum or other condition, and whether it was met.
     "count",  # Ties, withdrawals and written names.
     "method",  # What happened in the count without affecting who won.
+    "caption",  # That the figures favour somebody who has no seat.
     "lead",  # The verdict again, with the winner's lead.
     "votes",  # The votes of each option, for where there is no chart or table.
     "total",  # The votes counted, blank and spoilt.
     "paper",  # The votes on paper or by hand.
-    "trust",  # That those rest on the committee's word.
+    "trust",  # Which votes nobody can verify, and whether they matter.
 ]
 
 

@@ -17,6 +17,11 @@ def for_subject(key: str, question: Question | None) -> str:
     return f"{key}.things" if question and question.rules.get("things") else key
 
 
+def for_unit(key: str, has_shares: bool) -> str:
+    """The key of a message that speaks of either votes or shares."""
+    return f"{key}.shares" if has_shares else key
+
+
 def option_name(question: Question, option: int) -> Value:
     """The product's own words are translated, and all others stay as they were written."""
     if option == question.other:

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from ...voting.further_rounds.round_changes import RoundChange
 from ..catalogue import rounded_percent
-from ..record import ResultRecord
+from ..record import PollFacts, ResultRecord
 from .model import Percentage, Phrase, ResultStatement, RuleList, Value, listed, phrase, state
 
 
@@ -28,10 +28,12 @@ def turnout_statements(record: ResultRecord, number: int) -> Iterator[ResultStat
     ):
         yield state("figure", "turnout", phrase("charts.opening.quorum"))
     if poll.entitled and len(record.decision_of(number).rounds) < 2 and not record.questions[number].groups:
-        share = Percentage(rounded_percent(poll.voted, poll.entitled))
-        yield state(
-            "figure", "turnout", phrase("charts.turnout.sum", count=poll.voted, roll=poll.entitled, share=share)
-        )
+        yield turnout_statement(poll)
+
+
+def turnout_statement(poll: PollFacts) -> ResultStatement:
+    share = Percentage(rounded_percent(poll.voted, poll.entitled))
+    return state("figure", "turnout", phrase("charts.turnout.sum", count=poll.voted, roll=poll.entitled, share=share))
 
 
 def as_withdrawal(record: ResultRecord, number: int, statement: ResultStatement) -> ResultStatement:
@@ -41,15 +43,21 @@ def as_withdrawal(record: ResultRecord, number: int, statement: ResultStatement)
     decision = record.decision_of(number)
     name = statement.values["name"]
     rounds = record.rounds[number] if record.rounds else []
-    could_have_won = any(name in place for place in decision.order[: record.questions[number].seats])
-    left_a_seat = any(seat.replaces == name for seat in decision.seats) or any(
-        ruling.new_vote and name in ruling.candidates for ruling in record.rulings
-    )
     left_before_round = decision.runoff or (rounds and name not in rounds[-1].candidates)
+    if left_before_round and not _had_a_seat(record, number, str(name)):
+        return replace(statement, key="decision.passed.withdrawn")
+    return statement
+
+
+def _had_a_seat(record: ResultRecord, number: int, name: str) -> bool:
+    decision = record.decision_of(number)
+    rulings = [ruling for ruling in record.rulings if ruling.question == number and not ruling.taken_back]
+    was_ahead = any(name in place for place in decision.order[: record.questions[number].seats])
     return (
-        replace(statement, key="decision.passed.withdrawn")
-        if left_before_round and not (could_have_won or left_a_seat)
-        else statement
+        name in (*record.signed_count(number).winners, *record.basis_of(number).winners)
+        or any(seat.replaces == name for seat in decision.seats)
+        or any(ruling.new_vote and name in ruling.candidates for ruling in rulings)
+        or (was_ahead and any(name in ruling.chosen for ruling in rulings))
     )
 
 

@@ -10,7 +10,7 @@ from ...voting.seating.finishing_order import VOID
 from ..basis import DecidingCount
 from ..catalogue import HALF, fraction, rounded_percent
 from .model import Percentage, Phrase, RequiredShare, ResultStatement, Value, listed, phrase, state
-from .names import bracketed, for_subject, option_list, option_name, requirement, votes_of
+from .names import bracketed, for_subject, for_unit, option_list, option_name, requirement, votes_of
 
 
 class _Test(NamedTuple):
@@ -47,7 +47,7 @@ def _conditions(count: DecidingCount, in_meeting: bool, has_shares: bool) -> Ite
     has_heads = any(condition.by == "heads" for condition in conditions)
     for condition in conditions:
         scope: list[Value] = [condition.group] if condition.group else []
-        if has_heads:
+        if has_heads or has_shares:
             scope.append(phrase(f"condition.by.{condition.by}"))
         rule = bracketed(requirement(condition.needs, condition.of, in_meeting), listed(scope, ", ") if scope else None)
         options = sorted(map(int, condition.votes))
@@ -59,7 +59,6 @@ def _conditions(count: DecidingCount, in_meeting: bool, has_shares: bool) -> Ite
             needed=condition.needed,
             whole=condition.whole,
         )
-        figures = weighted(figures, has_shares and not has_heads)
         if not condition.met_by:
             yield _Test(False, [figures, phrase("charts.condition.unmet")])
         elif traits_of(question.method).is_motion:
@@ -88,20 +87,16 @@ def _motion_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) -
     rule = phrase("charts.yes.tie") if is_tie else phrase("charts.yes.needed", needs=needs)
     by_shares = has_shares or bool(count.outcome.heads)
     if of == "roll" and in_meeting:
-        phrases = [weighted(phrase("charts.yes.present", yes=yes, whole=whole, needed=needed, needs=needs), by_shares)]
+        phrases = [phrase(for_unit("charts.yes.present", by_shares), yes=yes, whole=whole, needed=needed, needs=needs)]
     elif of in ("roll", "members"):
-        phrases = [weighted(phrase(f"charts.yes.{of}", share=share), by_shares), rule]
+        phrases = [phrase(for_unit(f"charts.yes.{of}", by_shares), share=share), rule]
     else:
-        key = "charts.yes.shares" if by_shares else "charts.yes"
+        key = for_unit("charts.yes", by_shares)
         phrases = [
             phrase(f"{key}.abstentions" if of == "yes_no" and _has_abstentions(count) else key, share=share),
             rule,
         ]
     yield _Test(yes >= needed, phrases)
-
-
-def weighted(text: Phrase, has_shares: bool) -> Phrase:
-    return phrase("charts.by.weight", text=text) if has_shares else text
 
 
 def _has_abstentions(count: DecidingCount) -> bool:
@@ -123,7 +118,7 @@ def _minimum(count: DecidingCount, has_shares: bool) -> Iterator[_Test]:
         heads = count.outcome.heads
         is_met = votes_of(count.outcome.deciding.standing[0].votes) >= least and (not heads or heads.yes >= least)
         verdict = phrase("charts.condition.met" if is_met else "charts.condition.unmet")
-        yield _Test(is_met, [weighted(phrase("charts.yes.minimum", count=least), has_shares and not heads), verdict])
+        yield _Test(is_met, [phrase(for_unit("charts.yes.minimum", has_shares and not heads), count=least), verdict])
 
 
 def _winning_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) -> Iterator[_Test]:
@@ -134,10 +129,9 @@ def _winning_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) 
     rule = rule_of(question, "needs")
     of = rule_of(question, "of")
     needs = RequiredShare(rule) if of == "counted" else requirement(rule, of, in_meeting)
-    text = phrase(
-        for_subject("charts.majority", question), needed=outcome.needed, whole=outcome.deciding.whole, needs=needs
-    )
-    yield _Test(outcome.verdict != "no_majority", [weighted(text, has_shares)])
+    key = "charts.majority.shares" if has_shares else for_subject("charts.majority", question)
+    text = phrase(key, needed=outcome.needed, whole=outcome.deciding.whole, needs=needs)
+    yield _Test(outcome.verdict != "no_majority", [text])
 
 
 def _quorum(count: DecidingCount) -> Iterator[_Test]:

@@ -125,5 +125,7 @@ def test_the_silent_are_shown_beside_the_margin(log: ElectionLog, tmp_path: Path
     (tmp_path / "export").write_bytes(as_bytes(without("CredentialUnused")(log)))
     text = run("audit", tmp_path / "export", "--workers", 1).output
     assert "margin: 2" in text and "margin: 1" in text
-    assert "the silent could have been worth 1 votes, as much as the margin of: Parks?" in text
+    other, parks = text.split("Parks?")
+    warning = "NOTICE: Votes that were begun but not finished (1) could have changed this result."
+    assert "silent_votes 1" in text and warning in parks and warning not in other
     assert "only claims expose that" in text

@@ -1,0 +1,34 @@
+"""What could have changed a decision, and which votes nobody can verify."""
+
+from collections.abc import Iterator
+
+from ..influence import Influence
+from ..record import ResultRecord
+from .model import Phrase, ResultStatement, phrase, state
+
+OTHER_VERDICTS = {"quorum": "opening", "majority": "opening", "no_majority": "open"}
+EFFECTS = {"none": "charts.paper.cannot", "unknown": "decision.influence.unknown", "possible": "charts.paper.could"}
+
+
+def doubt_statements(record: ResultRecord, number: int) -> Iterator[ResultStatement]:
+    if record.poll.has_quorum is False and record.decision_of(number).verdict != "no_quorum":
+        yield state("warning", "doubt", phrase("charts.quorum.absent"))
+    if record.at_opening and (other := record.at_opening[number]):
+        verdict = phrase(f"charts.{OTHER_VERDICTS.get(other.verdict, 'verdict')}.{other.verdict}")
+        yield state("warning", "doubt", phrase(f"charts.opening.{other.of}", voters=other.voters, verdict=verdict))
+    if count := record.poll.unfinished:
+        influence = record.basis_of(number).unfinished
+        if influence == "possible":
+            yield state("warning", "doubt", phrase("decision.unfinished", count=count))
+        else:
+            yield state("figure", "trust", phrase("decision.unfinished.count", count=count), effect_of(influence))
+
+
+def effect_of(influence: Influence) -> Phrase:
+    """It follows a sentence that names the votes."""
+    return phrase(EFFECTS[influence])
+
+
+def unconfirmed_statement(*, is_disputed: bool) -> ResultStatement:
+    """For a count on which the nodes have not agreed."""
+    return state("warning", "doubt", phrase("charts.disputed" if is_disputed else "charts.notyet"))

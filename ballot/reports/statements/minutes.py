@@ -1,0 +1,63 @@
+"""What only the minutes state, because they tell each round and count by itself. No page does, so there is no port."""
+
+from collections.abc import Collection, Iterator
+from decimal import Decimal
+
+from msgspec.structs import replace
+
+from ...voting.counting.conditions import conditions_of
+from ...voting.counting.traits import traits_of
+from ...voting.seating.decision_types import Decision
+from ..basis import DecidingCount, moved_up
+from ..decisions import departed, fills_vacancy
+from ..record import ResultRecord
+from .decision import explanations, why_open
+from .model import ResultStatement, listed, phrase, state
+from .names import for_subject
+
+
+def interim_statement(count: DecidingCount, decision: Decision) -> ResultStatement:
+    """What came of a round that another followed."""
+    winners = _seated_by(count, decision)
+    phrases = [phrase(for_subject("minutes.round.elected", count.question), names=listed(winners))] if winners else []
+    reasons = why_open(count.question, count.outcome.verdict)
+    return state("reason", "decision", *phrases, *reasons, phrase("minutes.round.followed"))
+
+
+def table_statements(record: ResultRecord, number: int, count: DecidingCount) -> Iterator[ResultStatement]:
+    """What a reader needs to get from the table of this count to the holders of the seats."""
+    decision = record.decision_of(number)
+    if moved := moved_up(decision, count.round, count.question, record.signed_count(number).result):
+        yield state("reason", "count", phrase("minutes.moved_up", names=listed(moved)))
+    if count.round > 1 and traits_of(count.question.method).ticks and not conditions_of(count.question):
+        yield state("figure", "method", phrase("minutes.round.most"))
+    if any(recount.round == count.round and fills_vacancy(decision, recount) for recount in decision.recounts):
+        yield state("figure", "method", phrase("minutes.vacancy"))
+    yield from below_quota(count, _seated_by(count, decision))
+
+
+def below_quota(count: DecidingCount, holders: Collection[str]) -> Iterator[ResultStatement]:
+    """Names the holders whom a transferable vote elected because no rival was left."""
+    candidates = count.question.candidates
+    names = [
+        candidates[option]
+        for stage in (count.result["rounds"] if traits_of(count.question.method).quota else ())
+        for option in stage["elected"]
+        if Decimal(stage["votes"][str(option)]) < Decimal(stage["threshold"]) and candidates[option] in holders
+    ]
+    if names:
+        yield state("figure", "method", phrase("minutes.below_quota", names=listed(names)))
+
+
+def before_departure(earlier: Decision, decision: Decision, round_number: int) -> Iterator[ResultStatement]:
+    """The result of a round before somebody left, if the present decision no longer explains it."""
+    holders = [seat.name for seat in earlier.seats if seat.round == round_number]
+    leavers = departed(decision)
+    is_explained = earlier.recounts == decision.recounts and set(earlier.passed_over) <= set(decision.passed_over)
+    if holders and leavers and (len(leavers) > 1 or not is_explained):
+        yield state("reason", "history", phrase("minutes.before", name=leavers[0], names=listed(holders)))
+        yield from explanations(None, replace(earlier, rounds=[], recounts=[]))
+
+
+def _seated_by(count: DecidingCount, decision: Decision) -> list[str]:
+    return [seat.name for seat in decision.seats if seat.round == count.round and not seat.replaces]
