@@ -14,7 +14,7 @@ import msgspec
 from ..voting.identity import Identity, IdentityIndex, are_different, folded
 from ..voting.weight import Weight
 from .faulty_lines import FaultyLines
-from .likeness import Lookalikes, first_name, name_key, unpadded
+from .likeness import Lookalikes, first_name, is_recognised, may_be_same, name_key, unpadded
 from .members import Named, RollMember, identity_of
 
 DETAILS = ("number", "name", "email")
@@ -69,6 +69,11 @@ class Comparison:
 
 
 Likeness = Callable[[Named], Hashable]
+_RENUMBERED: tuple[tuple[Likeness, bool], ...] = (
+    (lambda who: who.number and who.name and who.email and (folded(who.name), who.email.lower()), False),
+    (lambda who: who.number and (who.name or who.email) and (folded(who.name), who.email.lower()), True),
+)
+"""The same name and address count for more than a number. Either alone does so only where a number is contested."""
 _LIKENESSES: tuple[tuple[Likeness, bool], ...] = (
     (lambda who: who.name and who.email and (folded(who.name), who.email.lower()), False),  # Another number.
     (lambda who: who.name and who.email and (name_key(who.name), who.email.lower()), True),  # Another spelling.
@@ -80,7 +85,7 @@ _LIKENESSES: tuple[tuple[Likeness, bool], ...] = (
         True,
     ),  # Another last name.
 )
-"""What two records of one person may still have in common, and whether their numbers must agree."""
+"""What two records of one person may still have in common, and whether their numbers must agree or be contested."""
 
 
 class _Pairing:
@@ -92,12 +97,20 @@ class _Pairing:
         self.pairs: dict[int, int] = {}
         self.taken: set[int] = set()
         self.repeated: dict[int, int] = {}
+        self._contested: set[str] = set()
         self._by_likeness(identity_of, same_numbers=True)
+        identical = set(self.pairs)
+        self._contested = self._contested_numbers()
+        for likeness, same_numbers in _RENUMBERED:
+            self._by_likeness(likeness, same_numbers=same_numbers)
+        renumbered = self.pairs.keys() - identical
         self._by_rule(roll)
-        certain = set(self.pairs)
+        certain = self.pairs.keys() - renumbered
         for likeness, same_numbers in _LIKENESSES:
             self._by_likeness(likeness, same_numbers=same_numbers)
         self._by_parts_of_names()
+        if not renumbered:
+            self._by_numbers()
         self.guessed = self.pairs.keys() - certain
 
     def _pair(self, line: int, entry: int) -> None:
@@ -106,6 +119,18 @@ class _Pairing:
 
     def _open_lines(self) -> list[int]:
         return [line for line in range(len(self.lines)) if line not in self.pairs and line not in self.repeated]
+
+    def _contested_numbers(self) -> set[str]:
+        """Those that the roll and the list may give to different people. They tell nobody apart."""
+        holders = {unpadded(who.number): who for place, who in enumerate(self._roll) if place not in self.taken}
+        contested = set()
+        for member in (self._members[line] for line in self._open_lines()):
+            holder = holders.get(unpadded(member.number)) if member.number else None
+            if holder and (
+                are_different(folded(holder.name), folded(member.name)) or not is_recognised(holder, member)
+            ):
+                contested.add(unpadded(member.number))
+        return contested
 
     def _by_rule(self, roll: Sequence[RollEntry]) -> None:
         current, former = IdentityIndex[int](), IdentityIndex[tuple[int, Identity]]()
@@ -116,15 +141,23 @@ class _Pairing:
                 former.add(earlier, (place, earlier))
         for line in sorted(self._open_lines(), key=lambda line: (not self.lines[line].number, line)):
             free = (place for place in current.matches(self.lines[line]) if place not in self.taken)
-            if (found := next(free, None)) is not None:
+            recognised = (place for place in free if is_recognised(roll[place], self._members[line]))
+            if (found := next(recognised, None)) is not None:
                 self._pair(line, found)
         for line in self._open_lines():
-            who = self.lines[line]
-            alike = (place for place, earlier in former.matches(who) if not are_different(earlier.name, who.name))
+            alike = (place for place, earlier in former.matches(self.lines[line]) if self._had(place, earlier, line))
             if (found := next(alike, None)) in self.taken:
                 self.repeated[line] = found
             elif found is not None:
                 self._pair(line, found)
+
+    def _had(self, place: int, earlier: Identity, line: int) -> bool:
+        """Whether the line has the `earlier` details of this entry. A list may have changed one person into another."""
+        entry, member, who = self._roll[place], self._members[line], self.lines[line]
+        if not (earlier.name and who.name):
+            return not are_different(earlier.email, who.email)
+        stays = place in self.taken or _was(entry, "name", member.name)
+        return earlier.name == who.name and (stays or may_be_same(entry, member))
 
     def _by_likeness(self, likeness: Likeness, *, same_numbers: bool) -> None:
         """Only where one line and one entry are left that are alike."""
@@ -138,7 +171,7 @@ class _Pairing:
             if not key or more or len(entries[key]) != 1:
                 continue
             numbers = unpadded(self._members[line].number), unpadded(self._roll[entries[key][0]].number)
-            if not (same_numbers and are_different(*numbers)):
+            if not (same_numbers and are_different(*numbers) and self._contested.isdisjoint(numbers)):
                 self._pair(line, entries[key][0])
 
     def _by_parts_of_names(self) -> None:
@@ -154,6 +187,16 @@ class _Pairing:
         for place, (only, *more) in lines.items():
             if only is not None and not more:
                 self._pair(only, place)
+
+    def _by_numbers(self) -> None:
+        """Such as after a marriage. Not for somebody who has voted, because a newcomer would then get no vote."""
+        places = {who.number: place for place, who in enumerate(self.entries) if who.number and place not in self.taken}
+        for line in self._open_lines():
+            place = places.pop(self.lines[line].number, None)
+            if place is None or self._roll[place].began:
+                continue
+            if may_be_same(self._roll[place], self._members[line]):
+                self._pair(line, place)
 
 
 def compare(
@@ -203,16 +246,26 @@ def _differing(entry: RollEntry, member: RollMember, columns: Set[str]) -> dict[
 
 
 def _doubts(roll: Sequence[RollEntry], found: Comparison) -> Iterator[tuple[RollMember, RollEntry]]:
-    """Somebody who has voted comes first, because then the answer decides about a second vote."""
+    """Somebody who has voted comes first, because then the answer decides about a second vote. If the list lacks them,
+    they may be on it under any number.
+    """
     everybody, voted, gone = Lookalikes[RollEntry](), Lookalikes[RollEntry](), Lookalikes[RollEntry]()
+    holders = defaultdict[Hashable, list[tuple[RollEntry, Identity]]](list)
     for entry in roll:
         everybody.add(entry, entry)
         if entry.began:
             voted.add(entry, entry)
+        for details in (identity_of(entry), *entry.former):
+            if details.number:
+                holders[details.number].append((entry, details))
     for entry in found.gone:
         gone.add(entry, entry)
+        if entry.began:
+            voted.add(RollMember(name=entry.name, email=entry.email), entry)
     for member in found.new:
-        if other := next(chain(voted.sharing(member), everybody.alike(member), gone.sharing(member)), None):
+        # Without two names to compare, the leader takes the line for whoever has had its number.
+        nameless = (entry for entry, details in holders[folded(member.number)] if not (details.name and member.name))
+        if other := next(chain(voted.sharing(member), everybody.alike(member), gone.sharing(member), nameless), None):
             yield member, other
 
 

@@ -143,6 +143,29 @@ def _is_within(words: list[str], others: list[str]) -> bool:
     return all(word in others or word in initials for word in words)
 
 
+def is_recognised(one: Named, other: Named) -> bool:
+    """Whether two records with one number are one person. The number alone proves nothing, because lists are renumbered
+    and free numbers are given to others.
+    """
+    if one.name and other.name:
+        return are_alike(one.name, other.name)
+    return not are_different(one.email.lower(), other.email.lower())
+
+
+def may_be_same(one: Named, other: Named) -> bool:
+    """Whether they are probably one person: a name is missing, the last name has changed, or a letter was mistyped."""
+    if not (one.name and other.name) or is_recognised(one, other):
+        return True
+    has_moved = are_different(one.email.lower(), other.email.lower())
+    is_mistyped = not has_moved and not _with_a_letter_less(one.name).isdisjoint(_with_a_letter_less(other.name))
+    return is_mistyped or first_name(one.name) == first_name(other.name) != ""
+
+
+def _with_a_letter_less(name: str) -> set[str]:
+    """The whole name is among them. In a very short one, every letter counts."""
+    return {text[:at] + text[at + 1 :] for text in _joined(name) if len(text) > 5 for at in range(len(text) + 1)}
+
+
 class Lookalikes(Generic[T]):
     """Finds the values of those who resemble a person, without comparing all with all."""
 

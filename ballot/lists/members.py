@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from collections.abc import Callable
 from typing import Generic, Protocol, TypeVar
 
 import msgspec
@@ -74,8 +75,8 @@ class Register(Generic[N]):
     def add(self, member: N) -> None:
         self._index.add(identity_of(member), member)
 
-    def find(self, member: Named) -> N | None:
-        return next(self._index.matches(identity_of(member)), None)
+    def find(self, member: Named, accepts: Callable[[N], bool] = lambda found: True) -> N | None:
+        return next(filter(accepts, self._index.matches(identity_of(member))), None)
 
 
 def differ(one: RollMember, other: RollMember) -> bool:

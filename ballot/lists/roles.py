@@ -18,6 +18,7 @@ OWN_HEADING = "group"
 POSTAL = "street", "house", "postcode", "town", "country"
 _DIGIT = re.compile(r"\d")
 _STARTS_WITH_NUMBER = re.compile(r"[0-9][0-9.,]* ?[^\W\d]")
+_LOGIN = re.compile(r"[a-z][A-Za-z-]*|[A-Z]{2,}[a-z]+|[A-Za-z-]+(?:[._\\][A-Za-z-]+)+")
 _ORDINAL = re.compile(r"([0-9]{1,7})[.)]?")
 
 
@@ -176,18 +177,38 @@ def _are_names(listing: Listing, column: Column) -> bool:
 
 
 def _words(listing: Listing, columns: list[Column], groups: Set[str]) -> Column | None:
-    """In a list without headings, the names are the first column of words that mostly differ."""
-    for column in columns:
+    """In a list without headings, the names are the first column of words that mostly differ.
+
+    Logins give way to whole names.
+    """
+
+    def has_words(column: Column) -> bool:
         cells = listing.cells(column.number - 1)
-        if _are_names(listing, column) and 2 * len(set(cells)) > len(cells) and groups.isdisjoint(cells):
-            return column
-    return None
+        return _are_names(listing, column) and 2 * len(set(cells)) > len(cells) and groups.isdisjoint(cells)
+
+    found = list(filter(has_words, columns))
+    if found and _are_logins(listing.cells(found[0].number - 1)):
+        return next((column for column in found[1:] if _has_whole_names(listing, columns, column)), found[0])
+    return next(iter(found), None)
+
+
+def _has_whole_names(listing: Listing, columns: list[Column], column: Column) -> bool:
+    """Whether it has first and last names, alone or with the next column."""
+    cells = listing.cells(column.number - 1)
+    return not _are_logins(cells) and (_have_spaces(cells) or _last_names(listing, columns, column) is not None)
+
+
+def _have_spaces(cells: list[str]) -> bool:
+    return 2 * sum(" " in cell for cell in cells) >= len(cells)
+
+
+def _are_logins(cells: list[str]) -> bool:
+    return 2 * sum(bool(_LOGIN.fullmatch(cell)) for cell in cells) > len(cells)
 
 
 def _last_names(listing: Listing, columns: list[Column], names: Column) -> Column | None:
     """The column of words after one of single words: `Ann,Lee,a@x.org`."""
-    cells = listing.cells(names.number - 1)
-    if 2 * sum(" " in cell for cell in cells) >= len(cells):
+    if _have_spaces(listing.cells(names.number - 1)):
         return None
     return next((one for one in columns if one.number == names.number + 1 and _are_names(listing, one)), None)
 

@@ -32,6 +32,57 @@ CASES = {
         ["2|Ada|b@x"],
         ["new 2|Ada|b@x", "gone 1|Ada|a@x"],
     ),
+    "a free number goes to a newcomer": (
+        ["3|Paul Pine|p@x", "4|Eva Lund|", "5|Ada Berg|b@x"],
+        ["3|Rita Rowan|r@x", "4|Per Lund|", "5|Joon Berg|b@x"],
+        [
+            *("new 3|Rita Rowan|r@x", "new 4|Per Lund|", "new 5|Joon Berg|b@x"),
+            *("gone 3|Paul Pine|p@x", "gone 4|Eva Lund|", "gone 5|Ada Berg|b@x"),
+            *("doubt 3|Paul Pine|p@x", "doubt 4|Eva Lund|", "doubt 5|Ada Berg|b@x"),
+        ],
+    ),
+    "a number and something of the name": (
+        ["1|Ada Berg|a@x", "2|Cathrin Hahn|c@x", "3||e@x", "4|Eva Lund|l@x"],
+        ["1|Ada Lind|a@y", "2|Kathrin Hahn|c@x", "3||e@y", "4|Lund, E.|l@y"],
+        [
+            *("guess 1|Ada Berg|a@x name,email", "guess 2|Cathrin Hahn|c@x name", "guess 3||e@x email"),
+            "changed 4|Eva Lund|l@x name,email",
+        ],
+    ),
+    "no guess takes the vote of a newcomer": (
+        ["1|Ada Berg|a@x voted"],
+        ["1|Ada Lind|a@y"],
+        ["new 1|Ada Lind|a@y", "gone 1|Ada Berg|a@x", "doubt 1|Ada Berg|a@x"],
+    ),
+    "numbers that have shifted": (
+        ["2|Cora Cedar|", "3|Cora Deal|d@x", "4|Eli Elm|e@x"],
+        ["2|Ben Birch|", "3|Cora Cedar|", "4|Cora Deal|d@y", "5|Eli Fir|e@x"],
+        [
+            *("new 2|Ben Birch|", "guess 2|Cora Cedar| number"),
+            *("guess 3|Cora Deal|d@x number,email", "guess 4|Eli Elm|e@x number,name"),
+        ],
+    ),
+    "numbers that have shifted, without names": (
+        ["2||c@x"],
+        ["2||b@x", "3||c@x"],
+        ["new 2||b@x", "guess 2||c@x number", "doubt 2||c@x"],
+    ),
+    "namesakes who swap their numbers": (
+        ["1|Ada|a@x", "2|Ada|b@x"],
+        ["1|Ada|b@x", "2|Ada|a@x"],
+        ["guess 2|Ada|b@x number", "guess 1|Ada|a@x number"],
+    ),
+    "somebody who has voted comes back under another number": (
+        ["1|Ada Berg| voted"],
+        ["101|Ada Berg|"],
+        ["new 101|Ada Berg|", "gone 1|Ada Berg|", "doubt 1|Ada Berg|"],
+    ),
+    "a list once changed one person into another": (
+        ["3|Rita Rowan|r@x was 3|Paul Pine|p@x by a list"],
+        ["3|Paul Pine|p@x"],
+        ["new 3|Paul Pine|p@x", "gone 3|Rita Rowan|r@x", "doubt 3|Rita Rowan|r@x"],
+    ),
+    "the same by hand": (["3|Rita Rowan| was 3|Paul Pine|"], ["3|Paul Pine|"], ["outdated 3|Rita Rowan|"]),
     "another number alone": (["1|Ada|a@x"], ["2|Ada|a@x"], ["guess 1|Ada|a@x number"]),
     **{
         f"{before} becomes {after}": ([f"|{before}|a@x"], [f"|{after}|a@x"], [f"guess |{before}|a@x name"])
@@ -151,7 +202,9 @@ def person(text: str) -> dict[str, Any]:
 
 
 def entry(text: str) -> dict[str, Any]:
-    now, *former = map(person, text.removesuffix(" voted").split(" was "))
+    now, *former = map(person, text.removesuffix(" voted").removesuffix(" by a list").split(" was "))
+    if text.endswith(" by a list"):
+        return now | {"former": [was | {"corrected": []} for was in former], "corrected": [], "began": False}
     return now | {"former": former, "began": text.endswith(" voted")}
 
 

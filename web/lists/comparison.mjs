@@ -3,7 +3,7 @@
 // `lists/comparison.py` does the same for the command.
 
 import { FaultyLines } from "./faulty-lines.mjs";
-import { firstName, Lookalikes, nameKey, unpadded } from "./likeness.mjs";
+import { areDifferent, firstName, isRecognised, Lookalikes, mayBeSame, nameKey, unpadded } from "./likeness.mjs";
 import { folded, Register } from "./members.mjs";
 
 /**
@@ -24,7 +24,16 @@ import { folded, Register } from "./members.mjs";
 const DETAILS = /** @type {const} */ (["number", "name", "email"]);
 
 /**
- * What two records of one person may still have in common, and whether their numbers must agree.
+ * The same name and address count for more than a number. Either alone does so only where a number is contested.
+ * @type {[(who: Named) => string, boolean][]}
+ */
+const RENUMBERED = [
+  [({ number, name, email }) => number && name && email && `${folded(name)}\n${email}`, false],
+  [({ number, name, email }) => number && (name || email) && `${folded(name)}\n${email}`, true],
+];
+
+/**
+ * What two records of one person may still have in common, and whether their numbers must agree or be contested.
  * @type {[(who: Named) => string, boolean][]}
  */
 const LIKENESSES = [
@@ -51,9 +60,6 @@ const identityOf = ({ number, name, email }) => ({
   email: (email ?? "").toLowerCase(),
 });
 
-/** @param {string} one @param {string} other */
-const areDifferent = (one, other) => Boolean(one && other && one !== other);
-
 /** Gives each line at most one entry, and each entry at most one line. Both are named by their places. */
 class Pairing {
   /** @type {Map<number, number>} */
@@ -62,16 +68,23 @@ class Pairing {
   taken = new Set();
   /** @type {Map<number, number>} */
   repeated = new Map();
+  /** @type {Set<string>} */
+  #contested = new Set();
 
   /** @param {Entry[]} roll @param {Member[]} members */
   constructor(roll, members) {
     this.entries = roll.map(placed);
     this.lines = members.map(placed);
     this.#byLikeness(({ number, name, email }) => folded(`${number}\n${name}\n${email}`), true);
+    const identical = new Set(this.pairs.keys());
+    this.#contested = this.#contestedNumbers();
+    for (const [likeness, needsSameNumbers] of RENUMBERED) this.#byLikeness(likeness, needsSameNumbers);
+    const renumbered = new Set([...this.pairs.keys()].filter((line) => !identical.has(line)));
     this.#byRule(roll);
-    this.certain = new Set(this.pairs.keys());
+    this.certain = new Set([...this.pairs.keys()].filter((line) => !renumbered.has(line)));
     for (const [likeness, needsSameNumbers] of LIKENESSES) this.#byLikeness(likeness, needsSameNumbers);
     this.#byPartsOfNames();
+    if (!renumbered.size) this.#byNumbers(roll);
   }
 
   /** @param {number} line @param {number} entry */
@@ -84,6 +97,22 @@ class Pairing {
     return [...this.lines.keys()].filter((line) => !this.pairs.has(line) && !this.repeated.has(line));
   }
 
+  #openNumberedEntries() {
+    return this.entries.filter(({ number, place }) => number && !this.taken.has(place));
+  }
+
+  /** Those that the roll and the list may give to different people. They tell nobody apart. */
+  #contestedNumbers() {
+    const holders = new Map(this.#openNumberedEntries().map((who) => [unpadded(who.number), who]));
+    const contested = new Set();
+    for (const member of this.#openLines().map((line) => this.lines[line])) {
+      const holder = holders.get(unpadded(member.number));
+      if (holder && (areDifferent(folded(holder.name), folded(member.name)) || !isRecognised(holder, member)))
+        contested.add(unpadded(member.number));
+    }
+    return contested;
+  }
+
   /** @param {Entry[]} roll */
   #byRule(roll) {
     /** @type {Register<Named & {place: number}>[]} */
@@ -94,14 +123,26 @@ class Pairing {
     }
     const lacksNumber = (/** @type {number} */ line) => Number(!this.lines[line].number);
     for (const line of this.#openLines().sort((one, other) => lacksNumber(one) - lacksNumber(other))) {
-      const found = current.find(this.lines[line], ({ place }) => !this.taken.has(place));
+      const member = this.lines[line];
+      const found = current.find(member, (entry) => !this.taken.has(entry.place) && isRecognised(entry, member));
       if (found) this.#pair(line, found.place);
     }
     for (const line of this.#openLines()) {
-      const found = former.find(this.lines[line], ({ name }) => !areDifferent(name, folded(this.lines[line].name)));
+      const found = former.find(this.lines[line], (earlier) => this.#had(roll[earlier.place], earlier, line));
       if (found && this.taken.has(found.place)) this.repeated.set(line, found.place);
       else if (found) this.#pair(line, found.place);
     }
+  }
+
+  /**
+   * Whether the line has the `earlier` details of this entry. A list may have changed one person into another.
+   * @param {Entry} entry @param {Named & {place: number}} earlier @param {number} line
+   */
+  #had(entry, earlier, line) {
+    const member = this.lines[line];
+    if (!(earlier.name && member.name)) return !areDifferent(earlier.email, member.email);
+    const stays = this.taken.has(earlier.place) || wasCorrected(entry, "name", member.name);
+    return earlier.name === folded(member.name) && (stays || mayBeSame(this.entries[earlier.place], member));
   }
 
   /**
@@ -114,7 +155,8 @@ class Pairing {
     for (const [key, line] of unique(this.#openLines(), (place) => likeness(this.lines[place]))) {
       const entry = entries.get(key);
       if (!key || entry === undefined) continue;
-      const differ = areDifferent(unpadded(this.lines[line].number), unpadded(this.entries[entry].number));
+      const numbers = [unpadded(this.lines[line].number), unpadded(this.entries[entry].number)];
+      const differ = areDifferent(numbers[0], numbers[1]) && !numbers.some((number) => this.#contested.has(number));
       if (!(needsSameNumbers && differ)) this.#pair(line, entry);
     }
   }
@@ -128,6 +170,17 @@ class Pairing {
     });
     for (const at of unique([...candidates.keys()], (key) => String(candidates[key].place)).values()) {
       if (candidates[at].isOnly) this.#pair(candidates[at].line, candidates[at].place);
+    }
+  }
+
+  /** Such as after a marriage. Not for somebody who has voted, because a newcomer would then get no vote. @param {Entry[]} roll */
+  #byNumbers(roll) {
+    const holders = new Map(this.#openNumberedEntries().map((who) => [folded(who.number), who]));
+    for (const line of this.#openLines()) {
+      const holder = holders.get(folded(this.lines[line].number));
+      holders.delete(folded(this.lines[line].number));
+      if (!holder || roll[holder.place].status === "began") continue;
+      if (mayBeSame(holder, this.lines[line])) this.#pair(line, holder.place);
     }
   }
 }
@@ -194,16 +247,28 @@ const wasCorrected = ({ former }, name, value) =>
   former.some((earlier) => (earlier.corrected?.includes(name) ?? true) && identityOf(earlier)[name] === folded(value));
 
 /**
- * Somebody who has voted comes first, because then the answer decides about a second vote.
+ * Somebody who has voted comes first, because then the answer decides about a second vote. If the list lacks them, they
+ * may be on it under any number.
  * @param {Member[]} members @param {Entry[]} roll @param {Pairing} pairing @param {Record<string, boolean>} columns
  * @returns {ChangedMember[]}
  */
 function doubtsAbout(members, roll, { entries, taken }, columns) {
   const everybody = new Lookalikes(entries);
-  const voted = new Lookalikes(entries.filter(({ place }) => roll[place].status === "began"));
+  const began = entries.filter(({ place }) => roll[place].status === "began");
+  const unnumbered = began.filter(({ place }) => !taken.has(place)).map((who) => ({ ...who, number: "" }));
+  const voted = new Lookalikes([...began, ...unnumbered]);
   const gone = new Lookalikes(entries.filter(({ place }) => !taken.has(place)));
+  /** @type {Register<Named & {place: number}>} */
+  const holders = new Register();
+  for (const [place, entry] of roll.entries())
+    for (const details of [entry, ...entry.former]) holders.add(placed(details, place));
   return members.flatMap((member) => {
-    const other = voted.sharing(member)[0] ?? everybody.alike(member)[0] ?? gone.sharing(member)[0];
+    // Without two names to compare, the leader takes the line for whoever has had its number.
+    const nameless = holders.find(
+      member,
+      ({ number, name }) => Boolean(number && member.number) && !(name && member.name),
+    );
+    const other = voted.sharing(member)[0] ?? everybody.alike(member)[0] ?? gone.sharing(member)[0] ?? nameless;
     const entry = other && roll[other.place];
     return entry ? { entry, member, fields: differing(entry, member, columns), isGuess: true } : [];
   });

@@ -98,6 +98,40 @@ function isWithin(words, others) {
   return words.every((word) => others.includes(word) || initials.includes(word));
 }
 
+/** Whether both are known, and differ. @param {string} one @param {string} other */
+export const areDifferent = (one, other) => Boolean(one && other && one !== other);
+
+/** @param {Named} one @param {Named} other */
+export const hasMoved = (one, other) => areDifferent(one.email.toLowerCase(), other.email.toLowerCase());
+
+/**
+ * Whether two records with one number are one person. The number alone proves nothing, because lists are renumbered and
+ * free numbers are given to others.
+ * @param {Named} one @param {Named} other
+ */
+export const isRecognised = (one, other) =>
+  one.name && other.name ? areAlike(one.name, other.name) : !hasMoved(one, other);
+
+/**
+ * Whether they are probably one person: a name is missing, the last name has changed, or a letter was mistyped.
+ * @param {Named} one @param {Named} other
+ */
+export function mayBeSame(one, other) {
+  if (!(one.name && other.name) || isRecognised(one, other)) return true;
+  const shortened = new Set(withALetterLess(one.name));
+  const isMistyped = !hasMoved(one, other) && withALetterLess(other.name).some((text) => shortened.has(text));
+  return isMistyped || (firstName(one.name) !== "" && firstName(one.name) === firstName(other.name));
+}
+
+/** The whole name is among them. In a very short one, every letter counts. @param {string} name */
+function withALetterLess(name) {
+  return joined(name).flatMap((text) => {
+    const letters = [...text];
+    const shortened = letters.map((_, at) => letters.filter((_, other) => other !== at).join(""));
+    return letters.length > 5 ? [text, ...shortened] : [];
+  });
+}
+
 /**
  * Finds those who resemble a person, without comparing all with all.
  * @template {Named} Person
@@ -157,8 +191,8 @@ export class Lookalikes {
       `shorter ${nameKey(name)}`,
     );
     /** @param {Named} other */
-    const mayBeSame = (other) => !(number && other.number) || unpadded(number) === unpadded(other.number);
-    if (exact.some(mayBeSame)) return exact.filter(mayBeSame);
-    return this.#with(...partsOf(name)).filter((other) => mayBeSame(other) && areAlike(name, other.name));
+    const hasNoOtherNumber = (other) => !(number && other.number) || unpadded(number) === unpadded(other.number);
+    if (exact.some(hasNoOtherNumber)) return exact.filter(hasNoOtherNumber);
+    return this.#with(...partsOf(name)).filter((other) => hasNoOtherNumber(other) && areAlike(name, other.name));
   }
 }

@@ -20,6 +20,7 @@ import { isShare } from "./weights.mjs";
 /** Under this heading alone a column has the groups unasked. Groups are public, and tell ballots apart. */
 const OWN_HEADING = "group";
 const POSTAL = ["street", "house", "postcode", "town", "country"];
+const LOGIN = /^(?:[a-z][A-Za-z-]*|[A-Z]{2,}[a-z]+|[A-Za-z-]+(?:[._\\][A-Za-z-]+)+)$/;
 const DIGIT = /\p{Nd}/u;
 
 /**
@@ -192,22 +193,39 @@ const areNames = (cells) =>
   10 * count(cells, (cell) => !cell.includes("@") && !DIGIT.test(cell) && cell.length <= 100) > 9 * cells.length;
 
 /**
- * In a list without headings, the names are the first column of words that mostly differ.
+ * In a list without headings, the names are the first column of words that mostly differ. Logins give way to whole names.
  * @param {Listing} listing @param {Column[]} columns @param {string[]} groups
  */
-const wordsColumn = (listing, columns, groups) =>
-  columns.find((column) => {
+function wordsColumn(listing, columns, groups) {
+  const found = columns.filter((column) => {
     const cells = cellsIn(listing, column);
     return areNames(cells) && 2 * new Set(cells).size > cells.length && !groups.some((group) => cells.includes(group));
   });
+  if (!found.length || !areLogins(cellsIn(listing, found[0]))) return found.at(0);
+  return found.find((column) => hasWholeNames(listing, columns, column)) ?? found[0];
+}
+
+/**
+ * Whether it has first and last names, alone or with the next column.
+ * @param {Listing} listing @param {Column[]} columns @param {Column} column
+ */
+function hasWholeNames(listing, columns, column) {
+  const cells = cellsIn(listing, column);
+  return !areLogins(cells) && (haveSpaces(cells) || lastNames(listing, columns, column) !== undefined);
+}
+
+/** @param {string[]} cells */
+const haveSpaces = (cells) => 2 * count(cells, (cell) => cell.includes(" ")) >= cells.length;
+
+/** @param {string[]} cells */
+const areLogins = (cells) => 2 * count(cells, (cell) => LOGIN.test(cell)) > cells.length;
 
 /**
  * The column of words after one of single words: `Ann,Lee,a@x.org`.
  * @param {Listing} listing @param {Column[]} columns @param {Column} names
  */
 function lastNames(listing, columns, names) {
-  const cells = cellsIn(listing, names);
-  if (2 * count(cells, (cell) => cell.includes(" ")) >= cells.length) return undefined;
+  if (haveSpaces(cellsIn(listing, names))) return undefined;
   return columns.find((one) => one.number === names.number + 1 && areNames(cellsIn(listing, one)));
 }
 
