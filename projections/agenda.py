@@ -5,6 +5,7 @@ from functools import partial
 from typing import NamedTuple
 
 from ..ledger.format.entry import Entry, parse
+from ..ledger.format.frame import frame_hash, u64
 from ..voting.agenda import NO_AGENDA, Agenda, AgendaItem
 from ..voting.definitions.draft import ElectionDraft, decode_draft
 from ..voting.events import (
@@ -24,8 +25,11 @@ from ..voting.life_cycle import CANCELLED
 from ..voting.notice import item_wording
 from . import meetings, queries
 from .ballot_sources import read_sources, with_ballot
+from .derived import Derived
 from .private import PrivateReader
 from .rows import Connection, column, select
+
+INVITED = Derived(list[bytes])
 
 
 class Exclusion(NamedTuple):
@@ -94,6 +98,19 @@ async def as_invited(
     return await _as_invited(connection, meeting, partial(agenda_at, connection, private))
 
 
+async def invited_ids(
+    connection: Connection, private: PrivateReader, meeting: meetings.MeetingRow, agenda: Agenda
+) -> list[bytes]:
+    """The ids of those items, for a whole hall. Once the meeting has begun, its changes no longer affect them."""
+
+    async def derive() -> list[bytes]:
+        return [item.id for item in (await as_invited(connection, private, meeting.election))[0]]
+
+    subject = b"invited" + meeting.election
+    entries = (agenda.printed_at,) if meeting.began_us else (meeting.agenda_at, meeting.written_at)
+    return await INVITED.get(connection, subject, frame_hash("agenda", subject, *map(u64, entries)), derive)
+
+
 async def versions_in_minutes(connection: Connection, private: PrivateReader, meeting: bytes) -> set[int]:
     """The entries with the versions of the agenda that `as_invited` needs."""
     versions = set()
@@ -114,7 +131,7 @@ async def _as_invited(
     [(changed, newest)] = await select(
         connection, "select at, written_at from meetings where election = %b", (meeting,)
     )
-    began, own = await _began_at(connection, meeting) or applied, {row.election for row in rows}
+    began, own = await meetings.began_at(connection, meeting) or applied, {row.election for row in rows}
     last = max(began, changed)  # Whatever adds a vote changes the meeting's row.
     entries = [parse(*row) for row in await select(connection, _AGENDA_ENTRIES, {"meeting": meeting, "last": last})]
     events = {entry.index: _event_in(entry) for entry in entries}
@@ -155,11 +172,6 @@ def _replay(meeting: bytes, own: set[bytes], events: dict[int, Event | None]) ->
     return written_at, votes
 
 
-async def _began_at(connection: Connection, meeting: bytes) -> int:
-    query = "select coalesce(max(began_at), 0) from meeting_progress where election = %b"
-    return int((await column(connection, query, (meeting,)))[0])
-
-
 _DRAFT_ENTRIES = """
 select election, array(select index from ledger_entry
                        where kind in ('ElectionDrafted', 'ElectionAmended') and index between drafted_at and opened_at
@@ -167,11 +179,16 @@ select election, array(select index from ledger_entry
 from elections where meeting = %b and opened_at is not null"""
 
 
+def moved_version(versions: list[int], began: int) -> int:
+    """Of the entries with a vote's draft, the one that came before its meeting."""
+    return max((index for index in versions if index < began), default=versions[0])
+
+
 async def as_moved(connection: Connection, private: PrivateReader, meeting: bytes) -> dict[bytes, ElectionDraft]:
     """The draft of each vote that was amended in the meeting, as it came before the meeting, unless that is erased."""
-    began, found = await _began_at(connection, meeting), {}
+    began, found = await meetings.began_at(connection, meeting), {}
     for vote, indexes in await select(connection, _DRAFT_ENTRIES, (meeting,)):
-        first = max((index for index in indexes if index < began), default=indexes[0])
+        first = moved_version(indexes, began)
         if first != indexes[-1] and (entry := (await private.entries(connection, [first])).get(first)):
             draft = decode_draft(entry.private or b"")
             if draft.takes_nominations and (row := await queries.election(connection, vote)):

@@ -12,32 +12,37 @@ from ..ledger.decision import Refusal
 from ..ledger.format.base64url import b64, unb64
 from ..voting import nomination_tables as n
 from ..voting.contests.checks import Checked, are_current, check_command, draft_in, rows_of
-from ..voting.contests.model import Nominee
+from ..voting.contests.model import DraftContest, Nominee
+from ..voting.contests.printed_nominees import with_erased_as_printed
+from ..voting.contests.round_limits import SealedCaps, held_contest, sealed_caps
 from ..voting.contests.sources import BallotSources, StoredDraft
-from ..voting.contests.unstated_limits import unstated_limits
-from ..voting.contests.words import ballot_words
-from ..voting.counting.seat_rules import SeatLimit
 from ..voting.definitions.draft import (
     ElectionDraft,
     decode_draft,
     is_derived,
     with_contests,
+    with_half_rule,
     with_people_recognised,
     without_contests,
 )
 from ..voting.election.book import Denied
-from ..voting.election.nominations import ACCEPTED
+from ..voting.election.meetings import MeetingBegan
+from ..voting.election.nominations import ACCEPTED, BallotFilled
 from ..voting.election.vote_opening import OpenMeetingVote
+from ..voting.further_rounds.next_round import seats_at_stake
 from ..voting.further_rounds.standing import ContestStanding
 from ..voting.leading_rounds import PENDING
 from ..voting.life_cycle import CANCELLED, DRAFT
 from ..voting.nominations import CallText, OpenPosition, Profile, Reason
+from ..voting.readable import EventFilter
 from ..voting.rulings import ruling_of
+from ..voting.seating.decision_types import RoundLink
 from ..voting.state import Place, View
-from . import corrections, nominations, queries
+from . import corrections, event_index, meetings, nominations, queries
 from .decisions import rulings_of
 from .private import PrivateReader
 from .queries import ElectionRow
+from .rounds import family_of
 from .rows import Connection
 
 
@@ -51,10 +56,32 @@ async def read_sources(
     if row.meeting and (meeting := await queries.election(connection, host)):
         rows = [meeting, *await queries.votes_of(connection, host), row]
     drafts = {own.election: await _stored(connection, private, own, is_erased=is_erased) for own in rows}
+    is_earlier = await _has_earlier_rules(connection, private, row.meeting, call)
     call = None if is_erased else call
     text = await nominations.call_text(connection, private, call) if call else CallText([], "elected")
     nominees = await _nominees(connection, private, host) if call and with_nominees else []
-    return BallotSources(host, call, text, drafts, nominees, ballot_words, system_time_us())
+    return with_erased_as_printed(BallotSources(host, call, text, drafts, nominees, system_time_us(), is_earlier))
+
+
+async def _has_earlier_rules(
+    connection: Connection, private: PrivateReader, meeting: bytes | None, call: n.NominationCall | None
+) -> bool:
+    """Whether the ballot was confirmed, or else the meeting began, without the mark of the corrected rules.
+
+    A confirmation outlasts an erasure of the nominations, but not a new call.
+    """
+    if call:
+        kinds = {"BallotFilled"} if call.is_erased else {"BallotFilled", "NominationsErased"}
+        wanted = EventFilter(election=call.election, kinds=frozenset(kinds))
+        newest = await event_index.find(connection, wanted, 0, call.at, 1, newest_first=True)
+        if not newest and call.is_on_ballot:
+            return True  # The entries of an earlier version are indexed when the node starts.
+        if newest and (filled := await private.read(connection, newest[0], BallotFilled.Private)):
+            return not filled.has_corrected_rules
+    if meeting and (began_at := await meetings.began_at(connection, meeting)):
+        began = await private.read(connection, began_at, MeetingBegan.Private)
+        return not (began and began.has_corrected_rules)
+    return False
 
 
 async def _draft_at(connection: Connection, private: PrivateReader, index: int) -> ElectionDraft:
@@ -71,11 +98,11 @@ async def _stored(connection: Connection, private: PrivateReader, row: ElectionR
         key: name for ids, question in opened for key, name in zip(ids.candidates, question.options, strict=False)
     }
     is_settled = draft.needs_no_vote and draft.derived_from and (row.rulings or row.status is CANCELLED)
-    fixed, rows = (
-        draft if row.eid or is_settled else None,
-        await rulings_of(connection, row.election) if is_settled else [],
-    )
-    rulings = {own.number: ruling_of(own) for own in rows if not own.taken_back_us}
+    fixed = draft if row.eid or is_settled else None
+    rows = await rulings_of(connection, row.election) if fixed and fixed.unopposed and row.rulings else []
+    rulings = {
+        own.number: ruling_of(own) for own in rows if own.question >= len(draft.questions) and not own.taken_back_us
+    }
     if draft.derived_from:
         source, draft = draft.derived_from, without_contests(draft)
         earlier = await _draft_at(connection, private, source)
@@ -83,9 +110,16 @@ async def _stored(connection: Connection, private: PrivateReader, row: ElectionR
             draft = with_contests(draft, earlier.contests)
     is_closed_vote = bool(row.meeting and row.closed_at)
     is_annulled = is_closed_vote and await corrections.annulment(connection, row.election) is not None
+    others = await _other_rounds(connection, row.election) if rulings and draft.one_office else []
     return StoredDraft(
-        draft, row.draft_changes, row.status, source, printed, fixed, rulings, row.ruled_at or 0, is_annulled
+        draft, row.draft_changes, row.status, source, printed, fixed, rulings, row.ruled_at or 0, is_annulled, others
     )
+
+
+async def _other_rounds(connection: Connection, election: bytes) -> list[ElectionDraft]:
+    standing = [own.row.election for own in await family_of(connection, election) if not own.is_dropped]
+    rows = [await queries.election(connection, other) for other in standing if other != election]
+    return [decode_draft(row.draft) for row in rows if row and row.draft]
 
 
 async def _nominees(connection: Connection, private: PrivateReader, host: bytes) -> list[tuple[n.Nomination, Nominee]]:
@@ -98,7 +132,8 @@ async def _nominees(connection: Connection, private: PrivateReader, host: bytes)
         details = profile.details | texts.get(row.reason_at, Reason).details
         person, name = b64(row.nominee) if row.nominee in members else "", profile.name
         nominee = Nominee(b64(row.nomination), name, person, profile.statement, profile.photo, details, is_accepted)
-        found.append((row, nominee._replace(version=row.profile_at, was_declared="elected" in row.told.split())))
+        nominee = nominee._replace(version=row.profile_at, was_declared="elected" in row.told.split())
+        found.append((row, nominee._replace(is_erased=row.state == ACCEPTED and not is_accepted)))
     return found
 
 
@@ -106,19 +141,25 @@ async def read_positions(connection: Connection, private: PrivateReader, row: El
     return (await read_sources(connection, private, row, with_nominees=False)).positions()
 
 
-async def read_unstated_limits(
+async def read_sealed_caps(
     connection: Connection, private: PrivateReader, standings: Sequence[ContestStanding]
-) -> list[list[SeatLimit]]:
-    """For each question, the caps that a further round would have to add for its new candidates."""
-    found = []
-    sources: BallotSources | None = None
-    for standing in standings:
-        first = unb64(standing.decision.rounds[0].election)
-        is_read = sources is not None and first in sources.drafts
-        if standing.can_continue and not is_read and (row := await queries.election(connection, first)):
+) -> list[SealedCaps]:
+    """For each question, the caps that a further round inherits from the drafts of the rounds so far."""
+    known: dict[bytes, BallotSources] = {}
+
+    async def contest_of(link: RoundLink) -> DraftContest | None:
+        election = unb64(link.election)
+        if election not in known and (row := await queries.election(connection, election)):
             sources = await read_sources(connection, private, row)
-        found.append(unstated_limits(sources, first, standing) if sources and standing.can_continue else [])
-    return found
+            known.update(dict.fromkeys(sources.drafts, sources))
+        return held_contest(known[election], election, link.question)
+
+    async def caps_of(standing: ContestStanding) -> SealedCaps:
+        if not (standing.can_continue and seats_at_stake(standing.decision)):
+            return SealedCaps()
+        return sealed_caps([await contest_of(link) for link in standing.decision.rounds], standing)
+
+    return [await caps_of(standing) for standing in standings]
 
 
 async def with_ballot(
@@ -133,9 +174,10 @@ async def with_ballot(
     `known` keeps what was read, for the other votes of a meeting.
     """
     if row.eid is None and row.status is CANCELLED:
-        return replace(draft, unopposed=UNSET, vacancies=UNSET) if row.meeting and not draft.derived_from else draft
+        is_settled = draft.needs_no_vote and draft.derived_from
+        return draft if is_settled else replace(draft, unopposed=UNSET, vacancies=UNSET)
     if row.status is DRAFT and not (row.rulings or draft.derived_from):
-        draft = with_people_recognised(draft)
+        draft = with_half_rule(with_people_recognised(draft))
     if (
         row.eid
         or row.rulings
@@ -146,7 +188,7 @@ async def with_ballot(
     if row.election not in known:
         sources = await read_sources(connection, private, row)
         known |= dict.fromkeys(sources.drafts, sources)
-    return known[row.election].current(row.election)
+    return with_half_rule(known[row.election].current(row.election))
 
 
 class LeaderCheck(NamedTuple):

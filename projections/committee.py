@@ -7,6 +7,7 @@ import msgspec
 
 from ..ledger.format.entry import parse
 from ..voting.election.archiving import Archived
+from ..voting.election.concluding import Concluded
 from ..voting.election.nominations import NominationChanged
 from ..voting.events import KINDS, Cause
 from .private import PrivateReader
@@ -122,6 +123,8 @@ async def acts(
             kind, user = NOMINATION_ACTS[changed.step], changed.organiser
         if kind == "RecordsKept" and private and (state := await private.read(connection, entry.index, Archived)):
             kind = "Archived" if state.archived else "Unarchived"
+        if kind == "ElectionCancelled" and private and await private.read(connection, entry.index, Concluded):
+            kind = "Concluded"
         if entry.kind == "VoterChanged" and said.listed and said.command is None:  # It is part of the opening.
             continue
         if entry.kind in ("CommitteeChanged", "PaperVotersTicked", "ElectionAmended") and said.command is None:

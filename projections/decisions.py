@@ -17,10 +17,13 @@ from ..voting.definitions.definition import decode_definition
 from ..voting.definitions.draft import ElectionDraft
 from ..voting.definitions.unopposed import vacancies_in
 from ..voting.further_rounds.advice import SkippedOfficer, skipped_officers
+from ..voting.further_rounds.next_round import can_continue
+from ..voting.further_rounds.rehearsal import changes_earlier_rounds
 from ..voting.further_rounds.round_changes import ComparedRoll, RoundChange
 from ..voting.further_rounds.rounds import END_OF_LOG, Chain, CountedRound, chained, decide_rounds
 from ..voting.further_rounds.standing import ContestStanding, changes_before_count, standings
-from ..voting.leading_rounds import DraftLinks, Family
+from ..voting.leading_rounds import DraftLinks, Family, PlannedRound
+from ..voting.life_cycle import CANCELLED
 from ..voting.presence import lacks_quorum
 from ..voting.rounds import OpenedRound
 from ..voting.rulings import in_force
@@ -50,6 +53,7 @@ Standings = dict[str, list[ContestStanding]]
 DERIVED = Derived(Standings)
 CHANGES = Derived(list[list[RoundChange]])
 EARLIER = Derived(list[Decision | None])
+REHEARSED = Derived(bool)
 
 
 def fingerprint(family: Sequence[OpenedRound]) -> bytes:
@@ -66,7 +70,49 @@ async def decided(connection: Connection, election: bytes) -> Family:
         return Family(family)
     derive = partial(_derive, connection, family)
     found = await DERIVED.get(connection, family[0].row.election, fingerprint(family), derive)
-    return Family(family, found)
+    return Family(await with_running_ballots(connection, family), found)
+
+
+async def with_running_ballots(connection: Connection, family: Sequence[OpenedRound]) -> list[OpenedRound]:
+    """The further rounds that are under way get their definitions."""
+    return [
+        await _with_documents(connection, own) if own.is_running and own.link.first_round else own for own in family
+    ]
+
+
+async def as_if_cancelled(connection: Connection, election: bytes) -> Family:
+    """The rounds once this further one is cancelled. All rows have their definitions."""
+    family = [await _with_documents(connection, own) for own in await family_of(connection, election)]
+    family = [
+        replace(own, row=msgspec.structs.replace(own.row, status=CANCELLED)) if own.row.election == election else own
+        for own in family
+    ]
+    return Family(family, await _derive(connection, family))
+
+
+def rehearsal_version(family: Sequence[OpenedRound], planned: PlannedRound) -> bytes:
+    ballot = msgspec.json.encode([planned.definition.questions, planned.definition.one_office or False, planned.fixed])
+    return frame_hash("rehearsal", fingerprint(family), planned.follows, ballot, *map(u64, _openings(family)))
+
+
+async def rehearsed(connection: Connection, family: Sequence[OpenedRound], planned: PlannedRound) -> bool:
+    """Whether this round would change the earlier ones. See `changes_earlier_rounds`."""
+
+    async def derive() -> bool:
+        follows = b64(planned.follows)
+        chains = chained(await _counted_rounds(connection, family))
+        earlier = next(rounds for rounds in chains if any(own.election == follows for own in rounds))
+        if not planned.can_follow(next(own.definition for own in earlier if own.election == follows)):
+            return False  # A rule refuses it.
+        work = partial(changes_earlier_rounds, follows, planned.definition, planned.fixed, _openings(family))
+        return await _computed(connection, earlier, work)
+
+    subject = b"rehearsal" + planned.follows
+    return planned.renames and await REHEARSED.get(connection, subject, rehearsal_version(family, planned), derive)
+
+
+def _openings(family: Sequence[OpenedRound]) -> list[int]:
+    return [own.row.opened_at for own in family if own.link.first_round]
 
 
 async def decisions_of(connection: Connection, row: ElectionRow) -> list[Decision] | None:
@@ -117,6 +163,30 @@ def _skipped(election: str, ruling: Ruling, rounds: Sequence[CountedRound]) -> l
         return []
     ruling = replace(ruling, question=places[ruling.question])
     return skipped_officers(chain.contests, chain.steps(), chain.one_office, ruling, chain.edition)
+
+
+async def is_settled_by_withdrawals(connection: Connection, election: bytes) -> bool:
+    """Whether the withdrawals from this further round would keep it from being held again."""
+    held = next(opened for opened in await family_of(connection, election) if opened.row.election == election)
+    if held.row.annulled_at or held.fixed is None:
+        return held.link.withdrawals_annulled
+    follows = b64(held.link.first_round)
+    continues = held.fixed.continues
+    held = await _with_documents(connection, held)
+    withdrawals = await _rows(connection, t.Withdrawal, election)
+    rounds = [
+        held.with_withdrawals(counted, withdrawals) if counted.election == follows else counted
+        for counted in await _chain_of(connection, await _whole_row(connection, held.link.first_round))
+        if counted.counted_at < held.row.opened_at
+    ]
+    return await _computed(connection, rounds, partial(_is_any_settled, follows, continues))
+
+
+def _is_any_settled(election: str, questions: Sequence[int], rounds: Sequence[CountedRound]) -> bool:
+    chain = Chain(rounds)
+    decisions = chain.decide()
+    places = [chain.places[election][question] for question in questions]
+    return not all(can_continue(chain.counts(place), decisions[place]) for place in places)
 
 
 async def running_changes(connection: Connection, election: bytes) -> list[list[RoundChange]]:

@@ -11,11 +11,13 @@ TAG = "(select tag from accounts where user_id = %(user)b limit 1)"
 # Each election has its own ids for voters. Only the tag of the address connects them with the account. A login by a
 # voting code has no account, and finds the voter whose key it is now. Nor has a login by a personal link, whose `user`
 # names the election or meeting, and the voter: see `personal_links.link_user`. A guest is on no vote's roll, and is
-# found by the meeting's list.
+# found by the meeting's list. So is a member whose address was corrected there after the vote had opened: see
+# `migrations/0990_corrected_addresses.sql`.
 _OWN = f"""
 select found.voter, found.named_at, roll.key
 from (select election, voter, case when tag is distinct from mailbox then address_at end as named_at, null::bytea as key
       from roll_tags where election = elections.election and mailbox = {TAG}
+        and (elections.meeting is null and elections.status = 'open' or not address_is_outdated(election, voter, tag))
       union all
       select election, voter, (select address_at from roll_tags where election = code_keys.election
                                and voter = code_keys.voter and tag is distinct from mailbox), key
@@ -24,6 +26,13 @@ from (select election, voter, case when tag is distinct from mailbox then addres
       select election, voter, case when tag is distinct from mailbox then address_at end, null from roll_tags
       where election = elections.election and voter = substring(%(user)b::bytea from 17)
         and substring(%(user)b::bytea for 16) = coalesce(elections.meeting, elections.election)
+      union all
+      select elections.election, former, (select address_at from roll_tags where election = elections.election
+                                          and voter = former and tag is distinct from mailbox), null
+      from ids_before_correction(
+          elections.election, elections.meeting, {TAG},
+          case substring(%(user)b::bytea for 16) when elections.meeting then substring(%(user)b::bytea from 17) end
+      ) as former where elections.meeting <> elections.election
      ) as found
 cross join lateral (select key from roll where election = found.election and voter = found.voter
                     and weight is not null and (found.key is null or key = found.key) offset 0) as roll
@@ -32,6 +41,7 @@ select guest.voter, null, guest.key from vote_guests as guest
 where guest.election = elections.election and (
     %(user)b::bytea = elections.meeting || guest.voter
     or (select mailbox from roll_tags where election = elections.meeting and voter = guest.voter) = {TAG}
+       and not address_was_corrected(elections.meeting, guest.voter)
     or (select login from code_keys where election = elections.meeting and key = guest.key) = %(user)b)"""
 # A proxy waits for its holder until one of the two votes, unless the member is at the meeting in person.
 # A holder who was not there when a vote opened cannot vote in it, so then the vote stays with the member.

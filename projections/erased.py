@@ -45,3 +45,9 @@ async def has_erasures(connection: Connection, private: PrivateReader, elections
     """Whether somebody's details were erased from the records of these elections. The oldest comes first."""
     ids = BytesArray([*await erased_since(connection, private, elections[0])])
     return any(await column(connection, _TOUCHED, {"elections": BytesArray(elections), "ids": ids}))
+
+
+async def notes_version(connection: Connection, election: bytes, kind: str, written_at: int) -> int:
+    """The entry that last wrote or redacted an agenda or remarks. Read it before their text."""
+    query = "select redacted_at from redacted_notes where election = %b and kind = %s"
+    return int(max([written_at, *await column(connection, query, (election, kind))]))

@@ -62,7 +62,7 @@ where index < %b and index > (select index from ledger_entry where index < %b
                               and kind not in ('VotersKept', 'AddressesKept') order by index desc limit 1)"""
 _COPIES = "select stored_at from redacted_copies where source = any(%b::bigint[]) and stored_at < %b"
 _STATUS_UNLESS_KEPT = """
-select status from elections as own where election = %b and not exists (
+select status, coalesce(draft_at, 0) from elections as own where election = %b and not exists (
     select from elections where election in (own.election, own.meeting) and kept_until_us > %b)"""
 _ADDRESS_ENTRIES = """
 select index, kind from ledger_entry where index = any(array(
@@ -225,18 +225,18 @@ async def _redactable(connection: Connection, named: Collection[Part], erasure: 
             by_election.setdefault(named_in(public, "election"), []).append((index, kind))
     found = set()
     for election, parts in by_election.items():
-        for status in await column(connection, _STATUS_UNLESS_KEPT, (election, erasure.time_us)):
-            found |= {(index, kind) for index, kind in parts if may_redact(kind, Status(status))}
+        for status, draft_at in await select(connection, _STATUS_UNLESS_KEPT, (election, erasure.time_us)):
+            found |= {(index, kind) for index, kind in parts if may_redact(index, kind, Status(status), draft_at)}
     return found & set(named)
 
 
 async def _about_voters(connection: Connection, election: bytes | None, before: int) -> set[Part]:
-    """The roll, and whatever single voters wrote or was written about them."""
+    """The roll, and voters' instructions and nominations. The reasons for exclusions were redacted, and stay."""
     values = {"election": election, "before": before}
     found: set[Part] = set(await select(connection, _ADDRESS_ENTRIES, values))
     for index, kind, public in await select(connection, _ABOUT_VOTERS, values):
         await take_turn()
-        if named_in(public, "election") == election:
+        if named_in(public, "election") == election and kind != "ExclusionChanged":
             found.add((index, kind))
     return found
 

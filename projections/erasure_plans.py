@@ -12,6 +12,7 @@ from ..ledger.errors import Unavailable
 from ..ledger.format.base64url import b64
 from ..mail.letter import word
 from ..voting.agenda import Agenda
+from ..voting.definitions.language import Language
 from ..voting.election.addresses import ListedAddress
 from ..voting.election.erasing import Part
 from ..voting.election.messages import read_private
@@ -20,13 +21,16 @@ from ..voting.mentions import Mentions
 from ..voting.redactor import Redactor
 from ..voting.voters_erasure import Related
 from . import queries
+from .erased import erased_since
 from .private import PrivateReader, address_in, named_in
-from .redacting import ElectionTexts, nomination_ids, read_parts, stored_draft, texts_by_election
+from .redacting import ElectionTexts, nomination_ids, notes_of, read_parts, stored_draft, texts_by_election
 from .rows import Connection, column, select
 
 _LISTED = """
 select election, organiser, voter, address_at,
        exists (select from roll_tags as other where other.mailbox = own.mailbox and other.tag <> all(%(tags)b::bytea[]))
+       or (own.mailbox <> all(%(tags)b::bytea[]) and exists (
+           select from accounts where tag = own.mailbox union all select from trustee_tags where tag = own.mailbox))
 from elections, unnest(%(tags)b::bytea[]) as asked (tag),
      lateral (select voter, address_at, mailbox from roll_tags
               where election = elections.election and tag = asked.tag offset 0) as own"""
@@ -39,6 +43,9 @@ select public from ledger_entry
 where kind in ('ElectionDrafted', 'CommitteeChanged', 'ElectionHandedOver', 'ElectionPassedOn', 'TellersChanged')
   and position(%b in public) > 0"""
 _ROLL_ENTRIES = "select distinct address_at from roll_tags where election = %b and address_at is not null"
+_ELECTIONS = "select election from elections"
+_VOTERS = """
+select voter from roll where election = %b and not exists (select from erased_rolls where election = roll.election)"""
 MOST_PASSES = 5
 
 
@@ -46,7 +53,7 @@ MOST_PASSES = 5
 class PersonalData:
     """What the server knows of somebody. `names` are by the organiser whose rolls have them.
 
-    The `shared` addresses are also another member's, and stay. The person has or had a part in the `elections`.
+    The `shared` addresses are also somebody else's, and stay. The person has or had a part in the `elections`.
     """
 
     ids: set[bytes] = field(default_factory=set)
@@ -67,11 +74,10 @@ class PersonalData:
 
 @dataclass
 class Effect:
-    """On one election or meeting. `doubts` are words that may still mean the person, and `public` ones that do."""
+    """On one election or meeting. `doubts` are words that may still mean the person."""
 
     changes_notes: bool = False
     doubts: set[str] = field(default_factory=set)
-    public: set[str] = field(default_factory=set)
 
 
 @dataclass
@@ -128,15 +134,15 @@ async def _add_to_plan(
     """`host` is the election itself, or its meeting. Its roll is read only if a text may name the person."""
     has_part = host.election in person.elections
     names = person.names_in(host) | await _teller_names(texts, person.ids)
-    mark = await _mark(texts.connection, texts.private, host)
+    named = person.ids if names else set()
+    language = (await stored_draft(texts.connection, texts.private, host)).language
 
     async def search(others: Sequence[str]) -> tuple[list[Redact], Effect]:
-        certain = await asyncio.to_thread(Mentions, names, person.addresses, others, mark)
-        found = await texts.redaction(Redactor(certain, person.ids, candidate_ids), prunes=has_part)
-        possible = await asyncio.to_thread(Mentions, names | person.all_names, person.addresses, others, mark)
+        certain = await _mentions(language, names, person.addresses, others)
+        found = await texts.redaction(Redactor(certain, person.ids, candidate_ids, named), prunes=has_part)
+        possible = await _mentions(language, names | person.all_names, person.addresses, others)
         doubts = await asyncio.to_thread(possible.doubts, found.remaining, whole_only=not has_part)
-        public = await asyncio.to_thread(possible.doubts, found.published, whole_only=True)
-        return found.commands, Effect(found.changes_notes, set(doubts), set(public))
+        return found.commands, Effect(found.changes_notes, set(doubts))
 
     commands, effect = await search(())
     if names and (commands or effect.doubts):
@@ -147,18 +153,44 @@ async def _add_to_plan(
         whole = plan.effects.setdefault(host.election, Effect())
         whole.changes_notes |= effect.changes_notes
         whole.doubts |= effect.doubts
-        whole.public |= effect.public
 
 
-async def public_mentions(connection: Connection, private: PrivateReader, person: PersonalData) -> dict[bytes, Effect]:
-    """Only what the person's elections have published. It reads no notes."""
-    mentions = Mentions(person.all_names, person.addresses)
-    effects = {}
-    for election in person.elections:
-        if row := await queries.election(connection, election):
-            published = await ElectionTexts(connection, private, row, ()).published()
-            effects[election] = Effect(public={*await asyncio.to_thread(mentions.doubts, published, whole_only=True)})
-    return effects
+async def public_mentions(
+    connection: Connection, private: PrivateReader, person: PersonalData
+) -> dict[bytes, list[str]]:
+    """The person's names and addresses that each election, meeting and vote has published. No erasure changes them."""
+    found = {}
+    for election in await column(connection, _ELECTIONS, ()):
+        row = await queries.election(connection, election)
+        host = await queries.election(connection, row.meeting) if row and row.meeting else row
+        if row and host and (words := await _published_by(connection, private, row, host, person)):
+            found[election] = words
+    return found
+
+
+async def _published_by(
+    connection: Connection,
+    private: PrivateReader,
+    row: queries.ElectionRow,
+    host: queries.ElectionRow,
+    person: PersonalData,
+) -> list[str]:
+    """`host` is the election itself, or its meeting. Its roll tells the person from those with a longer name."""
+    notes = await notes_of(connection, row.election) if row.is_meeting and row.election in person.elections else ()
+    texts = ElectionTexts(connection, private, row, notes)
+    if not (published := await texts.published()):
+        return []
+    names = person.all_names | await _teller_names(texts, person.ids)
+    language = (await stored_draft(connection, private, host)).language
+
+    async def search(others: Sequence[str]) -> list[str]:
+        mentions = await _mentions(language, names, person.addresses, others)
+        return await asyncio.to_thread(mentions.doubts, published, whole_only=True)
+
+    if not await search(()):
+        return []
+    members = await members_of(connection, private, host.election)
+    return await search([member.name for member in members if member.voter not in person.ids])
 
 
 async def _teller_names(texts: ElectionTexts, ids: Collection[bytes]) -> set[str]:
@@ -168,8 +200,10 @@ async def _teller_names(texts: ElectionTexts, ids: Collection[bytes]) -> set[str
     return {name for teller, name in tellers if teller in ids and not name.startswith("[")}
 
 
-async def _mark(connection: Connection, private: PrivateReader, row: queries.ElectionRow) -> str:
-    return word("erased_mark", (await stored_draft(connection, private, row)).language)
+async def _mentions(
+    language: Language, names: Collection[str], addresses: Collection[str], others: Collection[str] = ()
+) -> Mentions:
+    return await asyncio.to_thread(Mentions, names, addresses, others, word("erased_mark", language), language)
 
 
 async def plan_for_voters(connection: Connection, private: PrivateReader, related: Related) -> Plan:
@@ -178,11 +212,13 @@ async def plan_for_voters(connection: Connection, private: PrivateReader, relate
     members = [member for election in rolls for member in await members_of(connection, private, election)]
     names = {member.name for member in members}
     addresses = {member.address for member in members}
-    ids = {member.voter for member in members}
-    mentions = await asyncio.to_thread(Mentions, names, addresses, mark=await _mark(connection, private, rows[0]))
+    ids = {voter for election in rolls for voter in await column(connection, _VOTERS, (election,))}
+    ids -= await erased_since(connection, private, rows[0].election)
+    mentions = await _mentions((await stored_draft(connection, private, rows[0])).language, names, addresses)
     texts = await texts_by_election(connection, rows[0].drafted_at - 1)
     own_texts = [part for row in rows for part in texts.get(row.election, ())]
-    redactor = Redactor(mentions, ids, {*map(b64, ids), *await nomination_ids(connection, private, own_texts, ids)})
+    candidate_ids = {*map(b64, ids), *await nomination_ids(connection, private, own_texts, ids)}
+    redactor = Redactor(mentions, ids, candidate_ids, {member.voter for member in members if member.name})
     plan = Plan()
     for row in rows:
         own = ElectionTexts(connection, private, row, texts.get(row.election, ()))

@@ -1,46 +1,19 @@
-"""Which rows of the rolls are about one person: on several rolls, and before and after a correction."""
+"""Which rows of the rolls are about one person: on several rolls, and behind one address."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from ..lists.likeness import name_key
 from ..lists.members import searchable
-from ..voting.election.addresses import NOBODY
-from . import replacements
+from .listings import Listing, Listings
 from .private import PrivateReader
-from .rows import Connection, column, select
+from .rows import Connection, select
+from .spellings import are_two_people, with_spellings
 
 _MEMBER = """
 select tag, mailbox from roll_tags where voter = %(person)b
   and not exists (select from accounts where user_id = %(person)b) limit 1"""
-_BEHIND = """
-select tag, election, voter, address_at,
-       (select weight is not null from roll where election = roll_tags.election and voter = roll_tags.voter)
-from roll_tags where mailbox = %b order by tag, election"""
-_GROUP = """select coalesce(listed_group, "group") from roll where election = %b and voter = %b"""
-_VOTERS = "select election, voter from roll_tags where tag = %b"
-# A mistyped address may be a stranger's. With nothing beside it, it is taken along only if nothing else uses it.
-_CORRECTED = """
-select tag from roll_tags as linked where election = %(election)b and voter = any(%(ids)b::bytea[])
-  and (tag is distinct from mailbox or not exists (
-      select from accounts where tag = linked.tag union all select from trustee_tags where tag = linked.tag
-      union all select from roll_tags where tag = linked.tag and voter <> linked.voter))"""
-# Older logs do not record a correction as one. It leaves the earlier spelling with a voter who is off the roll. Whoever
-# is on it with that number, has it on another roll, had it later, or was listed beside this member, is somebody else.
-_SPELLINGS = """
-select other.tag from roll_tags as own
-join roll_tags as other on other.election = own.election and other.number_tag = own.number_tag
-where own.tag = %(tag)b
-  and (select weight is null and (select weight is not null or added_at > earlier.at
-                                  from roll where election = own.election and voter = own.voter)
-       from roll as earlier where election = other.election and voter = other.voter)
-union select other.tag from roll_tags as own
-join roll_tags as other on other.election = own.election and other.mailbox = own.mailbox and other.tag <> other.mailbox
-where own.tag = %(tag)b and other.number_tag is null
-  and (select weight is null and (select added_at >= earlier.at
-                                  from roll where election = own.election and voter = own.voter)
-       from roll as earlier where election = other.election and voter = other.voter)"""
-_HAS_ACCOUNT = """
-select from accounts where tag = %(tag)b union all select from trustee_tags where tag = %(tag)b limit 1"""
 
 
 class _Member(NamedTuple):
@@ -56,46 +29,88 @@ async def tags_of(connection: Connection, private: PrivateReader, person: bytes,
     """The tags of the person with this id, whose own `tag` comes first. Each later one was found by those before it.
 
     An account or a trustee stands for all members behind the address. A voter's id stands for one member, and for the
-    address too unless somebody else shares it.
+    address too unless somebody else shares it or it was corrected.
     """
+    listings = Listings(connection, private)
     member = await select(connection, _MEMBER, {"person": person})
-    mailbox = member[0][1] if member else tag
-    found = await _with_spellings(connection, [tag])
-    if not mailbox:
+    if not member:
+        return await _users_of(listings, tag)
+    mailbox = member[0][1]
+    own = await with_spellings(listings, [tag])
+    found = _tags(own)
+    if not (mailbox and await _reached_by(listings, mailbox, own)):
         return found
-    behind = await _members_behind(connection, private, mailbox)
-    same = _same_person(behind, found) if member else behind
-    found += [one.tag for one in same]
-    if len(same) == len(behind) and await select(connection, _HAS_ACCOUNT, {"tag": mailbox}):
+    behind = _members(await listings.with_mailbox(mailbox))
+    same = _same_person(behind, found)
+    found = _tags(await with_spellings(listings, [*found, *(one.tag for one in same)]))
+    if mailbox not in found and all(one.tag in found for one in behind) and await listings.has_account(mailbox):
         found.append(mailbox)
-    return await _with_spellings(connection, [*dict.fromkeys(found)])
+    return found
 
 
-async def _with_spellings(connection: Connection, tags: Sequence[bytes]) -> list[bytes]:
-    found = list(tags)
-    for tag in tags:
-        found += await column(connection, _SPELLINGS, {"tag": tag})
-        for election, voter in await select(connection, _VOTERS, (tag,)):
-            ids = [one for link in await replacements.links(connection, election, [voter]) for one in link]
-            found += await column(connection, _CORRECTED, {"election": election, "ids": ids}) if ids else []
+def _tags(listings: Sequence[Listing]) -> list[bytes]:
+    return [*dict.fromkeys(listing.tag for listing in listings)]
+
+
+async def _users_of(listings: Listings, mailbox: bytes) -> list[bytes]:
+    """The tags of an address and of the members who use it. One that was corrected may never have been the member's."""
+    found = [mailbox]
+    seen: set[bytes] = set()
+    for listing in await listings.with_mailbox(mailbox):
+        if listing.tag not in seen:
+            own = await with_spellings(listings, [listing.tag])
+            seen.update(_tags(own))
+            found += _tags(await _reached_by(listings, mailbox, own))
     return [*dict.fromkeys(found)]
 
 
-async def _members_behind(connection: Connection, private: PrivateReader, mailbox: bytes) -> list[_Member]:
-    rows = await select(connection, _BEHIND, (mailbox,))
-    first = {tag: (address_at, voter) for tag, _, voter, address_at, _ in rows}
-    listed = await private.members(connection, set(first.values()))
-    members = []
-    for tag, (_, voter) in first.items():
-        one = listed.get(voter, NOBODY)
-        rolls = frozenset(election for other, election, _, _, is_on_roll in rows if other == tag and is_on_roll)
-        election = next(election for other, election, own, *_ in rows if (other, own) == (tag, voter))
-        [group] = await column(connection, _GROUP, (election, voter))
-        name = one.name.removesuffix(f" ({group})")
-        if name != one.name:
-            rolls = frozenset()  # With a ballot for each group, one person has several rows on a roll.
-        members.append(_Member(tag, searchable(one.number), searchable(name), rolls))
-    return members
+async def _reached_by(listings: Listings, mailbox: bytes, own: Sequence[Listing]) -> list[Listing]:
+    """Of one member's listings, those with this address and with the ones that led to it. None if no roll keeps it."""
+    rolls = await _last_by_roll(listings, own)
+    kept_at = [last.added_at for last in rolls if last.mailbox == mailbox]
+    if not kept_at:
+        return []
+    used = {last: {listing.mailbox for listing in own if listing.election == last.election} for last in rolls}
+    later = {last.mailbox for last in rolls if mailbox in used[last] and last.added_at > max(kept_at)}
+    reached = {mailbox}
+    while earlier := {one for last in rolls if last.mailbox in reached for one in used[last]} - reached - later:
+        reached |= earlier
+    if all(last.mailbox in reached for last in rolls):
+        return list(own)
+    return [listing for listing in own if listing.mailbox in reached]
+
+
+async def _last_by_roll(listings: Listings, own: Sequence[Listing]) -> list[Listing]:
+    """What each roll says about the member now, or said when she left it. A list answers for the rolls it governs."""
+    rolls = defaultdict(list)
+    for listing in [one for one in own if one.is_on_roll or not one.is_copied_history] or own:
+        is_own_address = listing.is_on_roll or not await _has_successors_address(listings, own, listing)
+        rolls[listing.election].append(((listing.is_on_roll, is_own_address, listing.changed_at), listing))
+    last = [max(ranked, key=lambda pair: pair[0])[1] for ranked in rolls.values()]
+    return [listing for listing in last if not listing.is_outdated] or last
+
+
+async def _has_successors_address(listings: Listings, own: Sequence[Listing], listing: Listing) -> bool:
+    """Whether its line was changed into another person in two steps: first the address, and then the whole name."""
+    words = set(name_key(listing.name).split())
+    for other in await listings.linked_to(listing):
+        is_renamed = other.mailbox == listing.mailbox and other.added_at > listing.added_at and other not in own
+        has_new_name = words and other.name and words.isdisjoint(name_key(other.name).split())
+        if is_renamed and has_new_name and not await are_two_people(listings, own, [other]):
+            return True
+    return False
+
+
+def _members(listings: Sequence[Listing]) -> list[_Member]:
+    """With a ballot for each group, one person has several rows on a roll, so these tell nobody apart."""
+    rolls = defaultdict(set)
+    for listing in listings:
+        if listing.is_on_roll and not listing.is_for_one_group:
+            rolls[listing.tag].add(listing.election)
+    by_tag = {listing.tag: listing for listing in listings}
+    return [
+        _Member(tag, searchable(one.number), searchable(one.name), frozenset(rolls[tag])) for tag, one in by_tag.items()
+    ]
 
 
 def _same_person(behind: Sequence[_Member], known: Sequence[bytes]) -> list[_Member]:

@@ -42,6 +42,12 @@ class MailRow:
     is_shared: bool
 
 
+def is_recipient(kind: str) -> str:
+    """In SQL: this row of `roll` gets mail of this kind. A result also goes to those for whom there was no question."""
+    return f"""(roll.weight is not null or ({kind} in {RESULTS} and roll.at = (
+        select at from left_out where left_out.election = roll.election and left_out.voter = roll.voter)) is true)"""
+
+
 IS_DUE = """(orders.kind <> 'result'
              or (select status from elections as counted where counted.election = orders.election) = 'tallied')"""
 """In SQL: the mail of an order may leave. A result that was ordered ahead waits for the count."""
@@ -69,8 +75,9 @@ _ADDRESSED = """cross join lateral (select from roll_tags where election = %(ele
                         and mailbox is not null offset 0) as addressed"""
 
 # Mail that did not reach somebody who was corrected or taken off the roll is nothing to worry about any more.
-_IS_MOOT = """mail.state in ('bounced', 'unknown') and (
-    select weight is null from roll where roll.election = mail.election and roll.voter = mail.voter) is true"""
+_IS_MOOT = f"""mail.state in ('bounced', 'unknown') and (
+    select not {is_recipient("mail.kind")} from roll
+    where roll.election = mail.election and roll.voter = mail.voter) is true"""
 _MOOT = f"""
 select mail.kind, mail.state, count(*)
 from (select distinct kind from mail_counts where election = %(election)b) as kinds
@@ -91,7 +98,9 @@ select orders.kind, roll_size - case orders.kind when 'reminder' then {_VOTED} e
     select count(*) from roll cross join lateral (
         select from mail where mail.election = roll.election and mail.kind = orders.kind and mail.voter = roll.voter
           and not {_HIDDEN} offset 0) as mailed
-    where roll.election = elections.election and roll.weight is null)
+    where roll.election = elections.election and roll.weight is null and not {is_recipient("orders.kind")})
+    + (select count(*) from roll {_ADDRESSED.format("roll")}
+       where roll.election = elections.election and roll.weight is null and {is_recipient("orders.kind")})
     - (select count(*) {_UNADDRESSED} and (held is null or orders.kind <> 'reminder'))
 from elections join mail_orders as orders using (election) where election = %(election)b and {_IN_PROGRESS}
 union all
@@ -119,7 +128,7 @@ cross join lateral (
     left join lateral (select true as held from participation where participation.eid = elections.eid
                        and participation.voter = roll.voter offset 0) as voted on orders.kind = 'reminder'
     {_ADDRESSED.format("roll")}
-    where roll.election = %(election)b and roll.voter >= %(voter)b and roll.weight is not null
+    where roll.election = %(election)b and roll.voter >= %(voter)b and {is_recipient("orders.kind")}
       and (mailed.round is null or (orders.kind in {EACH_ROUND} and mailed.round < orders.round))
       and voted.held is null
     order by roll.voter limit %(limit)b + 1) as waiting
@@ -155,10 +164,10 @@ _BY_INDEX = "select set_config(name, 'off', true) from unnest(array['enable_sort
 
 _STATES = ("claimed", "held", "sent", "deferred", "bounced", "unknown")
 
-_FAILED = """
+_FAILED = f"""
 select voter from mail
 cross join lateral (select from roll where roll.election = mail.election and roll.voter = mail.voter
-                    and weight is not null offset 0) as listed
+                    and {is_recipient("mail.kind")} offset 0) as listed
 left join lateral (select true as held from participation join elections using (eid)
                    where elections.election = mail.election and participation.voter = mail.voter
                    offset 0) as voted on mail.kind = 'reminder'

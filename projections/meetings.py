@@ -212,3 +212,8 @@ async def weights_over_time(connection: Connection, meeting: bytes) -> dict[byte
             weight, decimals
         )
     return found
+
+
+async def began_at(connection: Connection, meeting: bytes) -> int:
+    query = "select coalesce(max(began_at), 0) from meeting_progress where election = %b"
+    return int((await column(connection, query, (meeting,)))[0])

@@ -116,12 +116,12 @@ async def shown_to(
 
 async def supporters_told(connection: Connection, private: PrivateReader, mail: n.WaitingMail) -> list[bytes]:
     """Whoever came to support the nomination after this news knows it already. Unless the nominee lists it, a proposer
-    hears only that she agreed to his proposal, and that she was accepted.
+    hears only that she was accepted.
     """
     key = mail.election, mail.position, mail.nominee
     rows = await select(connection, _SUPPORTERS_TOLD, (*key, mail.news_at))
     query = "select 1 from nominations where election = %b and position = %b and nominee = %b and is_listed"
-    is_open = mail.news in ("consented", "accepted") or await column(connection, query, key)
+    is_open = mail.news == "accepted" or await column(connection, query, key)
     proposals = set() if is_open else await _proposals(connection, private, [at for _, at in rows])
     return [member for member, at in rows if at not in proposals]
 

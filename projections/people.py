@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from .committee import ROLES, SEATED, roles_of
+from .queries import CONCLUDED
 from .rows import BytesArray, Connection, column, first
 
 
@@ -27,7 +28,7 @@ select exists (select from users where user_id = %(user)b)
 _USER = "(select user_id from accounts where tag = %(tag)b)"
 _HAS_ROLE = f"cardinality({roles_of(_USER)}) > 0"
 
-NOT_DELETED = """(elections.status <> 'cancelled' or elections.eid is not null
+NOT_DELETED = f"""(elections.status <> 'cancelled' or elections.eid is not null or {CONCLUDED}
                   or exists (select from meetings where election = elections.election and began_us > 0))"""
 """A condition: the roll and the trustees of this election are members. A meeting's list is cancelled when it ends."""
 
@@ -38,13 +39,15 @@ select {_HAS_ROLE}
         select from elections
         where {NOT_DELETED} and (
             (select max((select weight from roll where election = listed.election and voter = listed.voter))
-             from roll_tags as listed where election = elections.election and mailbox = %(tag)b) is not null
+             from roll_tags as listed where election = elections.election and mailbox = %(tag)b
+               and not address_is_outdated(election, voter, tag)) is not null
             or (select invited_at from invited_trustees where election = elections.election and user_id =
                   (select user_id from trustee_tags where election = elections.election and tag = %(tag)b)) is not null)
     )"""
 
 _MAILBOXES_ROLLS = f"""from roll_tags as listed where mailbox = asked.tag
     and (select weight from roll where election = listed.election and voter = listed.voter) is not null
+    and not address_is_outdated(election, voter, tag)
     and (select {NOT_DELETED} from elections where election = listed.election)"""
 _MEMBERS_ONLY_BY = f"""
 select tag from unnest(%(tags)b::bytea[]) as asked (tag)

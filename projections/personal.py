@@ -38,6 +38,7 @@ _INVITATIONS = "select election, user_id from trustee_tags where tag = %b order 
 _ORGANISED = "select election from elections where organiser = %b order by election"
 _NEVER_HELD = """
 select election from elections where election = any(%b::bytea[]) and eid is null and coalesce(rulings, 0) = 0
+  and not exists (select from conclusions where election = elections.election)
   and not exists (select from meetings where election = elections.meeting and began_us > 0) order by election"""
 _AT_ADDRESS = """
 (select distinct on (tag) voter from roll_tags where mailbox = %(tag)b order by tag)
@@ -105,7 +106,9 @@ async def erasure_of(connection: Connection, private: PrivateReader, tag: bytes,
         hidden = await private.read(connection, address_at, PrivateAddresses)
         found.rolls.append(_kept(address_at, election, hidden.addresses if hidden else [], voter))
         found.parts.append(c.Part(address_at, kind))
-        found.parts.extend(await _naming(connection, _ABOUT_A_MEMBER, "voter", voter))
+        about = await _naming(connection, _ABOUT_A_MEMBER, "voter", voter)
+        # The reason for an exclusion belongs to the record, and was redacted.
+        found.parts.extend(part for part in about if is_off_a_draft or part.kind != "ExclusionChanged")
         texts = await texts_about(connection, election, voter, unmatched=not is_off_a_draft)
         found.parts.extend(c.Part(index, TEXT_KIND) for index in texts)
         if is_off_a_draft:

@@ -23,7 +23,7 @@ select asked.voter, listed.address_at,
        coalesce((select at from removals where election = %(election)b and voter = asked.voter), 0) as generation
 from unnest(%(voters)b::bytea[]) as asked (voter)
 cross join lateral (select address_at from roll_tags where election = %(election)b and voter = asked.voter
-                    and mailbox is not null offset 0) as listed
+                    and mailbox is not null and not address_is_outdated(election, voter, tag) offset 0) as listed
 where (select weight from roll where election = %(election)b and voter = asked.voter) is not null"""
 
 

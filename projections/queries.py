@@ -88,6 +88,7 @@ class ElectionRow:
     tellers: bytes | None = None
     awaited_since_us: int | None = None  # Since when its trustees' part is due, if the scheme says so.
     archived: bool = False
+    concluded: bool = False  # It has ended with a result that needed no vote.
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "status", Status(self.status))  # The database gives the word.
@@ -169,7 +170,10 @@ _AWAITED_SINCE = " ".join(
 )
 _ARCHIVED = """coalesce(
     (select archived from archive where archive.election = coalesce(elections.meeting, elections.election)), false)"""
+CONCLUDED = """(elections.status = 'cancelled' and elections.eid is null and elections.meeting is null and coalesce(
+    (select true from conclusions where conclusions.election = elections.election), elections.rulings > 0, false))"""
 _OTHERS = {
+    "concluded": CONCLUDED,
     "archived": _ARCHIVED,
     "claims_until_us": "(select until_us from claim_windows as claims where claims.eid = elections.eid)",
     "disputed": DISPUTED,
@@ -284,6 +288,11 @@ _VOTES = """where elections.meeting = %(meeting)b and elections.election <> elec
 async def votes_of(connection: Connection, meeting: bytes) -> list[ElectionRow]:
     """First those that were opened, in that order, then the agenda."""
     return await fetch(connection, ElectionRow, f"select {_COLUMNS} from elections {_VOTES}", {"meeting": meeting})
+
+
+async def vote_ids(connection: Connection, meeting: bytes) -> list[bytes]:
+    """In the order of `votes_of`."""
+    return await column(connection, f"select elections.election from elections {_VOTES}", {"meeting": meeting})
 
 
 async def votes_seen(connection: Connection, meeting: bytes, user: bytes) -> list[UserElection]:

@@ -19,6 +19,7 @@ from ..voting.agenda import Agenda
 from ..voting.definitions import document
 from ..voting.definitions.draft import ElectionDraft, decode_draft
 from ..voting.election.erasing import Part
+from ..voting.election.exclusions import ExclusionChanged
 from ..voting.election.mail import MailBounced, MailReported, Settled
 from ..voting.election.messages import read_private
 from ..voting.election.nominations import NominationChanged
@@ -26,7 +27,7 @@ from ..voting.election.redaction import COPIED, DRAFTS, MAIL_REPORTS, NOTES, TEX
 from ..voting.life_cycle import CANCELLED, FINISHED
 from ..voting.redactor import Redactor, outline, texts_in, without_ballot
 from ..voting.remarks import Remarks
-from . import agenda, queries
+from . import agenda, meetings, queries
 from .private import IS_READABLE, PrivateReader, named_in
 from .rows import Connection, column, select
 
@@ -42,6 +43,10 @@ _NOTES = f"""
 select index, kind, public from ledger_entry
 where (kind = 'AgendaWritten' or kind = 'RemarksWritten') and position(%b in public) > 0
   and index <= (select index from ledger_applied) and {IS_READABLE} order by index"""
+_DRAFTS = f"""
+select index, kind, public from ledger_entry
+where kind in ('ElectionDrafted', 'ElectionAmended') and index between %b and %b
+  and position(%b in substring(public for 500)) > 0 and {IS_READABLE} order by index"""
 _NEWEST_NOTES = """
 select written_at from meetings where election = %(election)b
 union all select written_at from remarks where election = %(election)b"""
@@ -66,6 +71,32 @@ async def notes_of(connection: Connection, election: bytes) -> list[Part]:
     """All versions of its agenda and its remarks that are left."""
     rows = await select(connection, _NOTES, (election,))
     return [Part(index, kind) for index, kind, public in rows if named_in(public, "election") == election]
+
+
+async def drafts_of(connection: Connection, row: queries.ElectionRow) -> list[Part]:
+    """All versions of its draft that are left."""
+    rows = await select(connection, _DRAFTS, (row.drafted_at, row.draft_at or 0, row.election))
+    return [Part(index, kind) for index, kind, public in rows if named_in(public, "election") == row.election]
+
+
+async def superseded_drafts(connection: Connection, private: PrivateReader, row: queries.ElectionRow) -> list[Part]:
+    """The versions of its draft that neither the ballot nor the minutes need."""
+    parts = await drafts_of(connection, row)
+    needed = {row.draft_at, (await stored_draft(connection, private, row)).derived_from}
+    if parts and row.meeting and not row.is_meeting and (began := await meetings.began_at(connection, row.meeting)):
+        needed.add(agenda.moved_version([part.index for part in parts], began))
+    return [part for part in parts if part.index not in needed]
+
+
+def deletions(election: bytes, parts: list[Part]) -> list[Redact]:
+    starts = range(0, len(parts), ERASED_AT_ONCE)
+    return [Redact(secrets.token_bytes(16), election, parts[start : start + ERASED_AT_ONCE]) for start in starts]
+
+
+def replacement(election: bytes, entry: Entry, copy: bytes, mail: MailStates | None = None) -> Redact:
+    """Its key follows from the version that was read. So of two redactions of that version, one is not recorded."""
+    key = frame_hash("redaction", entry.salt)[:16]
+    return Redact(key, election, [Part(entry.index, entry.kind)], copy, mail)
 
 
 def _is_all_sent(report: bytes) -> bool:
@@ -97,15 +128,11 @@ async def stored_draft(connection: Connection, private: PrivateReader, row: quer
 
 @dataclass
 class Redaction:
-    """`remaining` is the text of the newest notes, remarks and unopened draft after the `commands`.
-
-    `published` is what members were shown and voted on. It can never be erased.
-    """
+    """`remaining` is the text of the newest notes, remarks and unopened draft after the `commands`."""
 
     commands: list[Redact] = field(default_factory=list)
     changes_notes: bool = False
     remaining: str = ""
-    published: str = ""
 
 
 @dataclass(frozen=True)
@@ -120,18 +147,19 @@ class ElectionTexts:
 
     async def redaction(self, redactor: Redactor, *, prunes: bool) -> Redaction:
         """`prunes`: earlier versions of the notes go too, since nobody can check them for half-typed names."""
-        found = Redaction(published=await self.published())
+        found = Redaction()
         newest = await column(self.connection, _NEWEST_NOTES, {"election": self.row.election})
         superseded = await self._superseded(newest) if prunes and not self.is_kept else []
-        for start in range(0, len(superseded), ERASED_AT_ONCE):
-            parts = superseded[start : start + ERASED_AT_ONCE]
-            found.commands.append(Redact(secrets.token_bytes(16), self.row.election, parts))
-        for_drafts = await self._for_drafts(redactor, found.published)
+        found.commands += deletions(self.row.election, superseded)
+        for_drafts = await self._for_drafts(redactor, await self.published())
         drops_ballot = await self._is_deleted_candidacy(redactor)
+        # A correction is made from the contests behind the ballot, so they stay whole until the vote is over.
+        in_use = None if self.row.status in FINISHED else await stored_draft(self.connection, self.private, self.row)
         texts = [part for part in {*self.parts} - {*superseded} if part.kind in TEXTS]
         async for entry in read_parts(self.connection, self.private, texts):
             content = entry.private or b""
-            may_change = may_redact(entry.kind, self.row.status) and not self.is_kept
+            is_free = may_redact(entry.index, entry.kind, self.row.status, self.row.draft_at or 0)
+            may_change = is_free and not self.is_kept and not (in_use and entry.index == in_use.derived_from)
             if may_change and entry.kind in MAIL_REPORTS:
                 found.commands += await self._mail_redaction(entry, redactor)
             elif may_change:
@@ -139,24 +167,19 @@ class ElectionTexts:
                 shortens = drops_ballot if is_draft else prunes and entry.index not in newest
                 content = await asyncio.to_thread(_redacted, entry, for_drafts if is_draft else redactor, shortens)
             if content != (entry.private or b""):
-                found.commands.append(self._command(entry, content if entry.kind in COPIED else b""))
+                found.commands.append(replacement(self.row.election, entry, content if entry.kind in COPIED else b""))
                 found.changes_notes |= entry.index in newest
             if entry.index in newest:
                 found.remaining += _text_of(msgspec.msgpack.decode(content))
-        if self.row.status not in FINISHED and not self.row.eid:
-            found.remaining += _text_of(await stored_draft(self.connection, self.private, self.row))
+        if not self.row.eid:
+            found.remaining += _text_of(in_use)
         return found
 
-    def _command(self, entry: Entry, copy: bytes, mail: MailStates | None = None) -> Redact:
-        """Its key follows from the version that was read. So of two redactions of that version, one is not recorded."""
-        key = frame_hash("redaction", entry.salt)[:16]
-        return Redact(key, self.row.election, [Part(entry.index, entry.kind)], copy, mail)
-
     async def published(self) -> str:
-        """The text of its opened ballots, a meeting's title and contact, and those elected without a vote."""
+        """What can never be erased: opened ballots, a meeting's title and contact, and those elected unopposed."""
         votes = await queries.votes_of(self.connection, self.row.election) if self.row.is_meeting else []
         published = [_text_of(document.decode(row.draft)) for row in (self.row, *votes) if row.draft]
-        if (self.row.meeting or self.row.rulings) and not self.row.eid:
+        if (self.row.meeting or self.row.rulings or self.row.concluded) and not self.row.eid:
             draft = await stored_draft(self.connection, self.private, self.row)
             published.append(_text_of([draft.title, draft.contact] if self.row.is_meeting else draft.unopposed or []))
         return "".join(published)
@@ -168,7 +191,7 @@ class ElectionTexts:
 
     async def _is_deleted_candidacy(self, redactor: Redactor) -> bool:
         """Whether it is a deleted draft in which they were nominated. Its ballot may show them under any name."""
-        if self.row.status is not CANCELLED or self.row.eid or self.row.meeting or self.row.rulings:
+        if self.row.status is not CANCELLED or self.row.eid or self.row.meeting or self.row.concluded:
             return False
         return bool(await nomination_ids(self.connection, self.private, self.parts, redactor.ids))
 
@@ -189,7 +212,8 @@ class ElectionTexts:
             Settled(voter, state, redactor.mail_reason(voter, reason), retry_us)
             for voter, state, reason, retry_us in rows
         ]
-        return [self._command(entry, MailReported.Private(outcomes).encode(), MailStates(kind, outcomes))]
+        copy = MailReported.Private(outcomes).encode()
+        return [replacement(self.row.election, entry, copy, MailStates(kind, outcomes))]
 
 
 def _mail_reasons(entry: Entry) -> dict[bytes, str]:
@@ -212,6 +236,9 @@ def _redacted(entry: Entry, redactor: Redactor, shortens: bool) -> bytes:
     if entry.kind == "RemarksWritten" and (remarks := read_private(entry, Remarks)):
         left = redactor.remarks(remarks)
         return content if left == remarks else left.encode()
+    if entry.kind == "ExclusionChanged" and (exclusion := read_private(entry, ExclusionChanged.Private)):
+        reason = redactor.exclusion_reason(named_in(entry.public, "voter"), exclusion.reason)
+        return content if reason == exclusion.reason else ExclusionChanged.Private(reason).encode()
     with suppress(ValueError, msgspec.MsgspecError):
         if entry.kind not in DRAFTS:
             return redactor.fields(content)

@@ -28,4 +28,5 @@ async def related_to(connection: Connection, election: bytes) -> Related:
     latest = max((row.tally_at for row in found.values()), default=0)
     counts = await select(connection, "select header, public from ledger_entry where index = %b", (latest,))
     elections = sorted(found.values(), key=lambda row: row.drafted_at)
-    return Related(elections, parse(*counts[0]).time_us if counts else 0)
+    times = await column(connection, "select time_us from conclusions where election = any(%b::bytea[])", ([*found],))
+    return Related(elections, max([*times, *(parse(*count).time_us for count in counts)], default=0))

@@ -1,13 +1,15 @@
 """Reads what the committee added to the minutes."""
 
 from ..voting.remarks import NO_REMARKS, Remarks
+from .erased import notes_version
 from .private import PrivateReader
 from .rows import Connection, column
 
 
 async def newest_remarks(connection: Connection, private: PrivateReader, election: bytes) -> tuple[Remarks, int]:
-    """With their entry, which is 0 if none were written. They are empty once they are erased."""
+    """With their version, which is 0 if none were written. They are empty once they are erased."""
     found = await column(connection, "select written_at from remarks where election = %b", (election,))
     if not found:
         return NO_REMARKS, 0
-    return await private.read(connection, found[0], Remarks) or NO_REMARKS, found[0]
+    version = await notes_version(connection, election, "RemarksWritten", found[0])
+    return await private.read(connection, found[0], Remarks) or NO_REMARKS, version

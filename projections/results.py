@@ -4,26 +4,26 @@ import msgspec
 
 from ..ledger.format.base64url import b64, unb64
 from ..mail.notices import Occasion
+from ..mail.results import OtherOffice
 from ..reports.basis import judged
-from ..reports.record import PollFacts, ResultRecord, RulingView, TakenBack, has_shares
-from ..voting import tables as t
+from ..reports.decisions import carried_motion
+from ..reports.record import PollFacts, ResultRecord, RulingView, has_shares, ruling_view, rulings_on, vacant_seats_of
 from ..voting.counting.outcome import outcomes_of
 from ..voting.counting.result_types import CountDocument
 from ..voting.definitions.definition import decode_definition
 from ..voting.definitions.draft import ElectionDraft
-from ..voting.definitions.moment import to_time
-from ..voting.definitions.question import Question
 from ..voting.leading_rounds import Family
-from ..voting.life_cycle import TALLIED
+from ..voting.life_cycle import CANCELLED, TALLIED
 from ..voting.presence import is_quorate
-from ..voting.rulings import in_force, ruling_of
+from ..voting.rulings import in_force
 from ..voting.seating.decision_types import Decision, RoundLink
 from ..voting.seating.unopposed import decide_unopposed
+from ..voting.vote_links import amendments_before
 from . import corrections, history, meetings, queries
 from .decisions import decided, rulings_of
 from .queries import ElectionRow
 from .result_notes import bases_of, silent_voters, standing_notices
-from .rows import Connection
+from .rows import Connection, select
 
 
 async def load_result(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> tuple[ResultRecord, Family]:
@@ -40,6 +40,8 @@ async def load_result(connection: Connection, row: ElectionRow, draft: ElectionD
         [ruling for _, ruling in in_force(rulings)],
         draft.vacancies or (),
     )
+    if row.eid and row.status is CANCELLED:
+        unopposed = []  # Its definition names them for good, but it elects nobody.
     bases = await bases_of(connection, row, decisions)
     corrected = (await corrections.of(connection, [row.election]))[row.election]
     record = ResultRecord(
@@ -54,10 +56,30 @@ async def load_result(connection: Connection, row: ElectionRow, draft: ElectionD
         notices=standing_notices(corrected),
         in_meeting=bool(row.meeting),
         unopposed=unopposed,
+        vacant_seats=[await _vacant_seats(connection, row, decision.rounds[0]) for decision in decisions],
         basis=bases,
         rounds=[standing.rounds for standing in standings],
+        amended=await _is_amended(connection, row, decisions),
     )
     return record, family
+
+
+async def _vacant_seats(connection: Connection, row: ElectionRow, first: RoundLink) -> int:
+    election = unb64(first.election)
+    first_round = row if election == row.election else await queries.election(connection, election)
+    return vacant_seats_of(first_round.draft, first_round.definition, first.question) if first_round else 0
+
+
+async def _is_amended(connection: Connection, row: ElectionRow, decisions: list[Decision]) -> bool:
+    if not (row.meeting and (motion := carried_motion(decisions))):
+        return False
+    query = "select election, coalesce(opened_at, 0) from elections where meeting = %b"
+    for amendment in amendments_before(dict(await select(connection, query, (row.meeting,))), unb64(motion)):
+        standings = (await decided(connection, amendment)).questions(amendment)
+        is_carried = carried_motion(standing.decision for standing in standings)
+        if is_carried and not await corrections.annulment(connection, amendment):
+            return True
+    return False
 
 
 async def _poll(connection: Connection, row: ElectionRow, draft: ElectionDraft, tally: CountDocument) -> PollFacts:
@@ -78,7 +100,7 @@ async def with_result(connection: Connection, row: ElectionRow, occasion: Occasi
     return occasion._replace(result=record, other_offices=await _other_offices(connection, family, row.election))
 
 
-async def _other_offices(connection: Connection, family: Family, election: bytes) -> list[tuple[Question, Decision]]:
+async def _other_offices(connection: Connection, family: Family, election: bytes) -> list[OtherOffice]:
     """The offices that this round has settled or changed without being about them."""
     own, offices = family.questions(election), []
     asked = {link for standing in own for link in standing.decision.rounds}
@@ -86,35 +108,16 @@ async def _other_offices(connection: Connection, family: Family, election: bytes
         other = family.questions(unb64(link.election))[link.question]
         is_news = b64(election) in other.changed_since and link == other.decision.rounds[0]
         if is_news and (row := await queries.election(connection, unb64(link.election))):
-            offices.append((decode_definition(row.definition or b"").questions[link.question], other.decision))
+            question = decode_definition(row.definition or b"").questions[link.question]
+            vacant = vacant_seats_of(row.draft, row.definition, link.question)
+            offices.append(OtherOffice(question, other.decision, vacant))
     return offices
 
 
 async def _rulings(connection: Connection, row: ElectionRow, decisions: list[Decision]) -> list[RulingView]:
     """Those about this election's questions, in the order in which they were made."""
-    shown = {link: number for number, decision in enumerate(decisions) for link in decision.rounds}
-    rounds = {link.election for link in shown}
+    rounds = {link.election for decision in decisions for link in decision.rounds}
     if len(rounds) == 1 and not row.rulings:
         return []
     rows = [ruling for election in rounds for ruling in await rulings_of(connection, unb64(election))]
-    links = [(ruling, RoundLink(b64(ruling.election), ruling.question)) for ruling in rows]
-    links.sort(key=lambda pair: pair[0].made_at)
-    return [_ruling_view(ruling, shown[link]) for ruling, link in links if link in shown]
-
-
-def _ruling_view(row: t.Ruling, question: int) -> RulingView:
-    ruling = ruling_of(row)
-    taken_back = TakenBack(row.taken_back_for, b64(row.taken_back_by), to_time(row.taken_back_us))
-    return RulingView(
-        election=b64(row.election),
-        number=row.number,
-        question=question,
-        kind=ruling.kind,
-        candidates=list(ruling.candidates),
-        chosen=list(ruling.chosen),
-        new_vote=ruling.new_vote,
-        reason=row.reason,
-        by=b64(row.made_by),
-        at=to_time(row.made_us),
-        taken_back=taken_back if row.taken_back_us else None,
-    )
+    return rulings_on(decisions, (ruling_view(ruling, b64) for ruling in sorted(rows, key=lambda own: own.made_at)))

@@ -9,6 +9,8 @@ from typing import NamedTuple, cast
 
 from ..ledger.format.frame import frame_hash, u64
 from ..voting import tables as t
+from ..voting.contests.sources import on_ballot
+from ..voting.definitions.draft import decode_draft
 from ..voting.franchise import Franchise
 from ..voting.further_rounds.round_changes import ComparedRoll, RollLine
 from ..voting.life_cycle import CANCELLED
@@ -36,6 +38,13 @@ select {_COLUMNS}, elections.at, {", ".join(_ROUNDS.columns)}, coalesce(rounds.a
 from family join elections using (election) left join rounds using (election)
 where eid is not null order by opened_at"""
 _FOLLOWING = "select election from rounds where first_round = %b"
+_UNCOUNTED_BEFORE = """
+select earlier.election, own.draft, earlier.draft as earlier_draft
+from elections as own join rounds using (election)
+join elections as earlier on earlier.meeting = own.meeting and earlier.opened_at < own.opened_at
+where own.election = %b and rounds.across_meeting
+  and earlier.status in ('closed', 'published') and coalesce(earlier.annulled_at, 0) = 0
+order by earlier.opened_at"""
 _COMPARED = """
 select earlier.weight, earlier.decimals, earlier."group", own.weight, own.decimals, own."group",
        coalesce(earlier.key, '') <> coalesce(own.key, ''), coalesce(voted.issued_at, 0) > 0, count(*)
@@ -62,6 +71,18 @@ async def bare_election(connection: Connection, election: bytes) -> t.Election |
     """Its row without draft, definition and count."""
     query = f"select {_COLUMNS}, at from elections where election = %b"
     return next((cast(t.Election, _ELECTIONS.read(row)) for row in await select(connection, query, (election,))), None)
+
+
+async def awaited_vote(connection: Connection, vote: bytes) -> bytes | None:
+    """In a meeting with one office each, the first uncounted vote before this one that has one of its candidates.
+
+    Offices are filled in the order in which their counts are published, so a quicker count must not overtake that one.
+    """
+    for earlier, *drafts in await select(connection, _UNCOUNTED_BEFORE, (vote,)):
+        names, earlier_names = (set(on_ballot(decode_draft(draft))) for draft in drafts)
+        if names & earlier_names:
+            return bytes(earlier)
+    return None
 
 
 class LaterRounds(NamedTuple):

@@ -52,8 +52,8 @@ def read_answer(question: Question, text: str) -> Marks:
 
 
 def show_question(question: Question, *, whose: str = "") -> list[str]:
-    """The question, its options with numbers, and how to answer. The order of shuffled options follows from `whose`
-    ballot it is, so that a voter always sees the same.
+    """The question, its options with numbers, and how to answer. The order of shuffled options follows from `whose`.
+    Pass a secret, and never an id: marks often follow that order, so whoever knows it can find the published ballot.
     """
     lines = [question.text, *(f"  {line}" for line in question.full_text.splitlines()), *_options(question, whose)]
     if question.declared:

@@ -11,6 +11,7 @@ from ..voting.counting import Choice
 from ..voting.cryptography.ed25519 import SigningKey
 from ..voting.definitions.definition import Definition, decode_definition, election_id
 from ..voting.life_cycle import FINISHED
+from .api import Refused
 from .corrections import corrected
 from .live import Renew, is_over, listen
 from .trust import Untrusted, doubting, number_in
@@ -111,6 +112,9 @@ class Attendee:
         election = voter.believe(vote.id, fields, await voter.log.proven(vote.opened_at, vote.entry))
         if election.eid != vote.eid:
             raise Untrusted("the log has another vote than the one that was shown")
+        if len(election.definition.franchises()) > 1 and not fields["voters"]:
+            # Without a weight there is no registrar key, and so no request that the node could refuse.
+            raise Refused(403, "NotOnRoll", "the voter is not on the roll of this election")
         election = await corrected(voter.log, election, fields)
         await voter.ask_credential(election)
         voter.fill_in(election, answers)

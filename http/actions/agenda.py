@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from ...projections import meetings, queries
 from ...projections.agenda import agenda_at
+from ...projections.erased import notes_version
 from ...projections.meetings import MeetingRow
 from ...projections.rows import column
 from ...voting import commands as c
@@ -18,7 +19,7 @@ from ..plumbing.problems import Refused
 from ..services import Services
 from ..signin.permissions import meeting_row, own_meeting
 from .amending import on_newest_draft
-from .earlier_notes import erase_earlier_notes
+from .earlier_versions import erase_earlier_notes
 from .texts import tidy_line, tidy_text
 
 
@@ -35,6 +36,7 @@ async def change_agenda(
     async def attempt() -> Agenda:
         async with services.reading() as connection:
             meeting, votes = await meeting_row(connection, election), await queries.votes_of(connection, election)
+            version = await notes_version(connection, election, "AgendaWritten", meeting.written_at)
             written = await agenda_at(connection, services.private, meeting.written_at)
         before = written.with_votes(vote.election for vote in votes)
         if (after := change(before, meeting)) == before:
@@ -44,7 +46,7 @@ async def change_agenda(
             raise Refused(
                 "AgendaFull", f"an agenda has at most {MAX_ITEMS} items, and {MAX_AGENDA_BYTES} bytes of text"
             )
-        await services.record(c.WriteAgenda(secrets.token_bytes(16), election, user, encoded, meeting.written_at, part))
+        await services.record(c.WriteAgenda(secrets.token_bytes(16), election, user, encoded, version, part))
         await erase_earlier_notes(services, election)
         return after
 

@@ -16,7 +16,7 @@ from ...ledger.format.entry import parse, private_digest
 from ...lists.photo import check_photos
 from ...projections import queries
 from ...voting.contests.sources import BallotSources
-from ...voting.definitions.draft import ElectionDraft, encode_draft
+from ...voting.definitions.draft import ElectionDraft, encode_draft, without_half_rule
 from ...voting.election.book import Denied
 from ...voting.election.drafts import AmendElection
 from ..plumbing.problems import Refused
@@ -73,9 +73,11 @@ async def at_least_version(services: Services, row: queries.ElectionRow, version
 Version = Annotated[int, msgspec.Meta(ge=0, lt=2**53)]
 
 
-async def encoded(draft: ElectionDraft, *, unfinished: bool = False) -> bytes:
+async def encoded(draft: ElectionDraft, *, unfinished: bool = False, is_entered: bool = True) -> bytes:
     """As `encode_draft`, if its photos can be shown. Raises DefinitionError."""
-    document = await asyncio.to_thread(encode_draft, draft, unfinished=unfinished)
+    document = await asyncio.to_thread(
+        encode_draft, without_half_rule(draft), unfinished=unfinished, is_entered=is_entered
+    )
     await asyncio.to_thread(check_photos, draft.questions)
     return document
 
@@ -86,7 +88,7 @@ async def amendment_of(sources: BallotSources, election: bytes, user: bytes, dra
         command=secrets.token_bytes(16),
         election=election,
         organiser=user,
-        draft=await encoded(draft, unfinished=True),
+        draft=await encoded(draft, unfinished=True, is_entered=False),
         version=sources.drafts[election].version,
     )
 

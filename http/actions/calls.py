@@ -1,6 +1,7 @@
 """The committee calls for nominations, and confirms the ballot that follows from them."""
 
 import asyncio
+import dataclasses
 import secrets
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Annotated
@@ -22,9 +23,10 @@ from ...voting.definitions.calling import VoteBody
 from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_NAME
 from ...voting.definitions.draft import ElectionDraft, PlannedCall, Time, with_contests, without_contests
 from ...voting.definitions.looks import check_apart
-from ...voting.definitions.moment import from_time
 from ...voting.definitions.one_office import nominee_stands_twice
-from ...voting.election.nominations import CallForNominations, FillBallot, require_period
+from ...voting.election.nomination_mail import news_of_shortfall
+from ...voting.election.nominations import CallForNominations, FillBallot, lacks_support, require_period
+from ...voting.nomination_tables import NominationCall
 from ...voting.nominations import CallText, ContestLink, OpenPosition, Positions
 from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
@@ -33,6 +35,7 @@ from ..signin.permissions import own_election
 from .amending import Version, amendment_of, as_the_leader_would, on_newest_draft
 from .meetings import add_to_agenda
 from .nominating import limited
+from .times import given_time
 
 
 class CallBody(Input, frozen=True):
@@ -120,8 +123,8 @@ async def call_for_nominations(services: Services, req: Request, user: bytes, el
         command=derive_id(req, user),
         election=election,
         organiser=user,
-        opens_us=from_time(body.opens_at),
-        closes_us=max(1, from_time(body.closes_at)),
+        opens_us=given_time(body.opens_at, "opens_at"),
+        closes_us=max(1, given_time(body.closes_at, "closes_at")),
         positions=len(positions),
         supporters=body.supporters,
         text=b"",
@@ -222,28 +225,45 @@ async def confirm_ballot(services: Services, user: bytes, election: bytes) -> No
         sources = await own_sources(services, user, election)
         if sources.call is None:
             raise Refused("NoNominations", "no nominations were called for, or they were erased")
-        before = sources.drafts[election].draft
-        draft = sources.derived(election) if sources.has_copy(election) else before
-        after = confirmed(sources.with_drafts({election: draft}))
-        elected = {key for vote, own in after.drafts.items() if own.is_waiting for key in after.ballot(vote).elected}
-        told = {name for seats in before.unopposed or () for name in seats.names if sources.has_copy(election)}
-        rows = [row for row, nominee in sources.nominees if nominee.id in elected and nominee.name not in told]
-        command = FillBallot(
-            command=secrets.token_bytes(16),
-            election=election,
-            organiser=user,
-            amendment=await amendment_of(sources, election, user, after.without_unused_edits(election)),
-            changes=sources.call.changes,
-            version=sources.call.written_at,
-            elected=tuple((row.position, row.nominee) for row in rows),
-        )
-
-        async def earlier() -> c.Command:
-            copy = replace(without_contests(after.derived(election)), vacancies=UNSET)
-            if not nominee_stands_twice(copy.questions, copy.nominees or (), copy.one_office or False):
-                copy = replace(copy, nominees=UNSET)
-            return replace(command, amendment=await amendment_of(sources, election, user, copy))
-
-        await _record(services, replace(command, is_derived=True), earlier)
+        try:
+            await _confirm(services, user, sources, sources.call)
+        except Refused as refused:
+            if refused.refusal != UPGRADE_NEEDED or sources.has_earlier_rules:
+                raise
+            # Some node runs version 0.5, and all must declare the same people elected.
+            await _confirm(services, user, dataclasses.replace(sources, has_earlier_rules=True), sources.call)
+        for row in await services.ask(nominations.of, election):
+            if lacks_support(row, sources.call.supporters):
+                await services.record(news_of_shortfall(row))
 
     await on_newest_draft(services, attempt)
+
+
+async def _confirm(services: Services, user: bytes, sources: BallotSources, call: NominationCall) -> None:
+    election = sources.host
+    before = sources.drafts[election].draft
+    draft = sources.derived(election) if sources.has_copy(election) else before
+    after = confirmed(sources.with_drafts({election: draft}))
+    elected = {key for vote, own in after.drafts.items() if own.is_waiting for key in after.ballot(vote).elected}
+    told = {name for seats in before.unopposed or () for name in seats.names if sources.has_copy(election)}
+    rows = [row for row, nominee in sources.nominees if nominee.id in elected and nominee.name not in told]
+    command = FillBallot(
+        command=secrets.token_bytes(16),
+        election=election,
+        organiser=user,
+        amendment=await amendment_of(sources, election, user, after.without_unused_edits(election)),
+        changes=call.changes,
+        version=call.written_at,
+        elected=tuple((row.position, row.nominee) for row in rows),
+        has_corrected_rules=not sources.has_earlier_rules,
+    )
+
+    async def earlier() -> c.Command | None:
+        if command.has_corrected_rules:
+            return None
+        copy = replace(without_contests(after.derived(election)), vacancies=UNSET)
+        if not nominee_stands_twice(copy.questions, copy.nominees or (), copy.one_office or False):
+            copy = replace(copy, nominees=UNSET)
+        return replace(command, amendment=await amendment_of(sources, election, user, copy))
+
+    await _record(services, replace(command, is_derived=True), earlier)

@@ -12,7 +12,9 @@ from ...projections.trustees import TrusteeRow
 from ...projections.trustees import of as trustees_of
 from ...voting import commands as c
 from ...voting.candidates import Candidate, UnknownCandidate, find_candidate
+from ...voting.contests.names import same_key
 from ...voting.definitions.document import MAX_INTEGER
+from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.election.mail import CANCELLATION, DATES, NOTICE
 from ...voting.election.statements import MAX_STATEMENT, AddStatement
@@ -56,6 +58,7 @@ class CorrectionRequest:
         try:
             return find_candidate(draft.questions, name, question)
         except UnknownCandidate as error:
+            _refuse_yes_no_candidate(draft, name, question)
             raise Refused("UnknownCandidate", str(error)) from error
 
     async def require_allowed(self) -> None:
@@ -72,6 +75,16 @@ class CorrectionRequest:
     async def notify(self, kind: str) -> None:
         if self.mail:
             await notify_voters(self.services, self.req, self.user, self.election, kind)
+
+
+def _refuse_yes_no_candidate(draft: ElectionDraft, name: str, question: int | None) -> None:
+    for number, nominee in enumerate(draft.nominees or ()):
+        if nominee and same_key(nominee) == same_key(name) and question in (None, number):
+            detail = (
+                f"the Yes/No vote on {nominee!r} cannot change while it runs: correct or repeat the vote, "
+                "or record after the count that the office is declined"
+            )
+            raise Refused("UnknownCandidate", detail)
 
 
 async def start_early(request: CorrectionRequest) -> None:

@@ -14,6 +14,7 @@ from ...projections.ballot_sources import read_sources
 from ...projections.queries import ElectionRow
 from ...projections.rows import Connection
 from ...voting import commands as c
+from ...voting.contests.across_votes import with_renamings_noted
 from ...voting.contests.checks import position_has_nominations
 from ...voting.contests.model import NO_NOMINATIONS, Nominations
 from ...voting.definitions.definition import MAX_DESCRIPTION, MAX_QUESTIONS
@@ -37,6 +38,7 @@ from ..signin.permissions import known_election, own_election
 from .amending import Version, at_least_version, encoded, on_newest_draft, refuse_other_draft
 from .attachments import removal_of_all
 from .calls import announce_new_positions, prepare_call
+from .earlier_versions import erase_earlier_drafts
 from .mailing import notify_voters
 from .meeting_sync import follow_scheme, pass_on
 from .new_voters import refuse_names
@@ -96,6 +98,7 @@ async def amend_draft(services: Services, req: Request, user: bytes, election: b
     if body.scheme or body.named is not UNSET:
         await follow_scheme(services, election)
     await pass_on(services, election, user)
+    await erase_earlier_drafts(services, election)
 
 
 async def delete_draft(services: Services, req: Request, user: bytes, election: bytes) -> None:
@@ -123,6 +126,7 @@ async def _amend(
     row = await at_least_version(services, await services.ask(own_election, election, user), body.version or 0)
     before = await services.ask(services.draft, row)
     nominated, call = NO_NOMINATIONS, await services.ask(nominations.call, row.meeting or election)
+    sources = None
     if (call or before.across_meeting) and changes_contests(body) and not keeps_form:
         sources = await services.ask(read_sources, services.private, row)
         nominated = sources.nominations(election)
@@ -131,6 +135,8 @@ async def _amend(
             if not contest.nominations and nominated.accepted(contest):
                 raise position_has_nominations(contest.title)
     after = await _changed(services, row, before, body, nominated)
+    if sources:
+        after = with_renamings_noted(sources, election, before, after, body)
     if _has_limited_key():
         _require_in_scope(row, before, after, has_call=call is not None)
     roll_version = await services.ask(_check_names, election, before, after)

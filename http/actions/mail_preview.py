@@ -28,7 +28,6 @@ from ...projections.reissues import allowed_proxies
 from ...projections.results import with_result
 from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.definitions.draft import DraftBody, DraftChange, ElectionDraft, Time, draft_of
-from ...voting.definitions.moment import from_time
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.life_cycle import DRAFT, OPEN
 from ..plumbing.limits import Limit
@@ -42,6 +41,7 @@ from .mailing import is_mailed_result_outdated
 from .originals import read_original
 from .reissuing import corrected_draft
 from .texts import tidy_text
+from .times import given_time
 
 TESTS = Limit(10, 3600)
 TEST_PATIENCE_S = 3.0
@@ -168,7 +168,7 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
     elif kind == "invitation" and (row.replaces or body.reissue):
         kind = "corrected"
     if body.closes_at:
-        draft = replace(draft, closes_us=max(0, from_time(body.closes_at)))
+        draft = replace(draft, closes_us=given_time(body.closes_at, "closes_at"))
     # Invitations go out when the election opens, which it does at once unless it has a time.
     status = DRAFT if body.reissue else row.status
     status = OPEN if body.start or (status == DRAFT and not draft.opens_us) else status

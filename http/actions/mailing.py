@@ -9,13 +9,17 @@ from falcon.asgi import Request, Response
 from ...ledger.clock import system_time_us
 from ...ledger.format.base64url import b64
 from ...ledger.format.entry import decode_map
-from ...projections import mail_views, roll_views
+from ...projections import corrections, mail_views, roll_views
 from ...projections.decisions import rulings_of
+from ...projections.event_index import newest_by_kind
 from ...projections.rounds import family_of
+from ...projections.rows import Connection
 from ...voting import commands as c
 from ...voting.definitions.document import MAX_INTEGER
 from ...voting.definitions.moment import from_time
+from ...voting.election.closing import ElectionCancelled
 from ...voting.election.mail import DATES, DECISION, REPEATED, RESULT
+from ...voting.rounds import OpenedRound
 from ..plumbing.limits import Limit
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -45,23 +49,46 @@ async def allow_news(services: Services, resp: Response, election: bytes) -> Non
     await services.limits.take(resp, NEWS, "mailed corrections", b64(election))
 
 
-async def is_mailed_result_outdated(services: Services, user: bytes, election: bytes) -> bool:
-    """Whether the vote was annulled or a further round counted since the result was mailed, or a ruling other than an
-    acceptance came into force or was taken back.
+async def is_mailed_result_outdated(
+    services: Services, user: bytes, election: bytes, *, skip_mailed_rounds: bool = False
+) -> bool:
+    """Whether the vote was annulled since the result was mailed, a further round was counted or dropped with an effect,
+    or a ruling other than an acceptance came into force or was taken back.
+
+    With `skip_mailed_rounds`, a round is no news if it mailed its own result to a roll that is at least as long.
     """
     async with services.reading() as connection:
         row = await own_election(connection, election, user)
         if not (row.tally and (ordered_us := await mail_views.result_ordered_us(connection, election))):
             return False
-        family = [own.row for own in await family_of(connection, election) if own.row.tally_at]
+        opened = await family_of(connection, election)
+        family = [own.row for own in opened if own.row.tally_at]
         rounds = [own for own in family if own.election == election or not own.annulled_at]
         counted_us = {it.election: from_time(await time_of_entry(connection, it.tally_at)) for it in rounds}
+        if skip_mailed_rounds:
+            for other in rounds:
+                has_whole_roll = other.election != election and other.roll_size >= row.roll_size
+                if has_whole_roll and await mail_views.result_ordered_us(connection, other.election):
+                    del counted_us[other.election]
         own = next(own for own in family if own.election == election)
         annulled_us = from_time(await time_of_entry(connection, own.annulled_at))
         rulings = [ruling for counted in rounds for ruling in await rulings_of(connection, counted.election)]
-    told_us = max(ordered_us, counted_us[election])  # It can be ordered ahead.
+        told_us = max(ordered_us, counted_us[election])  # It can be ordered ahead.
+        for dropped in opened:
+            if dropped.is_dropped and dropped.link.first_round and await _is_news(connection, dropped, told_us):
+                return True
     changed = (ruling for ruling in rulings if (ruling.made_us > told_us) != (ruling.taken_back_us > told_us))
     return max(annulled_us, *counted_us.values()) > told_us or any(ruling.kind != "accepted" for ruling in changed)
+
+
+async def _is_news(connection: Connection, dropped: OpenedRound, told_us: int) -> bool:
+    """Whether a further round was dropped after that time, and either its count had stood or its withdrawals last."""
+    row = dropped.row
+    cancelled_at = (await newest_by_kind(connection, row.election)).get(ElectionCancelled.__name__)
+    if from_time(await time_of_entry(connection, row.annulled_at or cancelled_at)) <= told_us:
+        return False
+    had_stood = 0 < from_time(await time_of_entry(connection, row.tally_at)) <= told_us
+    return had_stood or (dropped.keeps_withdrawals and bool(await corrections.withdrawn(connection, row.election)))
 
 
 async def order_mail(

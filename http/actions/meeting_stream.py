@@ -28,11 +28,14 @@ from ...reports.basis import Basis
 from ...reports.record import BallotNotice, PollFacts, RulingView
 from ...voting.counting.at_opening import OtherVerdict
 from ...voting.counting.outcome import QuestionOutcome
+from ...voting.definitions.calling import QuorumBy
 from ...voting.definitions.draft import Audience, ElectionDraft
 from ...voting.definitions.moment import to_time
 from ...voting.further_rounds.standing import RoundSummary
-from ...voting.presence import Presence, presence
+from ...voting.presence import Presence
 from ...voting.seating.decision import Decision
+from ...voting.seating.unopposed import UnopposedResult
+from ...voting.vote_links import amendments_among, links_among
 from ..plumbing.parse import B64, encode
 from ..plumbing.position import FRESH_S
 from ..plumbing.problems import refusal_of
@@ -43,7 +46,7 @@ from ..signin.permissions import meeting_row
 from ..views.agenda import DebateEvent, debate_event
 from ..views.elections import StatusWord
 from ..views.ledger import EntryView
-from ..views.meetings import MeetingStatus, presence_at, settings_of, status_of
+from ..views.meetings import MeetingStatus, presence_at, settings_of, status_of, total_attendance
 from ..views.results import time_of_entry
 from ..views.trustees import keys_of
 from .confirmations import Confirmations, ConfirmedOpening
@@ -83,10 +86,12 @@ class VoteEvent(msgspec.Struct, frozen=True):
     """The vote that was opened last. `began` and `ended` are the times of its opening and its close.
 
     `counts` are the `questions` of the results' `tally`: with them, no phone has to ask for the results.
-    `decision`, `basis`, `rounds`, `rulings`, `notices`, `poll`, `at_opening` and `annulled` are as in those.
+    `decision`, `basis`, `rounds`, `rulings`, `notices`, `poll`, `at_opening`, `amended`, `annulled`, `unopposed` and
+    `vacant_seats` are as in those.
     `corrected_at` is the entry of its newest notice or withdrawal, or 0. `withdrawn` has the question's and the
     option's number of each candidate who has withdrawn. `number` counts the meeting's opened votes, from 1.
     `show_of_hands`: it is closed, and members who are ticked off have yet to raise their hands.
+    `repeats` is the annulled or cancelled vote that it repeats. An amendment has its motion's title in `motion`.
     """
 
     id: B64
@@ -111,6 +116,11 @@ class VoteEvent(msgspec.Struct, frozen=True):
     rulings: list[RulingView] = []
     show_of_hands: bool = False
     poll: PollFacts = PollFacts()
+    amended: bool = False
+    repeats: B64 | None = None
+    motion: str = ""
+    unopposed: list[UnopposedResult] = []
+    vacant_seats: list[int] = []
 
 
 class PresenceEvent(Presence, frozen=True):
@@ -120,6 +130,7 @@ class PresenceEvent(Presence, frozen=True):
 
     lost_quorum: bool = False
     changed_at: int = 0
+    quorum_by: QuorumBy = "heads"
 
 
 class CastEvent(msgspec.Struct, frozen=True):
@@ -166,6 +177,7 @@ async def _states(services: Services, connection: Connection, meeting: MeetingRo
     states: States = {"meeting": status_of(meeting, draft)}
     if meeting.vote and (row := await queries.election(connection, meeting.vote)):
         vote, opened = await _vote(services, connection, row), await meetings.opened_votes(connection, meeting.election)
+        vote = await _with_links(services, connection, meeting.election, vote)
         states |= {
             "vote": msgspec.structs.replace(vote, annulled=meeting.annulled, number=len(opened)),
             "turnout": CastEvent(B64(row.election), row.cast_count, row.issued, row.voted_offline),
@@ -173,12 +185,22 @@ async def _states(services: Services, connection: Connection, meeting: MeetingRo
     return states
 
 
+async def _with_links(services: Services, connection: Connection, meeting: bytes, vote: VoteEvent) -> VoteEvent:
+    ids = await queries.vote_ids(connection, meeting)
+    if earlier := links_among(ids, "repeats").get(vote.id):
+        vote = msgspec.structs.replace(vote, repeats=B64(earlier))
+    if (motion := amendments_among(ids).get(vote.id)) and (row := await queries.election(connection, motion)):
+        vote = msgspec.structs.replace(vote, motion=(await services.draft(connection, row)).title)
+    return vote
+
+
 async def _presence(connection: Connection, meeting: MeetingRow, changed_at: int) -> PresenceEvent:
     now, is_lost = await presence_at(connection, meeting), False
     if now.has_quorum is False:
-        came = await meetings.headcount(connection, meeting.election, ever=True)
-        is_lost = bool(presence(*came, meeting.quorum, meeting.quorum_by).has_quorum)
-    return PresenceEvent(**msgspec.structs.asdict(now), lost_quorum=is_lost, changed_at=changed_at)
+        is_lost = bool((await total_attendance(connection, meeting)).has_quorum)
+    return PresenceEvent(
+        **msgspec.structs.asdict(now), lost_quorum=is_lost, changed_at=changed_at, quorum_by=meeting.quorum_by
+    )
 
 
 async def _vote(services: Services, connection: Connection, row: queries.ElectionRow) -> VoteEvent:

@@ -14,7 +14,7 @@ from ...projections import queries, trustees
 from ...projections.rows import Connection
 from ...voting import commands as c
 from ...voting.counting.traits import traits_of
-from ...voting.definitions.draft import BALLOT_FIELDS, ElectionDraft, encode_draft
+from ...voting.definitions.draft import BALLOT_FIELDS, ElectionDraft, encode_draft, without_half_rule
 from ...voting.election.committee import Seat
 from ...voting.events import PrivateAddress
 from ...voting.life_cycle import DRAFT, FINISHED, FROZEN
@@ -23,6 +23,7 @@ from ...voting.tables import ids_in
 from ..services import Services
 from ..signin.permissions import known_election
 from .amending import on_newest_draft
+from .earlier_versions import erase_earlier_drafts
 
 
 def in_meeting(meeting: ElectionDraft, vote: ElectionDraft) -> ElectionDraft:
@@ -32,9 +33,8 @@ def in_meeting(meeting: ElectionDraft, vote: ElectionDraft) -> ElectionDraft:
     """
     own = ("title", "description", "closes_us", "first_round", "contests", "derived_from", *BALLOT_FIELDS)
     words = {name: getattr(vote, name) for name in own}
-    if meeting.one_office and (
-        vote.nominees or vote.contests or any(not traits_of(own.method).is_motion for own in vote.questions)
-    ):
+    has_candidates = any(not traits_of(question.method).is_motion for question in vote.questions)
+    if meeting.one_office and (has_candidates or vote.nominees or vote.unopposed or vote.contests):
         words |= {"one_office": vote.one_office or True, "across_meeting": True}
     elif vote.across_meeting and vote.one_office is True:  # The meeting has dropped the rule.
         words["one_office"] = UNSET
@@ -90,8 +90,9 @@ async def _take_settings(services: Services, listed: queries.ElectionRow, vote: 
         meeting, draft = await services.draft(connection, listed), await services.draft(connection, vote)
     settled = in_meeting(meeting, draft)
     if settled != draft and vote.status is DRAFT and not vote.rulings:
-        encoded = await asyncio.to_thread(encode_draft, settled, unfinished=True)
+        encoded = await asyncio.to_thread(encode_draft, without_half_rule(settled), unfinished=True)
         await services.record(c.AmendElection(_command(), vote.election, listed.organiser, encoded, vote.draft_changes))
+        await erase_earlier_drafts(services, vote.election)
 
 
 def _seats(listed: queries.ElectionRow, vote: queries.ElectionRow) -> Iterator[c.Appoint]:

@@ -20,20 +20,29 @@ from ..plumbing.problems import Refused
 from ..services import Services
 
 
-async def member_named(services: Services, election: bytes, written: str, *, by_name: bool = False) -> bytes:
-    return (await members_named(services, election, [written], by_name=by_name))[0]
+async def member_named(
+    services: Services, election: bytes, written: str, *, by_name: bool = False, by_id: bool = False
+) -> bytes:
+    return (await members_named(services, election, [written], by_name=by_name, by_id=by_id))[0]
 
 
 async def members_named(
-    services: Services, election: bytes, written: Sequence[str], *, by_name: bool, or_alike: bool = False
+    services: Services,
+    election: bytes,
+    written: Sequence[str],
+    *,
+    by_name: bool,
+    by_id: bool = False,
+    or_alike: bool = False,
 ) -> list[bytes]:
     """For each text, the id of the one voter on the roll who is meant. Raises Refused(UnknownVoter, AmbiguousMember).
 
     `by_name` also takes a name, or a member as lists show one. That reads the whole roll, once for all texts.
+    `by_id` also takes an id. Anybody can copy one from the log, so a member must never learn whom it has found.
     `or_alike`: if nobody has exactly that name, it may differ in titles, middle names and punctuation.
     """
     texts = list(map(one_line, written))
-    found = {text: await _by_tag(services, election, text) for text in texts}
+    found = {text: await _by_tag(services, election, text, by_id=by_id) for text in texts}
     if by_name and (names := [text for text, voters in found.items() if not voters and words_of(text)]):
         members = await services.ask(roll_views.members, services.private, election)
         found |= await asyncio.to_thread(_by_name, members, names, or_alike=or_alike)
@@ -46,13 +55,14 @@ async def members_named(
     return [found[text][0] for text in texts]
 
 
-async def _by_tag(services: Services, election: bytes, text: str) -> list[bytes]:
+async def _by_tag(services: Services, election: bytes, text: str, *, by_id: bool) -> list[bytes]:
     tag_of = services.deps.vault.address_tag
     tags, ids = [Tags.of(tag_of, "", number=number) for number in {text, folded(text)} if number], []
     with suppress(BadAddress):
         tags.append(Tags.of(tag_of, normal_address(text)))
-    with suppress(ValueError):
-        ids.append(unb64(text, VOTER_BYTES))
+    if by_id:
+        with suppress(ValueError):
+            ids.append(unb64(text, VOTER_BYTES))
     return [known.voter for known in await services.ask(rolls.known, election, tags, ids) if known.is_on_roll]
 
 

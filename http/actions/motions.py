@@ -2,23 +2,23 @@
 
 import dataclasses
 import secrets
-from collections.abc import Sequence
 from functools import partial
 
 from falcon.asgi import Request
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ...projections import agenda, corrections, queries, replacements
+from ...projections import agenda, corrections, decisions, queries, replacements
+from ...projections.results import load_result
 from ...voting import commands as c
-from ...voting.counting.seat_rules import candidates_of
-from ...voting.counting.withdrawal import Withdrawn
+from ...voting.contests.across_votes import with_renamings_noted
+from ...voting.contests.copies import new_draft
 from ...voting.definitions.calling import VoteBody
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.draft import DraftChange, ElectionDraft
-from ...voting.definitions.question import Question
 from ...voting.election.annulment import repeat_of
 from ...voting.life_cycle import DRAFT, OPEN, Status
+from ...voting.seating.decision_types import DEPARTURES
 from ...voting.vote_links import linked_id
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
@@ -72,7 +72,7 @@ async def annul_and_repeat(
     withdrawn = await services.ask(corrections.withdrawn, election)
     is_round_with_withdrawals = bool(definition.first_round) and any(withdrawn.values())
     if reinstate is None:
-        reinstate = is_round_with_withdrawals and _leaves_no_choice(definition.questions, withdrawn)
+        reinstate = is_round_with_withdrawals and await services.ask(decisions.is_settled_by_withdrawals, election)
     words = await _words_of_repeat(services, vote, wording, reinstate=reinstate)
     draft = in_meeting(await services.ask(services.draft, listed), words)
     await encoded(draft)
@@ -88,15 +88,8 @@ async def annul_and_repeat(
 
     await in_readable_form(draft, record)
     await _copy_to_agenda(services, user, listed, election, repeat)
-    await _drop_second_round(services, user, meeting, election)
+    await _drop_further_rounds(services, user, meeting)
     return repeat
-
-
-def _leaves_no_choice(questions: Sequence[Question], withdrawn: Withdrawn) -> bool:
-    return any(
-        gone and len(candidates_of(questions[number])) - len(gone) <= questions[number].seats
-        for number, gone in withdrawn.items()
-    )
 
 
 async def repeat_cancelled(services: Services, req: Request, user: bytes, election: bytes) -> bytes:
@@ -115,10 +108,14 @@ async def repeat_cancelled(services: Services, req: Request, user: bytes, electi
 async def _words_of_repeat(
     services: Services, vote: queries.ElectionRow, wording: VoteBody | None, *, reinstate: bool = False
 ) -> ElectionDraft:
-    """Candidates who withdrew are left out, also of a new wording, unless they are reinstated."""
+    """Candidates who withdrew or left by a ruling are left out, also of a new wording, unless they are reinstated."""
     original = await read_original(services, vote)
     if reinstate:
         original = dataclasses.replace(original, withdrawn={})
+    else:
+        result, _ = await services.ask(load_result, vote, original.held)
+        departures = (own for own in result.rulings if own.kind in DEPARTURES and not own.taken_back)
+        original = dataclasses.replace(original, departed=[(own.question, own.candidates[0]) for own in departures])
     held = replace(original.held, closes_us=0)
     change = DraftChange()
     if wording:
@@ -132,15 +129,18 @@ async def _words_of_repeat(
             held = replace(held, scheme=new.scheme, own_scheme=new.own_scheme)
     words = await corrected_draft(dataclasses.replace(original, held=held), change)
     if not (words.questions or words.unopposed):
-        raise Refused("BadDefinition", "all candidates have withdrawn: add a new vote instead")
-    return words
+        raise Refused("BadDefinition", "no candidate is left: let them stand again, or add a new vote instead")
+    if not wording:
+        return words
+    return with_renamings_noted(original.sources, vote.election, new_draft(original, "correction"), words, change)
 
 
-async def _drop_second_round(services: Services, user: bytes, meeting: bytes, annulled: bytes) -> None:
-    """The second round of an annulled vote could never be opened."""
+async def _drop_further_rounds(services: Services, user: bytes, meeting: bytes) -> None:
+    """A further round of an annulled vote could never be opened."""
     waiting = [vote for vote in await services.ask(queries.votes_of, meeting) if vote.status is DRAFT]
     for vote in waiting:
-        if (await services.ask(services.draft, vote)).first_round == annulled.hex():
+        follows = (await services.ask(services.draft, vote)).first_round
+        if follows and await services.ask(corrections.annulment, bytes.fromhex(follows)) is not None:
             await services.record(c.CancelElection(vote.election, user))
 
 

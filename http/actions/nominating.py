@@ -33,6 +33,7 @@ from ..services import Services, derive_id
 from ..signin.permissions import known_election, require_mailbox
 from ..views.nominations import Call, read_call
 from .amending import amendment_of, on_newest_draft
+from .copied_answers import erase_copied_answers
 from .member_lookup import members_named, own_elector
 from .texts import tidy_line, tidy_text
 
@@ -116,9 +117,19 @@ async def take_step(services: Services, actor: Actor, step: Step, position: int,
         if announced(sources).get(link) != position:
             raise Refused("NominationsClosed", "this position no longer takes nominations", cause="position_removed")
         version = None if sources.has_copy(sources.host) else sources.drafts[link.election].version
-        await services.record(replace(command, draft_version=version))
+        await _record_with_secret_id(services, replace(command, draft_version=version))
 
     await on_newest_draft(services, attempt)
+
+
+async def _record_with_secret_id(services: Services, command: ChangeNomination) -> None:
+    """Any member who knows a nomination's id can read it. A cluster with a node of 0.5 cannot keep that secret."""
+    try:
+        await services.record(replace(command, new_id=secrets.token_bytes(16)))
+    except Refused as refused:
+        if refused.refusal != UPGRADE_NEEDED:
+            raise
+        await services.record(command)
 
 
 async def nomination_named(services: Services, election: bytes, nomination: bytes) -> n.Nomination:
@@ -210,6 +221,7 @@ async def erase_nomination(services: Services, actor: Actor, nomination: bytes) 
 
     await on_newest_draft(services, attempt)
     await erase_copies(services, actor.call.id)
+    await erase_copied_answers(services, actor.call.id, {b64(nomination)})
 
 
 async def erase_copies(services: Services, election: bytes, *, is_deleted: bool = False) -> None:

@@ -6,6 +6,7 @@ from typing import Annotated
 from falcon.asgi import Request
 from msgspec import Meta, field
 
+from ...ledger.format.base64url import b64
 from ...projections import nominations
 from ...voting.contests.model import MAX_SUPPORTERS
 from ...voting.election.nominations import EraseNominations
@@ -17,6 +18,7 @@ from ..signin.permissions import own_election
 from ..views.nominations import read_call
 from .amending import Version, amendment_of, on_newest_draft
 from .calls import own_sources
+from .copied_answers import erase_copied_answers
 from .member_lookup import members_named
 from .nominating import (
     Actor,
@@ -69,7 +71,7 @@ async def enter_nomination(services: Services, actor: Actor, body: PaperBody, no
     row = await nomination_named(services, election, nomination) if nomination else None
     position, names_member = row.position if row else body.position, bool(body.member) and not row
     written = [body.member, *body.supporters] if names_member else body.supporters
-    voters = await members_named(services, election, written, by_name=True, or_alike=True)
+    voters = await members_named(services, election, written, by_name=True, by_id=True, or_alike=True)
     people = [await services.ask(nominations.participant, election, voter) for voter in voters]
     nominee = row.nominee if row else people.pop(0) if names_member else secrets.token_bytes(16)
     text = await encoded_profile(actor.call.position(position), body)
@@ -113,5 +115,6 @@ async def erase_nominations(services: Services, user: bytes, election: bytes) ->
         )
         await services.record(command)
         await erase_copies(services, election)
+        await erase_copied_answers(services, election, {b64(row.nomination) for row, _ in sources.nominees})
 
     await on_newest_draft(services, attempt)

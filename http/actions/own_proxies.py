@@ -10,8 +10,9 @@ import msgspec
 from falcon.asgi import Request, Response
 from msgspec import UNSET
 
-from ...ledger.format.base64url import b64, unb64
+from ...ledger.format.base64url import unb64
 from ...ledger.format.entry import Entry
+from ...lists.cells import one_line
 from ...projections import proxies, queries, roll_views
 from ...projections.electors import Elector, own_electors
 from ...projections.rows import Connection
@@ -39,6 +40,7 @@ from .proxies import (
     take_proxy_back,
     waiting_offers,
 )
+from .proxy_mail import ProxyMail
 from .proxy_offers import Offer, acceptance
 
 LOOKUPS = Limit(20, 3600)
@@ -113,18 +115,20 @@ async def give_own_proxy(
     place.require_proxies()
     if place.row.status not in PROXIES_OPEN.during:
         raise Refused("TooLate", f"the election is {place.row.status}")
-    named = body.holder.strip()
+    named = one_line(body.holder)
+    is_id = await _is_id(services, place, named)
     signs = bool(await signer_for(services, place, member.voter))
     sees_ids = not req.context.bearer.voting and place.row.seat_of(user) is not None
-    if signs and not sees_ids and not await _is_id(services, place, named):
+    if signs and not sees_ids and not is_id:
         raise Refused("BadProxy", "your code signs for the holder's id: ask for the one on their voting page")
-    holder = await member_named(services, place.row.election, named)
+    holder = await member_named(services, place.row.election, named, by_id=is_id)
     own = await services.ask(own_electors, place.row.election, user)
-    if signs or named == b64(holder) or any(one.voter == holder for one in own):
+    if signs or is_id or any(elector.voter == holder for elector in own):
         return await give_proxy(services, place, member.voter, holder, check, signature)
     turn = await _require_free(services, place, member)
     if check is UNSET:
         await offers_at(services, place).put(Offer(secrets.token_bytes(16), member.voter, holder, turn))
+        await ProxyMail(services, place.row, place.draft).offered(member.voter, holder)
         resp.status = 202
     return ProxyTerms(B64(place.row.election), B64(member.voter), None, turn, None)
 
@@ -166,6 +170,7 @@ async def accept_offer(services: Services, req: Request, user: bytes, election: 
     except Exception:
         await offers.put(found)
         raise
+    await ProxyMail(services, place.row, place.draft).accepted(found.voter, found.holder)
     return ProxyTerms(B64(name), B64(found.voter), B64(found.holder), found.turn, None)
 
 

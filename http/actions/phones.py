@@ -11,7 +11,7 @@ from redis.exceptions import RedisError
 from ...projections import meetings, paper
 from ...projections.electors import electors
 from ..services import Services
-from ..signin.permissions import counted_election, meeting_row
+from ..signin.permissions import counted_election, known_election, meeting_row
 from ..views.meetings import MeetingView
 
 KEPT_S = 12 * 3600
@@ -21,15 +21,23 @@ def _name(meeting: bytes) -> bytes:
     return b"meeting:phones:" + meeting
 
 
-async def note_phone(services: Services, shown: MeetingView) -> None:
+async def note_phone(services: Services, user: bytes, shown: MeetingView) -> None:
     """Call it when a meeting was shown to a user: the user's own members have a phone."""
-    await _note(services, bytes(shown.id), [bytes(voter.id) for voter in shown.member_list.voters or ()])
+    members = [bytes(voter.id) for voter in shown.member_list.voters or ()]
+    if members and not await _works_at_a_desk(services, user, bytes(shown.id)):
+        await _note(services, bytes(shown.id), members)
 
 
-async def note_listener(services: Services, user: bytes, meeting: bytes) -> None:
+async def note_listener(services: Services, user: bytes, meeting: bytes, *, is_members_page: bool) -> None:
     """Call it when a stream begins: after a restart, a phone reconnects without reading the meeting again."""
-    if user:
+    if user and (is_members_page or not await _works_at_a_desk(services, user, meeting)):
         await _note(services, meeting, [elector.voter for elector in await services.ask(electors, meeting, user)])
+
+
+async def _works_at_a_desk(services: Services, user: bytes, meeting: bytes) -> bool:
+    """The committee and the tellers also follow the meeting on pages that have no ballot."""
+    row = await services.ask(known_election, meeting)
+    return bool(row.seat_of(user)) or row.has_teller(user)
 
 
 async def _note(services: Services, meeting: bytes, members: list[bytes]) -> None:

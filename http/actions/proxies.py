@@ -21,6 +21,7 @@ from ..views.members import member_views
 from ..views.proxies import CommitteeProxyList, OfferedMember, OfferView, ProxyTerms, UsedProxy, proxy_view
 from .amending import under_current_draft
 from .member_lookup import member_named
+from .proxy_mail import ProxyMail
 from .proxy_offers import Offer, Offers
 
 Signature = Annotated[str, matching(b64_pattern(SIGNATURE_BYTES), "an Ed25519 signature")] | UnsetType
@@ -83,7 +84,10 @@ async def give_proxy(
     election, signer = place.row.election, await signer_for(services, place, voter)
     turn = await services.ask(proxies.turn, election, voter)
     if check is UNSET:
+        earlier = await services.ask(proxies.in_force, election, [voter])
         await record_given(services, place, secrets.token_bytes(16), voter, holder, signature)
+        if not earlier:  # Otherwise the request was a repeat.
+            await ProxyMail(services, place.row, place.draft).recorded(voter, holder, by_committee=bool(place.by))
     return ProxyTerms(B64(election), B64(voter), B64(holder), turn, B64(signer) if signer else None)
 
 
@@ -163,8 +167,8 @@ async def record_proxy(
     """The committee records a member's proxy."""
     place = await place_of_organiser(services, user, election)
     place.require_proxies()
-    voter = await member_named(services, place.row.election, body.member, by_name=True)
-    holder = await member_named(services, place.row.election, body.holder, by_name=True)
+    voter = await member_named(services, place.row.election, body.member, by_name=True, by_id=True)
+    holder = await member_named(services, place.row.election, body.holder, by_name=True, by_id=True)
     return await give_proxy(services, place, voter, holder, check, signature)
 
 

@@ -1,6 +1,7 @@
 """Corrects an election and sends it again: a corrected copy takes its place, and voters get one mail about it."""
 
 import asyncio
+import dataclasses
 from contextlib import suppress
 from functools import partial
 from hashlib import sha256
@@ -12,20 +13,24 @@ from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
 from ...ledger.cluster_version import UPGRADE_NEEDED
-from ...projections import corrections, mail_views, nominations, queries, rolls, trustees
+from ...projections import corrections, decisions, franchises, mail_views, nominations, queries, rolls, trustees
+from ...projections.rows import Connection
 from ...voting import commands as c
 from ...voting.contests.copies import Original, as_stored, new_draft
 from ...voting.contests.model import DraftContest
 from ...voting.definitions.draft import DraftChange, ElectionDraft, contests_of
+from ...voting.election.book import definition_of
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.mail import CANCELLATION, INVITATION, ScheduleResultMail
+from ...voting.election.preparing import check_voters
 from ...voting.election.reissuing import ReissueElection, ReviewedCandidate
+from ...voting.leading_rounds import DraftLinks, PlannedRound, require_round_can_open
 from ...voting.life_cycle import CANCELLED, RUNNING
 from ...voting.seating.workable import check_workable
 from ..plumbing.problems import Refused
 from ..services import Services, derive_id
 from ..signin.permissions import known_election, own_election
-from .amending import encoded
+from .amending import as_the_leader_would, encoded
 from .attachments import removal_of_all
 from .copying import draft_copy
 from .mailing import allow_news, notify_voters
@@ -50,7 +55,7 @@ class ReissueBody(DraftChange, frozen=True, forbid_unknown_fields=True):
 class CorrectionDraft(Struct, frozen=True):
     """What a correction starts from. Nominees are listed like other candidates, and those who withdrew are not.
 
-    `basis` stands for the roll, the withdrawals and the late statements. `converted`: the nominations were erased, so
+    `basis` stands for the roll, the withdrawals and the late statements. `converted`: nominations were erased, so
     the contests were read from the ballot, which lacks the rules that restricted nobody.
     """
 
@@ -73,7 +78,7 @@ async def correction_draft(services: Services, user: bytes, election: bytes) -> 
         contests=contests_of(draft),
         one_office=bool(draft.one_office),
         basis=_basis(original, roll_version),
-        converted=bool(call and call.is_erased and original.has_only_ballot),
+        converted=bool(call and (call.is_erased or original.has_erased_nominees) and original.has_only_ballot),
         roll_size=row.roll_size,
     )
 
@@ -108,10 +113,11 @@ async def reissue_election(
         original = await read_original(services, row)
         if body.basis not in ("", _basis(original, roll_version)):
             raise Refused("OriginalChanged", "its voters or candidates have changed: read the correction again")
+        await _require_round_still_due(services, original)
         draft = await corrected_draft(original, body)
         await encoded(draft)  # Unlike a copy, it must be complete.
         if body.send:
-            _require_worth_sending(draft)
+            await _require_worth_sending(services, election, draft)
         await allow_news(services, resp, election)
         await in_readable_form(
             draft, partial(draft_copy, services, req, user, row, voters=True, second=replacement, mail=body.mail)
@@ -142,11 +148,34 @@ def _require_replaceable(row: queries.ElectionRow) -> None:
         raise Refused("TooLate", f"the election is {row.status}: copy it instead")
 
 
-def _require_worth_sending(draft: ElectionDraft) -> None:
+async def _require_round_still_due(services: Services, original: Original) -> None:
+    """A withdrawal outlasts its round. If it settles the tie, cancelling that round would decide the seats."""
+    is_round_with_withdrawals = original.held.first_round and any(original.withdrawn.values())
+    if is_round_with_withdrawals and await services.ask(decisions.is_settled_by_withdrawals, original.election):
+        detail = "after the withdrawal this round could not be held again: let it finish, or take the withdrawal back"
+        raise Refused("CannotReissue", detail, cause="round_settled")
+
+
+async def _require_worth_sending(services: Services, election: bytes, draft: ElectionDraft) -> None:
     """The original must not be cancelled for a ballot that cannot open."""
     if not (draft.questions or draft.unopposed):
         raise Refused("BadDefinition", "all candidates have withdrawn: add one, or cancel the election")
     check_workable(draft.questions)
+    check_voters(draft.questions, await services.ask(franchises.listed, election))
+    if draft.first_round:
+        await services.ask(_require_round_could_open, election, draft)
+
+
+async def _require_round_could_open(connection: Connection, election: bytes, draft: ElectionDraft) -> None:
+    """Makes the leader's checks of the corrected round, as if the original were cancelled."""
+    family = await decisions.as_if_cancelled(connection, election)
+    definitions = {own.row.election: definition_of(own.row.definition) for own in family.rounds}
+    ballot = {name: getattr(draft, name) for name in ("questions", "one_office", "unopposed", "way", "organiser_key")}
+    fixed = DraftLinks.of(json.encode(draft)).rules() if draft.continues else None
+    planned = PlannedRound(replace(definitions[election], **ballot), fixed, has_vacancies=bool(draft.vacancies))
+    family = dataclasses.replace(family, would_change=await decisions.rehearsed(connection, family.rounds, planned))
+    with as_the_leader_would():
+        require_round_can_open(family, planned, definitions[planned.follows], definitions[family.first_round(election)])
 
 
 async def corrected_draft(original: Original, change: DraftChange) -> ElectionDraft:

@@ -12,7 +12,7 @@ from ...voting.remarks import MAX_REMARKS_BYTES, Remarks, Signatory
 from ..plumbing.problems import Refused
 from ..services import Services
 from ..views.minutes import election_with_minutes
-from .earlier_notes import erase_earlier_notes
+from .earlier_versions import erase_earlier_notes
 from .texts import tidy_line, tidy_text
 
 

@@ -10,10 +10,12 @@ from msgspec.structs import replace
 from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...ledger.format.base64url import b64, unb64
 from ...projections import decisions, queries
-from ...projections.ballot_sources import read_unstated_limits
+from ...projections.ballot_sources import read_sealed_caps
 from ...projections.rounds import later_rounds
-from ...voting.contests.unstated_limits import with_unstated_limits
-from ...voting.counting.seat_rules import Field, FurtherRound, SeatLimit
+from ...voting.contests.entering import stored_contests
+from ...voting.contests.model import NO_NOMINATIONS
+from ...voting.contests.round_limits import Affiliation, SealedCaps, with_inherited_caps
+from ...voting.counting.seat_rules import Field, FurtherRound
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.definition import MAX_OPTIONS
 from ...voting.definitions.draft import (
@@ -34,7 +36,7 @@ from ...voting.further_rounds.second_round import next_question, second_title, w
 from ...voting.further_rounds.standing import ContestStanding
 from ...voting.leading_rounds import Family
 from ...voting.life_cycle import DRAFT, TALLIED
-from ...voting.rounds import require_due, require_electable
+from ...voting.rounds import ContinuedContest, require_due, require_electable
 from ...voting.seating.contest import Contest
 from ...voting.seating.editions import CURRENT
 from ..plumbing.problems import Refused
@@ -50,11 +52,15 @@ MOST_DRAFTS = 20
 
 
 class Nomination(Struct, frozen=True, forbid_unknown_fields=True):
-    """A new candidate for the question with this number, from 0. `limits` names those that they belong to."""
+    """A new candidate for the question with this number, from 0. `limits` names those that they belong to.
+
+    `details`: their answers to the results' `details`, by the id of each, or else its label.
+    """
 
     name: str
     question: int = 0
     limits: list[str] = []
+    details: dict[str, str] = {}
 
 
 class SecondRoundBody(DraftChange, frozen=True, forbid_unknown_fields=True):
@@ -76,6 +82,10 @@ class SecondRoundBody(DraftChange, frozen=True, forbid_unknown_fields=True):
         given = {name: value for name in FurtherRound.__struct_fields__ if (value := getattr(self, name))}
         return FurtherRound(**given) if given else None
 
+    def newcomers(self, question: int) -> dict[str, Affiliation]:
+        nominations = [nomination for nomination in self.nominated or () if nomination.question == question]
+        return {nomination.name: Affiliation(nomination.details, nomination.limits) for nomination in nominations}
+
 
 async def draft_second_round(
     services: Services, req: Request, user: bytes, election: bytes, body: SecondRoundBody
@@ -94,8 +104,8 @@ async def draft_second_round(
         try:
             await _record(services, req, user, row, draft, second)
         except Refused as refused:
-            if refused.refusal == UPGRADE_NEEDED and draft.continues:  # Until then, rounds are matched by their text.
-                draft = replace(without_contests(draft), continues=UNSET, respelled=UNSET)
+            if refused.refusal == UPGRADE_NEEDED and draft.continues:
+                draft = _for_earlier_version(draft)
             elif refused.refusal == "IdempotencyKeyReused" and second not in tried:
                 tried.add(second)
             else:
@@ -103,6 +113,13 @@ async def draft_second_round(
         else:
             return second
     raise Refused("SecondRoundExists", f"it has {MOST_DRAFTS} drafts already: go on with one of them, or delete some")
+
+
+def _for_earlier_version(draft: ElectionDraft) -> ElectionDraft:
+    """Version 0.5 knows only the caps on the ballot, and version 0.4 matches rounds by their text."""
+    if any(contest.unstated_limits is not None for contest in draft.contests or ()):
+        return with_contests(draft, contests_of(without_contests(draft)))
+    return replace(without_contests(draft), continues=UNSET, respelled=UNSET)
 
 
 async def _latest_with_voters(
@@ -136,21 +153,41 @@ async def _drafted(
     if not (standings := family.questions(row.election)):
         raise Refused("NoSecondRound", f"there is no result yet: the election is {row.status}")
     chain = await services.ask(decisions.inputs_of, row)
-    unstated = await services.ask(read_unstated_limits, services.private, standings)
-    asked = _questions(chain, b64(row.election), standings, unstated, body)
+    caps = await services.ask(read_sealed_caps, services.private, standings)
+    for nomination in body.nominated or ():
+        _check_nomination(nomination, standings, caps)
+    asked = _questions(chain, b64(row.election), standings, body)
     voted_on = family.voted_on()
     free = {at: question for at, question in asked.items() if voted_on.isdisjoint(standings[at].decision.rounds)}
     with as_the_leader_would():
-        for number, question in (free or asked).items():
+        for number in free or asked:
             require_due(standings[number], voted_on)
-            require_electable(standings[number], question)
         if not asked and not any(own.can_continue for own in standings):
             require_due(max(standings, key=lambda own: bool(own.decision.open_seats)), voted_on)
     if not free:
         raise Refused(
             "NoSecondRound", "no candidate is left for the open seats: nominate one", cause="round_needs_nominees"
         )
+    draft = await _announced(services, row, standings, free)
+    if not all(traits_of(question.method).is_motion for question in draft.questions):
+        # Ids tell a respelled candidate from a new one.
+        contests = [
+            with_inherited_caps(contest, standings[number], caps[number], body.newcomers(number))
+            for number, contest in zip(free, contests_of(draft), strict=True)
+        ]
+        draft = with_contests(draft, stored_contests(contests, NO_NOMINATIONS))
+    with as_the_leader_would():
+        for number, question in zip(free, draft.questions, strict=True):
+            require_electable(ContinuedContest.of(standings[number], question))
+    return amended_vote(draft, body) if row.meeting else amended(draft, body)
+
+
+async def _announced(
+    services: Services, row: queries.ElectionRow, standings: Sequence[ContestStanding], free: dict[int, Question]
+) -> ElectionDraft:
+    """The draft that asks these questions, with the settings of the latest round."""
     ordinal = 1 + max(len(standings[number].decision.rounds) for number in free)
+    has_one_office = any(standing.one_office for standing in standings)
     latest = {standings[number].decision.rounds[-1]: question for number, question in free.items()}
     if len(elections := {link.election for link in latest}) == 1:
         row = await services.ask(known_election, unb64(elections.pop()))
@@ -158,7 +195,7 @@ async def _drafted(
     first = await source_draft(services, row)
     questions = [_with_statements(question, first.questions[number]) for number, question in free.items()]
     nominees = [first.nominees[number] for number in free] if first.nominees else []
-    draft = replace(
+    return replace(
         without_contests(first),
         title=second_title(first.title, first.language, ordinal),
         questions=questions,
@@ -166,35 +203,27 @@ async def _drafted(
         continues=list(free),
         respelled=UNSET,
         nominees=nominees if any(nominees) else UNSET,
-        one_office=among(first.one_office or False, questions) or UNSET,
+        one_office=(has_one_office and among(first.one_office or False, questions)) or UNSET,
         unopposed=UNSET,
         vacancies=UNSET,
     )
-    if not all(traits_of(question.method).is_motion for question in questions):
-        # Ids tell a respelled candidate from a new one.
-        draft = with_contests(draft, contests_of(draft))
-    return amended_vote(draft, body) if row.meeting else amended(draft, body)
 
 
 def _questions(
-    chain: Chain,
-    election: str,
-    standings: Sequence[ContestStanding],
-    unstated: Sequence[list[SeatLimit]],
-    body: SecondRoundBody,
+    chain: Chain, election: str, standings: Sequence[ContestStanding], body: SecondRoundBody
 ) -> dict[int, Question]:
-    """By the numbers of the questions that they continue."""
-    for nomination in body.nominated or ():
-        _check_nomination(nomination, standings, unstated)
+    """By the numbers of the questions that they continue. With one office each, they have the first round's order."""
     asked = {}
-    for number, (place, standing) in enumerate(zip(chain.places[election], standings, strict=True)):
+    places = chain.places[election]
+    for number, (place, standing) in enumerate(zip(places, standings, strict=True)):
         counts, decision = chain.counts(place), standing.decision
         if chain.edition != CURRENT:
             decision = with_field(counts, decision, [own.decision for own in standings[:number]], chain.one_office)
-        nominated = {own.name: own.limits for own in body.nominated or () if own.question == number}
-        if question := next_question(counts, decision, _plan_for(counts, body.plan), nominated):
-            asked[number] = as_defined(with_unstated_limits(question, standing, unstated[number], nominated))
-    return asked
+        nominated = {name: affiliation.limits for name, affiliation in body.newcomers(number).items()}
+        question = next_question(counts, decision, _plan_for(counts, body.plan), nominated)
+        if question and standing.can_continue:
+            asked[number] = as_defined(question)
+    return {number: asked[number] for number in sorted(asked, key=places.__getitem__)} if chain.one_office else asked
 
 
 def _plan_for(counts: Sequence[Contest], plan: FurtherRound | None) -> FurtherRound | None:
@@ -205,16 +234,16 @@ def _plan_for(counts: Sequence[Contest], plan: FurtherRound | None) -> FurtherRo
     return replace(plan, of=earlier[-1].get("of", UNSET)) if earlier else plan
 
 
-def _check_nomination(
-    nomination: Nomination, standings: Sequence[ContestStanding], unstated: Sequence[list[SeatLimit]]
-) -> None:
+def _check_nomination(nomination: Nomination, standings: Sequence[ContestStanding], caps: Sequence[SealedCaps]) -> None:
     if not (0 <= nomination.question < len(standings) and seats_at_stake(standings[nomination.question].decision)):
         raise Refused(
             "NoSecondRound", f"{nomination.name!r} is nominated for a question whose next round fills no seat"
         )
-    limits = [*standings[nomination.question].limits, *unstated[nomination.question]]
+    limits = [*standings[nomination.question].limits, *caps[nomination.question].unstated]
     if unknown := set(nomination.limits) - {limit.name for limit in limits}:
         raise Refused("BadDefinition", f"the question of {nomination.name!r} has no limit {min(unknown)!r}")
+    if unknown := nomination.details.keys() - {detail.key for detail in caps[nomination.question].details}:
+        raise Refused("BadDefinition", f"the question of {nomination.name!r} has no detail {min(unknown)!r}")
 
 
 def _with_statements(question: Question, earlier: Question) -> Question:

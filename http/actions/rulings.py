@@ -13,12 +13,13 @@ from ...projections.ballot_sources import read_sources
 from ...projections.rounds import family_of
 from ...projections.rows import Connection, column
 from ...voting import commands as c
+from ...voting.contests.offices import require_free_to_return
 from ...voting.definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, decode_definition
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.rulings import MAX_RULINGS, DecisionVersion
 from ...voting.further_rounds.advice import SkippedOfficer
-from ...voting.leading_rounds import Family, require_fitting, require_harmless
-from ...voting.rulings import nominees_of, yes_no_nominees
+from ...voting.leading_rounds import Family, require_fitting, require_reversible
+from ...voting.rulings import nominees_of, ruling_of, yes_no_nominees
 from ...voting.seating.decision import Decision, Ruling, RulingKind
 from ..plumbing.parse import Input
 from ..plumbing.problems import Refused
@@ -105,8 +106,10 @@ async def preview_taking_back(services: Services, user: bytes, election: bytes, 
         }
         if (ruling := in_force.get(body.number)) is None:
             raise Refused("NoSuchRuling", "no such ruling is in force")
+        sources = await read_sources(connection, services.private, row)
         with as_the_leader_would():
-            require_harmless(family, election, ruling.question, ruling.kind)
+            require_reversible(family, election, ruling_of(ruling))
+            require_free_to_return(sources, election, body.number)
         return await _preview(connection, row, family, without=body.number)
 
 

@@ -1,6 +1,8 @@
-"""Rulings on an election that is never opened, because all its positions are unopposed or vacant."""
+"""Rules on and concludes an election that is never opened, because all its positions are unopposed or vacant."""
 
 import secrets
+
+from msgspec.structs import replace
 
 from ...projections.ballot_sources import read_sources
 from ...projections.queries import ElectionRow
@@ -8,9 +10,11 @@ from ...voting import commands as c
 from ...voting.contests.checks import require_fitting_without_vote
 from ...voting.contests.sources import BallotSources
 from ...voting.definitions.draft import encode_ballot
+from ...voting.election.concluding import ConcludeElection
 from ...voting.seating.decision import Decision, Ruling
 from ..services import Services
-from .amending import as_the_leader_would
+from ..signin.permissions import own_election
+from .amending import as_the_leader_would, at_least_version, on_newest_draft
 
 
 def fixing(sources: BallotSources, election: bytes, user: bytes) -> c.AmendElection | None:
@@ -33,6 +37,23 @@ async def record_unopposed(services: Services, user: bytes, meeting: ElectionRow
     for vote in sources.drafts:
         if vote != meeting.election and (amendment := fixing(sources, vote, user)):
             await services.record(amendment)
+
+
+async def conclude(services: Services, user: bytes, election: bytes, version: int | None) -> None:
+    """`version` is that of the draft whose result the organiser has seen. Raises Refused."""
+
+    async def attempt() -> None:
+        sources = await services.ask(read_sources, services.private, await services.ask(own_election, election, user))
+        amendment = fixing(sources, election, user)
+        if amendment and version is not None:
+            amendment = replace(amendment, version=version)
+        await services.record(ConcludeElection(secrets.token_bytes(16), election, user, amendment))
+
+    if version is None:
+        await on_newest_draft(services, attempt)
+    else:
+        await at_least_version(services, await services.ask(own_election, election, user), version)
+        await attempt()
 
 
 async def previewed(services: Services, row: ElectionRow, change: Ruling | int, version: int | None) -> list[Decision]:

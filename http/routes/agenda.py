@@ -75,8 +75,8 @@ class ReasonBody(Input, frozen=True):
 class AnnulBody(ReasonBody, frozen=True):
     """The `reason` is public for good. `repeat`: the wording of the new vote; by default that of the annulled one.
 
-    `reinstate`: those who withdrew from it stand again. By default they do only if it is a further round in which
-    their withdrawal left nothing to choose.
+    `reinstate`: those who withdrew from it, or left by a ruling, stand again. By default they do only if it is a
+    further round that could not be repeated without those who withdrew.
     """
 
     repeat: VoteBody | None = None
@@ -203,7 +203,7 @@ class Agendas(Routes):
     @route(
         f"POST {ELECTION}/annul",
         "organiser",
-        "UnknownMeeting NotClosed TooLate MeetingEnded AgendaFull BadDefinition",
+        "UnknownMeeting NotClosed TooLate MeetingEnded AgendaFull BadDefinition SecondRoundExists",
         appends=True,
         long_body=True,
         example={"reason": "The motion named the wrong sum."},
@@ -213,7 +213,8 @@ class Agendas(Routes):
     ) -> ElectionView:
         """Annul a vote of a running meeting, and make its repeat the next vote. The answer is the repeat.
 
-        An open vote is cancelled. With voting codes, cancel it yourself first.
+        An open vote is cancelled. With voting codes, cancel it yourself first. Its further rounds are annulled with it,
+        but annul them yourself first if they are open or have voting codes.
         """
         repeat = await annul_and_repeat(
             self._services, user, election, body.reason, body.repeat, order_in(order), reinstate=body.reinstate

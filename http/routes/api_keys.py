@@ -17,8 +17,6 @@ from ..signin.api_keys import new_key
 from ..signin.auth import AccountRoutes, language_of
 
 MAX_LIFETIME = timedelta(days=3653)
-LAST_TIME_US = from_time(datetime.max.replace(tzinfo=UTC))
-"""Version 0.4.0 stored keys that expire even later."""
 SCOPES = (
     "`read` allows only GET requests. `limited` also drafts, opens, mails and closes. `manage` can also enter paper "
     "ballots, record proxies and rulings, and change the roll of an open vote, so it can change who wins."
@@ -50,7 +48,7 @@ class ApiKeyList(msgspec.Struct, frozen=True):
 
 
 def key_view(row: api_keys.ApiKeyRow) -> ApiKeyView:
-    expires_at = to_time(min(row.expires_us, LAST_TIME_US))
+    expires_at = to_time(row.expires_us)
     return ApiKeyView(B64(row.key), row.name, row.access, to_time(row.created_us), expires_at)
 
 

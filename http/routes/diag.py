@@ -13,6 +13,7 @@ from redis.exceptions import RedisError
 
 from ...drills.report import DrillResult
 from ...ledger.errors import Unavailable
+from ...ledger.members.status import PeerStatus
 from ...projections import queries
 from ..plumbing.describe import Media, Operation, Who, route
 from ..plumbing.limits import hold
@@ -145,9 +146,8 @@ class Diagnosis(Routes):
         for readiness instead, because ballots can still be cast while mail or Redis is down.
         """
         health, deps = await self.ready(), self._services.deps
-        status = await self._status()
-        if missing := set(status["voters"]) - {status["node"], *status["connected"]}:
-            raise Refused("Unavailable", f"node {min(missing)} does not answer")
+        if missing := PeerStatus.of(await self._status()).missing:
+            raise Refused("Unavailable", f"node {missing[0]} does not answer")
         if (file := self._settings.status_file) and (trouble := await asyncio.to_thread(host_trouble, file)):
             raise Refused("Unavailable", trouble)
         try:

@@ -50,5 +50,5 @@ class Live(Routes):
         watch = hold(req, self._watches.watching(election, stopping_of(req)))
         await watch.ready()
         require_audience(user, watch.audience)
-        await note_listener(self._services, user, election)
+        await note_listener(self._services, user, election, is_members_page=bool(own))
         send_events(resp, watch.events(seldom=bool(seldom), user=user if own else b""))

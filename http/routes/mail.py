@@ -43,6 +43,7 @@ class ResultMail(Input, frozen=True):
 class ResultMailView(ResultMail, frozen=True):
     """`chosen`: it was turned on at some time, so that `automatic` is not merely the default. `outdated`: a ruling or
     a further round has changed the result since it was mailed. Ordering `result` then mails everybody a `decision`.
+    A round that has mailed its own result does not count, unless it had fewer voters.
     """
 
     chosen: bool
@@ -53,7 +54,7 @@ class Mailing(Routes):
     @route(f"GET {ELECTION}/result-mail", "organiser")
     async def result_mail(self, user: bytes, election: bytes) -> ResultMailView:
         """Whether the result will be mailed by itself."""
-        is_outdated = await is_mailed_result_outdated(self._services, user, election)
+        is_outdated = await is_mailed_result_outdated(self._services, user, election, skip_mailed_rounds=True)
         choice = await self._ask(result_mail_choice, election)
         return ResultMailView(bool(choice), choice is not None, is_outdated)
 

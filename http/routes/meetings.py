@@ -136,7 +136,7 @@ class Meetings(Routes):
         leaves out the `text` of these votes.
         """
         view = await meeting_view(self._services, req, election, user)
-        await note_phone(self._services, view)
+        await note_phone(self._services, user, view)
         return with_detail(view, votes)
 
     @route(
@@ -212,11 +212,12 @@ class Meetings(Routes):
         await resume_meeting(self._services, req, user, election)
         return await meeting_view(self._services, req, election, user)
 
-    @route(f"POST {MEETING}/end", "organiser", "VoteRunning", appends=True)
+    @route(f"POST {MEETING}/end", "organiser", "VoteRunning NominationsPending BadDefinition", appends=True)
     async def end_meeting(self, req: Request, user: bytes, election: bytes, body: Nothing) -> MeetingView:
         """End the meeting for good.
 
-        What is left on the agenda is dropped. A count that is under way goes on.
+        Items that need no vote become final, and the rest of the agenda is dropped. A count that is under way goes on.
+        It is refused while such an item waits for its ballot to be confirmed, or would be somebody's second office.
         """
         await end_meeting(self._services, req, user, election)
         return await meeting_view(self._services, req, election, user)

@@ -89,11 +89,12 @@ class Nominations(Routes):
         await self._ask(own_election, election, user)
         return await committee_list(self._services, election)
 
-    @route(f"DELETE {NOMINATIONS}", "organiser", "NominationsKept DraftChanged")
+    @route(f"DELETE {NOMINATIONS}", "organiser", "NominationsKept NominationsPending DraftChanged")
     async def erase_nominations(self, user: bytes, election: bytes) -> None:
         """End the call, and erase all nominations.
 
-        A ballot that was confirmed keeps its candidates.
+        A ballot that was confirmed keeps its candidates. If it declared somebody elected and the nominations have
+        changed since, confirm it again first.
         """
         await self._ask(own_election, election, user)
         await erase_nominations(self._services, user, election)
@@ -187,8 +188,8 @@ class OwnNominations(Routes):
     async def nomination_call(self, req: Request, election: bytes) -> CallView:
         """The call for nominations, for anybody who has its link.
 
-        On a server for members, outsiders get only `status`, `period`, `way`, `fingerprint` and `replaced_by`. The
-        other fields are then placeholders, and `version` is 0.
+        On a server for members, outsiders get only `status`, `period`, `way`, `fingerprint`, `replaced_by` and
+        `concluded`. The other fields are then placeholders, and `version` is 0.
         """
         call = call_view(await read_call(self._services, election))
         return call if await self._services.access.may_read(req) else call_for_outsiders(call)

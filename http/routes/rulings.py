@@ -38,7 +38,7 @@ class Rulings(Routes):
     @route(
         f"POST {ELECTION}/rulings/preview",
         "organiser",
-        "NotCounted BadRuling RoundRunning DecisionChanged",
+        "NotCounted BadRuling RoundRunning DecisionChanged BadDefinition",
         example=_DECLINES,
     )
     async def preview_ruling(self, user: bytes, election: bytes, body: RulingBody) -> DecisionPreview:

@@ -3,14 +3,40 @@
 import secrets
 
 from ...projections.related import related_to
-from ...voting.election.archiving import Archive, is_over
+from ...voting.election.archiving import Archive
+from ...voting.life_cycle import FINISHED
+from ..actions.amending import Version
 from ..actions.erasing import erase_voters
+from ..actions.unopposed import conclude
 from ..plumbing.describe import ELECTION, route
+from ..plumbing.parse import Input
 from ..services import Routes
+from ..views.elections import ElectionView, election_view
 from ..views.erasure import VotersErasurePreview, voters_erasure_preview
 
 
+class ConcludeBody(Input, frozen=True):
+    """`version` is that of the draft whose result was read. The request is refused if the draft has changed since."""
+
+    version: Version | None = None
+
+
 class Tidying(Routes):
+    @route(
+        f"POST {ELECTION}/conclude",
+        "organiser",
+        "NotCounted NotADraft NominationsPending InAMeeting BadDefinition DraftChanged",
+        example={},
+    )
+    async def conclude(self, user: bytes, election: bytes, body: ConcludeBody) -> ElectionView:
+        """End an election in which every position is unopposed or vacant.
+
+        Its result is final from then on, apart from rulings. It can be archived, and its members can be erased. Since
+        no vote was held, its status becomes `cancelled`, and `concluded` is true.
+        """
+        await conclude(self._services, user, election, body.version)
+        return await election_view(self._services, election, user)
+
     @route(f"PUT {ELECTION}/archive", "organiser", "NotOver InAMeeting")
     async def archive(self, user: bytes, election: bytes) -> None:
         """Take a finished or cancelled election, or a meeting, off the lists.
@@ -27,7 +53,7 @@ class Tidying(Routes):
     async def _set_archived(self, user: bytes, election: bytes, *, archived: bool) -> None:
         await self._record(Archive(secrets.token_bytes(16), election, user, archived))
         for row in (await self._ask(related_to, election)).elections:
-            if row.election != election and not row.meeting and is_over(row) and row.is_organised_by(user):
+            if row.election != election and not row.meeting and row.status in FINISHED and row.is_organised_by(user):
                 await self._record(Archive(secrets.token_bytes(16), row.election, user, archived))
 
     @route(f"GET {ELECTION}/erasure", "organiser")

@@ -10,6 +10,7 @@ from ...ledger.format.frame import read_u64
 from ...projections import api_keys, code_keys, people, personal_links, queries, trustee_links
 from ...projections.api_keys import ApiKeyRow
 from ...projections.committee import COMMITTEE
+from ...projections.private import PrivateReader
 from ...projections.rows import Connection
 from ...voting.commands import Command
 from ...voting.key_scope import RollCommand
@@ -94,7 +95,8 @@ class Access:
         """Whether the log and its elections may be shown: to everybody, unless they are kept for members."""
         if not self._members_only or req.context.roles:
             return True
-        return req.context.bearer is not None and await self._peek(_is_member, req.context.bearer)
+        bearer = req.context.bearer
+        return bearer is not None and await self._peek(_is_member, self._services.private, bearer)
 
     async def require_reader(self, req: Request) -> None:
         """Raises Refused(NotAuthenticated, MembersOnly) unless `may_read`."""
@@ -127,7 +129,7 @@ class Access:
     async def _is_in_force(self, bearer: Bearer, election: bytes | None) -> bool:
         if bearer.by_link:
             return await self._peek(personal_links.is_in_force, bearer.user, read_u64(bearer.login), election)
-        return await self._peek(code_keys.is_in_force, bearer.user, election)
+        return await self._peek(code_keys.is_in_force, self._services.private, bearer.user, election)
 
     async def _check_powers(self, req: Request, operation: Operation, bearer: Bearer, election: bytes | None) -> None:
         person = await self._peek(people.person, bearer.user)
@@ -161,7 +163,7 @@ class Access:
         return seat is not None
 
 
-async def _is_member(connection: Connection, bearer: Bearer) -> bool:
+async def _is_member(connection: Connection, private: PrivateReader, bearer: Bearer) -> bool:
     if bearer.by_trustee_link:
         elections = [bearer.login]
     elif bearer.has_account:
@@ -170,7 +172,8 @@ async def _is_member(connection: Connection, bearer: Bearer) -> bool:
     elif bearer.by_link:
         elections = [bearer.user[: personal_links.ID_BYTES]]
     else:
-        elections = [election for election, _, _ in await code_keys.holders(connection, [bearer.user])]
+        places = await code_keys.places(connection, private, bearer.user)
+        elections = [place.election for place in places if place.in_force]
     return await people.have_members(connection, elections)
 
 

@@ -97,10 +97,10 @@ class VotingCodeAuth(AccountRoutes):
 
     async def _places(self, login: bytes, wanted: bytes) -> list[code_keys.CodePlace]:
         """Raises Refused, unless the code is in force in the election that is `wanted`, or else in any."""
-        known = await self._ask(code_keys.places, login)
+        known = await self._ask(code_keys.places, self._services.private, login)
         if not any(place.in_force and wanted in (b"", place.election) for place in known):
             await self._services.position.ask_majority()  # The code may be newer than this node's tables.
-            known = await self._ask(code_keys.places, login)
+            known = await self._ask(code_keys.places, self._services.private, login)
         meant = [place for place in known if wanted in (b"", place.election)]
         if any(place.in_force for place in meant):
             return [place for place in known if place.in_force]

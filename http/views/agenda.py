@@ -33,6 +33,9 @@ class ItemView(msgspec.Struct, frozen=True):
     is_vote: bool
     repeats: Annotated[B64 | None, doc("The annulled or cancelled vote that this one repeats.")] = None
     amends: Annotated[B64 | None, doc("The motion to which this one is an amendment.")] = None
+    number: Annotated[
+        int | None, doc("As in the invitation, which a repeat takes over. Null if it was added in the meeting.")
+    ] = None
 
 
 class AgendaView(msgspec.Struct, frozen=True):
@@ -72,17 +75,26 @@ class ExclusionList(msgspec.Struct, frozen=True):
     exclusions: list[ExclusionView]
 
 
-def agenda_view(agenda: Agenda, meeting: MeetingRow, votes: Sequence[ElectionView]) -> AgendaView:
+def agenda_view(
+    agenda: Agenda, meeting: MeetingRow, votes: Sequence[ElectionView], invited: Sequence[bytes]
+) -> AgendaView:
     noted = {item.id for item in agenda.items if item.notes}
     noted |= {vote.id for vote in votes if vote.unopposed or vote.vacancies}  # These were settled without opening.
     shown = {bytes(vote.id): vote for vote in votes if vote.eid or vote.status != "cancelled" or vote.id in noted}
     ids = [bytes(vote.id) for vote in votes]
     repeats = {vote: B64(earlier) for vote, earlier in links_among(ids, "repeats").items()}
     amends = {vote: B64(motion) for vote, motion in amendments_among(ids).items()}
+    numbers = {item: number for number, item in enumerate(invited, 1)}
+
+    def number_of(item: bytes) -> int | None:
+        return (item in repeats and number_of(bytes(repeats[item]))) or numbers.get(item)
+
     items = [
-        ItemView(vote.id, vote.title, vote.description, True, repeats.get(item.id), amends.get(item.id))
+        ItemView(
+            vote.id, vote.title, vote.description, True, repeats.get(item.id), amends.get(item.id), number_of(item.id)
+        )
         if (vote := shown.get(item.id))
-        else ItemView(B64(item.id), item.title, item.text, False)
+        else ItemView(B64(item.id), item.title, item.text, False, number=number_of(item.id))
         for item in agenda.with_votes(shown).items
         if item.id in shown or not item.is_vote
     ]

@@ -2,11 +2,12 @@
 
 import asyncio
 from datetime import datetime
+from itertools import filterfalse
 
 import msgspec
 
 from ...ledger.turns import in_turns
-from ...projections import attendance, meetings
+from ...projections import agenda, attendance, meetings
 from ...voting.attendance import Period, periods
 from ...voting.definitions.moment import to_time
 from ...voting.election.addresses import NOBODY
@@ -74,11 +75,17 @@ async def period_list(services: Services, user: bytes, election: bytes) -> Perio
     async with services.reading() as connection:
         await own_meeting(connection, election, user)
         steps = await attendance.steps(connection, election)
+        adjournments = await agenda.adjournments(connection, election)
+
+    def began_while_adjourned(period: Period) -> bool:
+        """An adjournment marks the members as gone one by one, so a holder may outlast the giver by a moment."""
+        return any(start < period.since_us and not 0 < end <= period.since_us for start, end in adjournments)
 
     def line(period: Period) -> PeriodView:
         return PeriodView(B64(period.voter), _id(period.holder), to_time(period.since_us), to_time(period.until_us))
 
-    return PeriodList(await in_turns(line, await asyncio.to_thread(periods, steps)))
+    found = await asyncio.to_thread(periods, steps)
+    return PeriodList(await in_turns(line, list(filterfalse(began_while_adjourned, found))))
 
 
 def _id(member: bytes | None) -> B64 | None:

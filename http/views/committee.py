@@ -36,7 +36,7 @@ class ActView(msgspec.Struct, frozen=True):
     """`count` entries of one `kind` in a row, from entry `index` on. `api_key` names the key that a script used.
 
     The committee's steps in nominations are of the kinds `NominationEntered`, `NominationAccepted`,
-    `NominationRejected` and `NominationErased`. The archive adds `Archived` and `Unarchived`.
+    `NominationRejected` and `NominationErased`. Tidying up adds `Concluded`, `Archived` and `Unarchived`.
     """
 
     index: int

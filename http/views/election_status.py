@@ -38,6 +38,7 @@ class StatusView(msgspec.Struct, frozen=True):
     status: StatusWord
     opens_at: datetime | None
     closes_at: datetime | None
+    time_zone: str | None
     corrections: list[CorrectionView]
     way: Way
     organiser_key: str | None
@@ -115,6 +116,7 @@ async def status_view(services: Services, user: bytes, election: bytes) -> Statu
     return StatusView(
         row.status.value,
         *when,
+        draft.time_zone or None,
         corrected,
         way,
         key,

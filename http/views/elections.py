@@ -37,6 +37,7 @@ from ...voting.definitions.draft import (
     decode_draft,
     shown_epochs,
 )
+from ...voting.definitions.exact_half import with_exact_half
 from ...voting.definitions.moment import to_time
 from ...voting.definitions.one_office import OneOffice
 from ...voting.definitions.question import DefinitionError, Question
@@ -151,13 +152,14 @@ class ElectionView(msgspec.Struct, frozen=True):
         bool,
         doc("It has `epochs` and several weights or groups, so ballots are published only after the close."),
     ] = False
-    unopposed: Annotated[list[Unopposed], doc("Who is elected without a vote.")] = []
+    unopposed: Annotated[list[Unopposed], doc("Who needs no vote. The results say who is elected.")] = []
     vacancies: Annotated[list[Vacancy], doc("The seats for which nobody stood.")] = []
     question_ids: Annotated[list[QuestionIds] | None, doc("If its `questions` follow from contests.")] = None
     continues: Annotated[
         list[int | None], doc("For each question of a further round, its number in `first_round`.")
     ] = []
     respelled: Annotated[list[dict[str, str]], doc("For each of them, the earlier spellings by the new ones.")] = []
+    nominees: Annotated[list[str], doc("For each question, whom its Yes/No vote elects, if anybody.")] = []
     contests: Annotated[list[DraftContest] | None, doc("Of a draft, for its committee; not in lists.")] = None
     nominations: Annotated[
         Literal["pending", "done"] | None, doc("For the committee, if it has any. Not in lists.")
@@ -171,8 +173,12 @@ class ElectionView(msgspec.Struct, frozen=True):
     ] = []
     replaces: Annotated[B64 | None, doc("The cancelled election that this one corrects.")] = None
     replaced_by: Annotated[B64 | None, doc("The corrected election. It may still be a draft.")] = None
+    concluded: Annotated[bool, doc("It needed no vote. Its status is `cancelled`, but its result stands.")] = False
     archived: Annotated[bool, doc("It is left out of lists, unless they ask for the archive.")] = False
     statements: Annotated[list[LateStatement], doc("Those added after the opening. Not in lists.")] = []
+    waits_for_vote: Annotated[
+        B64 | None, doc("In a meeting's `votes`, for the committee: the earlier one that must be counted first.")
+    ] = None
     orders: Annotated[OrdersView | None, doc("Null without an `organiser_key`, like the next two.")] = None
     codes_added: Annotated[int | None, doc("Counted from the opening on.")] = None
     codes_replaced: Annotated[int | None, doc("Counted from the opening on.")] = None
@@ -219,6 +225,7 @@ def _drafted(draft: ElectionDraft) -> dict[str, Any]:
         "vacancies": draft.vacancies or [],
         "question_ids": None if draft.question_ids is msgspec.UNSET else draft.question_ids,
         "continues": draft.continues or [],
+        "nominees": draft.nominees or [],
         "respelled": draft.respelled or [],
         "needs_quorum": bool(draft.needs_quorum),
         "proxies": draft.proxies or 0,
@@ -273,6 +280,7 @@ def view(
         meeting=B64(row.meeting) if row.meeting else None,
         kept_until=to_time(row.kept_until_us),
         version=row.draft_changes,
+        concluded=row.concluded,
         archived=row.archived,
         replaces=B64(row.replaces) if row.replaces else None,
         replaced_by=B64(row.replaced_by) if row.replaced_by else None,
@@ -301,6 +309,11 @@ def readable(
             log.exception("an election cannot be shown", extra={"election": seen.election.election.hex()})
 
 
+def _has_derived_ballot(draft: ElectionView) -> bool:
+    gains_rule = any(with_exact_half(question) != question for question in draft.questions)
+    return draft.question_ids is not None or bool(draft.unopposed) or gains_rule
+
+
 async def views_of(
     services: Services, connection: Connection, page: Sequence[queries.UserElection]
 ) -> list[ElectionView]:
@@ -310,7 +323,7 @@ async def views_of(
     views = {bytes(shown.id): shown for shown in readable(page, trustees, documents, corrected)}
     known: dict[bytes, BallotSources] = {}
     for name, seen in zip(names, page, strict=True):
-        if (shown := views.get(name)) and not shown.eid and (shown.question_ids is not None or shown.unopposed):
+        if (shown := views.get(name)) and not shown.eid and _has_derived_ballot(shown):
             draft = await with_ballot(
                 connection, services.private, seen.election, decode_draft(documents[name][0]), known
             )

@@ -7,10 +7,10 @@ from typing import Annotated
 import msgspec
 
 from ...ledger.clock import system_time_us
-from ...projections import decisions, people
+from ...projections import decisions, people, queries
 from ...projections.erased import roll_erased_us
 from ...projections.erasing import needed_by
-from ...projections.erasure_plans import Effect, members_of, person_with, plan_for_person, public_mentions
+from ...projections.erasure_plans import Effect, PersonalData, members_of, person_with, plan_for_person, public_mentions
 from ...projections.personal import is_waiting, people_at, tags_to_erase
 from ...projections.redacting import stored_draft
 from ...projections.related import related_to
@@ -32,7 +32,7 @@ class FoundPerson(msgspec.Struct, frozen=True):
     id: B64
     names: list[str]
     emails: list[str]
-    shared_emails: Annotated[list[str], doc("Another member uses them too, and keeps them.")]
+    shared_emails: Annotated[list[str], doc("Another member or an account uses them too, and keeps them.")]
     account: bool
 
 
@@ -87,6 +87,17 @@ async def _found(services: Services, person: bytes, tags: Sequence[bytes]) -> Fo
     return FoundPerson(B64(person), names, sorted(known.addresses), sorted(known.shared), known.has_account)
 
 
+async def _found_by_herself(services: Services, person: bytes, tags: Sequence[bytes]) -> FoundPerson:
+    """She is shown only the address of her login, because one that was corrected may be somebody else's."""
+    found = await _found(services, person, tags)
+    mailbox = await services.ask(queries.tag_of, person)
+
+    def own(addresses: list[str]) -> list[str]:
+        return [address for address in addresses if services.deps.vault.address_tag(address) == mailbox]
+
+    return msgspec.structs.replace(found, emails=own(found.emails), shared_emails=own(found.shared_emails))
+
+
 async def found_people(services: Services, address: str) -> FoundPeople:
     found: dict[frozenset[bytes], FoundPerson] = {}
     for person in await services.ask(people_at, services.deps.vault.address_tag(address)):
@@ -107,29 +118,40 @@ async def erasure_preview(
     now_us = system_time_us()
     async with services.reading() as connection:
         known = await person_with(connection, services.private, tags)
-        if for_admin:
-            effects = (await plan_for_person(connection, services.private, known, now_us)).effects
-        else:
-            effects = await public_mentions(connection, services.private, known)
+        effects = (await plan_for_person(connection, services.private, known, now_us)).effects if for_admin else {}
+        public = await _public_by_host(services, connection, known, for_admin=for_admin)
         blocking = {election for tag in tags for election in await needed_by(connection, tag)}
-        rows = [await known_election(connection, election) for election in {*known.elections, *effects, *blocking}]
+        concerned = {*known.elections, *effects, *public, *blocking}
+        rows = [await known_election(connection, election) for election in concerned]
         blocking |= {row.meeting for row in rows if row.meeting and row.election in blocking}
         elections = []
         for row in sorted(rows, key=lambda row: -row.drafted_at):
-            is_shown = bool(for_admin or row.seat_of(person) or (may_read and (row.eid or row.is_meeting)))
+            is_published = row.eid or row.is_meeting or row.election in public
+            is_shown = bool(for_admin or row.seat_of(person) or (may_read and is_published))
             blocks = row.election in blocking
             if (row.is_meeting or not row.meeting) and (is_shown or blocks):
                 title = (await stored_draft(connection, services.private, row)).title if is_shown else ""
-                elections.append(_affected(row.election, title, effects.get(row.election, Effect()), blocks=blocks))
+                effect = effects.get(row.election, Effect())
+                words = sorted(effect.doubts), sorted(public.get(row.election, ()))
+                elections.append(AffectedElection(B64(row.election), title, blocks, effect.changes_notes, *words))
         until_us = max([await kept_until_us(connection, tag) for tag in tags])
         requested = await is_waiting(connection, known.ids)
     kept_until = to_time(until_us) if until_us > now_us else None
-    return ErasurePreview(await _found(services, person, tags), elections, kept_until, requested)
+    found = await (_found if for_admin else _found_by_herself)(services, person, tags)
+    return ErasurePreview(found, elections, kept_until, requested)
 
 
-def _affected(election: bytes, title: str, effect: Effect, *, blocks: bool) -> AffectedElection:
-    doubts = sorted(effect.doubts)
-    return AffectedElection(B64(election), title, blocks, effect.changes_notes, doubts, sorted(effect.public))
+async def _public_by_host(
+    services: Services, connection: Connection, person: PersonalData, *, for_admin: bool
+) -> dict[bytes, set[str]]:
+    """A meeting answers for its votes. Only its own people may know of those that were not opened."""
+    public: dict[bytes, set[str]] = {}
+    for election, words in (await public_mentions(connection, services.private, person)).items():
+        row = await known_election(connection, election)
+        host = row.meeting or election
+        if for_admin or host in person.elections or row.eid or row.concluded:
+            public.setdefault(host, set()).update(words)
+    return public
 
 
 async def voters_refusal(connection: Connection, user: bytes, election: bytes, related: Related) -> Refused | None:

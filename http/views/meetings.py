@@ -9,9 +9,10 @@ from msgspec.structs import asdict, replace
 
 from ...ledger.format.base64url import b64
 from ...projections import meetings, proxies, queries
-from ...projections.agenda import agenda_at
+from ...projections.agenda import agenda_at, invited_ids
 from ...projections.contacts import current_contact
 from ...projections.meetings import MeetingRow, State
+from ...projections.rounds import awaited_vote
 from ...projections.rows import Connection
 from ...voting.codes import fingerprint_in
 from ...voting.definitions.calling import QuorumBy
@@ -104,6 +105,17 @@ async def presence_at(connection: Connection, meeting: MeetingRow) -> Presence:
     return replace(counted, represented=len(await proxies.represented(connection, meeting.election)))
 
 
+async def total_attendance(connection: Connection, meeting: MeetingRow) -> Presence:
+    """Counts everybody who came at any time as present, along with the members whom they represent."""
+    came, members = await meetings.headcount(connection, meeting.election, ever=True)
+    return presence(came, members, meeting.quorum, meeting.quorum_by)
+
+
+async def _with_awaited_vote(connection: Connection, vote: ElectionView) -> ElectionView:
+    earlier = await awaited_vote(connection, bytes(vote.id)) if vote.seat and vote.status == "published" else None
+    return replace(vote, waits_for_vote=B64(earlier)) if earlier else vote
+
+
 async def meeting_view(services: Services, req: Request, election: bytes, user: bytes) -> MeetingView:
     """Raises Refused(UnknownMeeting, NotAuthenticated, NotOnRoll)."""
     async with services.reading() as connection:
@@ -116,9 +128,11 @@ async def meeting_view(services: Services, req: Request, election: bytes, user: 
             raise Refused("NotOnRoll" if user else "NotAuthenticated", detail)
         votes = [one for one in await queries.votes_seen(connection, election, user) if takes_part or one.election.eid]
         listed, *shown = await views_of(services, connection, [seen, *(for_login(vote, user) for vote in votes)])
+        shown = [await _with_awaited_vote(connection, vote) for vote in shown]
         status = status_of(meeting, await services.draft(connection, seen.election))
         counted = await presence_at(connection, meeting)
         agenda = await agenda_at(connection, services.private, meeting.written_at)
+        invited = await invited_ids(connection, services.private, meeting, agenda) if takes_part else []
         voters = await elector_views(connection, services.private, election, user)
         own = await meetings.attendance(connection, election, [bytes(one.id) for one in voters])
     require_audience(user, listed.audience)
@@ -133,7 +147,7 @@ async def meeting_view(services: Services, req: Request, election: bytes, user: 
         quorum_version=quorum_version(meeting.quorum, meeting.quorum_by),
         agenda_version=agenda_version(vote.election.election for vote in votes),
         member_list=replace(listed, voters=voters),
-        agenda=agenda_view(agenda, meeting, shown) if takes_part else None,
+        agenda=agenda_view(agenda, meeting, shown, invited) if takes_part else None,
     )
 
 

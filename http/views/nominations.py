@@ -50,6 +50,7 @@ class CallView(msgspec.Struct, frozen=True):
     period: Literal["scheduled", "open", "closed"]
     opens_at: datetime | None
     closes_at: Annotated[datetime | None, doc("Null in a copy, until its period is set.")]
+    time_zone: Annotated[str | None, doc("That of the election.")]
     positions: Annotated[list[OpenPosition], doc("By their numbers. One that was removed keeps its place.")]
     order: Annotated[list[int], doc("The numbers of the positions that are to be filled, in the order of the ballot.")]
     supporters: Annotated[int, doc("How many a nomination needs.")]
@@ -57,6 +58,7 @@ class CallView(msgspec.Struct, frozen=True):
     instructions: str
     version: int
     replaced_by: Annotated[B64 | None, doc("The corrected election that took the place of this one.")] = None
+    concluded: Annotated[bool, doc("The election needed no vote, and has ended with its result.")] = False
 
 
 class NominationView(msgspec.Struct, frozen=True):
@@ -141,6 +143,7 @@ def call_view(call: Call) -> CallView:
         period="closed" if is_closed else "scheduled" if now_us < row.opens_us or not row.closes_us else "open",
         opens_at=to_time(row.opens_us),
         closes_at=to_time(row.closes_us),
+        time_zone=draft.time_zone or None,
         positions=call.positions,
         order=list(announced(call.sources).values()),
         supporters=row.supporters,
@@ -148,6 +151,7 @@ def call_view(call: Call) -> CallView:
         instructions=call.text.instructions,
         version=row.written_at,
         replaced_by=B64(call.election.replaced_by) if call.election.replaced_by else None,
+        concluded=call.election.concluded,
     )
 
 
@@ -193,13 +197,13 @@ async def _listing(
         sources = await services.ask(read_sources, services.private, call.election)
         for election in dict.fromkeys(link.election for link in sources.links):
             row = await services.ask(known_election, election)
-            if not (await services.ask(services.draft, row)).unopposed:
+            if not (sources.drafts[election].can_elect and (await services.ask(services.draft, row)).unopposed):
                 continue
             ballot = sources.ballot(election)
             positions = await services.ask(unopposed_of, row) if row.eid else sources.unopposed(election)
             elected += [Unopposed(won.position, won.names) for won in positions if won.names]
-            left = {(won.position, passed.name) for won in positions for passed in won.decision.passed_over}
-            gone |= {own.candidate.id for own in ballot.candidacies if (own.contest.title, own.candidate.name) in left}
+            left = [(won.position, passed.name) for won in positions for passed in won.decision.passed_over]
+            gone |= {own.candidate.id for position, name in left for own in ballot.candidacies_for(position, name)}
             holding |= set(ballot.elected) - gone
     views = [replace(view, elected=b64(view.id) in holding, left_office=b64(view.id) in gone) for view in views]
     return NominationList(call_view(call), views, call.row.is_on_ballot, elected, member)

@@ -10,8 +10,8 @@ from msgspec.structs import asdict
 from ...ledger.format.frame import parse_frame, read_u64
 from ...projections import franchises, paper, queries
 from ...projections.anonymity import sets_of
-from ...projections.ballot_sources import read_unstated_limits
-from ...projections.result_notes import most_votes, silent_voters
+from ...projections.ballot_sources import read_sealed_caps
+from ...projections.result_notes import silent_voters
 from ...projections.results import load_result
 from ...projections.rows import Connection
 from ...replay.audit.report import CAVEAT
@@ -20,9 +20,11 @@ from ...reports.catalogue import Catalogue, catalogue
 from ...reports.record import ResultRecord
 from ...reports.statements import subjects_of
 from ...reports.statements.model import ResultStatement
+from ...reports.unverified import most_votes
 from ...reports.wording import worded
 from ...schemes.blind.projections import boards
 from ...voting.anonymity import exposed_in_batch, exposure
+from ...voting.contests.model import Detail
 from ...voting.counting.result_types import CountDocument
 from ...voting.counting.seat_rules import SeatLimit
 from ...voting.definitions.definition import decode_definition
@@ -121,6 +123,7 @@ class ResultsView(ResultRecord, msgspec.Struct, frozen=True, kw_only=True):
         list[Decision] | None,
         doc("For the committee of an election that keeps the seating rules of 0.4, if today's decide otherwise."),
     ] = None
+    details: Annotated[list[list[Detail]], doc("For the committee: what caps must know about new candidates.")] = []
     unstated_limits: Annotated[
         list[list[SeatLimit]], doc("For the committee: caps that restricted nobody so far, but bind new candidates.")
     ] = []
@@ -175,6 +178,7 @@ async def results_of(
     attested = [] if tally is None else [AttestationView(one.node, one.digest == row.tally_digest) for one in found]
     sets = [] if tally is None else await sets_of(connection, row, draft)
     standings = family.questions(row.election)
+    caps = await read_sealed_caps(connection, services.private, standings) if for_committee else []
     return ResultsView(
         **asdict(record),
         statements=statement_views(record, catalogue(language or draft.language)),
@@ -196,7 +200,8 @@ async def results_of(
         in_open_round=family.in_open_round(row.election),
         limits=[own.limits for own in standings],
         corrected_decision=corrected_decision(standings) if for_committee else None,
-        unstated_limits=await read_unstated_limits(connection, services.private, standings) if for_committee else [],
+        unstated_limits=[sealed.unstated for sealed in caps],
+        details=[sealed.details for sealed in caps],
     )
 
 

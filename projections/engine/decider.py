@@ -19,6 +19,7 @@ from ...voting.contests.checks import Checked
 from ...voting.decide import Decide, decide, reads
 from ...voting.election.api_keys import WithApiKey
 from ...voting.election.lookalikes import has_voting_begun, match_rows, voting_rows
+from ...voting.election.meetings import CORRECTED_RULES_SINCE
 from ...voting.election.rounds import RulesFixed
 from ...voting.key_scope import decide_with_key
 from ...voting.leading_rounds import Family, decide_in_family, family_rows
@@ -135,6 +136,8 @@ class CommandDecider:
         command = prepared.command
         if isinstance(command, c.AddVoters | c.EditRoll):
             command = replace(command, matches=self._members.matches(command))
+        if isinstance(command, c.BeginMeeting):
+            command = replace(command, has_corrected_rules=cluster_version >= CORRECTED_RULES_SINCE)
         rules: Decide = decide
         if prepared.family is not None:
             rules = partial(decide_in_family, prepared.family, may_fix_rules=cluster_version >= RulesFixed.since)

@@ -11,11 +11,21 @@ from dataclasses import replace
 from psycopg import AsyncConnection
 
 from ...voting import commands as c
+from ...voting.contests.checks import draft_in
 from ...voting.election.book import Violation, definition_of
 from ...voting.election.erasing_voters import EraseVoters
-from ...voting.leading_rounds import DraftLinks, Family
+from ...voting.leading_rounds import DraftLinks, Family, PlannedRound
 from .. import queries
-from ..decisions import DERIVED, decided, fingerprint, unopposed_of
+from ..decisions import (
+    DERIVED,
+    REHEARSED,
+    decided,
+    fingerprint,
+    rehearsal_version,
+    rehearsed,
+    unopposed_of,
+    with_running_ballots,
+)
 from ..private import PrivateReader
 from ..related import related_to
 from ..rounds import bare_election, family_of, later_rounds
@@ -26,6 +36,7 @@ log = logging.getLogger("ballot.projections")
 AboutRounds = (
     c.MakeRuling
     | c.TakeRulingBack
+    | c.AnnulVote
     | c.OpenElection
     | c.OpenMeetingVote
     | c.DraftElection
@@ -51,7 +62,9 @@ class LeaderRounds:
                 return await self._with_decision(connection, command.election)
             case c.OpenElection() | c.OpenMeetingVote():
                 named = _first_round(command.definition)
-                return await self._with_decision(connection, named) if named else Family()
+                return await self._with_rehearsal(connection, named, command) if named else Family()
+            case c.AnnulVote():
+                return Family(await family_of(connection, command.election))
             case EraseVoters():
                 return await self._with_related(connection, command.election)
             case c.DraftElection():
@@ -64,11 +77,23 @@ class LeaderRounds:
         if not any(own.row.election == election and own.row.tally_at for own in rounds):
             return Family(rounds)
         if (standings := await DERIVED.stored(connection, fingerprint(rounds))) is None:
-            if election not in self._deriving:
-                self._deriving[election] = asyncio.create_task(self._derive(election))
+            self._begin_deriving(election)
             return Family(rounds, None)
+        rounds = await with_running_ballots(connection, rounds)
         row = await queries.election(connection, election)
         return Family(rounds, standings, [own.decision for own in await unopposed_of(connection, row)] if row else ())
+
+    async def _with_rehearsal(
+        self, connection: Connection, named: bytes, command: c.OpenElection | c.OpenMeetingVote
+    ) -> Family:
+        family = await self._with_decision(connection, named)
+        planned = PlannedRound(definition_of(command.definition), DraftLinks.of(draft_in(command)).rules())
+        if not (planned.renames and family.questions(named)):
+            return family
+        if (would_change := await REHEARSED.stored(connection, rehearsal_version(family.rounds, planned))) is None:
+            self._begin_deriving(named, planned)
+            return replace(family, standings=None)
+        return replace(family, would_change=would_change)
 
     async def _with_related(self, connection: Connection, election: bytes) -> Family:
         related = await related_to(connection, election)
@@ -78,10 +103,16 @@ class LeaderRounds:
         free_ids = [(await later_rounds(connection, row.election)).next_id for row in related.elections if row.tally_at]
         return replace(family, related=related, free_ids=free_ids)
 
-    async def _derive(self, election: bytes) -> None:
+    def _begin_deriving(self, election: bytes, planned: PlannedRound | None = None) -> None:
+        if election not in self._deriving:
+            self._deriving[election] = asyncio.create_task(self._derive(election, planned))
+
+    async def _derive(self, election: bytes, planned: PlannedRound | None) -> None:
         try:
             async with await AsyncConnection.connect(self._dsn, autocommit=True) as connection:
-                await decided(connection, election)
+                family = await decided(connection, election)
+                if planned:
+                    await rehearsed(connection, family.rounds, planned)
         except Exception:
             log.exception("a decision cannot be derived", extra={"election": election.hex()})
         finally:

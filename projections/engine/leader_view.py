@@ -10,6 +10,7 @@ from collections.abc import Iterable, Sequence
 
 from ...ledger.format.entry import Entry
 from ...ledger.store.lane import Lane, Statement, array
+from ...ledger.turns import take_turn
 from ...voting.fold import fold
 from ...voting.state import Change, Clear, Key, Place, Put, TableRow, merge
 from ...voting.tables import TABLES
@@ -21,6 +22,8 @@ KEEP_ROWS = 2000
 class LeaderView(RowCache):
     def __init__(self) -> None:
         super().__init__(KEEP_ROWS)
+        # Folding a large decision at once would hold up the heartbeats, so its entries wait until rows are needed.
+        self._unfolded: deque[Entry] = deque()
         self._in_flight: dict[Place, deque[tuple[int, Put]]] = {}
         # Rows with their changes in flight. Otherwise each ballot would add up all ballots before it.
         self._ahead: dict[Place, TableRow | None] = {}
@@ -29,6 +32,8 @@ class LeaderView(RowCache):
 
     def _row(self, place: Place) -> TableRow | None:
         """The row, as if everything on its way were committed."""
+        while self._unfolded:
+            self._fold_next()
         if place not in self._in_flight:
             return self._changed(place) if self._clears else self._kept[place]
         if place not in self._ahead:
@@ -49,6 +54,9 @@ class LeaderView(RowCache):
 
     async def load(self, lane: Lane, places: Iterable[Place]) -> None:
         """Makes `get` work for `places`."""
+        while self._unfolded:
+            self._fold_next()
+            await take_turn()
         for wanted in self.missing_in_parts(places):
             await self._load_part(lane, wanted)
 
@@ -62,24 +70,30 @@ class LeaderView(RowCache):
         self._missed = None
 
     def proposed(self, entries: Sequence[Entry]) -> None:
-        for entry in entries:
-            for change in with_joined_clears(fold(entry)):
-                if isinstance(change, Put):
-                    place = (change.table, change.key)
-                    self._in_flight.setdefault(place, deque()).append((entry.index, change))
-                    if place in self._ahead:
-                        self._ahead[place] = merge(self._ahead[place], change, entry.index)
-                else:
-                    self._ahead.clear()
-                    self._clears.append((entry.index, change))
+        self._unfolded.extend(entries)
+
+    def _fold_next(self) -> None:
+        entry = self._unfolded.popleft()
+        for change in with_joined_clears(fold(entry)):
+            if isinstance(change, Put):
+                place = (change.table, change.key)
+                self._in_flight.setdefault(place, deque()).append((entry.index, change))
+                if place in self._ahead:
+                    self._ahead[place] = merge(self._ahead[place], change, entry.index)
+            else:
+                self._ahead.clear()
+                self._clears.append((entry.index, change))
 
     def rewind(self) -> None:
+        self._unfolded.clear()
         self._in_flight.clear()
         self._clears.clear()
         self._ahead.clear()
 
     def applied(self, index: int, changes: list[Change]) -> None:
         """Entry `index` is applied in the tables."""
+        while self._unfolded and self._unfolded[0].index <= index:
+            self._unfolded.popleft()
         if self._missed is not None:
             self._missed.append((index, changes))
         self._merge(index, changes)

@@ -7,7 +7,7 @@ from ...mail.letter import Kind
 from ...voting.election.addresses import ListedAddress
 from ...voting.life_cycle import Status
 from ..count_gate import COUNT_MAY_START
-from ..mail_views import EACH_ROUND, IS_DUE, IS_NEWS, NOTES_DUE
+from ..mail_views import EACH_ROUND, IS_DUE, IS_NEWS, NOTES_DUE, is_recipient
 from ..rows import Connection, Values, column, fetch, select
 
 RELEASE = "release"
@@ -77,9 +77,9 @@ where mail.state in ('deferred', 'held') and mail.retry_us <= %b and not {IS_NEW
                      else mail.kind <> '{RELEASE}' end"""
 
 # Sorted by the entries that have the addresses, so that a batch needs few of them.
-_ROLL = """
+_ROLL = f"""
 select voter, added_at from roll
-where election = %b and added_at >= %b and (added_at, voter) > (%b, %b) and weight is not null
+where election = %b and added_at >= %b and (added_at, voter) > (%b, %b) and {is_recipient("%b::text")}
 order by added_at, voter limit %b"""
 # With `offset 0` PostgreSQL looks up each voter by the key, even if it has no statistics of the election yet.
 _TO_REACH = f"""
@@ -117,7 +117,7 @@ _RETRIES = f"""
 select voter from mail
 where election = %b and kind = %b and (round = %b or kind not in {EACH_ROUND}) and state in ('deferred', 'held')
   and retry_us <= %b
-  and (select weight from roll where roll.election = mail.election and roll.voter = mail.voter) is not null
+  and (select {is_recipient("mail.kind")} from roll where roll.election = mail.election and roll.voter = mail.voter)
 order by retry_us limit %b"""
 
 _NEWS_AGAIN = f"from mail where state in ('deferred', 'held') and retry_us <= %b and {IS_NEWS}"
@@ -190,7 +190,7 @@ async def voters(connection: Connection, due: MailRound, after: Place, limit: in
     """The next voters for this round, after the place `after` on the roll, and the place of the last one."""
     found: list[bytes] = []
     while len(found) < limit:
-        rows = await select(connection, _ROLL, (due.election, after[0], *after, limit - len(found)))
+        rows = await select(connection, _ROLL, (due.election, after[0], *after, due.kind, limit - len(found)))
         places = [(added_at, voter) for voter, added_at in rows]
         if not places:
             break

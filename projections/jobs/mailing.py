@@ -18,6 +18,7 @@ from psycopg import AsyncConnection
 from ...ledger.errors import Unavailable
 from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
+from ...ledger.store.outages import is_connection_lost
 from ...mail.bulk import BulkSender
 from ...mail.limits import COUNTED_S, DAY_S
 from ...mail.message import MailMessage
@@ -103,7 +104,9 @@ class Mailing:
             self._logged_in_at = None  # The provider has logged why, and knows how long to wait.
         except Unavailable as error:
             log.warning("mail has to wait", extra={"reason": str(error)})
-        except Exception:
+        except Exception as error:
+            if is_connection_lost(error):
+                raise  # Only a new start replaces the connection.
             # The leader must go on even if mail fails. The next leader would have the same problem.
             log.exception("mail failed")
 

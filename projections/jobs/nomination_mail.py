@@ -23,6 +23,7 @@ from ...voting import nomination_tables as n
 from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.definitions.moment import zone_of
 from ...voting.election.nomination_mail import ClaimNews
+from ...voting.election.nominations import lacks_support
 from ...voting.life_cycle import CANCELLED
 from ...voting.nominations import OpenPosition, Profile, Reason
 from ...voting.tables import ids_in
@@ -56,7 +57,13 @@ class _Call:
     head: Letterhead
     positions: Sequence[OpenPosition]
     closes_us: int
+    is_closed: bool
+    supporters: int  # How many a nomination needs.
     nominations: Mapping[tuple[int, bytes], n.Nomination]
+
+    @property
+    def deadline(self) -> str:
+        return moment(self.closes_us, zone_of(self.draft.time_zone or "UTC"), self.draft.language)
 
 
 class NominationWriter:
@@ -81,15 +88,18 @@ class NominationWriter:
                     msgpack.encode(mail): mail for mail in await _addressed(connection, self._private, row, waiting)
                 }
         is_wanted = mails and row.status is not CANCELLED and not call.is_erased
-        written = dict(await self._write(connection, row, list(mails.values())[:room])) if is_wanted else {}
+        written = dict(await self._write(connection, row, list(mails.values())[:room], now_us)) if is_wanted else {}
         messages: Messages = [
             (key, written.get(mail, DROPPED) if place < room else NOT_TRIED)
             for place, (key, mail) in enumerate(mails.items())
         ]
         return ClaimNews(secrets.token_bytes(16), election, news, list(mails)), messages
 
-    async def _write(self, connection: Connection, row: queries.ElectionRow, mails: list[n.WaitingMail]) -> Written:
-        call, written = await self._call(connection, row), Written()
+    async def _write(
+        self, connection: Connection, row: queries.ElectionRow, mails: list[n.WaitingMail], now_us: int
+    ) -> Written:
+        call = await self._call(connection, row, now_us)
+        written = Written()
         ids = {member for mail in mails for member in (mail.nominee, mail.recipient)}
         members = await self._members(connection, row.election, call.draft, ids)
         news: dict[bytes, tuple[str, str]] = {}
@@ -106,7 +116,7 @@ class NominationWriter:
                     written.append((mail, compose(self._post.sender, to.address, text)))
         return written
 
-    async def _call(self, connection: Connection, row: queries.ElectionRow) -> _Call:
+    async def _call(self, connection: Connection, row: queries.ElectionRow, now_us: int) -> _Call:
         document = row.draft or (await self._table.read_some([row.draft_at or 0]))[0].private
         draft, call = decode_draft(document or b""), await nominations.call(connection, row.election)
         assert call is not None, "there is no news without a call"
@@ -114,7 +124,15 @@ class NominationWriter:
         head = letterhead(draft, await current_branding(connection))._replace(contact=contact)
         positions = await read_positions(connection, self._private, row)
         found = {(it.position, it.nominee): it for it in await nominations.of(connection, row.election)}
-        return _Call(draft, head, positions, call.closes_us, found)
+        return _Call(
+            draft,
+            head,
+            positions,
+            call.closes_us,
+            call.is_on_ballot or call.closes_us <= now_us,
+            call.supporters,
+            found,
+        )
 
     async def _members(
         self, connection: Connection, election: bytes, draft: ElectionDraft, ids: set[bytes]
@@ -149,11 +167,26 @@ class NominationWriter:
         page = f"manage/#{election}/nominations" if mail.is_organiser else f"nominate/#{election}"
         link = f"{self._post.site}/{page}"
         if mail.news == "proposed":
-            closes = moment(call.closes_us, zone_of(call.draft.time_zone or "UTC"), language)
-            return letter("proposed", language, call.head, to, link=link, position=position, closes=closes)
-        news = word(f"nomination_{mail.news}", language, name=name, position=position)
+            return letter("proposed", language, call.head, to, link=link, position=position, closes=call.deadline)
+        news = _news(call, mail, link, name=name, position=position)
         reason = reason if mail.news == "rejected" and mail.recipient == mail.nominee else ""
         return letter("nomination", language, call.head, to, link=link, news=news, reason=reason)
+
+
+def _news(call: _Call, mail: n.WaitingMail, link: str, **names: str) -> str:
+    """What has happened. A nominee who lacks supporters reads how to get them, or that it is too late."""
+    language = call.draft.language
+    news = word(f"nomination_{mail.news}", language, **names)
+    row = call.nominations.get((mail.position, mail.nominee))
+    is_to_nominee = mail.recipient == mail.nominee and mail.news in ("consented", "entered")
+    if not (is_to_nominee and row and lacks_support(row, call.supporters)):
+        return news
+    values = {**names, "number": str(row.supporters), "needed": str(call.supporters), "closes": call.deadline}
+    paragraphs = [news] if mail.news == "entered" else []
+    paragraphs.append(word("nomination_short" if call.is_closed else "nomination_seeking", language, **values))
+    if not call.is_closed:
+        paragraphs.append(f"{word('nomination_share', language)}\n{link}/for={b64(row.nomination)}")
+    return "\n\n".join(paragraphs)
 
 
 async def _addressed(

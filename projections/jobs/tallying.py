@@ -18,6 +18,7 @@ from ...voting.scheme import DEFAULT_SCHEME, SchemeName
 from ...voting.tally import is_counted_with_roll
 from .. import corrections, franchises, paper
 from ..count_gate import COUNT_MAY_START
+from ..rounds import awaited_vote
 from ..rows import Connection, column
 from .counting import CountPool
 from .duty import DueElection, Duty
@@ -39,6 +40,7 @@ _FOUND = "select nodes from counts where election = %b and digest = %b"
 class ToCount(DueElection, frozen=True, kw_only=True):
     seed_chunks: int = 0
     tally_digest: bytes | None = None
+    meeting: bytes | None = None
 
 
 class Tallying(Duty[ToCount]):
@@ -76,7 +78,7 @@ class Tallying(Duty[ToCount]):
         elif election.status == TALLIED:
             # In elections of earlier versions the leader publishes its own count first.
             await self.record(c.AttestTally(name, *self._signed(election, digest)))
-        if may_publish:
+        if may_publish and not (election.meeting and await awaited_vote(connection, name)):
             await self.record(c.PublishTally(name, document))
 
     @abstractmethod

@@ -37,7 +37,7 @@ async def test_drills_are_listed_where_they_are_enabled():
 
 @pytest.mark.cluster
 async def test_the_monitor_fails_when_nobody_can_sign_in_vote_or_be_alarmed(redis, no_redis, tmp_path, monkeypatch):
-    status = {"node": 1, "voters": [1, 2], "connected": [2]}
+    status = {"node": 1, "voters": [1, 2], "learners": [], "connected": [2], "highest_node": 2}
 
     class ReadyNode(Diagnosis):
         async def ready(self):

@@ -34,6 +34,7 @@ def is_dead(get, link):
     return answer.status_code != 200 or bool(anchor and f' id="{unquote(anchor)}"' not in answer.text)
 
 
+@pytest.mark.usefixtures("quick_packing")
 def test_every_link_and_picture_is_there_and_the_contents_lead_to_every_page(get):
     pages = {address for address, path in manual.files().items() if path.endswith(".md")}
     reached = [manual.HOME]

@@ -1,5 +1,6 @@
 """The OpenAPI document: what the routes are, no more and no less."""
 
+import json
 import re
 from contextlib import nullcontext
 from pathlib import Path
@@ -67,9 +68,15 @@ def test_whatever_only_an_admin_can_do_has_a_page_or_is_in_the_admins_guides(app
     assert [path for path, pattern in patterns.items() if not re.search(pattern, pages + guides)] == []
 
 
+def with_equal_parts_shared(described: dict[str, Any]) -> dict[str, Any]:
+    """An equal document. The validator checks each object only once, and thousands of refusals are alike."""
+    parts: dict[str, Any] = {}
+    return json.loads(json.dumps(described), object_hook=lambda part: parts.setdefault(json.dumps(part), part))
+
+
 def test_the_document_is_openapi_and_served_as_it_is_made(described: dict[str, Any]) -> None:
     assert described["openapi"] == "3.1.0"
-    OpenAPIV31SpecValidator(described).validate()
+    OpenAPIV31SpecValidator(with_equal_parts_shared(described)).validate()
     assert ask("GET", "/api/openapi.json").json == described
 
 

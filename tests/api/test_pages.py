@@ -81,6 +81,7 @@ def test_a_page_runs_only_its_own_code_and_asks_only_the_nodes(folder: Path) -> 
     assert "unsafe" not in answer.headers["content-security-policy"]
 
 
+@pytest.mark.usefixtures("quick_packing")
 def test_the_manifest_covers_every_file_as_it_is_served_and_every_address_that_a_page_loads() -> None:
     (manifest,) = get(FOLDER, "/pages.json")
     assert manifest.content == own_manifest({2: "https://two.example/"}, "")

@@ -83,7 +83,7 @@ class Owners:
         await self.town.caught_up(admin)
         assert (await self.office.ask("GET", f"{self.meeting}/notes?consistency=linearizable")).json()["notes"]
         exclusions = (await self.office.ask("GET", f"{self.meeting}/exclusions")).json()["exclusions"]
-        assert [left["reason"] for left in exclusions] == ["", "", "It is her discharge."]
+        assert [left["reason"] for left in exclusions] == ["[erased]", "[erased]", "It is her discharge."]
         assert "roof" not in str(await self.seen(self.manager, f"{self.listed}/proxy"))
 
 

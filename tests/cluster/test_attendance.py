@@ -1,10 +1,12 @@
 """Who counts as present at a meeting, and the list of who was."""
 
 import secrets
+from contextlib import aclosing
 
 import pytest
 
 from ballot.client.chair import Chair
+from ballot.client.live import subscribe
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting import codes
 from ballot.voting.cryptography.ed25519 import SigningKey
@@ -83,4 +85,41 @@ async def test_a_corrected_member_keeps_their_times_and_a_wrong_mark_is_taken_ba
     [came] = (await chair.attendance())["attendance"]
     assert (came["name"], came["present"], (await chair.minutes())["attended"]) == ("Ann Lee", False, 1)
     assert (await chair.periods())["periods"] == [before | {"id": came["id"]}]
+    await chair.end()
+
+
+async def test_nobody_is_represented_while_an_adjournment_clears_the_room(town: Town) -> None:
+    chair, _ = await called(town, 2, proxies=1)
+    ids = {voter["email"]: unb64(voter["id"]) async for voter in town.organiser.voters(chair.meeting)}
+    giver, holder = sorted(ids, key=ids.__getitem__)  # The room is cleared in this order.
+    await town.organiser.proxies(chair.meeting).record(giver, holder)
+    await chair.begin()
+    for address in (giver, holder):
+        await chair.mark(ids[address], present=True)
+    await chair.adjourn()
+    assert [period["holder"] for period in (await chair.periods())["periods"]] == [None, None]
+    await chair.end()
+
+
+async def test_a_member_at_the_desk_has_no_phone_until_she_opens_the_members_page(town: Town) -> None:
+    chair, _ = await called(town, 1)
+    secretary = town.organiser_account
+    teller = await town.account()
+    await town.organiser.upload_roll(chair.meeting, [secretary.email, teller.email])
+    await chair.appoint_teller(teller.email)
+    await chair.begin()
+    async for voter in town.organiser.voters(chair.meeting):
+        await chair.mark(unb64(voter["id"]), present=True)
+    await town.caught_up(teller)
+    path = f"/api/meetings/{b64(chair.meeting)}"
+
+    async def without_phone(query: str) -> int:
+        for account in (secretary, teller):
+            await account.api.ask("GET", path)
+            async with aclosing(subscribe(account.api, lambda: f"{path}/events{query}", None)) as events:
+                await anext(events)
+        return len((await secretary.api.ask("GET", f"{path}/without-phone")).json()["members"])
+
+    assert await without_phone("") == 3
+    assert await without_phone("?own=1") == 1
     await chair.end()

@@ -12,7 +12,7 @@ from tests.support.auditing import audited
 from tests.support.nominating import Society
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 BOTH = [{"needs": ">1/2", "of": "roll", "by": "heads"}, {"needs": ">=2/3", "of": "roll", "by": "weight"}]
 ROOF = {"text": "Roof?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1, "rules": {"conditions": BOTH}}

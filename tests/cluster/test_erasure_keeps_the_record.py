@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import os
 import random
 import re
 from contextlib import suppress
@@ -12,25 +13,35 @@ import pytest
 
 from ballot.client.api import Refused
 from ballot.client.organiser import Organiser
+from ballot.client.voter import Voter
+from ballot.client.wallet import MemoryStore
+from ballot.demo.trustees import take_part
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from ballot.mail.transport import Delivery, MailboxMailer
 from ballot.projections.engine.rebuild import rebuild
-from ballot.voting import voters_erasure
+from ballot.voting import orders, voters_erasure
+from ballot.voting.codes import fingerprint, make_code, voter_key
 from ballot.voting.events import KINDS
+from ballot.voting.paper import AnswerCount, PaperBatch, QuestionCount
 from tests.cluster.test_erasure import mailed, private_parts
 from tests.cluster.test_meetings import motion
 from tests.cluster.test_rebuild_and_purge import query, tables
+from tests.support.coded import Coded, signed_in
+from tests.support.drafting import Committee, contest
 from tests.support.in_process import InProcessCluster
 from tests.support.mail import text_of
 from tests.support.minutes import minutes_text
+from tests.support.mix_town import invite_trustees, make_keys
 from tests.support.nominating import BOARD, Society
 from tests.support.postgres import files_with, postgres_tool
 from tests.support.town import refusal, running_town
-from tests.support.waiting import until
+from tests.support.waiting import PATIENCE_S, until
+from tests.world.keys import quick_ballot_key
 
 pytestmark = pytest.mark.cluster
 
+SEEDS = range(*map(int, os.environ.get("CLUB_SEEDS", "0:2").split(":")))
 GIVEN_NAMES = ("Anna", "Émile", "Søren", "Ngozi", "Mary Jo", "Олена")
 SURNAMES = ("Berg", "O'Neill", "Müller-Roth", "van Dam", "Nguyễn", "Шевченко")
 NOTE = "Personal details have since been erased from the records. The figures are unchanged."
@@ -66,8 +77,20 @@ async def erase(server, address):
     assert (await admin.api.ask("POST", f"/api/users/{person['id']}/erase", {})).status == 204
 
 
+async def what_stays(server, account):
+    """What has been published of somebody, by title. Her own preview and an admin's must agree on it."""
+    account.api.index = server.organiser_account.api.index
+    own = await ask(account, "GET", "/api/auth/erase")
+    admins = await ask(await server.admin(), "GET", f"/api/users/{b64(account.id)}/erase")
+    told, known = (
+        {one["title"]: one["public"] for one in seen["elections"] if one["public"]} for seen in (own, admins)
+    )
+    assert told == known
+    return told
+
+
 class Club:
-    """It has held a meeting and a vote, and its texts name members at random."""
+    """It has held a meeting and two votes, with ballots, paper, proxies and codes. Its texts name members at random."""
 
     def __init__(self, server, seed):
         self.server = server
@@ -75,11 +98,14 @@ class Club:
         self.dice = random.Random(seed)
         pairs = zip(self.dice.sample(GIVEN_NAMES, 5), self.dice.sample(SURNAMES, 5), strict=True)
         self.members = [self._member(*pair, is_reachable=place % 2) for place, pair in enumerate(pairs)]
+        self.held = []
+        self.votes = []
+        self.code_keys = {}
 
     def _member(self, given, surname, is_reachable):
         number = next(self.server.numbers)
         address = f"member{number}@{'club' if is_reachable else 'gone'}.example"
-        return RollMember(name=f"{given} {surname}{number}x", email=address, weight=self.dice.randint(1, 3))
+        return RollMember(name=f"{given} {surname}{number}x", email=address, weight=self.dice.randint(1, 2))
 
     def somebody(self):
         return self.dice.choice(self.members)
@@ -87,50 +113,108 @@ class Club:
     def sentence(self):
         return f"{self.somebody().name} thanked {self.somebody().name} ({self.somebody().email})."
 
+    def _parts(self):
+        """Who votes online, who gives them a proxy, who votes on paper, and who does not vote."""
+        online = self.dice.choice(self.members[1::2])
+        return online, *self.dice.sample([member for member in self.members if member is not online], 3)
+
     async def hold_meeting(self):
+        scheme = self.dice.choice(("open", "blind"))
         chair = await self.organiser.call_meeting(
-            "Annual meeting", place="The hall", chair=self.somebody().name, scheme="open", proxies=1
+            "Annual meeting", place="The hall", chair=self.somebody().name, scheme=scheme, proxies=1
         )
         self.meeting = chair.meeting
         ids = await self._enrol(chair.meeting)
+        online, giver, by_hand, excluded = self._parts()
+        await self.organiser.proxies(chair.meeting).record(giver.email, online.email)
         items = [await chair.add_item(title, self.sentence()) for title in ("Welcome", "Dropped", "Report")]
         vote = await chair.add_vote(motion())
         await self._invite(chair.meeting)
         await self.ask("DELETE", f"/api/meetings/{b64(chair.meeting)}/items/{b64(items.pop(1))}")
         await chair.begin()
         await chair.put_first([vote])
-        await chair.exclude(vote, ids[-1], self.sentence())
-        for voter in ids:
-            await chair.mark(voter, present=True)
+        await chair.exclude(vote, ids[excluded.email], self.sentence())
+        for member in (online, by_hand, excluded):
+            await chair.mark(ids[member.email], present=True)
         for item in (*items, vote, *items):
             await chair.write_notes(item, self.sentence())
         await self.organiser.open(vote)
-        await self.server.counted(vote)
+        await self._vote_and_count(vote, online, ids[by_hand.email], by_hand.weight)
         await chair.end()
         await self._remark(chair.meeting)
 
     async def hold_vote(self):
-        fields = {"title": "Dues", "scheme": "open", "description": self.sentence(), **motion()}
-        self.election = unb64((await self.ask("POST", "/api/elections", fields))["id"])
+        scheme = self.dice.choice(("open", "blind", "mixnet"))
+        fields = {"title": "Dues", "scheme": scheme, "description": self.sentence(), "proxies": 1, "paper": True}
+        self.election = unb64((await self.ask("POST", "/api/elections", fields | motion()))["id"])
         await self.organiser.amend(self.election, {"description": "Please vote."})
-        await self._enrol(self.election)
+        ids = await self._enrol(self.election)
+        online, giver, on_paper, _ = self._parts()
+        await self.organiser.proxies(self.election).record(giver.email, online.email)
+        trustees = await invite_trustees(self.server, self.election, 1) if scheme == "mixnet" else []
+        if trustees:
+            await make_keys(self.server, trustees)
         await self.organiser.open(self.election)
         await self._invite(self.election)
-        await self.server.counted(self.election)
+        await self._vote_and_count(self.election, online, ids[on_paper.email], on_paper.weight, trustees)
         await self.organiser.mail(self.election, "result")
         await mailed(self.server, self.election)
         await self._remark(self.election)
 
+    async def hold_vote_with_codes(self):
+        vote = await Coded.drafted(self.server, "both", scheme="open")
+        async for voter in self.organiser.voters(vote.id):
+            await self.organiser.remove_voter(vote.id, unb64(voter["id"]))
+        codes = {}
+        for member in self.members:
+            voter = os.urandom(16)
+            codes[member.email] = make_code(vote.seed, vote.id, voter, 1, fingerprint(vote.key.public, "both"))
+            key = voter_key(codes[member.email])
+            self.code_keys[member.email] = key
+            line = {"id": b64(voter), "key": b64(key.public), "name": member.name, "email": member.email}
+            await vote.ask("POST", "/roll", {"voters": [line]})
+        await vote.open()
+        online, *_ = self._parts()
+        await self._cast(vote.id, online, code=codes[online.email])
+        await vote.act(orders.CLOSING, "/close", {})
+        await self._wait_for_count(vote.id)
+        await mailed(self.server, vote.id)
+        await self._remark(vote.id)
+
+    async def _cast(self, election, online, **more):
+        """The member's own ballot, and that of a proxy."""
+        account = self.accounts[online.email]
+        account.api.index = self.server.organiser_account.api.index
+        for member in (await Organiser(account.api).election(election))["voters"]:
+            store = MemoryStore()
+            voter = Voter(account, self.server.log(store=store), store, quick_ballot_key, member=member["id"], **more)
+            await self.server.vote(voter, await voter.fetch_election(election), [self.dice.randrange(2)])
+
+    async def _vote_and_count(self, election, online, on_paper, weight, trustees=()):
+        await self._cast(election, online)
+        await self.organiser.tick_paper_voters(election, [on_paper])
+        await self.organiser.close(election)
+        counts = [QuestionCount([AnswerCount([self.dice.randrange(2)], 1)], 0)]
+        await self.organiser.enter_paper_ballots(election, [PaperBatch([b64(on_paper)], weight, "", counts)])
+        for trustee in trustees:
+            await take_part(trustee)
+        await self._wait_for_count(election)
+        assert await self.server.cast_count(election) == 2
+
+    async def _wait_for_count(self, election):
+        await self.organiser.wait_for(election, ["tallied"], PATIENCE_S)
+        self.votes.append(election)
+
     async def _enrol(self, election):
         await self.organiser.upload_roll(election, self.members)
-        ids = {voter["email"]: unb64(voter["id"]) async for voter in self.organiser.voters(election)}
-        return [ids[member.email] for member in self.members]
+        return {voter["email"]: unb64(voter["id"]) async for voter in self.organiser.voters(election)}
 
     async def _invite(self, election):
         await self.organiser.mail(election, "invitation")
         await mailed(self.server, election)
 
     async def _remark(self, election):
+        self.held.append(election)
         for _ in range(2):
             remarks = {"text": self.sentence(), "signatories": [{"name": self.somebody().name, "role": "Chair"}]}
             version = (await self.organiser.remarks(election))["version"]
@@ -140,13 +224,15 @@ class Club:
         return await ask(self.server.organiser_account, method, path, body)
 
     async def figures(self):
-        counts = [(await self.organiser.mailed(election))["counts"] for election in (self.meeting, self.election)]
-        return counts, await self.organiser.results(self.election)
+        counts = [(await self.organiser.mailed(election))["counts"] for election in self.held]
+        # A trustee is told to destroy her key some time after the count.
+        to_members = [[count for count in totals if count["kind"] != "release"] for totals in counts]
+        return to_members, [await self.organiser.results(vote) for vote in self.votes]
 
     async def minutes(self, masked):
         """Their blocks, in which the `masked` members look as if they were erased. Tables are sorted by name."""
         blocks = []
-        for election in (self.meeting, self.election):
+        for election in self.held:
             minutes = await self.organiser.minutes(election)
             text = json.dumps([*minutes["body"], *chain(*minutes["annexes"])], ensure_ascii=False)
             text = text.replace(', "erased": true', "")
@@ -161,7 +247,7 @@ class Club:
         paths = [path for path, methods in paths.items() if "get" in methods and path.count("{") == 1]
         paths = [path for path in paths if re.match("/api/(elections|meetings)/", path)]
         answers = []
-        for election in (self.meeting, self.election):
+        for election in {*self.held, *self.votes}:
             for path in (path for path in paths if not path.endswith(("/events", "/live"))):
                 with suppress(Refused):
                     reply = await self.server.organiser_account.api.ask("GET", re.sub("{.*}", b64(election), path))
@@ -172,15 +258,19 @@ class Club:
 
 async def club_of(server, seed):
     club = Club(server, seed)
+    club.accounts = {member.email: await server.account(member.email) for member in club.members[1::2]}
     await club.hold_meeting()
     await club.hold_vote()
+    await club.hold_vote_with_codes()
     return club
 
 
-async def assert_nowhere(club, members):
+async def assert_nowhere(club, members, staying=()):
+    for member in members:
+        assert await refusal(signed_in(club.server, club.code_keys[member.email])) == "CodeEnded"
     [node] = club.server.cluster.nodes
     dump = await asyncio.to_thread(postgres_tool, "pg_dump", node.settings.dsn)
-    details = [detail for member in members for detail in (member.name, member.email)]
+    details = [detail for member in members for detail in (member.name, member.email) if detail not in staying]
     for text in (await club.answers(), stored(club.server), dump.decode()):
         assert [detail for detail in details if detail in text] == []
     pending = "select 1 from ledger_cleared where name in ('ledger_private', 'mail') and cleared_at > purged_at"
@@ -200,13 +290,16 @@ async def assert_audit_and_rebuild_pass(server):
     assert {name: {*rows} ^ {*after[name]} for name, rows in before.items() if rows != after[name]} == {}
 
 
-async def test_people_leave_a_generated_club_and_its_record_stays(server):
-    club = await club_of(server, seed=1)
-    leaving = club.members[:3]
+@pytest.mark.parametrize("seed", SEEDS[::2])
+async def test_people_leave_a_generated_club_and_its_record_stays(server, seed):
+    club = await club_of(server, seed)
+    leaving = club.dice.sample(club.members[:4], 3)
     figures = await club.figures()
     minutes = await club.minutes(leaving)
     answers = await club.answers()
     assert all(member.name in answers for member in club.members)
+    for account in club.accounts.values():
+        assert await what_stays(server, account) == {}
     written = len(await server.entries())
 
     for member in leaving:
@@ -216,7 +309,7 @@ async def test_people_leave_a_generated_club_and_its_record_stays(server):
     assert await club.figures() == figures
     after = await club.minutes([])
     assert [block for block in after if block.get("text") != NOTE] == minutes
-    assert len(after) == len(minutes) + 2
+    assert len(after) == len(minutes) + len(club.held)
     assert f"<{club.members[4].email}>: unknown" in await club.answers(), "another member's bounce keeps its reason"
     assert sum(["erased" in voter async for voter in club.organiser.voters(club.election)]) == 3
     for entry in (await server.entries())[written:]:
@@ -224,16 +317,21 @@ async def test_people_leave_a_generated_club_and_its_record_stays(server):
     await assert_audit_and_rebuild_pass(server)
 
 
-async def test_all_voters_leave_a_generated_club_and_its_record_stays(server, monkeypatch):
+@pytest.mark.parametrize("seed", SEEDS[1::2])
+async def test_all_voters_leave_a_generated_club_and_its_record_stays(server, monkeypatch, seed):
     monkeypatch.setattr(voters_erasure, "WAIT_DAYS", 0)
-    club = await club_of(server, seed=3)
+    club = await club_of(server, seed)
     figures = await club.figures()
+    before = await club.minutes(club.members)
     await erase(server, club.members[0].email)
     await club.ask("POST", f"/api/elections/{b64(club.meeting)}/erasure", {})
     assert club.members[1].name in str([voter async for voter in club.organiser.voters(club.election)])
-    await club.ask("POST", f"/api/elections/{b64(club.election)}/erasure", {})
+    for election in club.held[1:]:
+        await club.ask("POST", f"/api/elections/{b64(election)}/erasure", {})
 
-    await assert_nowhere(club, club.members)
+    await assert_nowhere(club, club.members, staying=club.accounts)
+    assert "@club.example" not in await club.answers()
+    assert [block for block in await club.minutes([]) if block.get("text") != NOTE] == before
     assert await club.figures() == figures
     minutes = await minutes_text(club.organiser, club.meeting)
     assert all(text in minutes for text in ("The hall", "4. Are the accounts", "[erased] thanked", NOTE))
@@ -384,3 +482,20 @@ async def test_a_parent_with_a_ballot_for_each_class_is_one_person(server):
     await server.organiser.cancel(election)
     await erase(server, "eva@club.example")
     assert "Eva Lind" not in stored(server)
+
+
+async def test_a_member_is_told_wherever_she_was_elected_without_a_vote_or_stood(server):
+    account = await server.account()
+    eve = RollMember(name=f"Eve Elm{next(server.numbers)}x", email=account.email)
+    office = contest("Safety officer", eve.name, if_unopposed="elected")
+    chair = await server.organiser.call_meeting("Meeting", scheme="open")
+    await server.organiser.upload_roll(chair.meeting, [eve])
+    await chair.add_vote({"contests": [office]})
+    await chair.begin()
+    await chair.end()
+    committee = await Committee.of(server)
+    await committee.draft(title="Draft", contests=[office])
+    await committee.opened(title="Council", contests=[contest("Delegate", eve.name, "Bo")])
+    settled = await committee.draft(title="Officers", contests=[office])
+    await settled.post("/conclude")
+    assert await what_stays(server, account) == {title: [eve.name] for title in ("Meeting", "Council", "Officers")}

@@ -1,8 +1,10 @@
 """One host grows to three during a vote, loses one, and replaces it, as the operators type it."""
 
 import asyncio
+import shlex
 import shutil
 import socket
+import subprocess
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -11,10 +13,12 @@ import pytest
 
 from ballot.client.api import Public
 from ballot.client.waiting import same_entry
+from ballot.ledger.format.base64url import b64
 from ballot.local.ports import hold_port
 from tests.cluster.test_host_monitoring import ask
 from tests.support.club import VOTERS, sitting
-from tests.support.hosting import ADMIN, Machine, Outside, needs_partners, outside_world, wait_until
+from tests.support.hosting import ADMIN, BALLOT, Machine, Outside, backup_key, needs_partners, outside_world, wait_until
+from tests.support.node import ROOT
 from tests.support.waiting import PATIENCE_S
 
 ADA, BOB, CY = VOTERS
@@ -130,12 +134,37 @@ async def counts_without(hosts: Hosts, lost: str, election: bytes) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.skipif(not all(map(shutil.which, ("age", "jq"))), reason="on Debian: apt-get install age jq")
 def test_the_first_host_is_replaced_during_a_vote_with_its_site_and_redis(hosts: Hosts) -> None:
     asyncio.run(losing_the_first(hosts))
 
 
+def releases_key(machine: Machine, election: bytes, backup: str, key: str) -> bool:
+    """Types the manual's commands. False if they say that it is too early."""
+    section = (ROOT / "docs/run/hosting.md").read_text().partition("### Count with a lost host's key")[2]
+    commands = section.split("```")[1].removeprefix("sh")
+    filled_in = {
+        "/var/lib/ballot-host": str(machine.folder.path),
+        "/opt/ballot/bin/ballot": shlex.join(BALLOT),
+        "BACKUP": backup,
+        "ELECTION": b64(election),
+    }
+    for placeholder, value in filled_in.items():
+        commands = commands.replace(placeholder, value)
+    done = subprocess.run(
+        ["bash", "-c", commands], input=f"{key}\n", capture_output=True, text=True, timeout=PATIENCE_S
+    )
+    assert done.stdout.startswith("released") or done.stderr.startswith("Error: wait"), done.stderr
+    return done.returncode == 0
+
+
 async def losing_the_first(hosts: Hosts) -> None:
-    site = hosts.running[FIRST].folder.config().site
+    first = hosts.running[FIRST]
+    site = first.folder.config().site
+    backup = shutil.copy(min(first.folder.own_backups.glob("*.age")), hosts.outside.folder)
+    async with hosts.sitting() as club:
+        earlier = await club.open("Before")
+        await club.vote(ADA, earlier)
     hosts.grow(SECOND, THIRD)
     async with hosts.sitting() as club:
         election = await club.open("Meanwhile")
@@ -149,6 +178,11 @@ async def losing_the_first(hosts: Hosts) -> None:
     async with hosts.sitting() as club:
         await club.vote(CY, election, node=1)
         assert await club.count(election) == len(VOTERS)
+        await club.vote(BOB, earlier, node=2)
+        await club.organiser.close(earlier)
+        await club.organiser.wait_for(earlier, ["published"], PATIENCE_S)
+        wait_until(lambda: releases_key(hosts.running[FIRST], earlier, backup, backup_key(first.output.read_text())))
+        assert (await club.organiser.wait_for(earlier, ["tallied"], PATIENCE_S))["cast"] == 2
         assert not (await club.audit()).recoveries
     hosts.wait_for_mail("is well again: hosts")
     assert sum("is ready" in mail["Subject"] for mail in hosts.outside.mails(ADMIN)) == 1

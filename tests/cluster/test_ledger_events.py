@@ -14,6 +14,7 @@ import aiohttp
 import psycopg
 import pytest
 
+from ballot.client.api import Api
 from ballot.client.events import events
 from ballot.http.views import ledger_stream
 from ballot.ledger.format.base64url import b64, unb64
@@ -141,6 +142,17 @@ async def test_subscribers_share_their_readings(town, monkeypatch):
         assert {event["kind"] for event in await asyncio.gather(*map(anext, streams))} == {"VotersAdded"}
     await asyncio.gather(*(stream.aclose() for stream in streams))
     assert len([page for page in readings if page.events]) < 10
+
+
+async def test_a_guest_gets_no_fields_from_the_reading_of_a_subscriber_with_a_login(town):
+    election = await town.draft([])
+    streams = [events(api, election=election) for api in [town.organiser_account.api, Api(town.line)] * 5]
+    async with asyncio.timeout(PATIENCE_S):
+        received = await asyncio.gather(*map(anext, streams))
+        await town.organiser.upload_roll(election, ["reader@example.org"])
+        received += await asyncio.gather(*map(anext, streams))
+    await asyncio.gather(*(stream.aclose() for stream in streams))
+    assert ["fields" in event for event in received] == [True, False] * 10
 
 
 async def test_entries_of_an_earlier_version_are_indexed_and_only_broken_rules_make_void(town, counted, monkeypatch):

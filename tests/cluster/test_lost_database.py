@@ -1,7 +1,6 @@
 """Connections to PostgreSQL break: requests get an answer, and the ledger process does not end."""
 
 import asyncio
-from contextlib import contextmanager
 
 import psycopg
 import pytest
@@ -17,6 +16,7 @@ from tests.support.waiting import PATIENCE_S, until
 pytestmark = pytest.mark.cluster
 
 END_JOBS = "select pg_terminate_backend(pid) from pg_stat_activity where query ~ 'elections' and query !~ 'terminate'"
+END_WAITING = "select pg_terminate_backend(pid) from pg_locks where not granted"
 
 
 @pytest.fixture
@@ -49,9 +49,45 @@ async def test_a_request_gives_up_on_a_silent_connection_and_the_next_gets_anoth
         assert await read(pool) == (1,)
 
 
-def test_the_ledger_process_reconnects_unless_a_newer_one_has_taken_over():
-    with contextmanager(running_town)(nodes=1) as town:
-        town.run(losing_connections(town, town.cluster.nodes[0]))
+@pytest.fixture(scope="module")
+def lone_town():
+    yield from running_town(nodes=1)
+
+
+@pytest.fixture
+def node(lone_town):
+    """Its ledger process does not run, and its log is empty."""
+    [node] = lone_town.cluster.nodes
+    node.kill_ledger()
+    node.log.write_text("")
+    return node
+
+
+async def has_started(node, times=1):
+    await until(lambda: node.log.read_text().count("node is up") == times or not node.ledger_pid)
+    assert node.ledger_pid, node.log.read_text()
+
+
+async def end_session_that_waits_for(node, table, meanwhile=lambda: None):
+    with psycopg.connect(node.postgres.dsn) as connection:
+        connection.execute(f"lock table {table}")
+        meanwhile()
+        await until(lambda: connection.execute(END_WAITING).fetchall())
+
+
+@pytest.mark.parametrize(
+    "table", ["schema_migration", "ledger_projection", "ledger_state in share mode", "ledger_signed"]
+)
+async def test_a_node_survives_a_lost_connection_at_each_step_of_its_start(node, table):
+    await end_session_that_waits_for(node, table, node.start_ledger)
+    await has_started(node)
+    assert "starting again" in node.log.read_text()
+
+
+def test_the_ledger_process_reconnects_unless_a_newer_one_has_taken_over(lone_town, node):
+    node.start_ledger()
+    lone_town.run(has_started(node))
+    lone_town.run(losing_connections(lone_town, node))
 
 
 async def losing_connections(town, node):

@@ -61,7 +61,7 @@ async def test_a_voter_is_told_of_a_credential_and_mail_that_comes_back_is_noted
     assert note["To"] == voters[0].account.email
     await town.organiser.mail(election.id, "reminder")
     await settled(town, election.id, 2)
-    (reminder,) = [letter for letter in town.letters(title) if "open" in letter["Subject"]]
+    (reminder,) = [letter for letter in town.letters(title) if "Reminder" in letter["Subject"]]
     assert reminder["To"] == voters[1].account.email
     await town.caught_up()
     settings = town.cluster.nodes[0].settings

@@ -14,6 +14,7 @@ from ballot.client.member import Attendee, OpenVote, VoteEnded
 from ballot.client.organiser import Organiser
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
+from ballot.lists.members import RollMember
 from ballot.schemes.blind.client.meeting_trustee import MeetingTrustee
 from tests.support.town import Town, refusal
 from tests.support.waiting import PATIENCE_S, beside, until
@@ -270,3 +271,19 @@ async def test_a_member_is_erased_after_the_meeting_from_all_its_rolls(town: Tow
         listed = (await town.organiser_account.api.ask("GET", f"/api/elections/{b64(election)}/roll")).json()["voters"]
         assert {one["email"] for one in listed} == {None, bob.voter.account.email}
     assert (await chair.minutes())["held"][0]["presence"]["present"] == 2
+
+
+async def test_a_latecomer_to_a_weighted_vote_is_told_that_she_is_not_on_its_roll(town: Town) -> None:
+    chair = await town.organiser.call_meeting("Owners")
+    members = [Attendee(await town.voter(), chair.meeting) for _ in range(3)]
+    roll = [RollMember(email=member.voter.account.email, weight=weight) for weight, member in enumerate(members, 1)]
+    await town.organiser.upload_roll(chair.meeting, roll)
+    vote = await chair.add_vote(motion())
+    await chair.begin()
+    *punctual, latecomer = members
+    for member in punctual:
+        await member.arrive()
+    await town.organiser.open(vote)
+    await latecomer.arrive()
+    async with hall_of([latecomer]) as hall:
+        assert await refusal(latecomer.vote(await hall.news(), YES)) == "NotOnRoll"

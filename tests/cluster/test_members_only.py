@@ -147,6 +147,9 @@ async def test_a_link_a_receipt_and_a_letter_work_and_a_dead_link_shows_nobodys_
         dead = await new_tab(f"{booth}/link={'A' * 43}")
         await expect(dead.locator("#email")).to_be_visible()
         await picture(dead, "dead")
+        await dead.reload()
+        await sign_in(dead, club, email)
+        await dead.wait_for_selector(".recorded")
 
         await club.counted(election)
         later = await new_tab(booth)

@@ -72,7 +72,7 @@ async def test_a_proposal_shows_nobody_who_is_a_member_and_is_mailed_once(town):
         (pasted, 2, True),
         ("stranger@example.org", 1, False),
     ]
-    await call.stand(ada)
+    await call.stand(ada, listed=True)
     await until(
         lambda: town.letters("News of a nomination: AGM", bo.email) and town.letters("proposed: AGM", ada.email)
     )

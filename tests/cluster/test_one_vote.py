@@ -169,7 +169,7 @@ async def test_a_list_replaces_the_roll_by_command(town: Town, tmp_path: Path) -
 @pytest.mark.parametrize("seed", range(4))
 async def test_the_roll_follows_each_list_except_where_that_would_undo_a_correction_by_hand(town: Town, seed) -> None:
     dice, roll = random.Random(seed), await Roll.of(town, ANN)
-    choices = {"name": ["Ann Lee", "Ann Holm", "Anna Berg"], "email": [ANN.email, "ann@new.example", "a@x.example"]}
+    choices = {"name": ["Ann Lee", "Ann Holm", "Ann Berg"], "email": [ANN.email, "ann@new.example", "a@x.example"]}
     expected, corrected = {"name": ANN.name, "email": ANN.email}, set()
     if is_open := seed % 2:
         await town.organiser.open(roll.election)
@@ -192,6 +192,40 @@ async def test_the_roll_follows_each_list_except_where_that_would_undo_a_correct
         states.append(dict(expected))
     counts = {entry["kind"]: entry["count"] for entry in (await town.organiser.election(roll.election))["corrections"]}
     assert counts == ({"voters_replaced": len(list(groupby(states))) - 1} if is_open else {})
+
+
+async def replace_with(roll: Roll, lines: list[str]) -> dict[str, int]:
+    upload = read_roll("\n".join(["Member no;Name;Email", *lines]).encode())
+    replacement = RollReplacement(roll.town.organiser, None, await roll.town.organiser.election(roll.election), [])
+    done, _ = await replacement.replace(upload, yes=True)
+    await roll.town.caught_up()
+    return done
+
+
+async def test_new_numbers_are_given_in_an_order_that_the_leader_accepts(town: Town) -> None:
+    people = [f"Member {number};m{number}@example.org" for number in range(110)]
+    roll = await Roll.of(town, "gone@example.org")
+    for listed in (people[1:], people, [people[1], people[0], *people[2:]]):
+        lines = [f"{number};{who}" for number, who in enumerate(listed, 1)]
+        assert (await replace_with(roll, lines))["refused"] == 0
+        rows = await roll.rows()
+        assert {f"{row['number']};{row['name']};{row['email']}" for row in rows} == set(lines)
+        assert all(was["name"] == row["name"] for row in rows for was in row["former"])
+    done = await replace_with(roll, [f"{number % 110 + 1};{who}" for number, who in enumerate(listed, 1)])
+    assert (done["refused"], await roll.rows()) == (110, rows)
+
+
+async def test_whoever_has_voted_keeps_the_number_and_the_rest_of_the_list_is_applied(town: Town) -> None:
+    account = await town.account()
+    roll = await Roll.of(town, RollMember(number="2", name="Dora Deal", email=account.email))
+    await roll.upload(RollMember(number="1", name="Cora Cedar"), RollMember(number="3", name="Eli Elm"))
+    await town.organiser.open(roll.election)
+    voter = Voter(account, town.log(), MemoryStore())
+    await town.vote(voter, await voter.fetch_election(roll.election))
+    await town.caught_up()
+    done = await replace_with(roll, ["1;Ben Birch;", "2;Cora Cedar;", f"3;Dora Deal;{account.email}", "4;Eli Elm;"])
+    assert (done["accepted"], done["changed"], done["refused"]) == (0, 1, 2)
+    assert await roll.column("number") == ["1", "2", "4"]
 
 
 async def test_a_group_keeps_the_spelling_that_the_roll_has(town: Town) -> None:

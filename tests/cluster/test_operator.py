@@ -7,15 +7,10 @@ import pytest
 
 from ballot.client.organiser import Organiser
 from ballot.http.actions.trial_cluster import LocalState
-from tests.support.town import FRUIT, running_town
+from tests.support.town import FRUIT
 
-pytestmark = pytest.mark.cluster
-
-
-@pytest.fixture(scope="module")
-def town(tmp_path_factory):
-    """One of its own, because the shared one has the admins of other tests."""
-    yield from running_town(nodes=1, BALLOT_LOCAL=str(tmp_path_factory.mktemp("local")))
+# The shared town has the admins of other tests.
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 
 async def test_withdrawing_the_last_admin_warns_and_still_succeeds(town):

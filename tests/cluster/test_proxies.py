@@ -91,7 +91,8 @@ async def test_a_holder_casts_a_ballot_for_each_member(town: Town) -> None:
     assert "Member 4 · 4" in minutes and "Member 3 · 3" in minutes and "Member 2" not in minutes
 
     def notes(voter: Voter) -> list[str]:
-        return [text_of(one) for one in town.letters(shown["title"], voter.account.email)]
+        texts = map(text_of, town.letters(shown["title"], voter.account.email))
+        return [text for text in texts if "asks you to vote" not in text and "proxy is recorded" not in text]
 
     await until(lambda: notes(ann) and notes(cy))
     [to_holder], [to_member] = notes(ann), notes(cy)

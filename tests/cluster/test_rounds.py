@@ -18,11 +18,12 @@ from tests.replay.test_second_verifier import both
 from tests.support.coded import Coded
 from tests.support.ledgers import submitted
 from tests.support.town import refusal
+from tests.support.waiting import until
 from tests.web.test_one_verdict import count_papers, result_mail
 from tests.web.test_record import vote as vote_on_all
 from tests.world.rounds import office
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 TIE = office("Chair?", "Ada Bo", ties="decide")
 
@@ -137,6 +138,33 @@ async def test_the_mail_of_a_round_tells_of_the_other_office_that_it_settled(tow
     await hold(town, second, voters, ([0], [0], [1]))
     mail = await result_mail(town, second)
     assert "President?\nLea is elected." in mail and "Treasurer?\nNoe is elected." in mail and "Clerk?" not in mail
+
+
+async def test_a_runoff_outdates_the_mailed_result_only_until_its_own_is_mailed(town):
+    first, voters = await tied(town)
+
+    async def mail_result(election, subject):
+        def count():
+            return sum(subject in letter["Subject"] for letter in town.letters(to=voters[0].account.email))
+
+        before = count()
+        await town.organiser.mail(election, "result")
+        await until(lambda: count() > before)
+
+    async def is_outdated():
+        reply = await town.organiser_account.api.ask("GET", f"/api/elections/{b64(first)}/result-mail")
+        return reply.json()["outdated"]
+
+    async def is_told():
+        return not await is_outdated()
+
+    await mail_result(first, "The result is in")
+    second = unb64((await town.organiser.second_round(first))["id"])
+    await hold(town, second, voters, ([0], [0]))
+    assert await is_outdated()
+    await mail_result(second, "The result is in")
+    await until(is_told)
+    await mail_result(first, "The result has changed")
 
 
 async def test_a_class_without_a_question_is_left_out_until_it_has_one(town):

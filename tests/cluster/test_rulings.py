@@ -14,7 +14,7 @@ from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.town import refusal
 from tests.web.test_record import vote as vote_on_all
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 ADA_DECLINES = Ruling(0, "declined", ["Ada"])
 

@@ -19,17 +19,11 @@ from tests.support import node
 from tests.support.auditing import audited
 from tests.support.minutes import minutes_text
 from tests.support.mix_town import count_mixnet, open_mixnet
-from tests.support.town import PATIENCE_S, refusal, running_town
+from tests.support.town import PATIENCE_S, refusal
 from tests.voting.counting.test_conditions import HOUSES, NO, OWNERS, YES, motion, office
 from tests.web.test_record import vote as vote_on_all
 
-pytestmark = pytest.mark.cluster
-
-
-@pytest.fixture(scope="module")
-def town():
-    """Its own, because each test audits the whole log twice."""
-    yield from running_town(nodes=1)
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 
 @pytest.fixture

@@ -118,3 +118,37 @@ async def test_the_chairs_commands_pass_over_a_position_that_needs_no_vote(town)
     shown = await chair.begin()
     assert unb64(_first(shown, "draft")["id"]) == accounts
     assert [status_of(vote) for vote in (await chair.end())["votes"]] == ["unopposed", "dropped"]
+
+
+@pytest.mark.parametrize(
+    ("quorum", "came", "represented", "is_missed"),
+    [(2, [ADA], [], True), (2, [ADA, BO], [], False), (2, [ADA], [BO], False), (None, [ADA], [], False)],
+)
+async def test_the_minutes_of_a_meeting_without_votes_say_if_too_few_came(town, quorum, came, represented, is_missed):
+    society = await Society().begin(town, TREASURER, meeting=True, fields={"quorum": quorum, "proxies": 1})
+    path = f"/api/meetings/{society.id}"
+    await society.nominate(ADA)
+    await society.confirm()
+    ids = {member["name"]: member["id"] for member in (await society.election("GET", "/roll"))["voters"]}
+    for name in represented:
+        await society.election("POST", "/proxies", {"member": ids[name], "holder": ids[ADA]})
+    await society.ask("POST", f"{path}/begin", {})
+    for is_present in (True, False):
+        for name in came:
+            await society.ask("PUT", f"{path}/attendance/{ids[name]}", {"present": is_present})
+    await society.ask("POST", f"{path}/end", {})
+    minutes = await society.minutes()
+    assert ("did not make up a quorum. Members needed for a quorum: 2." in minutes) == is_missed
+    assert ("quorum" in minutes) == is_missed
+
+
+async def test_a_position_that_the_meeting_drops_elects_nobody(town):
+    society = await Society().begin(town, TREASURER, meeting=True)
+    path = f"/api/meetings/{society.id}"
+    await society.nominate(ADA)
+    await society.confirm()
+    [vote] = (await society.ask("POST", f"{path}/begin", {}))["votes"]
+    assert "Elected unopposed" in await society.minutes()
+    await society.ask("DELETE", f"/api/elections/{vote['id']}")
+    await society.ask("POST", f"{path}/end", {})
+    assert "Elected unopposed" not in await society.minutes()

@@ -82,7 +82,8 @@ def all_ended(children: Sequence[int]) -> bool:
     return all(select.select([child], [], [], max(0, deadline - time.monotonic()))[0] for child in children)
 
 
-def makes_the_first_organiser_once(printed: str) -> None:
+def makes_the_first_organiser_once(printed: str) -> str:
+    """Returns her refresh token."""
     (found,) = re.findall(r"(http://\S+)/manage/#first=(\S+)", printed)
     node, token = found
     assert ask(f"{node}/") == (200, None)
@@ -93,6 +94,7 @@ def makes_the_first_organiser_once(printed: str) -> None:
     assert ask(f"{node}/api/local/organiser", first)[1]["refusal"] == "LinkUsed"
     question = {"text": "?", "method": "plurality", "options": ["A"], "max_choices": 1}
     assert ask(f"{node}/api/elections", {"title": "First", "questions": [question]}, login["access_token"])[0] == 201
+    return login["refresh_token"]
 
 
 def ask(url: str, fields: Any = None, token: str = "") -> tuple[int, Any]:
@@ -120,7 +122,7 @@ def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where
         first = addresses(printed)
         assert len(first) == NODES, printed
         assert check(tmp_path, f"http://{first[0]}") == ["audit: PASS", "same"]
-        makes_the_first_organiser_once(printed)
+        token = makes_the_first_organiser_once(printed)
         children = [os.pidfd_open(pid) for pid in with_descendants(process.pid)[1:]]
         # Ledger process, gunicorn with a worker, PostgreSQL; Redis and the guard.
         assert len(children) >= 4 * NODES + 2
@@ -138,6 +140,8 @@ def test_it_can_be_checked_takes_its_first_organiser_and_killed_comes_back_where
         assert addresses(printed)[1:] == first[1:], "where nobody took its place"
         assert f"node 1, API: not at port {port} as before" in printed
         assert "first organiser" not in printed
+        renewed = ask(f"http://{first[1]}/api/auth/refresh", {"refresh_token": token})
+        assert renewed[0] == 200, "the organiser is still signed in"
         sites = {read_environment(file)["BALLOT_SITE"] for file in folder.glob("node*/environment")}
         assert sites == {f"http://{addresses(printed)[0]}"}, "every mail leads to the page that was printed"
         node = read_environment(folder / "node1" / "environment")

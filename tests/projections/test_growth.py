@@ -14,6 +14,7 @@ from ballot.projections import (
     erasing,
     franchises,
     identities,
+    listings,
     mail_views,
     paper,
     personal,
@@ -125,8 +126,10 @@ async def attest(connection: Connection) -> None:
 
 async def erase_a_person(connection: Connection) -> None:
     await connection.execute(identities._MEMBER, {"person": TAGS[5][:16]})
-    await connection.execute(identities._BEHIND, (TAGS[5],))
-    await connection.execute(identities._SPELLINGS, {"tag": TAGS[5]})
+    for query in (listings._WITH_TAG, listings._WITH_MAILBOX, listings._WITH_NUMBER, listings._WITH_NAME):
+        await connection.execute(query, {"election": TAGS[0][:16], "value": TAGS[5]})
+    await connection.execute(listings._WITH_IDS, {"election": TAGS[0][:16], "value": [TAGS[5][:16]]})
+    await connection.execute(listings._CHANGES, (TAGS[0][:16], 1, VOTERS, TAGS[5][:16]))
     await retention.kept_until_us(connection, TAGS[5])
     for query in (erasing._ORGANISED, erasing._PART_IN, erasing._HOLDERS, erasing._NEEDED):
         await connection.execute(query, [[TAGS[5][:16]]] * query.count("%b"))
@@ -213,7 +216,7 @@ QUESTIONS: dict[str, Callable[[Connection], Awaitable[object]]] = {
 FEW_ROWS = {
     *("applied", "roles", "tag_of", "invited_as", "election", "election_by_eid", "attestations", "entry", "votes_of"),
     *("membership_entries", "newest_members", "checkpoint_note", "newest_witnessed", "witness_lines"),
-    *("voting_nodes", "majority_of_nodes", "has_voting_begun", "sole_holder"),
+    *("voting_nodes", "majority_of_nodes", "has_voting_begun", "sole_holder", "vote_ids"),
     *("of", "bucket", "is_for_everyone", "attesting", "pages", "is_known_to_voters"),
 }
 """Queries on one table, by its key, or on tables that do not grow with the voters."""

@@ -81,6 +81,8 @@ class Tab {
   #timers = new Set();
   #events = new EventTarget();
   #isClosed = false;
+  /** The taps and the cryptography that are still at work. A page can be busy without any request. */
+  #unfinished = new Set();
   template = "";
 
   /** `disk` outlives the tab. One that `onlyLooks` never casts, and so needs no ballot key of its own. */
@@ -94,9 +96,11 @@ class Tab {
       if (url) this.location.href = url;
     };
     this.history = { state, pushState: change, replaceState: change };
-    const generateKey = (...how) => (spareKey ??= crypto.subtle.generateKey(...how));
+    const generateKey = (...how) =>
+      onlyLooks ? (spareKey ??= crypto.subtle.generateKey(...how)) : crypto.subtle.generateKey(...how);
+    // A page makes its ballot key in the background, and a tap that needs the key waits for it.
     const subtle = new Proxy(crypto.subtle, {
-      get: (real, name) => (onlyLooks && name === "generateKey" ? generateKey : real[name].bind(real)),
+      get: (real, name) => (name === "generateKey" ? generateKey : (...given) => this.track(real[name](...given))),
     });
     const storage = { sessionStorage: webStorage(disk.session), localStorage: webStorage(disk.local) };
     this.globals = {
@@ -119,6 +123,16 @@ class Tab {
       BroadcastChannel: undefined,
       HTMLFontElement: class {},
     };
+  }
+
+  get isQuiet() {
+    return this.connection.isQuiet && !this.#unfinished.size;
+  }
+
+  /** The tab is not quiet until this promise has settled. A failure reaches only whoever takes the result. */
+  track(work) {
+    this.#unfinished.add(work);
+    return Promise.resolve(work).finally(() => setImmediate(() => this.#unfinished.delete(work)));
   }
 
   #document() {
@@ -223,9 +237,9 @@ const COMMANDS = {
   /** Its owner looks at it again. */
   wake: (name) => tabs.get(name).tell("visibilitychange"),
   read(name) {
-    const { template, connection } = tabs.get(name);
+    const { template, isQuiet } = tabs.get(name);
     const { lines, alerts } = readScreen(template);
-    return { lines, alerts, isQuiet: connection.isQuiet };
+    return { lines, alerts, isQuiet };
   },
   /** Types into a field, and waits for what sending its form does. @param {string} name @param {string} id @param {string} value */
   async enter(name, id, value) {
@@ -242,7 +256,7 @@ const COMMANDS = {
     const { lines } = screen();
     const tapped = labels.filter((label) => {
       const control = screen().controls.find(({ id, text }) => text.startsWith(label) || label === `#${id}`);
-      control?.handler({ target: { checked: true }, preventDefault() {} });
+      tabs.get(name).track(control?.handler({ target: { checked: true }, preventDefault() {} }));
       return control;
     });
     return [tapped, lines];

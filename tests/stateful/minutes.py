@@ -130,7 +130,7 @@ def compare_attendance(vote: Held, printed: Printed):
     away = entitled - {row["id"] for row in vote.opened.attendance["attendance"] if row["present"]}
     voted = {*vote.notes.answers, *vote.hands}
     assert f"Present: {len(entitled)}." in printed.text and f"Took part: {len(voted)} of" in printed.text
-    assert (f"{len(entitled - away)} in person and {len(away)} represented" in printed.text) == bool(away)
+    assert (f"Of these, {len(away)} by proxy" in printed.text) == bool(away)
     if vote.opened.attendance == vote.last.attendance and away & voted:
         count = len(away & voted)
         assert f"{count} {'member' if count == 1 else 'members'} voted by proxy" in printed.text

@@ -98,8 +98,8 @@ class Year:
         previews.append(await self.ask("POST", "/mail/preview", {"kind": "invitation"}))
         texts = [preview["text"] for preview in previews]
         for email in self.members:
-            await mailed_link(self.town, self.versions[-1], email)
-            [text] = [text for text in map(text_of, self.town.letters(to=email)) if corrected["id"] in text]
+            link = await mailed_link(self.town, self.versions[-1], email)
+            [text] = [text for text in map(text_of, self.town.letters(to=email)) if link in text]
             assert ("Please vote again." in text) == (email in self.voted)
             texts.append(text)
         for text in texts:

@@ -6,7 +6,7 @@ import signal
 import subprocess
 import sys
 from collections.abc import AsyncGenerator, AsyncIterator, Iterator
-from concurrent.futures import BrokenExecutor
+from concurrent.futures import BrokenExecutor, ProcessPoolExecutor
 from hashlib import sha256
 from pathlib import Path
 from types import SimpleNamespace
@@ -72,7 +72,9 @@ def counted(log: ElectionLog) -> tuple[list[bytes], bytes]:
 
 
 @pytest.fixture
-def counter() -> Iterator[BoardCounter]:
+def counter(monkeypatch: pytest.MonkeyPatch) -> Iterator[BoardCounter]:
+    """It has real processes, even while a shared node runs in this one."""
+    monkeypatch.setattr(counting, "ProcessPoolExecutor", ProcessPoolExecutor)
     counter = BoardCounter()
     yield counter
     counter.close()

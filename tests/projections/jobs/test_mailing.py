@@ -9,7 +9,7 @@ from typing import Any, cast
 import msgspec
 import pytest
 from msgspec.structs import replace
-from psycopg import AsyncConnection
+from psycopg import AsyncConnection, OperationalError
 from redis.asyncio import Redis
 
 from ballot.ledger.node import Node
@@ -495,3 +495,10 @@ async def test_1000_invitations_and_all_codes_pass_a_provider_that_takes_14_a_se
         await clock.together(lead(), sign_in())
     assert duty.box.got == Counter({"code@example.org": 280} | {voter.address: 1 for voter in voters})
     assert max(waits) < 10 and not duty.box.refused
+
+
+async def test_a_lost_connection_ends_the_job_so_that_the_node_replaces_it(duty: Duty, dsn: str) -> None:
+    async with await AsyncConnection.connect(dsn) as other:
+        await other.execute("select pg_terminate_backend(%s)", (duty.connection.info.backend_pid,))
+    with pytest.raises(OperationalError):
+        await duty.work(2)

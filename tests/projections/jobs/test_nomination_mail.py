@@ -5,6 +5,7 @@ from contextlib import asynccontextmanager
 import pytest
 
 from ballot.mail.transport import Delivery
+from ballot.projections import nominations
 from ballot.projections.jobs import mail_due, mailing
 from ballot.voting import commands as c
 from tests.projections.jobs.test_mailing import LIFE, Duty
@@ -19,8 +20,8 @@ HOUR_US = 3_600_000_000
 
 
 class Called(Duty):
-    async def take(self, *step):
-        await self.node.record(self.nominating.step(*step))
+    async def take(self, *step, **more):
+        await self.node.record(self.nominating.step(*step, **more))
         await store(self.connection, self.node.ledger.entries)
 
     async def wait_hours(self, hours):
@@ -78,11 +79,23 @@ async def test_the_public_log_is_the_same_for_a_member_and_a_stranger(called):
 
 async def test_recipients_beyond_a_batch_follow_later(called, monkeypatch):
     monkeypatch.setattr(mailing, "BATCH", 1)
-    await called.take("ada", "consent", "ada")
+    await called.take("ada", "consent", "ada", is_listed=True)
     await called.work(2)
     assert called.box.got == {ADA: 2}
     await called.wait_hours(3)
     assert called.box.got == {ADA: 2, BO: 1}
+
+
+async def test_a_proposer_hears_of_an_unlisted_nomination_only_once_it_is_accepted(called):
+    await called.take("ada", "consent", "ada")
+    await called.wait_hours(3)
+    assert called.box.got == {ADA: 2}
+    await called.node.record(LIFE.add("cy"))
+    await called.take("cy", "support", "ada")
+    [row] = await nominations.of(called.connection, LIFE.election)
+    await called.take("committee", "accept", "ada", version=row.profile_at)
+    await called.wait_hours(3)
+    assert called.box.got[BO] == 1
 
 
 @pytest.mark.parametrize("ending", ["cancelled", "erased"])

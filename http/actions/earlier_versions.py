@@ -2,8 +2,9 @@
 
 from contextlib import suppress
 
-from ...projections.erased import has_erasures
-from ...projections.redacting import ElectionTexts, notes_of
+from ...projections.erased import erased_since, has_erasures
+from ...projections.redacting import ElectionTexts, deletions, notes_of, superseded_drafts
+from ...voting.election.redaction import Redact
 from ...voting.life_cycle import FINISHED
 from ...voting.mentions import Mentions
 from ...voting.redactor import Redactor
@@ -19,6 +20,19 @@ async def erase_earlier_notes(services: Services, election: bytes) -> None:
             return
         texts = ElectionTexts(connection, services.private, row, await notes_of(connection, election))
         commands = (await texts.redaction(Redactor(Mentions((), ())), prunes=True)).commands
-    with suppress(Refused):  # The election may keep its records.
+    await _record(services, commands)
+
+
+async def erase_earlier_drafts(services: Services, election: bytes) -> None:
+    """The erased name is no longer known, so any version may have it."""
+    async with services.reading() as connection:
+        if not await erased_since(connection, services.private, election):
+            return
+        parts = await superseded_drafts(connection, services.private, await known_election(connection, election))
+    await _record(services, deletions(election, parts))
+
+
+async def _record(services: Services, commands: list[Redact]) -> None:
+    with suppress(Refused):  # The election may keep its records, or a node may have an earlier version.
         for command in commands:
             await services.record(command)
