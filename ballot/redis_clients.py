@@ -62,6 +62,9 @@ class _Pool(ConnectionPool):
 
     def make_connection(self) -> AbstractConnection:
         connection: AbstractConnection = super().make_connection()  # type: ignore[no-untyped-call]
+        if driver_info := getattr(connection, "driver_info", None):
+            # Otherwise newer releases of redis-py read their own version from the disk for each connection.
+            self.connection_kwargs["driver_info"] = driver_info
         if isinstance(connection, SSLConnection):
             self._tls = self._tls or connection.ssl_context
             self._tls.get()  # The first call makes it, which must not count towards the connection's timeout.

@@ -70,7 +70,7 @@ def up(data: Path, nodes: int, workers: int, drills: bool, organiser: str, verbo
     if verbose:
         settings["BALLOT_LOG_LEVEL"] = "debug"
     nodes = len(list(data.glob("keys/node[0-9]"))) or nodes
-    cluster = Cluster(data, nodes=nodes, workers=workers, settings=settings)
+    cluster = Cluster(data, nodes=nodes, workers=workers, settings=settings, keeps_logins=True)
     end_by_signals()
     try:
         with suppress(KeyboardInterrupt), in_one_line(OSError):

@@ -12,13 +12,14 @@ from typing import Literal
 import psycopg
 
 from ..http.views.host import read_status
+from ..ledger.members.status import PeerStatus
 from ..local.embedded import EmbeddedPostgres
 from ..local.programs import EmbeddedError, redis_program
 from . import caddy, checks, health, mail_account, offsite, public_site
 from .admins import holders_of
 from .backup import checked_hash, own_records, server_time
 from .config import HostConfig, HostError, HostFolder
-from .peers import PeerStatus, check_hosts
+from .peers import check_hosts
 from .servers import is_running, node_settings
 from .upgrade import is_upgrading
 

@@ -16,10 +16,11 @@ from ..keys.make import RECORD_FILE, node_record, origin_of, write_record
 from ..ledger.client import LedgerClient
 from ..ledger.errors import Unavailable
 from ..ledger.format.members import NodeRecord
+from ..ledger.members.status import PeerStatus
 from ..node.operator import OperatorError, add_node, remove_node
 from .config import ClusterHost, HostConfig, HostError, HostFolder, replace_file
 from .join_file import invitation_of, write_invitation
-from .peers import PeerStatus, staying_nodes, with_hosts
+from .peers import staying_nodes, with_hosts
 from .servers import node_settings
 
 T = TypeVar("T")

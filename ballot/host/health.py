@@ -15,10 +15,10 @@ from redis import RedisError
 from ..http.views.host import FULL_BYTES
 from ..ledger.client import LedgerClient
 from ..ledger.errors import Unavailable
+from ..local.logins import LOGIN_REDIS
 from ..node.config import Settings
 from ..redis_clients import make_blocking_redis
 from .config import HostConfig, HostError, HostFolder
-from .logins import LOGIN_REDIS
 
 TIMEOUT_S = 5
 HUNG_S = 45.0

@@ -1,11 +1,10 @@
 """The other hosts of a cluster: which of them answer, and which the cluster is to have."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
-import msgspec
 from msgspec.structs import replace
 
+from ..ledger.members.status import PeerStatus
 from .config import ClusterHost, HostConfig, HostError
 
 REMEDY = (
@@ -14,34 +13,11 @@ REMEDY = (
 )
 
 
-class PeerStatus(msgspec.Struct, frozen=True):
-    """The part of a node's status that is about the others. No number up to `highest_node` is given again."""
-
-    node: int
-    voters: frozenset[int]
-    learners: frozenset[int]
-    connected: frozenset[int]
-    highest_node: int
-
-    @classmethod
-    def of(cls, status: Mapping[str, Any]) -> "PeerStatus":
-        return msgspec.convert(status, cls)
-
-    @property
-    def members(self) -> frozenset[int]:
-        return self.voters | self.learners
-
-    @property
-    def present(self) -> frozenset[int]:
-        """The members that answer, this node included."""
-        return self.members & (self.connected | {self.node})
-
-
 def check_hosts(config: HostConfig, status: PeerStatus) -> str:
     """Raises HostError unless the cluster can lose a host."""
     names = {host.node: host.name for host in config.known_hosts}
-    if silent := sorted(status.voters - status.present):
-        named = " and ".join(names.get(node, f"node {node}") for node in silent)
+    if status.missing:
+        named = " and ".join(names.get(node, f"node {node}") for node in status.missing)
         raise HostError(f"there is no answer from {named}: {REMEDY}")
     if len(status.voters) == 1:
         return "this host votes alone"

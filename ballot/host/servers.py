@@ -8,13 +8,13 @@ from urllib.parse import urlencode
 
 from ..local.cluster import ClusterNode, read_environment
 from ..local.embedded import EmbeddedPostgres, EmbeddedRedis
+from ..local.logins import LOGIN_REDIS, LoginRedis
 from ..local.machine import FolderInUse, take_folder
 from ..local.ports import HOST, Ports
 from ..local.programs import OLDEST_POSTGRES, EmbeddedError, postgres_version
 from ..node.config import Settings, read_settings
 from .caddy import Caddy
 from .config import HostConfig, HostError, HostFolder, with_port
-from .logins import LOGIN_REDIS, LoginRedis
 from .moving import unpack_database
 
 

@@ -20,6 +20,7 @@ from .. import __version__
 from ..http.pages.static import own_manifest
 from ..http.views.host import HostProblem, HostView
 from ..ledger.errors import Unavailable
+from ..ledger.members.status import PeerStatus
 from ..local.programs import EmbeddedError
 from ..mail.letter import Letter
 from ..mail.transport import MailDown
@@ -28,7 +29,7 @@ from . import backup, caddy, checks, health, mail_account, offsite, public_site
 from .admins import holders_of
 from .alarms import Alarms, send
 from .config import HostConfig, HostError, HostFolder, replace_file
-from .peers import PeerStatus, check_hosts
+from .peers import check_hosts
 from .retention import BackupRecord, is_due, records_in
 from .servers import HostServers
 from .upgrade import is_upgrading

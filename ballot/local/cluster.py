@@ -26,6 +26,7 @@ from ..node.operator import change_role
 from ..node.serve import http_command, node_command, stop_all
 from .embedded import EmbeddedPostgres, EmbeddedRedis, tail
 from .guard import CHILDREN
+from .logins import LoginRedis
 from .machine import HOST_FILE, take_folder
 from .ports import HOST, Ports
 
@@ -115,15 +116,27 @@ class Cluster:
     node_type: type[ClusterNode] = ClusterNode
 
     def __init__(
-        self, folder: Path, *, nodes: int = 3, workers: int = 1, settings: Mapping[str, str] | None = None
+        self,
+        folder: Path,
+        *,
+        nodes: int = 3,
+        workers: int = 1,
+        settings: Mapping[str, str] | None = None,
+        keeps_logins: bool = False,
     ) -> None:
-        """An existing `folder` has keys and data that are used again. `settings` are extra BALLOT_ variables."""
+        """An existing `folder` has keys and data that are used again. `settings` are extra BALLOT_ variables.
+
+        With `keeps_logins`, logins, offered proxies and raised hands outlast a restart.
+        """
         self.folder, self._size, self._workers = folder, nodes, workers
         self._extra = dict(settings or {})
         self._lock: IO[str] | None = None
         self._beside: list[subprocess.Popen[bytes]] = []
         self.ports = Ports(folder / "ports")
         self.redis = EmbeddedRedis(folder / "redis")
+        self._logins = LoginRedis(folder / "logins") if keeps_logins else None
+        if self._logins is not None:
+            self._extra["BALLOT_LOGINS_REDIS_URL"] = self._logins.url
         self.nodes: list[ClusterNode] = []
         self.mailbox = folder / "mailbox"
 
@@ -157,6 +170,8 @@ class Cluster:
         if not (keys / f"node{self._size}").exists():
             raise ClusterError(f"{keys} has no keys for node {self._size}: use the same --nodes as at the first start")
         self.redis.start()
+        if self._logins is not None:
+            self._logins.start()
         self.ports = Ports(self.folder / "ports")
         numbers = range(1, self._size + 1)
         peers = ",".join(f"{number}={self._address(number, 'peers')}" for number in numbers)
@@ -241,6 +256,8 @@ class Cluster:
             node.postgres.stop()
             node.environment_file.unlink(missing_ok=True)
         self.redis.stop()
+        if self._logins is not None:
+            self._logins.stop()
         self.ports.close()
         self.nodes = []
         if self._lock is not None:

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from psycopg import AsyncConnection
 
 from ballot.client.api import Public
+from ballot.projections.jobs import mail_due
 from ballot.projections.rows import Connection, column
 from bench.audit.voters import Booth, make_voters
 from bench.processes import cpu_s
@@ -87,8 +88,9 @@ class BallotMeter:
         self.costs[action] = Cost(*map(max, cost, self.costs.get(action, Cost())))
 
     async def _until_quiet(self) -> None:
+        """Ordered mail begins up to a second later, and must not be charged to the action that follows."""
         before = None
-        while (newest := await column(self._database, _NEWEST)) != before:
+        while (newest := await column(self._database, _NEWEST)) != before or await mail_due.ordered(self._database):
             before = newest
             await asyncio.sleep(QUIET_S)
 

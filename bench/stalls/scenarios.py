@@ -43,7 +43,8 @@ async def run_all(town: Town, members: int, meter: Meter) -> None:
     act.values["teller"] = b64(teller.id)
     election = club.draft, club.scheduled, club.proxies, club.voting, club.counted
     meeting = club.agenda, club.meeting, club.motion
-    for stage in (*election, club.nominations, club.reissued, club.given_up, *meeting, club.with_codes, club.server):
+    detours = club.nominations, club.reissued, club.given_up, club.unopposed
+    for stage in (*election, *detours, *meeting, club.with_codes, club.server):
         for account in (town.organiser_account, ada, bo, club.treasurer, club.admin):
             await account.refresh()
         act.stage = stage.__name__
@@ -205,6 +206,13 @@ class Club:
         await act("remindTrustees")
         await trustee.account.api.ask("POST", f"{ELECTION}{b64(election)}/trustee-key/lost", {})
         await act("giveUp", {"reason": "The key is lost.", "mail": False})
+
+    async def unopposed(self) -> None:
+        contest = {"text": "Chair", "method": "plurality", "candidates": [{"name": "Ada"}], "if_unopposed": "elected"}
+        draft = await self.act("draftElection", {"title": "Board", "contests": [contest]}, unfinished=1)
+        self.values["election"] = draft["id"]
+        await self.act("addToRoll", {"voters": [member(number) for number in range(self.members)]})
+        await self.act("conclude", {})
 
     async def agenda(self) -> None:
         act = self.act

@@ -98,6 +98,8 @@ class Life:
             assert re.search(rf"^ok +{topic} ", verdicts, re.MULTILINE), verdicts
         shown = self.project.compose("logs") + str(self.project.container)
         assert self.key not in shown and PASSWORD not in shown, "Docker keeps a secret"
+        for path in ("/help/", "/help/guide/voters", "/help/pictures/ballot.png"):
+            assert self.status_of(path) == 200, f"the image lacks {path}"
         self.check_memory()
 
     def open(self):

@@ -6,8 +6,9 @@ from msgspec.structs import replace
 
 from ballot.host.config import Belongings, HostConfig, HostError, HostFolder
 from ballot.host.join_file import invitation_of, join, write_invitation
-from ballot.host.peers import PeerStatus, check_hosts, staying_nodes, with_hosts
+from ballot.host.peers import check_hosts, staying_nodes, with_hosts
 from ballot.keys.make import init_keys
+from ballot.ledger.members.status import PeerStatus
 
 
 def status(node, voters, connected):

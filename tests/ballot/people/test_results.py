@@ -33,14 +33,14 @@ def rows(asked, ballots):
 def test_the_winner_comes_first_and_then_the_shares():
     asked, ballots = Question("Who?", "plurality", ["Ada", "Grace"], 1), [((0,), 3), ((1,), 5), ((), 1)]
     assert result_text(results(asked, ballots)).splitlines() == [
-        "9 of 12 have voted (75.0 %)",
+        "9 of 12 voters have voted (75%).",
         "",
         "Who? Grace wins with 5 votes, 2 more than Ada.",
         "  Grace: 5 votes (62.5 % of 8)",
         "  Ada: 3 votes (37.5 % of 8)",
         "  8 votes counted. 1 vote was blank.",
     ]
-    assert "NOT FINAL" in result_text(results(asked, ballots, final=False))
+    assert "Provisional result" in result_text(results(asked, ballots, final=False))
 
 
 def test_text_and_table_name_a_tie_and_its_lot():
@@ -93,6 +93,6 @@ def test_figures_that_favour_somebody_without_a_seat_are_labelled(method):
     signed = DecidingCount(1, counted.question, counted.result, outcome_of(counted.question, counted.result))
     more = {"decision": [decision], "basis": [Basis(deciding_counts(decision, {1: signed}, 1))]}
     text = result_text(results(counted.question, counted.ballots.items(), **msgspec.to_builtins(more)))
-    decided, _, first_count = text.partition("The figures before rules, rulings and further rounds:")
+    decided, _, first_count = text.partition("These figures still include A.")
     assert ("A: " in first_count) != bool(decision.recounts) and "A: " not in decided and "B is elected." in decided
-    assert ("The recount that decided:" in decided) == bool(decision.recounts)
+    assert ("The ballots were counted again without A." in decided) == bool(decision.recounts)

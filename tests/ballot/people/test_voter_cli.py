@@ -16,6 +16,7 @@ from ballot.ledger.format.base64url import b64
 from ballot.people import voter_session as voter_booth
 from ballot.people.voter_wallet import held
 from ballot.schemes.blind.voting.ballot import parse_ballot
+from ballot.voting.definitions.question import Question
 from tests.world.cluster import MemoryCluster, MemoryLine, make_definition
 from tests.world.election import ELECTION
 from tests.world.keys import key
@@ -173,6 +174,14 @@ def test_both_waits_are_drawn_within_the_minutes_given(shell: Shell, monkeypatch
     monkeypatch.setattr("ballot.people.voter_work.asyncio.sleep", sleep)
     assert shell.cast("--within", "60").exit_code == 0
     assert len(slept) == 2 and all(0 <= one <= 1800 for one in slept) and slept[0] != slept[1]
+
+
+def test_the_order_of_shuffled_options_does_not_follow_from_who_votes(shell: Shell) -> None:
+    question = Question("Board?", "approval", list("ABCDEFGHIJKLMNOP"), 2, shuffle=True)
+    shell.line.cluster.definition = make_definition(shell.line.cluster.genesis, questions=[question])
+    shell.line.cluster.open()
+    first, second = (shell.run("cast", NAME, "--vote", "A", typed="n\n").output.splitlines() for _ in range(2))
+    assert first != second and sorted(first) == sorted(second)
 
 
 def test_no_wait_reaches_over_the_close(shell: Shell) -> None:

@@ -8,8 +8,8 @@ import shutil
 import socket
 from pathlib import Path
 
-from ..local.embedded import EmbeddedRedis
-from ..local.programs import EmbeddedError
+from .embedded import EmbeddedRedis
+from .programs import EmbeddedError
 
 LOGIN_REDIS = "the Redis for logins"
 

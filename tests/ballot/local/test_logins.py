@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from redis.asyncio import Redis
 
-from ballot.host.logins import LoginRedis
 from ballot.http.plumbing.problems import Refused
 from ballot.http.signin.tokens import RefreshTokens, login_of
+from ballot.local.logins import LoginRedis
 
 pytestmark = pytest.mark.cluster
 
