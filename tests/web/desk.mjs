@@ -48,6 +48,7 @@ const tasks = {
     return desk.draft.contests;
   },
   mend,
+  reword: (text) => Object.assign(desk.draft.contests[0], { text }),
   fault: () => firstFault(desk.draft.contests),
   contests: () => bodyOf(desk.draft).contests,
   reload: () => desk.reload().then(() => desk.hasConflicts),

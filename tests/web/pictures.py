@@ -84,7 +84,7 @@ async def take_questions(page: Page) -> None:
         await page.get_by_label("How many must say yes?").select_option(label="Two thirds")
     await page.evaluate("document.activeElement.blur(), scrollTo(0, 0)")
     await crop(page, ".desk > div", FOLDER / "questions.png")
-    await press(page, "Save and go on")
+    await press(page, "Save")
     await page.wait_for_url("**/summary")
     await crop(page, ".draft-summary", FOLDER / "summary.png")
 
@@ -131,6 +131,7 @@ async def begin_meeting(stage: Stage, page: Page) -> None:
     await page.fill("#title", "Annual general meeting")
     await page.fill("#quorum", "4")
     await page.click("main button.main")
+    await go(page, "voters")
     await page.fill("#roll", "\n".join(f"{name} <{address_of(name)}>" for name in (*ANSWERS, *ABSENT)))
     await page.click("main .card button.main")
     await page.wait_for_selector(".roll .people li")

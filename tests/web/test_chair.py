@@ -77,6 +77,8 @@ async def prepare(page, voters):
     await expect(page.locator("#opens_at")).to_have_value("2090-05-04T19:00")
     await look(page, "new")
     await page.click("main button.main")
+    await page.wait_for_selector(".summary :text('Say who may vote.')")
+    await go(page, "voters")
     lines = (f"{name};{voter.account.email}" for name, voter in zip(("Ann", "Bob", "Cy", "Di"), voters, strict=True))
     await page.fill("#roll", "\n".join(["Name;E-mail", *lines]))
     await page.click("main .card button.main")
@@ -301,3 +303,26 @@ async def test_with_codes_each_opening_is_compared_before_it_is_signed(club):
         await an_older_copy_is_out_of_date(page, file)
     await chair.end()
     assert (await club.town.organiser.election(vote))["orders"]["number"] == 2
+
+
+async def test_the_desk_announces_a_vote_in_words_and_offers_no_other_while_it_is_being_annulled(club, console):
+    chair, [member] = await called(club.town, 1)
+    vote = await chair.add_vote(motion(STATUTES))
+    await chair.add_vote(motion("Shall the dues rise?"))
+    await chair.begin()
+    await member.arrive()
+    await club.town.organiser.open(vote)
+    async with console.at(f"{b64(chair.meeting)}/room") as sue:
+        page = sue.page
+        await expect(page.locator("aside[aria-live]")).to_contain_text("Voting is open")
+        delayed = asyncio.Queue()
+        await page.route("**/annul", lambda route: delayed.put_nowait(route))
+        await annul(page)
+        request = await asyncio.wait_for(delayed.get(), PATIENCE_S)
+        await club.town.organiser.cancel(vote)  # This is the first step of an annulment.
+        await expect(page.get_by_text("Last vote")).to_be_visible()
+        next_vote = page.locator(".card.now", has_text="Next vote")
+        await expect(next_vote).to_have_count(0)
+        await look(page, "room-annulling")
+        await request.continue_()
+        await expect(next_vote).to_contain_text(STATUTES)

@@ -9,6 +9,7 @@ from tests.support import node
 from tests.support.attacks import ATTACKS
 from tests.support.exporting import as_bytes
 from tests.world.election import ELECTION, election_log
+from tests.world.log import Draft, seal_drafts
 from tests.world.meeting import MEETING, meeting_log
 
 AUDIT = """
@@ -75,10 +76,43 @@ for (const [data, only] of [[whole, ""], [whole, "00"], [whole.subarray(0, -900)
 """
 
 
-@pytest.mark.parametrize("name", ["cluster", "mixnet"])
+@pytest.mark.parametrize("name", ["cluster", "mixnet", "named"])
 def test_a_log_that_is_read_in_batches_gets_the_same_report_and_others_ballots_are_forgotten(name, tmp_path):
     (tmp_path / "log").write_bytes(gzip.decompress((node.ROOT / f"tests/data/golden/{name}.ballots.gz").read_bytes()))
     in_batches, at_once, has_ballots = zip(*node.evaluate(IN_BATCHES.format(path=tmp_path / "log")), strict=True)
     assert in_batches == at_once
     assert [report["passed"] for report in at_once] == [True, True, False]
     assert has_ballots[:2] == (True, False)
+
+
+ONE_BY_ONE = """
+import {{ readFileSync }} from "node:fs";
+import {{ auditAll }} from "./web/lib/audit/run.mjs";
+import {{ readExport }} from "./web/lib/format/export.mjs";
+async function* batches() {{
+  for (const record of readExport(new Uint8Array(readFileSync("{path}")))) yield {{ records: [record] }};
+}}
+const {{ report, state }} = await auditAll(batches(), "", undefined, undefined, [], "{only}");
+const held = [...state.elections.values()].map(({{ roll, voted }}) => roll.size + voted.size > 0);
+console.log(JSON.stringify([report, held]));
+"""
+
+
+def rolls_held(export, folder: Path, only: bytes):
+    """Whose voters are in memory at the end. Forgetting them at the first chance must not change the report."""
+    [at_once] = reports(export, folder, only)
+    [(report, held)] = node.evaluate(ONE_BY_ONE.format(path=folder / "log", only=only.hex()))
+    assert report == at_once and report["passed"]
+    return held
+
+
+def test_a_member_can_be_erased_from_a_roll_that_was_forgotten(tmp_path):
+    log = election_log()
+    erased, *others = (voter.id for voter in log.voters)
+    kept = Draft("VotersKept", {"election": ELECTION, "source": 1, "voters": others, "without": erased})
+    assert rolls_held(seal_drafts([*log.drafts, kept]), tmp_path, ANOTHER) == [False]
+
+
+@pytest.mark.parametrize(("only", "is_held"), [(ELECTION, True), (ANOTHER, False)])
+def test_the_members_of_an_ended_meeting_are_forgotten_unless_one_of_its_votes_is_checked(only, is_held, tmp_path):
+    assert rolls_held(meeting_log().records(), tmp_path, only) == [is_held, is_held]

@@ -52,7 +52,7 @@ async def test_the_editor_keeps_a_files_rules_and_the_result_gives_each_conditio
     async with console.at(f"{b64(election)}/result") as sue:
         shown = sue.page.locator("main")
         await expect(shown).to_contain_text("(by shares). Yes 5 · No 4 · Abstain 0. Needed: 6 of 9. Not met.")
-        await expect(shown).to_contain_text("(Clergy). Ada 4 · Bo 0 · Cy 0. Needed: 3 of 4. Met by Ada.")
+        await expect(shown).to_contain_text("(Clergy, by shares). Ada 4 · Bo 0 · Cy 0. Needed: 3 of 4. Met by Ada.")
         await expect(shown).to_contain_text("“Re-open” stays in the count. Eliminated instead: Bo.")
         await sue.page.click("#ballot-files summary")
         await look(sue.page, "conditions-result")

@@ -66,7 +66,8 @@ async def saved(page, work):
 
 async def give_file(page, file, passphrase=PASSPHRASE):
     await page.set_input_files("#code-file", {"name": "codes.json", "mimeType": "", "buffer": file})
-    await page.fill("#passphrase", passphrase)
+    if passphrase:
+        await page.fill("#passphrase", passphrase)
     await page.click("#prompt button.main")
 
 
@@ -74,7 +75,7 @@ async def make_file(page, done="Your code file is saved"):
     await page.fill("#passphrase", PASSPHRASE)
     await page.fill("#again", PASSPHRASE)
     file = await saved(page, page.click("#prompt button.main"))
-    await give_file(page, file)
+    await give_file(page, file, passphrase="")
     await page.wait_for_selector(f"text={done}")
     return file
 
@@ -93,8 +94,14 @@ async def choose_way(page, way):
 
 
 async def go(page, screen):
-    await page.click(f".stages-wide a[href$='/{screen}']")
-    await page.wait_for_selector(f".stages-wide a[href$='/{screen}'][aria-current=page]")
+    """By the menu, or else by a meeting's summary."""
+    await page.wait_for_selector(".stages, .tabs")
+    if await page.locator(".tabs").count() and screen not in ("summary", "room", "minutes"):
+        await change(page, screen)
+        return
+    link = f":is(.stages-wide, .tabs) a[href$='/{screen}']"
+    await page.click(link)
+    await page.wait_for_selector(f"{link}[aria-current=page]")
 
 
 async def links(page):
@@ -139,6 +146,8 @@ async def test_with_codes_alone_no_request_names_a_member_and_a_deputy_goes_on_w
         page = deputy.page
         page.on("request", listen)
         await open_the_file_at_the_third_try(page, file)
+        await page.click("text=Reminders for the 11 who have not voted")
+        await vote(club.town, name, first.pop("Zofia Quist4"))  # The open screen does not know of this vote.
         await remind_and_replace_a_code(page, first)
         await vote(club.town, name, await add_a_late_voter(page))
         await show_a_notice_and_close(page)
@@ -146,8 +155,9 @@ async def test_with_codes_alone_no_request_names_a_member_and_a_deputy_goes_on_w
         await go(page, "results")
         await page.click(".notice:has-text('then destroy the code file') a")
         await page.wait_for_selector(".people >> text=Zofia Quistlate")
+        assert "Keep it" not in await page.inner_text("main")
         page.remove_listener("request", listen)
-    assert (shown["roll_size"], shown["cast"], shown["codes_replaced"], shown["orders"]["number"]) == (13, 2, 1, 5)
+    assert (shown["roll_size"], shown["cast"], shown["codes_replaced"], shown["orders"]["number"]) == (13, 3, 1, 5)
     assert {group for _, group in decode_definition(unb64(shown["definition"])).franchises()} == {""}
     assert not [request for request in sent if any(word in request.lower() for word in ("quist", "oxbridge", "quay"))]
 
@@ -191,7 +201,6 @@ async def open_the_file_at_the_third_try(page, file):
 
 
 async def remind_and_replace_a_code(page, first):
-    await page.click("text=Reminders for the 11 who have not voted")
     assert links_without(first, "Zofia Quist3") == await links(page)
     await page.click("[aria-label^='Replace the code of 7000']")
     await page.click("dialog[open] button.danger")

@@ -1,5 +1,7 @@
 """The list of contests: statutes are set up in its words, and what it saves is what they ask."""
 
+from decimal import Decimal
+
 import pytest
 from playwright.async_api import expect
 
@@ -28,13 +30,19 @@ async def empty_draft(town, members):
 
 
 async def saved(town, page, election):
-    await press(page, "Save and go on")
+    await press(page, "Save")
     await page.wait_for_url(lambda url: not url.endswith("/questions"))
     return await town.organiser.election(election)
 
 
 async def test_several_majorities_are_read_back_with_the_rolls_numbers(club, console):
-    members = [(400, "Clergy"), (250, "Clergy"), (150, "Laity"), (100, "Laity"), (100, "Laity")]
+    members = [
+        (400, "Clergy"),
+        (250, "Clergy"),
+        (150, "Laity"),
+        (Decimal("100.3"), "Laity"),
+        (Decimal("99.7"), "Laity"),
+    ]
     election = await empty_draft(club.town, members)
     async with console.at(f"{b64(election)}/questions") as sue:
         page = sue.page
@@ -48,7 +56,7 @@ async def test_several_majorities_are_read_back_with_the_rolls_numbers(club, con
             await second.get_by_label("How many must say yes?").select_option(">=2/3")
             await second.get_by_label("What is counted?").select_option("weight")
             await look(page, "editor-majority")
-        await expect(works).to_contain_text("That is 3 of 5 members; 667 of 1,000 shares.")
+        await expect(works).to_contain_text("That is 3 of 5 members; 666.7 of 1,000 shares.")
         async with adding(works, "Further rounds"):
             await page.get_by_label("How many must say yes?").last.select_option(">1/2")
             await look(page, "editor-rounds")
@@ -141,7 +149,7 @@ async def test_a_contest_is_repeated_for_each_group_and_one_without_candidates_s
             await page.get_by_label("Name of seat 2").fill("Deputy")
         await first.get_by_role("button", name="Change: Who votes").click()
         await press(page, "Repeat it for each of 3 groups")
-        await press(page, "Save and go on")
+        await press(page, "Save")
         await expect(page.get_by_text("Please name a candidate.")).to_be_visible()
         await page.get_by_label("Hold no vote on this").check()
         await list_candidates(page, ["Di", "Ed"])

@@ -13,6 +13,7 @@ from tests.stories.console import list_candidates
 from tests.support import node
 from tests.support.in_process import InProcessCluster
 from tests.support.town import Town, running_town
+from tests.web.console import signed_in
 from tests.web.test_chair import add_vote, annul, cast, hold, look, save_vote
 from tests.web.test_console_codes import go
 from tests.web.test_rounds import record
@@ -95,6 +96,15 @@ async def test_the_desk_warns_of_a_lost_quorum_and_of_a_candidate_who_cannot_win
         await expect(sue.page.locator(".now")).to_contain_text("That leaves 450, and the quorum is 501.")
         await expect(sue.page.locator(".now")).to_contain_text("no seat that Bo could win")
         await look(sue.page, "excluded-quorum")
+
+
+@pytest.mark.parametrize(("by", "text"), [("heads", "No quorum yet"), ("weight", "No quorum yet: 1 of 10 shares")])
+async def test_the_projector_speaks_of_shares_only_if_the_quorum_counts_them(town, console, by, text):
+    room = await Room.of(town, 1, absent=9)
+    await room.chair.set_quorum(3 if by == "heads" else 2, by)
+    screen = f"/meeting/screen/#{b64(room.chair.meeting)}"
+    async with console.pages.at(screen, script=signed_in(town.organiser_account)) as wall:
+        await expect(wall.locator(".quorum")).to_have_text(text)
 
 
 @pytest.mark.parametrize(

@@ -115,3 +115,31 @@ async def test_the_editor_compares_texts_as_the_nodes_do(town, desk):
     blocks = (range(0x20, 0x180), range(0x2B9, 0x2BE), range(0x386, 0x460), range(0x2000, 0x2034))
     texts = [*PEOPLE, *EMPLOYERS, *(f"a{chr(code) * 2}b" for block in blocks for code in block)]
     assert await desk("sameKeys", texts) == [same_key(text) for text in texts]
+
+
+async def test_the_console_keeps_at_least_half_and_a_cap_without_members(committee, desk):
+    roof = contest("Roof", "Yes", "No", method="motion", rules={"conditions": [{"needs": "50%", "of": "roll"}]})
+    cap = {"name": "Staff", "candidates": [], "at_most": 1}
+    vote = await committee.draft(contests=[roof, contest("Board", "A", "B", "C", rules={"seats": 2, "limits": [cap]})])
+    after = await vote.patch(**await desk("writtenBack", await vote.get()))
+    assert after["questions"][0]["rules"]["half_suffices"]
+    assert after["contests"][1]["rules"]["limits"] == [cap]
+
+
+@pytest.mark.parametrize("way", ["further round", "correction", "copy"])
+async def test_a_yes_no_vote_cannot_be_reworded_to_ask_about_somebody_else(committee, desk, way):
+    rules = {"needs": ">=2/3", "further_rounds": [{"needs": ">1/2"}]}
+    vote = await committee.draft(["Lea"], contests=[contest("Treasurer", rules=rules, nominations={})])
+    await vote.nominate([["Lea"]], "yes_no")
+    if way != "further round":
+        await vote.nominations("DELETE")
+    await vote.open()
+    if way != "correction":
+        await vote.count(4)
+        vote = await vote.make("/copy" if way == "copy" else "/second-round")
+    await desk("open", vote.id, way == "correction")
+    await desk("reword", "Shall Lea be our treasurer?")
+    assert await desk("fault") is None
+    for other in ("Max", "Leander"):
+        await desk("reword", f"Shall {other} be our treasurer?")
+        assert (await desk("fault"))["field"] == "text-0"

@@ -159,7 +159,7 @@ async def test_two_chairs_edit_one_meeting(club: Club, console: Console) -> None
         await page.wait_for_selector("text=now: 10")
         await look(page, "meeting")
         await page.click(SAVE)
-        await page.wait_for_selector("#roll")
+        await page.wait_for_selector(".draft-summary")
         await hands.show(f"{b64(chair.meeting)}/agenda")
         await page.click(".agenda .tools button")
         await page.fill("#text-0", "Buy two boats?")

@@ -18,9 +18,9 @@ from tests.world.rounds import office
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
 
-async def save(page, next_screen="summary"):
-    await page.get_by_role("button", name="Save and go on").click()
-    await page.wait_for_url(f"**/{next_screen}")
+async def save(page):
+    await page.get_by_role("button", name="Save", exact=True).click()
+    await page.wait_for_url("**/summary")
 
 
 async def test_a_runoff_tells_a_respelled_candidate_from_new_ones(town, console):
@@ -72,7 +72,7 @@ async def test_a_tab_from_before_the_nominees_saves_its_motion_and_a_refused_cha
             await expect(page.locator(".candidates")).to_contain_text(NAMES[2])
             await press(page, "Add a line")
             await page.keyboard.type(NAMES[2])
-        await page.get_by_role("button", name="Save and go on").click()
+        await page.get_by_role("button", name="Save", exact=True).click()
         await expect(page.get_by_role("alert")).to_contain_text(NAMES[2])
         await look(page, "refused-change")
         await page.get_by_role("button", name="Discard these changes").click()
@@ -86,12 +86,12 @@ async def test_a_meeting_can_give_everybody_one_office(town, console):
         await page.get_by_label("Name of the meeting").fill("Annual meeting")
         await page.get_by_label("One office each").check()
         await look(page, "meeting-one-office")
-        await save(page, "voters")
+        await save(page)
         meeting = page.url.split("#")[1].split("/")[0]
         assert (await town.organiser.election(unb64(meeting)))["one_office"] is True
         await sue.show(f"{meeting}/meeting")
         await page.get_by_label("One office each").uncheck()
-        await save(page, "voters")
+        await save(page)
     assert (await town.organiser.election(unb64(meeting)))["one_office"] is False
 
 

@@ -133,3 +133,17 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
         second = await town.organiser.election(unb64(page.url.partition("#")[2].partition("/")[0]))
     assert [question["options"] for question in second["questions"]] == [["Ada", "Bo", "None of these"]]
     assert (second["first_round"], second["roll_size"]) == (b64(polls.id), 2)
+
+
+async def test_the_order_of_a_shuffled_ballot_does_not_follow_from_who_votes(club):
+    """Marks often follow the order on the screen. Whoever could work that out would find the voter's ballot."""
+    polls = Polls(club.town, club.chromium)
+    email = "shuffled@electing.example"
+    question = Question("Board?", "approval", list("ABCDEFGHIJKLMNOP"), 8, shuffle=True)
+    polls.id = await club.town.open_for([email], [question])
+    orders = []
+    for _ in range(2):
+        async with polls.phone() as context:
+            page = await polls.enter(context, email)
+            orders.append(await page.locator("#question-0 .choice").all_inner_texts())
+    assert orders[0] != orders[1] and sorted(orders[0]) == sorted(orders[1])

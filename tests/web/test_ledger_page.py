@@ -24,7 +24,7 @@ async def test_a_vote_appears_verified_on_its_elections_timeline(pages):
         await expect(page.locator("h1")).to_have_text("Dues")
         await town.vote(voters[0], await voters[0].fetch_election(election))
         await page.locator(".run > .row", has_text="1 ballot").get_by_text("✓ Verified").click()
-        await page.get_by_text("CredentialIssued").last.click()
+        await page.locator(".run").get_by_text("CredentialIssued").last.click()
         await expect(page.locator("dt:text-is('voter') + dd")).to_have_text("not shown here")
         await expect(page.locator(".proof")).to_contain_text("node1")
         assert await flaws(page) == []
@@ -66,6 +66,17 @@ async def test_the_page_rejects_an_altered_entry(pages):
             await page.locator(".row[aria-expanded=false] .tag.bad").click()
             await expect(page.locator(".inside")).to_contain_text(reason)
             await expect(page.locator(".fields")).to_have_count(0)
+
+
+async def test_a_timeline_rejects_a_genuine_entry_of_another_election(pages):
+    own, other = [b64(await pages.town.open_for(["member@example.org"])) for _ in range(2)]
+    await pages.town.export()
+    listed = (await pages.town.ask("GET", f"/api/ledger/events?kind=ElectionOpened&election={other}")).json
+    async with pages.at("") as page:
+        await page.route("**/api/ledger/events?before=*", lambda route: route.fulfill(json=listed | {"next": None}))
+        await page.goto(f"{pages.url}/log/#{own}")
+        await page.locator("[data-kind=ElectionOpened] .state .tag").click()
+        assert "belongs to another election" in await page.locator(".inside").inner_text()
 
 
 def test_no_field_of_any_scheme_shows_a_voter_or_a_ballot(tmp_path):

@@ -1,6 +1,7 @@
 """What goes wrong in a hall: a login ends, a phone dies, a member walks out, the chair closes too early."""
 
 import asyncio
+import re
 import secrets
 from pathlib import Path
 
@@ -27,7 +28,7 @@ from tests.web.test_meeting import RECORDED, arrive, called, look, motion, sign_
 from tests.web.test_voting_with_a_letter import code_of, typed
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node, pytest.mark.own_town]
 
 ANN, BOB, CY = (f"{name}@mishap.example" for name in ("ann", "bob", "cy"))
 
@@ -213,13 +214,16 @@ async def list_with_code_file(town: Town, meeting: bytes) -> tuple[Coded, bytes]
     return listed, await asyncio.to_thread(seal_codes, file, PASSPHRASE)
 
 
-async def the_holder_votes_twice(phone: Page, desk: Page) -> None:
+async def the_holder_votes_twice(phone: Page, desk: Page, code: str) -> None:
+    [label] = re.findall(r"appears as (#\w{5})", await desk.inner_text("main"))
     await arrive(phone)
     await go(desk, "room")
     await desk.click("text=Open the vote for 2 members")
     await phone.wait_for_selector("button:has-text('As proxy for')")
+    await expect(phone.locator(".code-ending")).to_have_text(f"Your code ends in {code[-4:]}")
+    await look(phone, "coded-ballot")
     await vote(phone, "Yes")
-    await phone.wait_for_selector(".whose:has-text('As proxy for')")
+    await expect(phone.locator(".whose strong")).to_have_text(f"As proxy for {label}")
     await vote(phone, "No")
     await expect(phone.locator(RECORDED)).to_have_count(2)
     await expect(phone.locator("button.quiet:has-text('Save my receipt')").first).to_contain_text("Your own vote")
@@ -240,7 +244,7 @@ async def test_a_code_is_replaced_during_a_vote_and_a_refused_replacement_change
         await a_proxy_is_recorded_by_the_names_in_the_file(desk, file)
         async with club.at(f"/meeting/#{meeting}", "phone") as phone:
             await typed(phone, code_of(listed, 0))
-            await the_holder_votes_twice(phone, desk)
+            await the_holder_votes_twice(phone, desk, code_of(listed, 0))
 
         await go(desk, "letters")
         await replace_code(desk, 7000)

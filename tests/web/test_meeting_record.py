@@ -129,7 +129,7 @@ async def test_amendments_repeats_and_substitutes_stand_where_the_chair_recorded
         1. Raise the fee? | An earlier vote on this was cancelled | 1.1 Make it £99 This is an amendment to item 1.
         Vote on item 1 The original wording: | £10. The wording that was put to the vote: | £99.
         2. Buy a van? | taken off the agenda | Replaced by | Eva Gita | Annex: votes that were repeated | was cancelled
-        this vote: 6. Present: 6. Of these, 5 in person and 1 represented. | needed for a quorum: 4.
+        this vote: 6. Present: 6. Of these, 1 by proxy. | needed for a quorum: 4.
         1 member voted by proxy.
         Annex: proxies | Finn Ann Used
         """,
@@ -191,7 +191,7 @@ async def test_the_minutes_name_tellers_floor_candidates_and_the_votes_that_each
         Tellers: Tilda Thiel | 1. Discharge | Ann Board | their proxy holder was excluded Finn | 2. Auditor
         The name Bo was changed to Bob. Added to the ballot in the meeting: Cy.
         3. Open a window? | Annex: who voted how | * by show of hands | Finn Cy* Ann
-        For 3 and 1: This vote trusts | For 2: Whoever runs a server could read
+        For 3 and 1: This vote trusts | For 2: This vote trusts | private until the count
         1. Discharge | ticked off by Tilda Thiel.
         """,
     )

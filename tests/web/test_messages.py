@@ -111,3 +111,8 @@ def test_an_area_that_is_loaded_while_the_reader_changes_the_language_is_spoken_
         console.log(JSON.stringify([...changed, t("vote")]));
     """)
     assert spoken == ["de", "de", "en"]
+
+
+def test_german_has_one_word_for_a_trustee_and_one_for_the_code_file() -> None:
+    german = "".join(path.read_text() for path in (MESSAGES / "de").glob("*.json"))
+    assert set(re.findall("Treuhänder|Vertrauensperson|Code-Datei|Codedatei", german)) == {"Treuhänder", "Code-Datei"}

@@ -321,6 +321,6 @@ async def test_they_follow_proxies_blanks_an_annulled_amendment_and_a_runoff_wit
         """
         Decisions | Fees? Carried. | Ben Okafor is elected. | did not make up a quorum.
         Members who attended: 3 | Others represented by proxy: 1 | Vote on item 1 | Carried.
-        Annex: who voted how | Ada \N{EN DASH} Yes | Bo Yes Abstain | 1. Fees? | 2 in person and 2 represented.
+        Annex: who voted how | Ada \N{EN DASH} Yes | Bo Yes Abstain | 1. Fees? | Of these, 2 by proxy.
         """,
     )

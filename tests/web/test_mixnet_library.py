@@ -65,7 +65,7 @@ def test_a_trustee_counts_no_election_that_a_server_passes_off_as_a_vote_of_anot
     """The audit of that meeting does not check this election's ballots, so they could be copies of one voter's."""
     vote = mix_vote(k=1, n=1).open().vote().close().begin()
     (export := tmp_path / "log.ballots").write_bytes(as_bytes(vote.log.records()))
-    known = export, vote.log.entries[0].hash.hex(), b64(vote.election), vote.seed(1).hex()
+    known = export, vote.log.entries[0].hash.hex(), b64(vote.election), b64(vote.scope), vote.seed(1).hex()
     assert node.run("tests/web/mixnet/review.mjs", *known, b64(vote.election), b64(bytes(16))) == [
         "Election mixed",
         "the election is no vote of this meeting",

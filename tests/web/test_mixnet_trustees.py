@@ -76,7 +76,9 @@ async def test_the_first_trustee_brings_the_mixnet_and_it_goes_with_the_last(clu
         await invite(sue.page, "Tess", "tess@first.example")
         assert await scheme() == "mixnet"
         await sue.page.goto(f"{club.url}/manage/#{name}/voters")
-        await expect(sue.page.locator("#way")).to_contain_text("they could vote for an absent member.")
+        await expect(sue.page.locator("#way")).to_contain_text(
+            "has the code file: they could vote for an absent member."
+        )
         await expect(sue.page.locator("#way")).not_to_contain_text("learn a vote")
         await sue.page.goto(f"{club.url}/manage/#{name}/trustees")
         await press(sue.page, "Remove")

@@ -16,7 +16,7 @@ from tests.web.test_meeting import RECORDED, arrive, called, look, motion, sign_
 from tests.web.test_proxies import give, vote
 from tests.web.test_public import DROP
 from tests.web.test_single_file import made
-from tests.web.test_voting_with_a_letter import code_of, link_of, typed
+from tests.web.test_voting_with_a_letter import code_of, link_of, short_id, typed
 
 pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 
@@ -94,7 +94,7 @@ async def test_codes_sign_a_proxy_and_its_ballot_also_on_the_page_in_one_file(pa
     _, file = made(tmp_path, "vote", pages.url)
     async with pages.at(f"{file.as_uri()}#{b64(election.id)}", "phone") as phone:
         await typed(phone, code_of(election, 1))
-        await phone.tap(f"text=As proxy for {member}")
+        await phone.tap(f"text=As proxy for {short_id(member)}")
         await vote(phone, "Banana")
         await recorded(phone)
     assert await pages.town.cast_count(election.id) == 1

@@ -155,7 +155,7 @@ async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_pa
         await cy.arrive()
         await go(page, "room")
         await page.click("text=Open the vote for 3 members")
-        await phone.wait_for_selector(".notice:has-text('Named vote')")
+        await phone.wait_for_selector(".tag:has-text('Named vote')")
         await look(phone, "meeting-ballot")
         await vote(phone, "No")
         await phone.wait_for_selector(RECORDED)

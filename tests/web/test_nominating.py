@@ -273,3 +273,19 @@ async def test_whatever_the_form_for_a_correction_offers_counts_once_it_is_saved
             entry = await society.entry(name)
             counted = entry["details"] | (entry["confirmed_details"] or {})
             assert len(typed) > 1 and typed <= {entry["statement"], *counted.values()}
+
+
+async def test_a_supporters_link_shows_its_nomination_first_and_reserved_seats_are_explained(pages):
+    hospitals = [{"label": name, "at_least": 1} for name in ("General", "Riverside")]
+    positions = {"title": "Chair"}, {"title": "Committee", "seats": 3, "details": hospitals}
+    society = await Society().begin(pages.town, *positions, supporters=1)
+    await society.nominate(NAMES[0], supporters=[NAMES[2]])
+    await society.nominate(NAMES[2], 1, supporters=[NAMES[0]])
+    await society.enter(NAMES[0], 1, statement="For the committee")
+    link = f"/nominate/#{society.id}/for={(await society.entry(NAMES[0], 1))['id']}"
+    async with pages.at(link, "phone", script=login_script(await society.account(NAMES[1]), "voter")) as page:
+        await expect(page.locator(".nominee").first).to_contain_text("For the committee")
+        await look(page, "nominate-link")
+        await page.get_by_role("button", name="Stand as a candidate").first.click()
+        await expect(page.get_by_role("group", name="Some seats are reserved").get_by_role("checkbox")).to_have_count(2)
+        await look(page, "nominate-reserved")

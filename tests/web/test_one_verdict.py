@@ -160,11 +160,13 @@ async def test_a_further_round_is_shown_with_its_own_wording_turnout_and_figures
     await organiser.open(second)
     await count_papers(town, second, [[0]] * 3)
     async with club.at(f"/e/#{b64(first)}", "phone") as page:
-        await expect(page.locator(".winner")).to_have_text("Carried.")
+        await expect(page.locator(".winner")).to_have_text("Carried as amended.")
         await shot(page, "further-round-phone")
         shown = await page.locator(".result").inner_text()
     for text in (shown, await result_mail(town, first)):
-        in_order(text, "Carried. | Round 2: 3 of 4 voted. | It is £99. | Result of round 2 | 3 votes counted")
+        in_order(
+            text, "Carried as amended. | Round 2: 3 of 4 voted. | It is £99. | Result of round 2 | 3 votes counted"
+        )
     minutes = await minutes_text(organiser, first)
     in_order(
         minutes, "Carried as amended. | changed round 2 | £10. | Round 2 | 3 of 4 | £99. | Carried as amended. | Yes 3"
@@ -176,7 +178,7 @@ async def test_abstentions_and_spoilt_papers_are_not_called_blank(club):
     town, question = club.town, Question("Mend the roof?", "motion", ["Yes", "No"], 1)
     election, _ = await hold_on_paper(town, question, [[0], [0], [0], [1], [], [], None])
     async with club.at(f"/e/#{b64(election)}", "phone") as page:
-        await expect(page.locator(".result")).to_contain_text("75% voted Yes, leaving out abstentions.")
+        await expect(page.locator(".result")).to_contain_text("75% voted in favour, leaving out abstentions.")
         shown = await page.locator(".result").inner_text()
     for text in (shown, await result_mail(town, election)):
         assert "4 votes counted. Abstentions: 2. Spoilt papers: 1." in text and "blank" not in text

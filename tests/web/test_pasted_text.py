@@ -40,10 +40,24 @@ def test_the_servers_take_every_tidied_character_but_for_private_ones():
 
 
 def test_the_marks_of_a_list_are_no_part_of_a_candidates_name():
-    marked = ["- Eva\n- Max", "•Eva\r\n•\tMax\n", "1. Eva\n2. Max", "(3) Eva\n(4) Max", "* Eva\nMax"]
+    marked = ["- Eva\n- Max", "•Eva\r\n•\tMax\n", "1. Eva\n2. Max", "(1) Eva\n(2) Max", "a) Eva\nb) Max", "* Eva\nMax"]
     clubs = ["1. FC Köln", "1. FC Union"]
     found = results("lists/items.mjs", "pastedOptions", [*marked, "\n".join(clubs), "-5 %\n+5 %"])
     assert found == [["Eva", "Max"]] * len(marked) + [clubs, ["-5 %", "+5 %"]]
+
+
+def test_pasted_options_keep_their_dates_hours_and_signs():
+    kept = [
+        "12. Mai\n13. Juni\n14. Juli",
+        "9 - 10 am\n10 - 11 am",
+        "1 - 2 pm\n2 - 3 pm",
+        "+ 5 %\n- 3 %",
+        "+ 5 €\n+ 10 €",
+        "- 3 days\nNo change",
+    ]
+    assert results("lists/items.mjs", "pastedOptions", kept) == [text.splitlines() for text in kept]
+    listed = ["- 12. Mai\n- 9 - 10 am", "1. 12. Mai\n2. 9 - 10 am"]
+    assert results("lists/items.mjs", "pastedOptions", listed) == [["12. Mai", "9 - 10 am"]] * 2
 
 
 def test_a_link_ends_before_the_punctuation_of_any_script():

@@ -131,7 +131,12 @@ async def test_in_a_meeting_the_link_signs_in_and_only_a_tap_makes_present(polls
         async with page.expect_response("**/api/votes"):
             await page.tap("button.main")
         assert "chosen" not in await page.evaluate(STORED)
-    await town.counted(vote)
+        await town.counted(vote)
+        await page.get_by_role("link", name="See and check the result").tap()
+        await expect(page.locator("h1")).to_have_text("Shall we?")
+        await picture(page, "meeting-result")
+        await page.go_back()
+        await expect(page.locator(".attendance .tag.good")).to_be_visible()
     async with polls.phone() as phone:
         page = await follow(polls, phone, (await mailed_link(town, chair.meeting, email))[:-1])
         await expect(page.locator(".notice")).to_have_text([re.compile("This link no longer works")])

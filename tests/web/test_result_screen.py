@@ -117,3 +117,11 @@ async def test_a_president_needs_two_thirds_and_then_half_while_the_last_drops_o
         await sue.show(f"{b64(election)}/results")
         await expect(sue.page.locator(".winner")).to_contain_text("Bo wins against Ada, by 7 to 6 shares")
         await expect(sue.page.locator("main")).not_to_contain_text("The organiser changed")
+
+
+async def test_the_buttons_under_a_motion_keep_their_distance_from_the_next_box(town, console):
+    election, _ = await first_round(town, [motion()], [(1, "")], [[YES]])
+    async with console.at(f"{b64(election)}/results") as sue:
+        buttons = await sue.page.locator(".actions", has_text="Print the minutes").bounding_box()
+        box = await sue.page.locator("details", has_text="Remarks and signatories").bounding_box()
+        assert box["y"] - buttons["y"] - buttons["height"] >= 16

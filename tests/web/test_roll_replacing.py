@@ -141,3 +141,43 @@ async def test_with_codes_alone_the_code_file_is_compared_and_corrected(club, co
         await page.fill("#person-name", "Eva Ny")
         await page.click("#person button")
         await expect(page.locator(".people li bdi")).to_have_text(["Eva Ny", "17 Ada Berg", "25 Bo Holm", "44 Di Falk"])
+
+
+async def test_a_newcomer_with_a_free_number_gets_nothing_of_the_member_who_had_it(club, console):
+    name, organiser = await drafted(club), club.town.organiser
+
+    async def keys():
+        await club.town.caught_up()
+        return {voter["key"] async for voter in organiser.voters(unb64(name))}
+
+    async with console.at(f"{name}/voters") as sue:
+        page = sue.page
+        await choose_way(page, "code")
+        await expect(page.locator("#way summary")).not_to_contain_text("By email")
+        await expect(page.locator("button.busy")).to_have_count(0)
+        await page.fill("#roll", "Member no.;Name\n1;Paul Pine\n2;Cora Cedar")
+        await page.click(".card > .actions button.main")
+        await make_file(page)
+        await page.wait_for_selector("text=The roll: 2 voters")
+        before = await keys()
+        await press(page, "Add a list, or replace the roll")
+        await page.fill("#roll", "Member no.;Name\n1;Rita Rowan\n2;Ben Birch\n3;Cora Cedar")
+        await page.locator(".doubt", has_text="Paul Pine").get_by_label("another person").check()
+        paul = page.locator("#compare-gone").get_by_label("Paul Pine")
+        await paul.uncheck()
+        await expect(page.locator(".comparison .notice", has_text="free number")).to_contain_text("1 Rita Rowan")
+        await look(page, "number-stays")
+        await paul.check()
+        await page.click("button.main:has-text('Replace the roll') >> visible=true")
+        await page.click("dialog[open] button.main")
+        await page.wait_for_selector("text=Added: 2. Corrected: 1. Taken off: 1.")
+        await expect(page.locator("button.busy")).to_have_count(0)
+        await expect(page.locator(".people li bdi")).to_have_text(["1 Rita Rowan", "2 Ben Birch", "3 Cora Cedar"])
+        assert len(before & await keys()) == 1
+        await sue.press("[aria-label^='Change: 2']")
+        await page.fill("#person-name", "Benno Ash")
+        await page.keyboard.press("Enter")
+        await expect(page.locator("dialog[open]")).to_contain_text("Is Benno Ash the same person as Ben Birch?")
+        await look(page, "same-person")
+        await page.click("dialog[open] button.main")
+        await page.wait_for_selector("text=Corrected: 2 Benno Ash")

@@ -142,7 +142,7 @@ async def test_a_meeting_is_given_one_office_each_in_its_settings(town, console)
         for is_ticked in (True, False):
             await sue.page.get_by_label("One office each").set_checked(is_ticked)
             await sue.page.click("main button.main")
-            await sue.page.wait_for_url("**/voters")
+            await sue.page.wait_for_url("**/summary")
             meeting = sue.page.url.split("#")[1].split("/")[0]
             assert (await town.organiser.election(unb64(meeting)))["one_office"] is is_ticked
             await sue.show(f"{meeting}/meeting")

@@ -10,6 +10,7 @@ from redis.asyncio import Redis
 from ballot.ledger.format.base64url import b64
 from ballot.redis_clients import REDIS_TIMEOUT_S
 from tests.support import node
+from tests.support.links import mailed_link
 from tests.support.town import FRUIT, Town
 from tests.web.console import NEVER_MS
 from tests.web.shots import SIZES, SMALL, Pages, flaws
@@ -72,6 +73,44 @@ async def test_every_tab_says_that_the_login_has_ended_and_goes_on_where_it_was(
         await sign_in(first, town, account.email)
         await expect(first.locator("#email")).to_have_value("deputy@example.org")
         await expect(second.locator("#roll")).to_have_value("ada@example.org")
+
+
+async def test_a_tab_that_has_missed_a_renewal_does_not_sign_the_others_out(pages: Pages) -> None:
+    email = (await pages.town.account()).email
+    await pages.town.cluster.grant(email, "organiser")
+    async with pages.at("/manage/", "phone") as working:
+        await sign_in(working, pages.town, email)
+        await expect(working.get_by_role("button", name="Sign out")).to_be_visible()
+        stale = json.loads(await working.evaluate("sessionStorage.login")) | {"until": 0}
+        await working.evaluate(
+            "sessionStorage.login = JSON.stringify({ ...JSON.parse(sessionStorage.login), until: 0 })"
+        )
+        await working.reload()
+        await working.wait_for_function("() => JSON.parse(sessionStorage.login).until > 0")
+        renewed = await working.evaluate("sessionStorage.login")
+        returning = await working.context.new_page()
+        await returning.add_init_script(f"sessionStorage.login ??= {json.dumps(json.dumps(stale))}")
+        await returning.goto(f"{pages.url}/#invited")
+        await expect(returning.get_by_text("No elections for this address")).to_be_visible()
+        assert [await tab.evaluate("sessionStorage.login") for tab in (working, returning)] == [renewed, renewed]
+
+
+async def test_a_meetings_link_does_not_speak_for_its_whole_address(pages: Pages) -> None:
+    town = pages.town
+    email = f"invited{next(town.numbers)}@example.org"
+    chair = await town.organiser.call_meeting("Annual meeting")
+    await town.organiser.amend(chair.meeting, {"personal_links": True})
+    await town.organiser.upload_roll(chair.meeting, [email])
+    await town.organiser.mail(chair.meeting, "invitation")
+    link = await mailed_link(town, chair.meeting, email)
+    await chair.begin()
+    await chair.end()
+    async with pages.at(f"/e/#{link.partition('#')[2]}", "phone") as page:
+        await expect(page.get_by_text("The meeting has ended").first).to_be_visible()
+        async with page.expect_response("**/api/elections?role=voter*"):
+            await page.goto(f"{pages.url}/#invited")
+        await sign_in(page, town, email)
+        await expect(page.get_by_text("No elections for this address")).to_be_visible()
 
 
 async def test_the_page_says_that_mail_is_delayed_while_the_provider_takes_none(pages: Pages) -> None:

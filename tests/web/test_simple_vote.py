@@ -7,7 +7,7 @@ import pytest
 from playwright.async_api import Page, Route, expect
 
 from ballot.ledger.format.base64url import unb64
-from tests.stories.console import election_on
+from tests.stories.console import change, election_on, list_candidates
 from tests.stories.people import says
 from tests.stories.trustees import agree_to_count
 from tests.support.town import PASSWORD, Town
@@ -142,7 +142,11 @@ async def test_a_list_with_weights_and_a_meeting_take_over_what_was_typed(club: 
         await page.get_by_role("link", name="Meeting", exact=True).click()
         await expect(page.locator("main")).to_contain_text("What you have typed is kept")
         await page.fill("#title", "Owners' meeting")
-        await press(page, "Save and go on")
+        await press(page, "Save")
+        await page.wait_for_url("**/summary")
+        await press(page, "Go on")  # To the vote that is not saved yet.
+        await expect(page.locator("#text-0")).to_have_value(question)
+        await change(page, "voters")
         meeting = await add_the_voters()
         await sue.show(f"{meeting}/agenda")
         await expect(page.locator("#text-0")).to_have_value(question)
@@ -274,3 +278,16 @@ async def test_one_tick_keeps_the_votes_secret_from_the_server_and_the_organiser
         await press(page, "I have compared the new fingerprint")
         await agree_to_count(page)
         await says(page, "The votes are counted.")
+
+
+async def test_the_form_offers_no_method_while_each_candidate_faces_yes_or_no(console):
+    async with console.at("new/start") as sue:
+        page = sue.page
+        await page.click(".tile:has([value=people])")
+        await page.get_by_label("How many seats?").select_option("2")
+        await list_candidates(page, ["Ada", "Bo"])
+        await expect(page.locator("main")).to_contain_text("people vote Yes or No on each")
+        await expect(page.locator("#way-0")).to_have_count(0)
+        await list_candidates(page, ["Ada", "Bo", "Cy"])
+        await expect(page.locator("#way-0")).to_have_value("approval")
+        await expect(page.locator("main")).not_to_contain_text("ERS97")

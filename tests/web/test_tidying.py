@@ -6,10 +6,11 @@ from playwright.async_api import expect
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64
 from ballot.lists.members import RollMember
+from tests.cluster.test_erasure_keeps_the_record import erase, stored
 from tests.cluster.test_meetings import motion
 from tests.cluster.test_tidying import server  # noqa: F401
 from tests.stories.people import confirm, look, press, says
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import PATIENCE_S, until
 from tests.web.shots import MISSING, PROGRAM, browser, device
 
 pytestmark = [pytest.mark.cluster, pytest.mark.skipif(PROGRAM is None, reason=MISSING)]
@@ -53,7 +54,7 @@ async def held_votes(town):
     await organiser.cancel(votes[0], mail=False)
     await organiser.close(votes[1])
     await organiser.wait_for(votes[1], ["tallied"], PATIENCE_S)
-    await organiser.write_remarks(votes[1], {"text": "Anna Berg dankt. Frau Berg reist ab."}, version=0)
+    await organiser.write_remarks(votes[1], {"text": "Anna Berg dankt. Frau Berg reist ab. Uta Lang zählt."}, version=0)
     return secretary, votes[1]
 
 
@@ -96,6 +97,41 @@ async def the_secretary_tidies_her_test_away(page, url):
     await look(page, "archive")
 
 
+async def she_concludes_an_unopposed_election(page, url, secretary):
+    contest = {"text": "Kasse", "method": "plurality", "candidates": [{"name": "Uta Lang"}], "if_unopposed": "elected"}
+    await secretary.api.ask("POST", "/api/elections?unfinished=1", {"title": "Nachwahl", "contests": [contest]})
+    await page.goto(f"{url}/manage/#")
+    await follow(page, "Nachwahl")
+    await says(page, "Ergebnis ansehen")
+    await look(page, "conclude-summary")
+    await press(page, "Ergebnis ansehen und abschließen")
+    await says(page, "keine Abstimmung nötig", "Uta Lang")
+    await look(page, "conclude")
+    await press(page, "Wahl abschließen")
+    await confirm(page, "Wahl abschließen")
+    await says(page, "Ohne Abstimmung abgeschlossen.", "Uta Lang")
+    await look(page, "concluded")
+    await page.goto(f"{url}/manage/#")
+    await follow(page, "Nachwahl")
+    await follow(page, "Aufräumen")
+    await press(page, "Ins Archiv verschieben")
+    await says(page, "Sie liegt im Archiv.")
+
+
+async def her_open_remarks_lose_an_erased_name(town, page, url, vote):
+    await page.goto(f"{url}/manage/#{b64(vote)}/results")
+    await page.click("#minutes-remarks summary")
+    remarks = page.locator("#minutes-remarks textarea")
+    typed = await remarks.input_value()
+    assert "Uta Lang" in typed
+    await erase(town, "uta@alumni.example")
+    await remarks.fill(f"{typed}\nUta Lang geht.")
+    await remarks.blur()
+    await until(lambda: "[gelöscht] zählt.\n[gelöscht] geht." in stored(town))
+    assert stored(town).count("Uta Lang") == 0
+    assert "Uta Lang" not in await remarks.input_value()
+
+
 async def test_the_alumni_erase_tidy_up_and_hand_over(server):  # noqa: F811
     url = server.cluster.nodes[0].url
     secretary, vote = await held_votes(server)
@@ -110,10 +146,16 @@ async def test_the_alumni_erase_tidy_up_and_hand_over(server):  # noqa: F811
             await sign_in(server, page, secretary.email)
             await the_admin_erases_by_address_and_on_the_roll(page, url, vote)
             await the_secretary_tidies_her_test_away(page, url)
+            await her_open_remarks_lose_an_erased_name(server, page, url, vote)
+            await she_concludes_an_unopposed_election(page, url, secretary)
             await page.goto(f"{url}/manage/#")
             await follow(page, "An die Nachfolge übergeben")
             await page.fill("#email", server.organiser_account.email)
             await press(page, "Alles übergeben")
             await confirm(page, "Alles übergeben")
             await says(page, "Übergeben an")
+            await page.goto(f"{url}/manage/#{b64(vote)}/voters")
+            await says(page, "Vielleicht wurde sie übergeben.")
+            await look(page, "handed-over")
+            await follow(page, "Zurück")
     assert [election["title"] async for election in server.organiser.elections()] == ["Vorstandswahl"]

@@ -13,8 +13,7 @@ CHAIR = Question("Chair?", "plurality", ["Ada", "Bo"], 1, {"ties": "open"})
 SMALL = {"k": 1, "n": 1, "voters": VOTERS[:2], "questions": [CHAIR]}
 
 
-def test_it_continues_a_broken_download_and_forgets_other_elections_that_are_over(tmp_path):
-    """One that left a seat open is kept, because a second round may follow."""
+def test_it_continues_a_broken_download_and_forgets_the_rolls_of_other_elections_that_are_over(tmp_path):
     counted = mix_vote(**SMALL).open().vote([[[0]], [[0]]]).close().count()
     tied = MixVote(counted.log, "tied", **SMALL).open().vote([[[0]], [[1]]]).close().count()
     running = MixVote(tied.log, "running", **SMALL).open().vote([[[0]], [[1]]])
@@ -23,14 +22,14 @@ def test_it_continues_a_broken_download_and_forgets_other_elections_that_are_ove
     followed = b64(counted.election), b64(running.election)
     read = {"first": "NoAnswer", "isContinued": True, "entries": len(log.entries)}
     assert node.run("tests/web/mixnet/followed_log.mjs", export, log.entries[0].hash.hex(), *followed) == [
-        read | {"kept": ["tallied", "tallied", "open"]},
         read | {"kept": ["tallied", "open"]},
+        read | {"kept": ["open"]},
     ]
 
 
 def reviewed(vote, tmp_path):
     (export := tmp_path / "log.ballots").write_bytes(as_bytes(vote.log.records()))
-    known = export, vote.log.entries[0].hash.hex(), b64(vote.election), vote.seed(1).hex()
+    known = export, vote.log.entries[0].hash.hex(), b64(vote.election), b64(vote.scope), vote.seed(1).hex()
     [shown] = node.run("tests/web/mixnet/review.mjs", *known, b64(vote.election))
     return shown
 
@@ -51,3 +50,14 @@ def test_it_finds_the_ballot_that_was_cast_before_a_withdrawal(tmp_path):
     for voter in others:
         vote.do(vote.ballot(voter, [[1]]))
     assert reviewed(vote.close().begin(), tmp_path) == "Election mixed; exposed: 1"
+
+
+def test_it_counts_a_further_round_that_a_ruling_made_necessary(tmp_path):
+    first = mix_vote(**SMALL).open().vote([[[0]], [[0]]]).close().count()
+    declined = 0, "declined", ["Ada"], [], True, "By letter."
+    first.do(c.MakeRuling(first.command("ruling"), first.election, first.organiser, None, *declined))
+    second = MixVote(first.log, "again", **SMALL, first_round=first.election.hex())
+    second.scope = first.scope
+    second.numbers = []
+    second.draft().do(second.opening())
+    assert reviewed(second.vote([[[1]], [[1]]]).close().begin(), tmp_path) == "Election again"

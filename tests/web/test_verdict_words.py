@@ -23,15 +23,15 @@ from tests.support.decisions import contest, random_contest
 from tests.support.statements import page_sentences, record_of, sentences
 
 CASES = [
-    ({}, (483, 517, 0), "48.3% voted Yes. More than half was needed."),
-    ({}, (4997, 5003, 0), "49.97% voted Yes. More than half was needed."),
-    ({}, (50001, 49999, 0), "50.001% voted Yes. More than half was needed."),
-    ({}, (15, 15, 3), "50% voted Yes, leaving out abstentions. More than half was needed."),
-    ({"needs": ">=2/3"}, (1333, 667, 0), "66.65% voted Yes. At least 2/3 was needed."),
-    ({"needs": ">2/3"}, (20, 10, 0), "2/3 voted Yes. More than 2/3 was needed."),
-    ({"needs": ">=1/2", "of": "took_part"}, (5, 5, 0), "50% voted Yes. A tie is not enough."),
-    ({"needs": ">=1/2"}, (5, 5, 0), "50% voted Yes. A tie is not enough."),
-    ({"needs": ">=1/1"}, (9999, 1, 0), "99.99% voted Yes. 100% was needed."),
+    ({}, (483, 517, 0), "48.3% voted in favour. More than half was needed."),
+    ({}, (4997, 5003, 0), "49.97% voted in favour. More than half was needed."),
+    ({}, (50001, 49999, 0), "50.001% voted in favour. More than half was needed."),
+    ({}, (15, 15, 3), "50% voted in favour, leaving out abstentions. More than half was needed."),
+    ({"needs": ">=2/3"}, (1333, 667, 0), "66.65% voted in favour. At least 2/3 was needed."),
+    ({"needs": ">2/3"}, (20, 10, 0), "2/3 voted in favour. More than 2/3 was needed."),
+    ({"needs": ">=1/2", "of": "took_part"}, (5, 5, 0), "50% voted in favour. A tie is not enough."),
+    ({"needs": ">=1/2"}, (5, 5, 0), "50% voted in favour. A tie is not enough."),
+    ({"needs": ">=1/1"}, (9999, 1, 0), "99.99% voted in favour. 100% was needed."),
 ]
 SCRIPT = """
 import { readFileSync } from "node:fs";
@@ -70,7 +70,7 @@ def test_in_a_meeting_a_majority_of_the_roll_is_one_of_those_present():
     record = replace(counted({"needs": ">=3/4", "of": "took_part"}, (11, 5, 0)), in_meeting=True)
     record.questions[0].rules["of"] = "roll"
     [said] = page_sentences([record], "threshold")
-    assert said == ["11 of the 16 votes present were Yes, and 12 were needed (at least 3/4)."]
+    assert said == ["11 of the 16 votes present were in favour, and 12 were needed (at least 3/4)."]
 
 
 def test_pages_and_minutes_put_the_changed_rules_of_a_round_into_the_same_words():
@@ -163,3 +163,13 @@ def test_a_round_that_is_shown_by_itself_marks_nobody_who_won_a_later_one():
     [[shown]] = node.evaluate(script.replace("COUNTED", json.dumps(msgspec.to_builtins([results]))))
     assert [bar["fate"] for bar in shown["deciding"]["bars"]] == ["", "", ""]
     assert shown["label"] == "Result of round 1"
+
+
+def test_a_round_that_the_most_votes_win_says_so_before_it_speaks_of_further_rounds():
+    further = {"further_rounds": [{"field": "all"}]}
+    questions = [{"method": "plurality", "rules": rules} for rules in (further, further | {"needs": ">1/2"}, {})]
+    script = 'import { conditions } from "./web/ui/rules.mjs";' + SCRIPT.replace("SHOWN", "conditions(counted)")
+    relative, absolute, plain = node.evaluate(script.replace("COUNTED", json.dumps(questions)))
+    assert relative.startswith("The most votes win. If another round is needed")
+    assert "The most votes win." not in absolute
+    assert plain == ""

@@ -27,6 +27,10 @@ def link_of(election, place, way="code", issue=1):
     return codes.write_link("", link)
 
 
+def short_id(member):
+    return "#" + member.replace("-", "").replace("_", "")[:5].upper()
+
+
 async def vote(page):
     await page.tap("#question-0 >> text=Banana")
     await page.tap("button.main")
@@ -42,7 +46,7 @@ async def vote_also_as_proxy(page, member):
     await page.tap("text=Your own vote")
     await vote(page)
     await page.tap("text=Go to your other ballots")
-    await page.tap(f"text=As proxy for {member}")
+    await page.tap(f"text=As proxy for {short_id(member)}")
     await vote(page)
 
 
@@ -55,6 +59,7 @@ async def test_three_taps_and_one_a_choice_no_request_has_the_code_and_a_member_
         page.on("request", lambda asked: sent.append(f"{asked.url} {asked.headers} {asked.post_data_buffer}"))
         await page.goto(pages.url + link_of(election, 0))
         await page.wait_for_selector("#question-0")
+        await page.wait_for_selector(f"text=Your code ends in {code_of(election, 0)[-4:]}")
         await vote(page)
         assert await page.evaluate("taps") == 3 + 1
         assert await flaws(page) == []

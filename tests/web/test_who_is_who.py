@@ -128,3 +128,36 @@ async def test_a_meeting_elects_a_treasurer_with_no_rival_and_asks_about_her_oth
         treasurer, _ = (await committee.ask("GET", f"/meetings/{meeting}"))["votes"]
         assert winners(await Vote(committee, treasurer["id"], meeting).count(6)) == [["Zoë Berg"]]
         await says(page, "Zoë Berg is elected")
+
+
+async def test_a_meeting_asks_for_another_name_if_two_people_differ_only_in_capitals(committee, console):
+    meeting = await committee.meeting(one_office=True)
+    await committee.add_vote(meeting, contests=[contest("Chair", "Ann Lee", unopposed=True)])
+    clerk = await committee.add_vote(meeting, contests=[contest("Clerk", "Ann lee", "Max")])
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await says(page, "the same person?", "If not, give one of them a name that voters can tell apart")
+        await expect(page.get_by_role("button", name="No, they are different")).to_have_count(0)
+        await look(page, "desk-namesakes")
+        await press(page, "Add a candidate, or amend")
+        await page.fill("#option-0-0", "Ann B. Lee")
+        await press(page, "Somebody else")
+        await page.click("main .actions button.main")
+        await press(page, "No, they are different")
+        await press(page, "Open the vote for 3 members")
+        await says(page, "Close the vote")
+    assert winners(await clerk.count({"Ann B. Lee": 7})) == [["Ann B. Lee"]]
+
+
+async def test_a_stored_ordinary_ballot_for_one_candidate_can_be_saved_as_it_is(committee, console):
+    draft = await committee.draft(contests=[contest("Treasurer", "Ada Berg", method="plurality")])
+    async with console.at(f"{draft.id}/questions") as sue:
+        page = sue.page
+        await page.get_by_role("button", name="Change Candidates").click()
+        await expect(page.get_by_label("Keep the ordinary ballot")).to_be_checked()
+        await look(page, "ordinary-ballot")
+        await press(page, "Done")
+        await sue.show(f"{draft.id}/review")
+        await sent(committee, page)
+    assert [question["options"] for question in (await draft.get())["questions"]] == [["Ada Berg"]]
+    assert "if_unopposed" not in (await draft.contests())[0]

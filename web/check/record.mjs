@@ -2,39 +2,98 @@
 // Builds the record of a result from what the audit counted in this browser.
 
 import { outcomeOf } from "../lib/counting/outcome.mjs";
-import { lastRecounts } from "../lib/statements/decision.mjs";
-import { hasShares, signedCount } from "../lib/statements/record.mjs";
+import { fillsVacancy, lastRecounts } from "../lib/statements/decision.mjs";
+import { hasShares, signedCount, winnersOf } from "../lib/statements/record.mjs";
 
 /**
  * @import { Decision, ResultRecord, Tally } from "../lib/statements/record.mjs"
  * @typedef {{index: number, kind: string, text: string}} Correction
- * @typedef {{election: string, rounds?: ResultRecord["rounds"]}} Audited
+ * @typedef {Omit<import("#api").Schemas["RulingView"], "taken_back"> & {index: number, taken_back: string}} Ruling
+ * @typedef {{election: string, rounds?: ResultRecord["rounds"], rulings: Ruling[]}} Audited
+ * @typedef {{corrections: Correction[], meeting?: string, hasQuorum: boolean | null, amendments: string[]}} Circumstances
+ * @typedef {ResultRecord & Circumstances & {tally: Tally, audited: Audited}} Checked
  */
 
 /**
- * @param {ResultRecord & {tally: Tally, corrections: Correction[], meeting?: string, audited: Audited}} election
+ * @param {Checked} election @param {Checked[]} elections All that were checked, with its other rounds and amendments.
  * @returns {ResultRecord}
  */
-export function recordOf(election) {
+export function recordOf(election, elections) {
   const { tally, corrections, decision, meeting, audited } = election;
+  const byId = new Map(elections.map((checked) => [checked.audited.election, checked]));
+  const amendments = byId.get(carriedMotion(election) ?? "")?.amendments ?? [];
   return {
     ...election,
-    poll: { has_shares: hasShares(tally) },
-    annulled: corrections.find(({ kind }) => kind === "annulled")?.text,
+    poll: { has_shares: hasShares(tally), has_quorum: election.hasQuorum },
+    annulled: annulmentOf(election),
+    amended: elections.some(
+      (other) => amendments.includes(other.audited.election) && carriedMotion(other) && !annulmentOf(other),
+    ),
     rounds: audited.rounds,
-    basis: decision?.map((decided, number) => ({ counts: ownCounts(election, number, decided, audited.election) })),
+    rulings: rulingsOn(election, byId),
+    vacant_seats: decision?.map((decided) => vacantSeatsOf(decided, byId)),
+    basis: decision?.map((decided, number) => basisOf(election, number, decided, byId)),
     notices: standingNotices(corrections),
     in_meeting: Boolean(meeting),
   };
 }
 
+/** @param {Checked} election */
+const annulmentOf = ({ corrections }) => corrections.find(({ kind }) => kind === "annulled")?.text;
+
+/** If a vote has carried a motion, the id of the election in which it was first put. @param {Checked} election */
+const carriedMotion = ({ decision }) => decision?.find(({ verdict }) => verdict === "carried")?.rounds?.[0].election;
+
+/**
+ * The seats that were left off the ballot of this contest. The log links them to it only by its text.
+ * @param {Decision} decision @param {Map<string, Checked>} byId
+ */
+function vacantSeatsOf({ rounds: [first] = [] }, byId) {
+  const firstRound = byId.get(first.election);
+  const text = firstRound?.questions[first.question].text;
+  return (firstRound?.unopposed ?? [])
+    .filter(({ position, decision }) => position === text && !decision.order?.length)
+    .reduce((seats, { decision }) => seats + (decision.open_seats ?? 0), 0);
+}
+
+/** Those of all rounds, in the order in which they were made. @param {Checked} election @param {Map<string, Checked>} byId */
+function rulingsOn({ decision, unopposed = [] }, byId) {
+  const decisions = [...(decision ?? []), ...unopposed.map((position) => position.decision)];
+  const links = decisions.flatMap(({ rounds = [] }, number) => rounds.map((link) => ({ ...link, number })));
+  const rulings = links.flatMap(({ election, question, number }) =>
+    (byId.get(election)?.audited.rulings ?? [])
+      .filter((ruling) => ruling.question === question)
+      .map((ruling) => ({
+        ...ruling,
+        question: number,
+        taken_back: ruling.taken_back ? { reason: ruling.taken_back, by: "", at: null } : null,
+      })),
+  );
+  return rulings.sort((first, second) => first.index - second.index);
+}
+
+/** @param {Checked} election @param {number} number @param {Decision} decision @param {Map<string, Checked>} byId */
+function basisOf(election, number, decision, byId) {
+  const { rounds = [], recounts = [] } = decision;
+  const seating = recounts.filter((recount) => !fillsVacancy(decision, recount));
+  const [earlier = signedCount(election, number)] = ownCounts(election, number, { ...decision, recounts: seating });
+  return {
+    counts: ownCounts(election, number, decision),
+    before_vacancy: seating.length < recounts.length ? [earlier] : [],
+    winners: rounds.flatMap((link) => {
+      const round = byId.get(link.election);
+      return round?.tally ? winnersOf(signedCount(round, link.question)) : [];
+    }),
+  };
+}
+
 /**
  * The count that decided this round of a question, if it is a recount or one of several rounds.
- * @param {ResultRecord} record @param {number} number @param {Decision} decision @param {string} election
+ * @param {Checked} record @param {number} number @param {Decision} decision
  */
-function ownCounts(record, number, decision, election) {
+function ownCounts(record, number, decision) {
   const { rounds = [] } = decision;
-  const round = rounds.findIndex((link) => link.election === election) + 1;
+  const round = rounds.findIndex((link) => link.election === record.audited.election) + 1;
   const signed = { ...signedCount(record, number), round };
   const recount = lastRecounts(decision).get(round);
   if (!recount?.result) return rounds.length > 1 ? [signed] : [];

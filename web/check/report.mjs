@@ -23,9 +23,12 @@ const named = (wanted) => hex(unbase64url(wanted) ?? new Uint8Array());
 export function levelList(report, step = "") {
   const active = UNDER_WAY[step] ?? [];
   const reached = active.length ? LEVELS.indexOf(active[0]) : 0;
+  // If entries are missing or changed, the rest proves nothing about ballots and counts.
+  const isDamaged = UNDER_WAY.read.some((level) => report?.levels[level] === "fail");
   const stateOf = (level, at) => {
+    if (report?.levels[level] === "fail") return "failed";
     if (report)
-      return report.levels[level] === "pass" ? "passed" : report.levels[level] === "fail" ? "failed" : "waiting";
+      return report.levels[level] === "pass" && (!isDamaged || UNDER_WAY.read.includes(level)) ? "passed" : "waiting";
     return active.includes(level) ? "active" : at < reached ? "read" : "waiting";
   };
   const one = (level, at) => {
@@ -78,7 +81,7 @@ export function electionResults(elections, meetings, wanted) {
   const counted = elections.filter(({ tally, corrections }) => tally || corrections.length);
   const shown = meant(counted, wanted);
   if (!shown.length) return nothing;
-  return html`<h2>${t("check.result")}</h2>${shown.map(result)}`;
+  return html`<h2>${t("check.result")}</h2>${shown.map((election) => result(election, elections))}`;
 }
 
 /** Every vote that was opened, in that order, also one without a result. */
@@ -90,19 +93,19 @@ function meetingResults({ title, votes, corrections }, elections) {
     <h2>${title ? asWritten(title) : t("check.result")}</h2>
     <p>${t("check.meeting", { count: votes.length })}</p>
     ${correctionList(corrections)}
-    ${held.map((vote) => html`${result(vote)}${vote.tally ? nothing : html`<p class="soft">${t("check.uncounted")}</p>`}`)}
+    ${held.map((vote) => html`${result(vote, elections)}${vote.tally ? nothing : html`<p class="soft">${t("check.uncounted")}</p>`}`)}
   `;
 }
 
 /** A title that is its first question stands in that question's result. */
-function result(election) {
-  const { title, unheard, questions, unopposed, tally, corrections, scheme, trustees, audited } = election;
-  const record = tally && recordOf(election);
+function result(election, elections) {
+  const { title, unheard, questions, tally, corrections, scheme, trustees, audited } = election;
+  const record = tally && recordOf(election, elections);
   return html`
   ${tally && title === questions[0].text ? nothing : html`<h3>${asWritten(title)}</h3>`}
   ${tally ? storiesOf(record).map((story) => questionResult(story, { title, brief: true })) : nothing}
   ${tally ? earlierRulesNotice({ ...audited, questions }) : nothing}
-  ${tally && !record.annulled ? unopposedView({ unopposed }, t("check.unopposed")) : nothing}
+  ${tally ? unopposedView(record, t("check.unopposed")) : nothing}
   ${tally ? proofs(traitsOf({ scheme }).trust, trustees, audited) : nothing}
   ${unheard.map((node) => html`<p class="soft">${t("check.unheard", { node })}</p>`)}
   ${correctionList(corrections)}

@@ -1,16 +1,13 @@
 // The whole audit, off the page: it may take minutes, and the page goes on answering.
 
 import { inBatches, piecesOf } from "../lib/audit/batches.mjs";
-import { isUnsigned } from "../lib/audit/election/lost-code-file.mjs";
 import { findBallot, NoReceipt, readReceiptFile } from "../lib/audit/lookup.mjs";
-import { unheard } from "../lib/audit/recount.mjs";
 import { auditAll } from "../lib/audit/run.mjs";
 import { send, timeLimit } from "../lib/client/nodes.mjs";
-import { outcomesOf } from "../lib/counting/outcome.mjs";
-import { fromUtf8 } from "../lib/format/bytes.mjs";
 import { ExportError } from "../lib/format/export.mjs";
 import { workerPool } from "../lib/parallel/worker-pool.mjs";
 import { poolSize, runOnAll } from "./pool.mjs";
+import { shownCorrection, shownElections } from "./shown.mjs";
 import { start } from "./start.mjs";
 
 const TOLD_MS = 250;
@@ -66,9 +63,11 @@ async function check(file, only = "", related = null) {
   const records = inBatches(piecesOf(file, (done, total) => tell("read", done, total)));
   const { report, state: read } = await auditAll(records, "", tell, runOnAll, [], related ?? only, workFor);
   for (const pool of Object.values(pools)) pool.close();
-  // A decision may rest on another round, which was skipped.
-  const isIncomplete = report.elections.some(
-    ({ status, recounted, decision }) => status === "tallied" && recounted && !decision,
+  const elections = shownElections(read, report);
+  // A result may rest on another round or on an amendment, which was skipped.
+  const isIncomplete = elections.some(
+    ({ audited: { status, recounted, decision }, amendments }) =>
+      status === "tallied" && recounted && (!decision || amendments.some((id) => !read.covers(read.elections.get(id)))),
   );
   if (only && !report.newer && !read.elections.has(only)) return check(file);
   if (only && isIncomplete && !related) return check(file, only, [...read.unreadable.related(only)]);
@@ -76,45 +75,11 @@ async function check(file, only = "", related = null) {
   return {
     report,
     hasSkipped: [...read.elections.values()].some((election) => election.definition && !read.covers(election)),
-    elections: report.elections.map((audited) => ({
-      ...shown(read.elections.get(audited.election), audited, report.passed),
-      audited,
-    })),
+    elections,
     meetings: report.meetings.map((meeting) => ({ ...meeting, corrections: meeting.corrections.map(shownCorrection) })),
     seconds: (performance.now() - started) / 1000,
   };
 }
-
-/** What the page shows of an election: its questions, and the count that was made again and is the published one. */
-function shown(held, audited, isRight) {
-  const { eid, id: election, definition, count } = held;
-  const tally = isRight && count.document.length ? JSON.parse(fromUtf8(count.document)) : null;
-  const questions = definition?.questions ?? [];
-  return {
-    eid,
-    election,
-    meeting: definition?.meeting?.id,
-    isUnsigned: isUnsigned(held),
-    title: definition?.title ?? "",
-    questions,
-    unopposed: audited.unopposed,
-    tally,
-    outcome: tally && outcomesOf(questions, tally),
-    decision: tally && audited.decision,
-    unheard: unheard(held),
-    scheme: definition?.scheme,
-    k: definition?.k,
-    trustees: definition?.trustees?.map(({ name }) => name) ?? [],
-    corrections: audited.corrections.map(shownCorrection),
-    at_opening: questions.map((_, at) => audited.at_opening.find(({ question }) => question === at)),
-  };
-}
-
-/** As the API shows it. @param {import("../lib/audit/history.mjs").Correction} correction */
-const shownCorrection = ({ time_us: at, last_us: last, before_us: from, closes_us: to, ...rest }) => ({
-  ...rest,
-  ...{ at: at / 1000, last_at: last / 1000, from: from / 1000, to: to / 1000 },
-});
 
 const problemOf = (error) =>
   error instanceof ExportError

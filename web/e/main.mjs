@@ -37,6 +37,7 @@ async function load() {
   const path = `/api/elections/${id}`;
   try {
     const [election, results] = await Promise.all([api.get(path), api.get(`${path}/results`)]);
+    if (election.meeting === id) return location.replace(`/meeting/#${id}`);
     Object.assign(state, { election, results, asksWho: false, problem: "" });
     page.help = { name: election.organised_by, contact: election.current_contact };
     page.title = election.title;
@@ -102,7 +103,7 @@ function electionView(election) {
       ${mainButton(election)}
       ${lines(election.description)} ${attachmentList(page, id, election.attachments)}
     </header>
-    ${state.results.tally ? resultView(state.results, { servers: state.servers }) : unopposedView(state.results.rulings?.length ? state.results : election)}
+    ${state.results.tally ? resultView(state.results, { servers: state.servers }) : unopposedView(state.results)}
     ${isNamed(election) && election.status === "tallied" ? namedVotes.view(id, election.questions, namedHeading(id, state.results)) : nothing}
     <div class="sides">
       <section><h2>${t("e.turnout")}</h2>${turnout(election)}</section>
@@ -110,13 +111,15 @@ function electionView(election) {
       ${trustees(election)}
     </div>
     ${correctionList(election.corrections)}
-    ${election.status === "tallied" ? [accounting(state.results.accounting, state.results.basis), ballotFiles.view(id, election.questions)] : nothing} ${questions(election)}
+    ${election.status === "tallied" ? [accounting(state.results.accounting), ballotFiles.view(id, election.questions)] : nothing} ${questions(election)}
   `;
 }
 
 /** Where the election stands. During the count, a bar shows how many ballots are opened. */
 function lead(election) {
   const { status, opened, published } = election;
+  // Where no vote is needed, the result says it all. The status ends as "cancelled", although that result stands.
+  if (!election.questions.length && state.results.unopposed?.length) return nothing;
   if (annulment(election)) return html`<p class="lead">${t("charts.annulled")}</p>`;
   if (status !== "published" || !opened) return html`<p class="lead">${stateSentence(election)}</p>`;
   return progress({ label: t("state.counting"), value: opened / published });
@@ -158,7 +161,8 @@ function dates({ status, opens_at: opens, closes_at: closes, opened_at: opened, 
   const { began, ended } = state.results;
   const first = began ?? (opened && state.turnout?.points[0]?.at);
   const begun = first && !(Date.parse(opens) > Date.parse(first)) ? first : opens;
-  const line = (label, time) => html`<div><dt>${label}</dt><dd>${time ? moment(time) : t("e.byhand")}</dd></div>`;
+  const line = (label, time) =>
+    html`<div><dt>${label}</dt><dd>${time ? moment(time, state.election) : t("e.byhand")}</dd></div>`;
   return html`<dl>${line(t(opened && status !== "scheduled" ? "e.opened" : "e.opens"), begun)}${line(t(closed ? "e.closed" : "e.closes"), ended ?? closes)}</dl>`;
 }
 
@@ -175,18 +179,15 @@ function trustees({ trustees: holders, keys_needed: needed }) {
     <ul>${holders.map(({ name }) => html`<li>${name}</li>`)}</ul></section>`;
 }
 
-/** Where every vote went, with what must be said beside it. */
-function accounting({ roll, issued, cast, published, valid, invalid, unused, silent, on_paper }, bases = []) {
+/** Where every vote went. */
+function accounting({ roll, issued, cast, published, valid, invalid, unused, silent, on_paper }) {
   const unfinished = issued === cast ? {} : { unused, silent };
   const figures = { roll, issued: issued === cast ? null : issued, cast, published, valid, invalid, ...unfinished };
   const rows = Object.entries({ ...figures, on_paper: on_paper || null })
     .filter(([, count]) => count !== null)
     .map(([name, count]) => [t(`e.count.${name}`), count.toLocaleString(locale())]);
   const columns = [{ label: t("e.count.what") }, { label: t("e.count.many"), number: true }];
-  const isHarmless = bases.length && bases.every(({ unfinished }) => unfinished === "none");
-  const matters = bases.some(({ unfinished }) => unfinished === "possible");
   return html`
-    ${silent && (matters || isHarmless) ? notice({ kind: matters ? "warn" : "info", text: t(matters ? "e.silent.matters" : "e.silent", { count: silent }) }) : nothing}
     <details class="card"><summary>${t("e.count")}</summary>${table({ caption: t("e.count.caption"), columns, rows })}</details>
   `;
 }

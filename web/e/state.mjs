@@ -11,16 +11,17 @@ import { conditions } from "../ui/rules.mjs";
 export function stateSentence(election) {
   const { status, opens_at: opens, closes_at: closes, keys_missing: missing, count_waits_for: reason } = election;
   if (reason === "time" || reason === "organiser") return `${t("state.over")} ${countSentence(election)}`;
-  if (status === "scheduled") return t("state.scheduled", { time: moment(opens) });
-  if (status === "open") return closes ? t("state.open.until", { time: moment(closes) }) : t("state.open");
+  if (status === "scheduled") return t("state.scheduled", { time: moment(opens, election) });
+  if (status === "open") return closes ? t("state.open.until", { time: moment(closes, election) }) : t("state.open");
   if (status === "published" && missing) return t("state.keys", { count: missing });
   return t(`state.${status}`);
 }
 
 /** When a count that waits will start; "" if it follows the close. @param {Schemas["ElectionView"]} election */
-export function countSentence({ count_waits: waits, counts_at: time }) {
+export function countSentence(election) {
+  const { count_waits: waits, counts_at: time } = election;
   if (!waits) return "";
-  return time ? t("state.count.time", { time: moment(time) }) : t("state.count.organiser");
+  return time ? t("state.count.time", { time: moment(time, election) }) : t("state.count.organiser");
 }
 
 /** @param {Schemas["Question"]} question */
@@ -28,11 +29,7 @@ export function methodSentence(question, inMeeting = false) {
   const method = traitsOf(question.method).isMotion
     ? ""
     : t(`method.${question.method}`, { count: question.max_choices });
-  const doMostWin =
-    traitsOf(question.method).ticks &&
-    traitsOf(question.method).sums &&
-    !(question.rules?.needs || question.rules?.conditions);
-  return [method, doMostWin && t("method.most"), conditions(question, inMeeting)].filter(Boolean).join(" ");
+  return [method, conditions(question, inMeeting, { inFull: true })].filter(Boolean).join(" ");
 }
 
 /**

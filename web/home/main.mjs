@@ -50,7 +50,10 @@ async function loadExample() {
 
 async function loadOwn() {
   try {
-    state.own = (await shortForm("/api/elections?role=voter", "brief=1")).elections;
+    const { elections } = await shortForm("/api/elections?role=voter", "brief=1");
+    // A personal link or a voting code opens only its own election, so it cannot tell that an address has none.
+    const isForWholeAddress = api.user?.email && !api.link;
+    state.own = elections.length || isForWholeAddress ? elections : null;
   } catch (error) {
     state.problem = explain(error).text;
   }

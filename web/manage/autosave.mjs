@@ -90,9 +90,18 @@ export class Autosave {
 
   /** Also saves the edits, unless somebody is typing. Throws Refused, NoAnswer. */
   load = oneAtATime(async () => {
-    this.#saved = await this.store.read();
+    await this.#read();
     for (const id of this.#saveBy ? [] : Object.keys(this.edits)) await this.#save(id);
   });
+
+  async #read() {
+    this.#saved = await this.store.read();
+    const conflicts = () => Object.keys(this.edits).filter((id) => this.#hasConflict(id));
+    if (!conflicts().length) return;
+    const { afterErasure } = await import("./tidying/stale-edit.mjs");
+    for (const id of conflicts()) this.#keep(id, afterErasure(this.edits[id], this.#saved[id]) ?? this.edits[id]);
+    this.desk.page.update(); // Otherwise the next keystroke would bring the field's old text back.
+  }
 
   /** Saves every edit now. Throws Stopped, Refused, NoAnswer. */
   async flush() {
@@ -110,7 +119,7 @@ export class Autosave {
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       if (OUT_OF_DATE.includes(error.refusal ?? "") && !isRetry) {
-        this.#saved = await this.store.read();
+        await this.#read();
         return this.#save(id, true);
       }
       this.#refusals[id] = this.desk.explain(error).text;

@@ -34,12 +34,18 @@ export function inAWeek(now = new Date()) {
   return date.toISOString();
 }
 
-/** "Europe/Berlin (GMT+1)" */
-export function zone(language) {
-  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
-  const named = new Intl.DateTimeFormat(language, { timeZoneName: "shortOffset" }).formatToParts(new Date());
-  return `${timeZone.replaceAll("_", " ")} (${named.find(({ type }) => type === "timeZoneName").value})`;
+/**
+ * In two weeks at six in the evening, or halfway to the vote's first date if that is sooner.
+ * @param {{opens_at: string | null, closes_at: string | null}} election
+ */
+export function endOfNominations(election, now = new Date()) {
+  const daysLeft = (Date.parse(election.opens_at ?? election.closes_at) - now.getTime()) / 86_400_000;
+  const days = daysLeft >= 2 ? Math.min(14, Math.floor(daysLeft / 2)) : 14;
+  return new Date(now.getFullYear(), now.getMonth(), now.getDate() + days, 18).toISOString();
 }
+
+/** "America/New York". It has no offset, which may be another on the day that is typed. */
+export const zone = () => new Intl.DateTimeFormat().resolvedOptions().timeZone.replaceAll("_", " ");
 
 /** The name of this browser's zone, or "" if it has none that servers know. */
 export function ownZone() {

@@ -116,6 +116,6 @@ export class Screen extends Component {
     const who = (/** @type {Schemas["ActView"]} */ { by, api_key: key }) =>
       key ? parts("acts.by.key", { person: named(by), name: asWritten(key) }) : named(by);
     const rows = this.#acts.map((act) => [moment(act.at), who(act), t(`act.${act.kind}`)]);
-    return table({ caption: t("acts"), columns, rows: rows.reverse() });
+    return html`<div class="stacked">${table({ caption: t("acts"), columns, rows: rows.reverse() })}</div>`;
   }
 }

@@ -10,7 +10,7 @@ import { closing, turnoutShare } from "./dashboard/figures.mjs";
 import { wasInvited } from "./dashboard/invitations.mjs";
 import { FromFile } from "./draft/from-file.mjs";
 import { kept } from "./draft/keep.mjs";
-import { hasEverybodyVoted, holdsTheOnlyKey, nextStep, votesIn } from "./next.mjs";
+import { hasEverybodyVoted, holdsTheOnlyKey, isDeleted, nextStep, votesIn } from "./next.mjs";
 import { API_KEYS, ARCHIVE, address, NEW, NEW_MEETING, SUCCESSOR } from "./route.mjs";
 
 const REMIND_WITHIN_MS = 2 * 86_400_000;
@@ -21,9 +21,6 @@ const SECTIONS = {
   planned: ["draft", "frozen", "scheduled", "planned"],
   finished: ["tallied", "cancelled", "ended"],
 };
-
-/** The log forgets nothing: a deleted draft stays in it as cancelled. */
-const isDeleted = ({ status, eid }) => status === "cancelled" && !eid;
 
 export class Screen extends Component {
   /** By their ids. @type {Map<string, any>} */
@@ -100,7 +97,7 @@ export class Screen extends Component {
 /** What the link to an election offers, and whether that waits for the organiser. @returns {[string, boolean]} */
 function task(election, isUninvited) {
   const { status, seat, closes_at: closes, keys_missing: keys } = election;
-  if (status === "tallied") return ["live.results", false];
+  if (status === "tallied" || election.concluded) return ["live.results", false];
   if (seat === "observer" || status === "cancelled") return ["overview.view", false];
   if (status === "draft") return ["overview.continue", false];
   if (election.count_waits_for === "organiser") return ["count.start", true];

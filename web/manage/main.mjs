@@ -11,9 +11,10 @@ import { WelcomeLink } from "./account/welcome.mjs";
 import { outdatedNote } from "./codes/notes.mjs";
 import { Desk } from "./desk.mjs";
 import { forgetAll, stopKeeping } from "./draft/keep.mjs";
-import { nextStep } from "./next.mjs";
+import { meetingScreens, meetingTabs, usualScreen } from "./meeting/tabs.mjs";
+import { needsNoVote, nextStep } from "./next.mjs";
 import { address, CORRECTION, CORRECTION_SCREENS, NEW, readRoute, welcomeIn } from "./route.mjs";
-import { isOver, mayDraft, meetingStages, meetingStep, stages } from "./stages.mjs";
+import { isOver, mayDraft, stages } from "./stages.mjs";
 
 const SCREENS = {
   home: () => import("./home.mjs"),
@@ -37,10 +38,11 @@ const SCREENS = {
   nominations: () => import("./nominations/screen.mjs"),
   proxies: () => import("./roll/proxies.mjs"),
   paper: () => import("./paper/screen.mjs"),
-  results: () => import("./result/results.mjs"),
+  results: () => (needsNoVote(desk.election) ? import("./result/concluding.mjs") : import("./result/results.mjs")),
   copy: () => import("./draft/copy.mjs"),
 };
 const OF_MEETINGS = {
+  prepare: () => import("./meeting/summary.mjs"),
   meeting: () => import("./meeting/about.mjs"),
   agenda: () => import("./meeting/agenda.mjs"),
   invite: () => import("./meeting/invite.mjs"),
@@ -73,13 +75,16 @@ const GUIDES = {
   paper: "/help/guide/organisers#paper-ballots",
   results: "/help/guide/organisers#announce-the-result",
   copy: "/help/guide/organisers#a-second-round-or-a-copy",
-  meeting: "/help/guide/meetings#prepare",
-  agenda: "/help/guide/meetings#prepare",
-  invite: "/help/guide/meetings#prepare",
+  prepare: "/help/guide/meetings#prepare",
+  meeting: "/help/guide/meetings#name-date-and-quorum",
+  agenda: "/help/guide/meetings#the-agenda",
+  invite: "/help/guide/meetings#invitations",
   room: "/help/guide/meetings#in-the-room",
   minutes: "/help/guide/meetings#afterwards",
 };
 
+/** After these refusals, trying again cannot help. */
+const NO_ACCESS = ["NotOrganiser", "NotOnRoll", "MembersOnly", "UnknownElection"];
 /** The screens of a vote that is not saved yet. */
 const OF_NEW_VOTES = ["start", "about", "questions", "summary", "review"];
 /** Earlier addresses, and where they lead now. */
@@ -107,6 +112,7 @@ const page = await openPage({
     "paper",
     "ballot-paper",
     "minutes",
+    "meeting", // It comes before "chair", which words some refusals differently.
     "chair",
     "agenda",
     "members",
@@ -140,6 +146,7 @@ function view() {
   if (!shown) return html`<h1>${t("manage.title")}</h1>${progress({ label: t("manage.loading") })}`;
   if (!desk.election || !api.user) return html`${shown.view()}${desk.meanwhile()}`;
   const screen = html`${outdatedNote(desk, turn)}${shown.view()}${desk.meanwhile()}${desk.isUnsaved ? unsavedNote() : nothing}`;
+  if (desk.election.meeting) return html`<div class="desk meeting-desk">${meetingTabs(desk)}<div>${screen}</div></div>`;
   return shown.isAlone ? screen : html`<div class="desk">${stages(desk)}<div>${screen}</div></div>`;
 }
 
@@ -219,6 +226,7 @@ async function load({ id, screen, part = "" }, isOvertaken) {
   try {
     await Promise.all([desk.open(id, screen === CORRECTION), mayDraft() || readRoles()]);
     if (isOvertaken()) return null;
+    if (desk.election?.seat === null) return { view: noAccess, isAlone: true };
     // A vote that waits is handled on its meeting's agenda.
     if (desk.election?.meeting && !desk.meeting && !desk.election.eid)
       return load({ id: desk.election.meeting, screen: "" }, isOvertaken);
@@ -230,6 +238,7 @@ async function load({ id, screen, part = "" }, isOvertaken) {
     return next;
   } catch (error) {
     if (isSignedOut(error)) return new Entry(desk, "", turn);
+    if (NO_ACCESS.includes(error.refusal)) return { view: noAccess, isAlone: true };
     return {
       view: () => html`<h1>${t("manage.title")}</h1>${notice({ kind: "bad", text: explain(error).text })}${again()}`,
     };
@@ -255,13 +264,14 @@ function found(id, screen, part) {
 }
 
 function foundInMeeting(id, screen) {
-  if (
-    [...meetingStages(desk), ...(desk.meeting ? ["nominations", "proxies", "committee", "tidy"] : [])].includes(screen)
-  )
-    return screen;
-  const next = meetingStep(desk);
-  replaceHash(address(id, next));
-  return next;
+  const next = meetingScreens(desk).includes(screen) ? screen : usualScreen(desk);
+  if (next !== screen) replaceHash(address(id, next));
+  return next === "summary" ? "prepare" : next;
+}
+
+function noAccess() {
+  return html`<h1>${t("manage.title")}</h1>${notice({ text: t("handover.no_access") })}
+    <div class="actions"><a class="button main" href="#">${t("erase.back")}</a></div>`;
 }
 
 function again() {

@@ -20,6 +20,20 @@ export const votesIn = ({ cast, on_paper: onPaper = 0 }) => cast + onPaper;
 /** @param {{status: string, cast: number, roll_size: number}} election */
 export const hasEverybodyVoted = (election) => election.status === "open" && votesIn(election) >= election.roll_size;
 
+/** The log forgets nothing: a deleted draft stays in it as cancelled. @param {import("#api").Schemas["ElectionView"]} election */
+export const isDeleted = ({ status, eid, concluded }) => status === "cancelled" && !eid && !concluded;
+
+/** Whether every position is unopposed or vacant. @param {import("#api").Schemas["ElectionView"]} election */
+export const isAllUnopposed = ({ questions, unopposed, vacancies }) =>
+  !questions.length && Boolean(unopposed?.length || vacancies?.length);
+
+/** Whether it has a result without a vote. That of a meeting's vote is shown with the meeting. */
+export function needsNoVote(election) {
+  const { nominations, meeting } = election;
+  if (meeting || nominations === "pending" || isDeleted(election)) return false;
+  return isAllUnopposed(election);
+}
+
 /** What is missing before a draft can open, first things first. @returns {Step[]} */
 export function missing(election) {
   const count = trusteesWithoutKey(election);
@@ -53,12 +67,13 @@ export function missing(election) {
 /** @returns {Step} */
 export function nextStep(election, moment) {
   const { status, roll_size: roll, keys_missing: keys } = election;
+  if (election.concluded) return { kind: "good", screen: "results", key: "conclude.done" };
   if (election.seat === "observer" && (!election.eid || keys)) {
     return { screen: election.eid ? "results" : "voters", key: "committee.observing" };
   }
   if (election.count_waits_for === "organiser") return { kind: "warn", screen: "results", key: "next.count.organiser" };
   if (election.count_waits_for === "time") {
-    return { screen: "results", key: "next.count.time", values: { time: moment(election.counts_at) } };
+    return { screen: "results", key: "next.count.time", values: { time: moment(election.counts_at, election) } };
   }
   if (election.awaits_paper) return { kind: "warn", screen: "paper", key: "paper.waits" };
   if (keys && holdsTheOnlyKey(election)) return { kind: "warn", screen: "results", key: "own.count.next" };
@@ -66,7 +81,7 @@ export function nextStep(election, moment) {
     case "draft":
       return { kind: "warn", key: "next.open", ...missing(election)[0], screen: "summary" };
     case "scheduled":
-      return { screen: "live", key: "next.scheduled", values: { time: moment(election.opens_at) } };
+      return { screen: "live", key: "next.scheduled", values: { time: moment(election.opens_at, election) } };
     case "open":
       return { screen: "live", key: "next.live", values: { count: votesIn(election), roll } };
     case "tallied":

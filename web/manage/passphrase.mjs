@@ -38,14 +38,18 @@ export class NewPassphrase {
 }
 
 export class LockedFile {
-  passphrase = "";
   /** The text of a copy in this browser. With one, no file is asked for. */
   kept = "";
   /** @type {File | undefined} */
   #picked;
 
-  /** @param {string} id Of the file's field. @param {string} message Its label. Its errors are below that key. */
-  constructor(id, message) {
+  /**
+   * @param {string} id Of the file's field. @param {string} message Its label. Its errors are below that key.
+   * @param {string} [known] The passphrase, if it need not be asked for.
+   */
+  constructor(id, message, known = "") {
+    this.passphrase = known;
+    this.asksPassphrase = !known;
     this.id = id;
     this.message = message;
   }
@@ -57,7 +61,7 @@ export class LockedFile {
     const file = html`<div class="field"><label for=${this.id}>${t(this.message)}</label>
       <input class="input" type="file" id=${this.id} aria-describedby=${error ? "file-error" : nothing} @change=${pick} />
       ${error ? html`<p class="error" id="file-error">${error}</p>` : nothing}</div>`;
-    return html`${this.kept ? nothing : file} ${secretField(work, this, "passphrase", "current-password")}`;
+    return html`${this.kept ? nothing : file} ${this.asksPassphrase ? secretField(work, this, "passphrase", "current-password") : nothing}`;
   }
 
   /**
@@ -68,6 +72,8 @@ export class LockedFile {
     const text = this.kept || (await this.#picked?.text());
     if (text === undefined) throw new Stopped(t("codes.file.none"), this.id);
     return read(text, this.passphrase).catch((error) => {
+      if (error.reason === "passphrase" && !this.asksPassphrase)
+        throw new Stopped(t(`${this.message}.another`), this.id);
       if (error.reason === "passphrase") throw new Stopped(t("codes.file.passphrase"), "passphrase");
       throw error.reason ? new Stopped(t(`${this.message}.${error.reason}`), this.id) : error;
     });

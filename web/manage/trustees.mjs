@@ -104,7 +104,7 @@ export class Screen extends Component {
       ${count ? this.#threshold() : nothing} ${count && this.#isEditable ? this.#advice() : nothing}
       ${trusteeKeys.waiting(election)} ${this.#reminder()} ${this.#isDraft ? trusteeKeys.comparison(election) : nothing}
       ${this.#isEditable && count < MAX_TRUSTEES && (meeting || !isNamed(election)) ? this.#invitation() : nothing}
-      ${this.#isDraft && !meeting ? electionNamingField(this.desk) : nothing} ${this.desk.problems()}
+      ${this.#isDraft ? electionNamingField(this.desk) : nothing} ${this.desk.problems()}
       ${this.#isDraft ? html`<div class="actions">${mayBeAlone ? alone : nothing} ${this.#onward("plain")}</div>` : nothing}
     `;
   }
@@ -200,8 +200,7 @@ export class Screen extends Component {
   /** @param {"main" | "plain"} kind */
   #onward(kind) {
     const { desk } = this;
-    const onClick = async () =>
-      (await desk.try(() => this.#settleScheme())) && desk.go(desk.meeting ? "agenda" : "summary");
+    const onClick = async () => (await desk.try(() => this.#settleScheme())) && desk.go("summary");
     return button(t(this.#list.invited.length ? "onward" : "trustees.skip"), { kind, busy: desk.busy, onClick });
   }
 

@@ -1,7 +1,7 @@
 // @ts-check
 // What a screen reader says in a meeting without being asked. Each topic keeps its place, so only what changed is read.
 
-import { statementsOf } from "../lib/statements/index.mjs";
+import { positionsOf, statementsOf } from "../lib/statements/index.mjs";
 import { headline } from "../lib/statements/model.mjs";
 import { textOf } from "../ui/charts/wording.mjs";
 import { t } from "../ui/i18n.mjs";
@@ -20,7 +20,10 @@ export function voteAnnouncement(vote, questions) {
   if (vote.status === "open") return `${vote.title}: ${t("meeting.open")}`;
   if (vote.status !== "tallied" || vote.annulled || !questions) return `${vote.title}: ${progressOf(vote, null)}`;
   const record = recordOf(questions, vote);
-  return questions.map(({ text }, number) => `${text} ${textOf(headline(statementsOf(record, number)))} `);
+  return [
+    ...questions.map(({ text }, number) => `${text} ${textOf(headline(statementsOf(record, number)))} `),
+    ...positionsOf(record).map(({ position, statements }) => `${position} ${textOf(headline(statements))} `),
+  ];
 }
 
 /** @param {{id?: string | null, title?: string} | undefined} debate */

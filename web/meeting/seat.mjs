@@ -123,8 +123,12 @@ export class Seat extends Work {
     this.known.meeting ??= status;
     this.attachments = list.attachments;
     const named = titles ?? votes.filter(({ eid }) => eid);
+    const repeats = new Map(agenda?.items.map((item) => [item.id, item.repeats]));
     /** @type {[string, Vote][]} */
-    const opened = named.map(({ id, title, scheme }) => [id, this.held.get(id) ?? { id, title, scheme }]);
+    const opened = named.map(({ id, title, scheme }) => [
+      id,
+      this.held.get(id) ?? { id, title, scheme, repeats: repeats.get(id) },
+    ]);
     this.held = new Map([...opened, ...this.held]);
   }
 
@@ -283,10 +287,10 @@ export class Seat extends Work {
 
   /** Fetches the verdict of an earlier vote, which may have been annulled since. @param {string} id */
   async recall(id) {
-    const { scheme } = /** @type {Required<Vote>} */ (this.held.get(id));
+    const { scheme, repeats } = /** @type {Required<Vote>} */ (this.held.get(id));
     await this.try(async () => {
       const results = await api.get(`/api/elections/${id}/results`);
-      this.held.set(id, { ...results, id, scheme, counts: results.tally?.questions });
+      this.held.set(id, { ...results, id, scheme, repeats, counts: results.tally?.questions });
     });
   }
 

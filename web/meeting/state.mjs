@@ -4,7 +4,7 @@ import { annulment } from "../lib/statements/index.mjs";
 import { textOf } from "../ui/charts/wording.mjs";
 import { notice } from "../ui/components.mjs";
 import { moment, t } from "../ui/i18n.mjs";
-import { nothing } from "../ui/page.mjs";
+import { html, nothing } from "../ui/page.mjs";
 
 /** "planned", "running", "adjourned" or "ended". @param {any} meeting Its status. */
 export const phaseOf = (meeting) => (meeting?.adjourned_at ? "adjourned" : meeting?.state);
@@ -13,7 +13,8 @@ export const phaseOf = (meeting) => (meeting?.adjourned_at ? "adjourned" : meeti
 export function stateNotice(meeting) {
   const [state, opens] = [phaseOf(meeting), meeting?.opens_at];
   if (!meeting || state === "running") return nothing;
-  return notice({ title: t(`meeting.${state}`), text: state === "planned" && opens ? moment(opens) : "" });
+  const beforehand = html`${opens ? html`${moment(opens, meeting)}<br />` : nothing}${t("meeting.planned.text")}`;
+  return notice({ title: t(`meeting.${state}`), text: state === "planned" ? beforehand : "" });
 }
 
 /** Whether a vote's ballots count for nothing, so that "recorded" would mislead. @param {any} vote Its event. */

@@ -1,6 +1,6 @@
 // What came out of a meeting's vote, as a node says.
 
-import { resultCard, storiesOf } from "../ui/charts/card.mjs";
+import { verdictsView } from "../ui/charts/verdicts.mjs";
 
 /**
  * The record of a result, from the event of its vote.
@@ -14,5 +14,4 @@ export const recordOf = (questions, vote) => ({
   in_meeting: true,
 });
 
-/** For each question the verdict, then the bars. */
-export const verdictView = (questions, vote) => storiesOf(recordOf(questions, vote)).map((story) => resultCard(story));
+export const verdictView = (questions, vote) => verdictsView(recordOf(questions, vote));

@@ -5,9 +5,10 @@ import { attachmentList } from "../ui/attachments.mjs";
 import { ask, asWritten, button, dialog, notice } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { nameOf, SCREENS, voteOf } from "../vote/protocol.mjs";
+import { codeEnding, nameOf, SCREENS, voteOf } from "../vote/protocol.mjs";
 import { way } from "../vote/screens.mjs";
 import { debateView } from "./debate.mjs";
+import { inNumberedOrder } from "./order.mjs";
 import { isVoid, phaseOf, progressOf, stateNotice } from "./state.mjs";
 import { verdictView } from "./verdict.mjs";
 
@@ -52,9 +53,29 @@ function ballot(slip) {
     <p>${t("vote.sending.text")}</p>`;
   return html`
     ${saysWhose ? html`<p class="member whose" role="status"><strong>${whose(slip)}</strong><bdi>${place}</bdi></p>` : nothing}
-    ${screen === "review" ? instructions : nothing}
+    ${round.seat.letter?.code ? html`<p class="code-ending">${codeEnding(round.seat.letter)}</p>` : nothing}
+    ${screen === "sending" ? nothing : background(round.vote)} ${screen === "review" ? instructions : nothing}
     <div>${screen === "sending" ? sending : SCREENS[screen](slip, { stays: true })}</div>
     ${screen === "choose" ? html`<div class="below">${instructions}</div>` : nothing}`;
+}
+
+/** What a ballot's own words do not say. @param {any} vote Its event. */
+const background = ({ repeats, motion }) =>
+  html`${repeats ? html`<p><span class="tag">${t("meeting.repeat")}</span></p>` : nothing}${amendment(motion)}`;
+
+/** @param {string | undefined} title That of its motion. */
+const amendment = (title) =>
+  title ? html`<p class="soft amends">${parts("meeting.amends", { title: asWritten(title) })}</p>` : nothing;
+
+/**
+ * Tells a vote from its repeat, which has the same title.
+ * @typedef {{id: string, repeats?: string | null}} Attempt
+ * @param {Attempt} vote @param {Attempt[]} all
+ */
+function attemptTag({ id, repeats }, all) {
+  const isReplaced = all.some((other) => other.repeats === id);
+  if (!isReplaced && !repeats) return nothing;
+  return html` <span class="tag">${t(isReplaced ? "meeting.replaced" : "meeting.repeat")}</span>`;
 }
 
 /** One step for a holder who votes alike for everybody. @param {Round} round */
@@ -71,9 +92,13 @@ function agenda(seat) {
     seat.isAgendaShown = target.open;
     if (target.open) seat.catchUp();
   };
+  const line = (
+    item,
+  ) => html`<li>${item.number ? `${item.number}. ` : nothing}${asWritten(item.title)}${attemptTag(item, items)}
+    ${amendment(items.find(({ id }) => id === item.amends)?.title)}</li>`;
   return html`<details .open=${seat.isAgendaShown} @toggle=${onToggle}>
     <summary>${t("meeting.agenda")}</summary>${place ? html`<p>${asWritten(place)}</p>` : nothing}
-    ${items.length ? html`<ol>${items.map(({ title }) => html`<li>${asWritten(title)}</li>`)}</ol>` : html`<p>–</p>`}</details>`;
+    ${items.length ? html`<ul class="items">${inNumberedOrder(items).map(line)}</ul>` : html`<p>–</p>`}</details>`;
 }
 
 /** The other ballots of this login: what became of them, or the way there. @param {Round} round */
@@ -173,7 +198,8 @@ function withHolder(seat, member) {
 /** @param {Seat} seat @param {any} vote */
 function outcome(seat, vote) {
   if (vote.status !== "tallied") return vote.status ? html`<p>${progressOf(vote, null)}</p>` : nothing;
-  const check = html`<a href="/e/#${vote.id}" target="_blank">${t("meeting.check")}</a>`;
+  // A new tab would not have the member's login.
+  const check = html`<a href="/e/#${vote.id}">${t("meeting.check")}</a>`;
   const names = seat.namesIn(vote);
   return html`${verdictView(vote.questions, vote)}${names}${isSingleFile ? nothing : html`<p class="small">${check}</p>`}`;
 }
@@ -198,10 +224,7 @@ function attendance(seat) {
   const { members, present } = seat;
   const line = (member) => {
     const [name, isHere] = [nameOf({ shown: { voters: members } }, member), present[member.id]];
-    // With codes alone no server knows the name. The last four characters are checks, and no part of the secret.
-    const ending =
-      member.id === seat.letter?.voter && parts("meeting.code", { end: asWritten(seat.letter.code.slice(-4)) });
-    const who = name ? asWritten(name) : ending;
+    const who = name ? asWritten(name) : member.id === seat.letter?.voter && codeEnding(seat.letter);
     const change = button(t(isHere ? "meeting.leave" : "meeting.arrive"), {
       ...{ kind: isHere || members.length > 1 ? "plain" : "main", busy: seat.busy },
       onClick: () => seat.attend(member.id, !isHere),
@@ -234,8 +257,9 @@ function leaving(seat, member) {
 
 /** @param {Seat} seat */
 function earlier(seat) {
-  const votes = [...seat.held.values()].filter(({ id }) => id !== seat.round?.id);
+  const held = [...seat.held.values()];
+  const votes = held.filter(({ id }) => id !== seat.round?.id);
   const one = (vote) => html`<details @toggle=${({ target }) => target.open && seat.recall(vote.id)}>
-    <summary><bdi>${vote.title}</bdi></summary>${outcome(seat, vote)}</details>`;
+    <summary><bdi>${vote.title}</bdi>${attemptTag(vote, held)}</summary>${outcome(seat, vote)}</details>`;
   return votes.length ? html`<h2>${t("meeting.earlier")}</h2>${votes.map(one)}` : nothing;
 }

@@ -110,7 +110,7 @@ function view() {
 function about(shown) {
   const { period, opens_at: opens, closes_at: closes, instructions, status, supporters, unopposed } = shown;
   if (!closes) return notice({ text: t("nominate.period.unset") });
-  const time = moment(period === "scheduled" ? opens : closes);
+  const time = moment(period === "scheduled" ? opens : closes, shown);
   const state = t(`nominate.period.${period}`, { time });
   const rules = [supporters ? t("nominate.needed", { number: supporters }) : "", t(`nominate.unopposed.${unopposed}`)];
   return html`

@@ -79,9 +79,13 @@ export class Member extends Work {
   view() {
     const { list } = this;
     if (!list) return this.#members.length ? this.#whose() : nothing;
+    // Whoever follows a nominee's link sees that nomination first.
+    const linked = list.nominations.find(({ id }) => id === this.shared)?.position;
+    const { order } = list.call;
+    const numbers = [...order.filter((number) => number === linked), ...order.filter((number) => number !== linked)];
     return html`
       ${this.#done ? notice({ kind: "good", text: this.#done }) : nothing} ${this.problems()}
-      ${list.call.order.map((number) => this.#position(list, list.call.positions[number], number))}
+      ${numbers.map((number) => this.#position(list, list.call.positions[number], number))}
     `;
   }
 

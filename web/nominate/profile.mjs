@@ -34,15 +34,27 @@ export const profileOf = ({ details: asked = [] }, { name = "", statement = "", 
  * @param {Schemas["Detail"]} detail @param {number} at @param {Record<string, string>} answers
  * @param {(change: Pick<Profile, "details">) => void} onType @param {Nomination[]} [others]
  */
-export function detailField({ label, at_least: isTick, sitting = [] }, at, answers, onType, others = []) {
+function detailField({ label, at_least: isTick, sitting = [] }, at, answers, onType, others = []) {
   const [name, value] = [`detail-${at}`, answers[label]];
   const onInput = (/** @type {string} */ typed) => onType({ details: { ...answers, [label]: typed } });
   const onChange = (/** @type {boolean} */ isTicked) => onInput(isTicked ? "yes" : "");
-  if (isTick)
-    return html`<div class="field">${choice({ name, value: "yes", label, type: "checkbox", checked: Boolean(value), onChange })}</div>`;
+  if (isTick) return choice({ name, value: "yes", label, type: "checkbox", checked: Boolean(value), onChange });
   const earlier = new Set([...sitting, ...others.map((other) => (other.confirmed_details ?? other.details)[label])]);
   return html`${field({ name, label, hint: t("nominate.detail.hint"), value, maxlength: MAX_DETAIL, list: `${name}-earlier`, onInput })}
     <datalist id="${name}-earlier">${[...earlier].filter(Boolean).map((answer) => html`<option value=${answer}></option>`)}</datalist>`;
+}
+
+/**
+ * The details that are typed, and then one question with a box for each kind of reserved seat.
+ * @param {Schemas["Detail"][]} details @param {Record<string, string>} answers
+ * @param {(change: Pick<Profile, "details">) => void} onType @param {Nomination[]} others
+ */
+export function detailFields(details, answers, onType, others) {
+  const fields = details.map((detail, at) => detailField(detail, at, answers, onType, others));
+  const boxes = fields.filter((_, at) => details[at].at_least);
+  const reserved = html`<fieldset class="field"><legend>${t("nominate.reserved")}</legend>
+    <p class="hint">${t("nominate.reserved.hint")}</p>${boxes}</fieldset>`;
+  return html`${fields.filter((_, at) => !details[at].at_least)} ${boxes.length ? reserved : nothing}`;
 }
 
 /**
@@ -59,7 +71,7 @@ export function profileFields({ details = [] }, profile, onType, work, others = 
       error: work.errorAt("name"),
       onInput: (typed) => onType({ name: typed }),
     })}
-    ${details.map((detail, at) => detailField(detail, at, profile.details, onType, others))}
+    ${detailFields(details, profile.details, onType, others)}
     ${field({
       name: "statement",
       label: t("nominate.statement"),
@@ -103,5 +115,7 @@ export function stateKey(nomination, { call }) {
   if (nomination.elected) return "nominate.state.elected";
   if (nomination.left_office) return "nominate.state.left";
   if (!seeksSupport(nomination, call.supporters)) return `nominate.state.${nomination.state}`;
-  return call.period === "closed" ? "nominate.state.short" : "nominate.state.seeking";
+  if (call.period !== "closed") return "nominate.state.seeking";
+  // Only the nominee and the committee know the number of supporters.
+  return nomination.supporter_count === null ? "nominate.state.consented" : "nominate.state.short";
 }

@@ -92,7 +92,7 @@
  * @property {(state: AuditState, election: Election, run: Run, tell: (done: number) => void) =>
  *   Promise<CountDocument | null>} recount Opens the ballots and counts them with `countVotes`. Null if it is too early.
  * @property {(step: Step<"ElectionGivenUp">) => unknown} [requireUncountable] A rule. Without it, nothing is given up.
- * @property {(election: Election) => void} [forgetBallots] Frees what only `recount` needs of an election that is over.
+ * @property {(election: Election) => void} [forgetBallots] Frees the ballots of an election that is over and not checked.
  * @property {(election: Election) => number} [unused] How many who began to vote have shown that they cast nothing.
  * @property {(election: Election, node: number) => boolean} [awaits] Whether a node has yet to attest the ballots.
  * @property {(election: Election) => {index: number, kind: string, author: number, fault: string}[]} [rejectedSteps]

@@ -4,7 +4,7 @@ import { traitsOf } from "../lib/counting/traits.mjs";
 import { verdictStatement } from "../lib/statements/decision.mjs";
 import { positionsOf } from "../lib/statements/index.mjs";
 import { only, without } from "../lib/statements/model.mjs";
-import { tamed } from "../lib/statements/names.mjs";
+import { forUnit, tamed } from "../lib/statements/names.mjs";
 import { votesPicture } from "./charts/bars.mjs";
 import { resultCard, storiesOf, verdictOf } from "./charts/card.mjs";
 import { resultImage, savePicture } from "./charts/image.mjs";
@@ -40,7 +40,9 @@ export function resultView(results, { servers, actions } = {}) {
 
 /**
  * Every decision in a row, with all that it would be misleading without.
- * @param {import("./charts/story.mjs").Story[]} stories @param {ReturnType<typeof positionsOf>} unopposed
+ * The rows are sorted by `place`, where they have one. An `action` stands below its position's verdict.
+ * @param {(import("./charts/story.mjs").Story & {place?: number})[]} stories
+ * @param {(ReturnType<typeof positionsOf>[number] & {place?: number, action?: unknown})[]} unopposed
  * @param {unknown[]} cards For each story, what its row shows on request.
  */
 export function summary(stories, unopposed = [], cards = []) {
@@ -59,17 +61,23 @@ export function summary(stories, unopposed = [], cards = []) {
     position,
     decision,
     statements,
+    action = nothing,
   }) => html`<div data-verdict=${stories[0]?.annulled ? "annulled" : decision.verdict}>
     <dt>${asWritten(position)}</dt>
     <dd><strong>${viewOf(...only(statements, "verdict"))}</strong></dd>
     ${without(statements, "verdict").map((statement) => html`<dd class="soft">${viewOf(statement)}</dd>`)}
+    ${action === nothing ? nothing : html`<dd>${action}</dd>`}
   </div>`;
+  const rows = [
+    ...stories.map((story, at) => ({ place: story.place ?? 0, view: line(story, at) })),
+    ...unopposed.map((position) => ({ place: position.place ?? 0, view: withoutVote(position) })),
+  ].sort((first, second) => first.place - second.place);
   const notices = [
     ...new Set(stories.flatMap(({ statements }) => only(statements, "notice")).map((statement) => textOf(statement))),
   ];
   return html`<section class="decisions card">
     <h2>${t("decision.title")}</h2>
-    <dl class=${cards.length ? "has-figures" : ""}>${stories.map(line)}${unopposed.map(withoutVote)}</dl>
+    <dl class=${cards.length ? "has-figures" : ""}>${rows.map(({ view }) => view)}</dl>
     ${notices.map((text) => html`<p class="corrects lines">${text}</p>`)}
   </section>`;
 }
@@ -104,7 +112,7 @@ function roundByRound(story) {
   const one = (round) => html`
     <li>
       <h4>${t("charts.round", { round: round.round })}</h4>
-      <p>${viewOf(...stageCaption(story.question, round))}</p>
+      <p>${viewOf(...stageCaption(story.question, round, story.hasShares))}</p>
       ${votesPicture(round)}
     </li>
   `;
@@ -112,15 +120,11 @@ function roundByRound(story) {
 }
 
 const figures = (story, drawing) =>
-  html`<details class="figures"><summary>${t("charts.figures")}</summary>${story.counts.map(figureTables)} ${supersededCount(story)}
+  html`<details class="figures"><summary>${t("charts.figures")}</summary>${allCounts(story).map(figureTables)}
     ${only(story.statements, "trust").map((statement) => html`<p class="soft small">${viewOf(statement)}</p>`)} ${drawing}</details>`;
 
-/** The signed count of this election, if it is not among those that decided. */
-function supersededCount(story) {
-  return story.counts.some(({ isSigned }) => isSigned)
-    ? nothing
-    : figureTables({ ...story, label: t("decision.earlier_count") });
-}
+/** A count that gave the seats comes first. */
+const allCounts = (story) => (story.isSuperseded ? [...story.further, story] : [story, ...story.further]);
 
 /** Every figure in tables: to read, to print, to copy. @param {import("./charts/story.mjs").Story} story */
 function figureTables(story) {
@@ -134,7 +138,7 @@ function figureTables(story) {
   const rows = story.order.map((option) => [asWritten(story.names[option]), ...cells(option)]);
   return [
     table({ caption, columns: columns(labels), rows: [...rows, ...more] }),
-    written?.listed.length ? writtenNames(written) : nothing,
+    written?.listed.length ? writtenNames(written, story.hasShares) : nothing,
   ];
 }
 
@@ -151,8 +155,8 @@ const byGrade = ({ question, result }) => ({
 });
 
 /** @returns {Figures} */
-const byPair = ({ result, order, names }) => ({
-  caption: t("charts.pairs"),
+const byPair = ({ result, order, names, label = "", hasShares = false }) => ({
+  caption: [label, t(forUnit("charts.pairs", hasShares))].filter(Boolean).join(" · "),
   labels: order.map((option) => names[option]),
   cells: (option) => order.map((other) => (other === option ? "–" : show(result.pairwise[option][other]))),
 });
@@ -175,10 +179,14 @@ function byRound({ result, rounds, hasShares = false }) {
   };
 }
 
-function writtenNames({ listed, more }) {
+function writtenNames({ listed, more }, hasShares) {
   const rows = listed.map(({ name, votes }) => [asWritten(tamed(name)), show(votes)]);
   const rest = more ? [[t("charts.other"), show(more)]] : [];
-  return table({ caption: t("charts.written"), columns: columns([t("charts.votes")]), rows: [...rows, ...rest] });
+  return table({
+    caption: t("charts.written"),
+    columns: columns([t(hasShares ? "charts.shares" : "charts.votes")]),
+    rows: [...rows, ...rest],
+  });
 }
 
 /**

@@ -16,15 +16,18 @@ export function saveFile(name, content, type = "application/json") {
 let picker = null;
 
 /**
- * The text of the file that the reader picks; it never comes back when they pick none. Call it within a tap, before any
- * `await`: later, Safari opens nothing. @returns {Promise<string>}
+ * The file that the reader picks; it never comes back when they pick none. Call it within a tap, before any
+ * `await`: later, Safari opens nothing. @returns {Promise<File>}
  */
-export function pickFile() {
+export function chooseFile() {
   picker?.remove();
   const input = Object.assign(document.createElement("input"), { type: "file", hidden: true });
   picker = document.body.appendChild(input);
   return new Promise((resolve) => {
-    input.addEventListener("change", () => input.files.length && resolve(input.files[0].text()));
+    input.addEventListener("change", () => input.files.length && resolve(input.files[0]));
     input.click();
   });
 }
+
+/** The text of the file that is chosen. @returns {Promise<string>} */
+export const pickFile = async () => (await chooseFile()).text();

@@ -120,15 +120,35 @@ function worth(point) {
   return (point - first) % 10;
 }
 
-/** "Friday, 18 June, 18:00", as the reader's clock has it. `time` is what the API says. */
-export function moment(time) {
+/**
+ * "Friday, 18 June, 18:00", as the reader's clock has it. `time` is what the API says.
+ * @param {any} time
+ * @param {{time_zone?: string | null}} [election] The reader's zone is named unless this election's clocks agree with it.
+ */
+export function moment(time, election) {
   const date = new Date(time);
-  const year = date.getFullYear() === new Date().getFullYear() ? undefined : "numeric";
   const written = date.toLocaleString(locale(), {
-    ...{ weekday: "long", day: "numeric", month: "long", year },
-    ...{ hour: "numeric", minute: "2-digit" },
+    weekday: "long",
+    day: "numeric",
+    month: "long",
+    year: date.getFullYear() === new Date().getFullYear() ? undefined : "numeric",
+    hour: "numeric",
+    minute: "2-digit",
+    timeZoneName: election && !isReadersTime(date, election.time_zone) ? "long" : undefined,
   });
   return language === "fr" ? written.replace(/ 1 (?=\p{L}{3})/u, " 1er ") : written;
+}
+
+/** Whether a zone has the reader's time on that date. It is a name, an offset, null for UTC, or undefined if not known. */
+function isReadersTime(date, zone) {
+  if (zone === undefined) return false;
+  // Older browsers take no offset as a zone.
+  if (/^[+-]/.test(zone)) return Date.parse(`1970-01-01T00:00${zone}`) === date.getTimezoneOffset() * 60_000;
+  try {
+    return date.toLocaleString("en", { timeZone: zone || "UTC" }) === date.toLocaleString("en");
+  } catch {
+    return false; // The zone is newer than this browser.
+  }
 }
 
 /** Speaks it now and on the next visit. */

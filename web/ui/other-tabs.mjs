@@ -3,16 +3,10 @@
 
 import { logins } from "./api.mjs";
 
-const ANSWER_MS = { missing: 150, old: 600 };
+const ANSWER_MS = 150;
 
-/**
- * Gives other tabs a moment to offer their login. One that is due for renewal waits longer: if another tab has renewed
- * it already, using it again would end it.
- * @param {() => void} onChange
- */
+/** Gives other tabs a moment to offer their login. @param {() => void} onChange */
 export async function joinOtherTabs(onChange) {
   logins.share(onChange);
-  const login = logins.load();
-  if (login && login.until > Date.now()) return;
-  await new Promise((done) => setTimeout(done, login ? ANSWER_MS.old : ANSWER_MS.missing));
+  if (!logins.load()) await new Promise((done) => setTimeout(done, ANSWER_MS));
 }

@@ -1,6 +1,6 @@
 // The rules of a question as voters, minutes and the console say them.
 
-import { conditionsOf, listsConditions } from "../lib/counting/conditions.mjs";
+import { blankMeansAbstain, conditionsOf, listsConditions } from "../lib/counting/conditions.mjs";
 import { traitsOf } from "../lib/counting/traits.mjs";
 import { has, locale, t } from "./i18n.mjs";
 
@@ -55,9 +55,15 @@ export function majoritySentence({ method, rules = {} }, inMeeting = false) {
 /** "" where a motion goes by shares, as usual. @param {{count_by?: string}} [rules] */
 export const countedBy = ({ count_by: by = "weight" } = {}) => (by === "weight" ? "" : t(`motion.count_by.${by}`));
 
-/** What it takes to win or to be carried, beside what the method says. @param {any} question */
-export function conditions(question, inMeeting = false) {
+/**
+ * What it takes to win or to be carried, beside what the method says. That the most votes win goes without saying,
+ * unless the rules of further rounds follow or the reader wants it `inFull`.
+ * @param {any} question
+ */
+export function conditions(question, inMeeting = false, { inFull = false } = {}) {
   const { method, rules = {} } = question;
+  const { ticks, sums } = traitsOf(method);
+  const mostVotes = ticks && sums && (inFull || rules.further_rounds?.length > 0) && t("rule.most");
   const { ties, quorum, quorum_by: by = "heads" } = rules;
   const majority = majoritySentence({ method, rules }, inMeeting);
   const isOfMembers = rules.quorum_of === "members" && typeof quorum === "string";
@@ -66,7 +72,7 @@ export function conditions(question, inMeeting = false) {
   const inTie = ties && ties !== "lot" && t(ties === "open" ? "rule.ties" : "rule.ties.decide");
   const sentences = [
     ...countingSentences(question),
-    majority,
+    majority || mostVotes,
     countedBy(rules),
     least,
     ...thresholdSentences(rules, inMeeting),
@@ -166,4 +172,10 @@ export function worded(question) {
     return { ...question, options: options.map((name) => t(`answer.${name}`)) };
   if (rules?.none_of_these === undefined) return question;
   return { ...question, options: options.map((name, at) => (at === rules.none_of_these ? noneLabel(question) : name)) };
+}
+
+/** The answers that the ballot offers. @param {import("#api").Schemas["Question"]} question @returns {string[]} */
+export function answersTo(question) {
+  const { options } = worded(question);
+  return blankMeansAbstain(question) ? [...options, t("answer.Abstain")] : options;
 }

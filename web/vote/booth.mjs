@@ -122,6 +122,7 @@ export class Booth extends Paper {
     if (!isApart && isFree && !(await device.load(name))) await device.save(name, { voter });
     this.#memberStore = !isApart && (await device.load(name))?.voter === voter ? device : part;
     if (wasOwn) this.store = this.#own;
+    if (this.#memberStore === device) noteStranger(this.id, false);
   }
 
   /** The first screen, once the page has looked at the election. */
@@ -137,7 +138,8 @@ export class Booth extends Paper {
     if (api.link && !api.user) this.problem = t("error.offline"); // A reload tries the link again.
     if (api.link && api.user) await this.#findStoreOf(api.user.id);
     // A link that did not sign in may be another member's than the one whose vote this device keeps.
-    const isUnknown = api.hasLinkEnded || (api.link && !api.user);
+    if (api.hasLinkEnded) noteStranger(this.id, true);
+    const isUnknown = api.link ? !api.user : api.hasLinkEnded || hasStranger(this.id);
     const secrets = isUnknown ? undefined : await this.#kept();
     if (secrets?.body && !this.#awaitsLogin(secrets)) return this.#finish(secrets);
     if (this.shown && !this.#isDue && !secrets?.body) return this.show("stopped");
@@ -499,5 +501,23 @@ export class Booth extends Paper {
     if (!isOpen || !["choose", "review"].includes(state?.screen)) return;
     this.screen = state.screen;
     this.page.turn();
+  }
+}
+
+/** The tab remembers that somebody came with a dead link, because the link itself is gone after a reload. */
+function noteStranger(election, isThere) {
+  try {
+    if (isThere) sessionStorage.setItem(`stranger:${election}`, "1");
+    else sessionStorage.removeItem(`stranger:${election}`);
+  } catch {
+    // A browser that stores nothing has nobody's receipt either.
+  }
+}
+
+function hasStranger(election) {
+  try {
+    return sessionStorage.getItem(`stranger:${election}`) !== null;
+  } catch {
+    return false;
   }
 }

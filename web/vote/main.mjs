@@ -92,10 +92,10 @@ function view() {
   return html`${proxyRequests()} ${shown} ${isDone ? dialogs() : ownProxies()}`;
 }
 
-/** A link asks nobody who they are, so its ballot says whose it is: the link may have been forwarded. */
+/** A link or a letter asks nobody who they are, so its ballot says whose it is: it may have reached somebody else. */
 function namesVoter() {
   if (booth.member) return booth.screen !== "welcome";
-  return Boolean(api.link) && booth.isMarking;
+  return Boolean(api.link || booth.letter) && booth.isMarking;
 }
 
 /** Other members may wait for an answer, also of somebody who has voted. */

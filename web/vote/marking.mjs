@@ -2,10 +2,9 @@
 
 import { traitsOf } from "../lib/counting/traits.mjs";
 import { isNamed, schemeOf } from "../lib/scheme/name.mjs";
-import { api } from "../ui/api.mjs";
 import { attachmentList } from "../ui/attachments.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
-import { locale, t } from "../ui/i18n.mjs";
+import { has, locale, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { worded } from "../ui/rules.mjs";
 import { prose } from "../ui/text.mjs";
@@ -21,19 +20,29 @@ const isOwnTitle = ({ title, questions }) => questions.length === 1 && questions
 /** @typedef {import("./booth.mjs").Booth} Booth */
 /** @typedef {import("./paper.mjs").Paper} Paper */
 
-/** The same for one voter on every device. */
-const whose = (booth) => `${booth.id} ${booth.member || api.user?.id}`;
+/** A message, or its variant for the way in which voters sign in. */
+const keyFor = (key, { way: signIn = "mail" }) => (has(`${key}.${signIn}`) ? `${key}.${signIn}` : key);
 
-/** A named vote says so before anything else. @param {{scheme?: string}} definition */
+/** A named vote says so before anything else. @param {{scheme?: string, way?: string}} definition */
 export const namedNotice = (definition) =>
-  isNamed(definition) ? notice({ kind: "warn", title: t("vote.named"), text: t("vote.named.text") }) : nothing;
+  isNamed(definition)
+    ? notice({ kind: "warn", title: t("vote.named"), text: t(keyFor("vote.named.text", definition)) })
+    : nothing;
+
+/** In a meeting the answers must be in sight at once, so only the review explains it. @param {{scheme?: string}} definition */
+const namedTag = (definition) =>
+  isNamed(definition) ? html`<p><span class="tag warn">${t("vote.named")}</span></p>` : nothing;
 
 /** @param {Paper} booth */
 function choose(booth) {
   const { description, attachments } = booth.definition;
   const ask = (question, number) =>
     questionView({
-      ...{ question, number, marks: booth.marks[number], error: booth.errors[number], whose: whose(booth) },
+      question,
+      number,
+      marks: booth.marks[number],
+      error: booth.errors[number],
+      seed: booth.orderSeed,
       withdrawn: booth.withdrawnFrom(number),
       statements: booth.corrected?.statements?.[number],
       inMeeting: Boolean(booth.definition.meeting),
@@ -41,7 +50,7 @@ function choose(booth) {
       onWrite: (name) => booth.write(number, name),
     });
   return html`
-    ${way(0)} ${namedNotice(booth.definition)}
+    ${way(0)} ${booth.definition.meeting ? namedTag(booth.definition) : namedNotice(booth.definition)}
     <h1 class=${booth.asked.length && isOwnTitle(booth.definition) ? "unseen" : ""}><bdi>${booth.definition.title}</bdi></h1>
     ${description ? html`<div class="intro">${prose(description)}</div>` : nothing}
     ${attachmentList(booth.page, booth.id, attachments)}
@@ -66,6 +75,10 @@ const each = ({ asked, definition }, view) => asked.map((number) => view(definit
 /** The member as the nodes show them, with the reason if their vote hides among too few. @param {Paper} booth */
 const electorOf = ({ shown, member }) => shown?.voters?.find(({ id }) => !member || id === member) ?? {};
 
+/** The message that says why a vote hides among too few. */
+const exposureKey = ({ exposure, alike }) =>
+  `vote.exposed.${{ turnout: "all", class: alike < 2 ? "alone" : "few" }[exposure] ?? "others"}`;
+
 /** For each member and warning, the vote in which it was first shown. @type {Map<string, string>} */
 const firstWarnedIn = new Map();
 
@@ -75,10 +88,10 @@ const firstWarnedIn = new Map();
  */
 function franchise(booth) {
   const { id: vote, member, definition } = booth;
-  const { weight = 1, alike, exposure } = electorOf(booth);
+  const { weight = 1, exposure } = electorOf(booth);
   const weighs = weight === 1 ? nothing : html`<p>${t("vote.weight", { weight })}</p>`;
   if (!exposure || isNamed(definition)) return weighs;
-  const reason = `vote.exposed.${{ turnout: "all", class: alike < 2 ? "alone" : "few" }[exposure] ?? "others"}`;
+  const reason = exposureKey(electorOf(booth));
   const warning = `${member} ${reason}`;
   if (!firstWarnedIn.has(warning)) firstWarnedIn.set(warning, vote);
   return firstWarnedIn.get(warning) === vote
@@ -100,7 +113,7 @@ function review(booth, { stays = !booth.canHandOver }) {
   const asked = (question, number) => html`
     <section class="answer">
       <h2><bdi>${question.text}</bdi></h2>
-      ${answer(question, booth.marks[number], whose(booth), booth.withdrawnFrom(number))}
+      ${answer(question, booth.marks[number], booth.orderSeed, booth.withdrawnFrom(number))}
       <button type="button" class="button" aria-label=${t("vote.change.of", { question: question.text })}
         @click=${() => booth.change(number)}>${t("vote.change")}</button>
     </section>
@@ -111,7 +124,9 @@ function review(booth, { stays = !booth.canHandOver }) {
     ${organisersNotice(booth)}
     <div class="card">${each(booth, asked)}</div>
     ${booth.store.lasts ? nothing : volatile(booth, stays)} ${wrong(booth.problem)}
-    ${isNamed(booth.definition) ? namedNotice(booth.definition) : whoCouldLearn(booth)}
+    ${namedNotice(booth.definition)}
+    <p class="soft secrecy">${secrecySentence(booth.definition, electorOf(booth))}
+      <a href="/help/guide/voters#who-can-see-your-vote" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p>
     <p><strong>${t("vote.final")}</strong></p>
     <div class="actions">
       ${button(t("vote.cast"), { kind: "main", busy: booth.isBusy, onClick: () => booth.cast() })}
@@ -121,9 +136,12 @@ function review(booth, { stays = !booth.canHandOver }) {
   `;
 }
 
-/** @param {Paper} booth */
-const whoCouldLearn = (booth) =>
-  html`<p class="soft secrecy">${t(electorOf(booth).exposure ? "vote.exposed.others" : `vote.secrecy.${schemeOf(booth.definition)}`)}</p>`;
+/** Whom the voter relies on. Nobody is promised secrecy whose vote hides among too few. */
+export function secrecySentence(definition, elector) {
+  if (elector.exposure && !isNamed(definition)) return t(exposureKey(elector));
+  const trustees = (definition.trustees ?? []).map(({ name }) => name).join(", ");
+  return t(keyFor(`vote.secrecy.${schemeOf(definition)}`, definition), { trustees });
+}
 
 /** For browsers that keep nothing: the file is what is left should the page be closed too early. @param {Booth} booth */
 const volatile = (booth, stays) => html`
@@ -132,7 +150,7 @@ const volatile = (booth, stays) => html`
 `;
 
 /** What was marked, in words; ranks as a numbered list. */
-function answer(asked, marks, voter = "", withdrawn = []) {
+function answer(asked, marks, seed = "", withdrawn = []) {
   const question = worded(asked);
   const name = (mark) => asWritten(answers.nameOf(question, mark));
   const form = answers.formOf(question);
@@ -149,7 +167,7 @@ function answer(asked, marks, voter = "", withdrawn = []) {
   }
   const given = (value) => (value === undefined ? "–" : (question.grades[value] ?? value));
   const line = (option) => html`<dt>${name(option)}</dt><dd>${asWritten(given(marks.given[option]))}</dd>`;
-  return html`<dl class="chosen">${orderOf(asked, voter, withdrawn).map(line)}</dl>`;
+  return html`<dl class="chosen">${orderOf(asked, seed, withdrawn).map(line)}</dl>`;
 }
 
 /** The ballot as the published seed opens it. @param {Booth} booth */

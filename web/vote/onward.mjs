@@ -13,10 +13,10 @@ export async function toOwnPage(id, given) {
   return true;
 }
 
-/** Until the vote opens, its letters lead to its nominations. */
+/** Until the vote opens, or if none was needed, its letters lead to its nominations. */
 async function toNominations(id, given) {
   const call = await api.get(`/api/nominations/${id}/call`).catch(() => null);
-  if (call?.status !== "draft") return false;
+  if (call?.status !== "draft" && !call?.concluded) return false;
   held(id, given || undefined);
   location.replace(`/nominate/#${id}`);
   return true;

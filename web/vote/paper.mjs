@@ -3,7 +3,7 @@
 import { NoAnswer } from "../lib/client/nodes.mjs";
 import { api, explain, isSignedOut, recoverFrom } from "../ui/api.mjs";
 import { t } from "../ui/i18n.mjs";
-import { loadChoices, removeChoices, saveChoices } from "./choices.mjs";
+import { loadChoices, orderSeedOf, removeChoices, saveChoices } from "./choices.mjs";
 
 /** @import { SchemeVoting } from "../schemes/interface.mjs" */
 
@@ -34,6 +34,8 @@ export class Paper {
   asked = [];
   /** @type {import("./answers.mjs").Marks[]} */
   marks = [];
+  /** The secret behind the order of shuffled options. */
+  orderSeed = "";
   /** @type {Record<number, string>} By question. */
   errors = {};
   /** What went wrong, in words. */
@@ -98,6 +100,7 @@ export class Paper {
     const { questions } = definition;
     this.definition = definition;
     this.asked = [...questions.keys()].filter((number) => this.kit.isFor(questions[number], group));
+    if (questions.some(({ shuffle }) => shuffle)) this.orderSeed = orderSeedOf(this.name);
     if (!this.marks.length) this.marks = loadChoices(this.name, this.marker) ?? questions.map(this.kit.unmarked);
   }
 

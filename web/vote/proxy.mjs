@@ -9,6 +9,7 @@ import { api } from "../ui/api.mjs";
 import { asWritten, button, field, notice } from "../ui/components.mjs";
 import { has, parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
+import { shortId } from "../ui/short-id.mjs";
 import { Work } from "../ui/work.mjs";
 
 /**
@@ -21,12 +22,13 @@ import { Work } from "../ui/work.mjs";
 const ID = /^[\w-]{21}[AQgw]$/;
 
 /** @param {Schemas["OfferedMember"]} member */
-const labelOf = ({ id, number, name, email }) => [name, number].filter(Boolean).join(" · ") || email || id;
+const labelOf = ({ id, number, name, email }) =>
+  [name, number].filter(Boolean).join(" · ") || email || (id && shortId(id));
 
 /** A member with a voting code needs it to give this one a proxy. @param {{id: string}} member */
 function ownId(member) {
   const id = html`<code translate="no" dir="ltr">${member.id}</code>`;
-  return html`<p class="soft">${parts("proxy.id", { id })}</p>`;
+  return html`<details class="small"><summary>${t("proxy.id.show")}</summary><p class="soft">${parts("proxy.id", { id })}</p></details>`;
 }
 
 export class Proxies extends Work {
@@ -260,13 +262,12 @@ export class Proxies extends Work {
       return this.tryAt(name, () => this.#give(member.id, this.#typed.trim()));
     };
     const holder = field({
-      ...{
-        name,
-        label: t(member.key ? "proxy.holder.id" : "proxy.holder"),
-        hint: t("proxy.about"),
-        value: this.#typed,
-      },
-      ...{ error: this.errorAt(name), onInput: (typed) => (this.#typed = typed) },
+      name,
+      label: t(member.key ? "proxy.holder.id" : "proxy.holder"),
+      hint: `${t("proxy.about")} ${t("proxy.about.instructions")}`,
+      value: this.#typed,
+      error: this.errorAt(name),
+      onInput: (typed) => (this.#typed = typed),
     });
     return html`<details class="proxy">
       <summary>${t("proxy.give")}</summary>

@@ -16,7 +16,7 @@ import { orderOf } from "./order.mjs";
  * @property {number} number Of the question, from 0.
  * @property {answers.Marks} marks
  * @property {string} error
- * @property {string} [whose] Whose ballot it is, for the order of the options.
+ * @property {string} [seed] For the order of shuffled options.
  * @property {string[]} [withdrawn] The names of candidates who are no longer offered.
  * @property {Record<number, string>} [statements] Those that were added after the opening, by option.
  * @property {boolean} inMeeting
@@ -29,7 +29,7 @@ import { orderOf } from "./order.mjs";
 export function questionView(given) {
   const { withdrawn = [] } = given;
   const question = { ...worded(given.question), late: given.statements };
-  const asked = { ...given, question, shown: orderOf(given.question, given.whose, withdrawn) };
+  const asked = { ...given, question, shown: orderOf(given.question, given.seed, withdrawn) };
   const { number, error } = asked;
   const id = `question-${number}`;
   return html`

@@ -24,7 +24,7 @@ function welcome(booth, { signIn }) {
   const facts = html`
     ${name ? html`<p class="soft">${parts("vote.by", { name: asWritten(name) })}</p>` : nothing}
     ${description ? html`<div class="intro">${prose(description)}</div>` : nothing}
-    ${closes && status === "open" ? html`<p>${t("vote.until", { time: moment(closes) })}</p>` : nothing}
+    ${closes && status === "open" ? html`<p>${t("vote.until", { time: moment(closes, booth.shown) })}</p>` : nothing}
     ${signIn.asksAddress ? html`<p>${t(booth.wantsCount ? "refused.MembersOnly" : "vote.begin")}</p>` : nothing}
   `;
   return html`<h1><bdi>${title}</bdi></h1>${signIn.isWaiting ? nothing : facts}${signInProblem(booth.problem)}
@@ -94,15 +94,17 @@ export function clearing(booth, { ask, next }) {
 const holdsPerhaps = ({ shown: { voters } }) => !voters?.length || voters.some((one) => one.as_proxy);
 
 /** When a count that waits will start, until it does. */
-function countWait({ status, count_waits: waits, counts_at: time, count_waits_for: reason }) {
+function countWait(election) {
+  const { status, count_waits: waits, counts_at: time, count_waits_for: reason } = election;
   if (!waits || !(status === "open" || reason === "time" || reason === "organiser")) return nothing;
-  return html`<p>${time ? t("vote.count.time", { time: moment(time) }) : t("vote.count.organiser")}</p>`;
+  return html`<p>${time ? t("vote.count.time", { time: moment(time, election) }) : t("vote.count.organiser")}</p>`;
 }
 
-function whatComes({ status = "open", closes_at: closes, count_waits: waits }) {
+function whatComes(election) {
+  const { status = "open", closes_at: closes, count_waits: waits } = election;
   if (status === "open" && waits) return nothing;
   if (status === "open")
-    return html`<p>${closes ? t("vote.results", { time: moment(closes) }) : t("vote.results.later")}</p>`;
+    return html`<p>${closes ? t("vote.results", { time: moment(closes, election) }) : t("vote.results.later")}</p>`;
   const ended = status === "cancelled" ? "vote.stopped.cancelled" : "vote.stopped.closed";
   return notice({ title: t(ended), text: t(`${ended}.text`) });
 }
@@ -128,7 +130,7 @@ function reason(booth) {
   if (booth.problem) return { kind: "refused", values: {} };
   if (["closed", "published", "tallied"].includes(status)) return { kind: "closed", values: {} };
   if (status === "cancelled") return { kind: "cancelled", values: {} };
-  if (status === "scheduled" && opens) return { kind: "scheduled", values: { time: moment(opens) } };
+  if (status === "scheduled" && opens) return { kind: "scheduled", values: { time: moment(opens, booth.shown) } };
   return status === "open" ? { kind: "roll", values: { email: booth.email } } : { kind: "draft", values: {} };
 }
 

@@ -4,6 +4,7 @@ import { api } from "../ui/api.mjs";
 import { asWritten, button } from "../ui/components.mjs";
 import { parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
+import { shortId } from "../ui/short-id.mjs";
 import { hasBegun, wrong } from "./screens.mjs";
 
 /** @typedef {import("./booth.mjs").Booth} Booth */
@@ -33,12 +34,12 @@ export function storeOf(store, member) {
 /** The number tells two of the same name apart. @param {{shown: any}} booth */
 export function nameOf({ shown }, { id, name, number, email, as_proxy: isHeld }) {
   const isUnique = name && shown.voters.filter((other) => other.name === name).length === 1;
-  return isUnique ? name : [name, number].filter(Boolean).join(" · ") || email || (isHeld ? id : "");
+  return isUnique ? name : [name, number].filter(Boolean).join(" · ") || email || (isHeld ? shortId(id) : "");
 }
 
 /** Whose ballot this is, in words. @param {{shown: any}} booth */
 export function voteOf(booth, member) {
-  const name = asWritten(nameOf(booth, member) || api.user?.email || member.id);
+  const name = asWritten(nameOf(booth, member) || api.user?.email || shortId(member.id));
   if (member.as_proxy) return parts("proxy.for", { name });
   return isHolder(booth.shown) ? t("proxy.own") : parts("vote.whose.is", { name });
 }
@@ -62,12 +63,19 @@ function whose(booth) {
   `;
 }
 
+/**
+ * With codes alone no server knows the name. The last four characters are checks, and no part of the secret.
+ * @param {{code: string}} letter
+ */
+export const codeEnding = ({ code }) => parts("code.ending", { end: asWritten(code.slice(-4)) });
+
 /** Above every screen of a member's vote. @param {Booth} booth */
 export function memberLine(booth) {
   const member = booth.shown?.voters?.find(({ id }) => !booth.member || id === booth.member);
   if (!member) return nothing;
   const mayChange = booth.shown.voters.length > 1 && !["sending", "recorded"].includes(booth.screen);
-  return html`<p class="member"><strong>${voteOf(booth, member)}</strong>
+  const isNameless = booth.letter && booth.shown.voters.length === 1 && !nameOf(booth, member);
+  return html`<p class="member"><strong>${isNameless ? codeEnding(booth.letter) : voteOf(booth, member)}</strong>
     ${mayChange ? button(t("vote.whose.other"), { kind: "quiet", onClick: () => booth.try(() => booth.turnTo("")) }) : nothing}</p>`;
 }
 

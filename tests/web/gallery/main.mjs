@@ -8,7 +8,7 @@ const state = { name: "", place: 1, fruit: "pear", busy: false };
 const part = (title, body) => html`<section class="card"><h2>${title}</h2>${body}</section>`;
 
 const buttons = () => html`<div class="actions">
-  ${button("Save and go on", { kind: "main", busy: state.busy, onClick: () => change({ busy: true }) })}
+  ${button("Save", { kind: "main", busy: state.busy, onClick: () => change({ busy: true }) })}
   ${button("Back", { onClick: () => change({ busy: false }) })} ${button("Send it again", { kind: "quiet" })}
   ${button("Delete the draft", { kind: "danger", onClick: () => ask("sure") })}
 </div>`;

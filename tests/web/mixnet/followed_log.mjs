@@ -1,6 +1,6 @@
 // How a trustee's page reads a log whose first download breaks off: node followed_log.mjs EXPORT GENESIS FOLLOWED...
 //
-// Prints, for each election that is followed, how the two downloads went and which elections it keeps.
+// Prints, for each election that is followed, how the two downloads went and whose rolls it keeps.
 
 import { readFileSync } from "node:fs";
 import { unhex } from "../../../web/lib/format/bytes.mjs";
@@ -40,6 +40,6 @@ for (const id of followed) {
   const log = new AuditedLog(/** @type {any} */ ({ ask }), seen, id, {}, 4000);
   const first = await log.catchUp().catch((error) => error.constructor.name);
   await log.catchUp();
-  const kept = [...log.state.elections.values()].map(({ status }) => status);
+  const kept = [...log.state.elections.values()].filter(({ roll }) => roll.size).map(({ status }) => status);
   console.log(JSON.stringify({ first, isContinued: asked[1] > 1, entries: log.state.tree.size, kept }));
 }

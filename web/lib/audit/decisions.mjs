@@ -48,7 +48,7 @@ function roundOf(election, dropped) {
     openedAt: election.openedAt,
     rulings: election.rulings.map((ruling) => ({ ...ruling, until: election.takenBackAt.get(ruling.index) })),
     withdrawals: dropped.filter((round) => definitionOf(round).first_round === id).flatMap(lastingWithdrawals),
-    lacksQuorum: lacksQuorum(election),
+    lacksQuorum: Boolean(definitionOf(election).needs_quorum) && hasQuorum(election) === false,
     fixed: election.fixed,
     nominees: election.nominees,
     isAnnulled: isAnnulled(election),
@@ -68,10 +68,10 @@ function lastingWithdrawals(round) {
   }));
 }
 
-/** Whether too few were present for a vote that needs its meeting's quorum. @param {Election} election */
-function lacksQuorum(election) {
+/** Null unless it is a vote of a meeting that has a quorum. @param {Election} election */
+export function hasQuorum(election) {
   const definition = definitionOf(election);
-  if (!definition.needs_quorum || !definition.meeting || !election.meeting) return false;
+  if (!definition.meeting || !election.meeting) return null;
   const { quorum, quorumBy } = election.meeting;
   /** @param {any[]} census @returns {Weighted[]} */
   const people = (census) => census.flatMap((line) => Array(line.voters).fill(line));
@@ -82,10 +82,10 @@ function lacksQuorum(election) {
   const total = (some) => some.reduce((sum, person) => sum + worth(person), 0n);
   const { entitled, members } = definition.meeting;
   const reached = total(entitled ? people(entitled) : [...election.roll.values()].filter(({ weight }) => weight));
-  if (/^[1-9]\d*$/.test(quorum)) return Number.isSafeInteger(Number(quorum)) && reached < BigInt(quorum) * one;
+  if (/^[1-9]\d*$/.test(quorum)) return Number.isSafeInteger(Number(quorum)) ? reached >= BigInt(quorum) * one : null;
   const share = readShare(quorum);
-  if (!share) return false;
+  if (!share) return null;
   const surplus =
     reached * BigInt(share.whole) - total(withoutExcluded(definition, people(members))) * BigInt(share.part);
-  return share.isMore ? surplus <= 0n : surplus < 0n;
+  return share.isMore ? surplus > 0n : surplus >= 0n;
 }

@@ -58,6 +58,7 @@ export async function reportOn(state, election, run, tell) {
     paper: paperReport(election, count),
     rulings: election.rulings,
     ...(definition &&
+      election.status !== "cancelled" &&
       (definition.unopposed || election.vacancies.length > 0) && {
         unopposed: decideUnopposed(hex(election.id), definition, inForce, election.vacancies),
       }),

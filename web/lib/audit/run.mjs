@@ -87,7 +87,7 @@ async function readAll(records, state, chain, run) {
   try {
     for await (const batch of Symbol.asyncIterator in records ? records : [{ records }]) {
       if (state.waiting.length) await state.settle(run);
-      state.forgetOthersBallots();
+      state.forgetOthers();
       await readRecords(batch.records, state, chain, (record) => {
         end = record;
       });

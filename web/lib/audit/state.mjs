@@ -7,7 +7,7 @@ import { Tree } from "../format/merkle.mjs";
 import { NEWER } from "../format/newer.mjs";
 import { FINISHED } from "./life-cycle.mjs";
 import { Lookahead } from "./lookahead.mjs";
-import { NO_BYTES, noLeaves } from "./tables.mjs";
+import { Listing, NO_BYTES } from "./tables.mjs";
 import { Unreadable } from "./unreadable.mjs";
 
 /**
@@ -110,12 +110,23 @@ export class AuditState {
     return !only.length || only.includes(hex(id)) || (meeting !== null && only.includes(hex(meeting.list.id)));
   }
 
-  /** Frees most of the memory of the elections that are over and not covered. What a later rule may read stays. */
-  forgetOthersBallots() {
+  /**
+   * Frees the ballots and rolls of the elections that are over and not covered. The rest of each stays, because a
+   * further round or a correction may refer to it. The votes of a meeting read each other's rolls, so these go together.
+   */
+  forgetOthers() {
+    const others = [];
+    const neededMeetings = new Set();
     for (const election of this.elections.values()) {
-      if (this.covers(election) || !FINISHED.includes(election.status)) continue;
-      election.listing.listed = noLeaves();
+      const { status, meeting } = election;
+      const isCovered = this.covers(election);
+      if (!isCovered && FINISHED.includes(status)) others.push(election);
+      else if (meeting && (isCovered || election.isList || status !== "draft")) neededMeetings.add(meeting);
+    }
+    for (const election of others.filter(({ isRollForgotten }) => !isRollForgotten)) {
+      election.listing = new Listing();
       election.scheme?.forgetBallots?.(election);
+      if (!neededMeetings.has(election.meeting)) election.forgetRoll();
     }
   }
 

@@ -30,6 +30,8 @@ export class Election {
   closesUs = 0;
   /** @type {Map<string, Voter>} Everybody who was ever added. */
   roll = new Map();
+  /** After `forgetRoll`, the rules cannot tell who was on it. */
+  isRollForgotten = false;
   /** @type {Set<string>} Who has voted, or has begun to and cannot go back. Every scheme records it here. */
   voted = new Set();
   /** How many ballots were cast. */
@@ -116,6 +118,16 @@ export class Election {
   /** Whoever was taken off the roll has a weight of 0. @param {string} voter */
   hasVoter(voter) {
     return (this.roll.get(voter)?.weight ?? 0) > 0;
+  }
+
+  /** Frees all that is kept for each voter. */
+  forgetRoll() {
+    for (const rows of [this.roll, this.voted, this.proxies, this.codes.keys, this.paper.voters]) rows.clear();
+    this.meeting?.came.clear();
+    this.paper.entered = null;
+    this.history.acts = [];
+    this.history.firstRoll = [];
+    this.isRollForgotten = true;
   }
 }
 

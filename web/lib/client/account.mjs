@@ -11,8 +11,9 @@ import { alone } from "./store.mjs";
  *   that signed in, and does so again in the place of a `refresh` token. `link`: a personal link signed in, and
  *   `refresh` is its secret.
  * @typedef {(path: string, body?: unknown) => Promise<any>} Send A request with JSON in and out.
- * @typedef {{load: () => Login | null, save: (login: Login | null, hasExpired?: boolean) => void}} Keep Where a login
- *   outlives its page. `hasExpired`: it ends although its user did not sign out.
+ * @typedef {{load: () => Login | null, save: (login: Login | null, hasExpired?: boolean) => void, caughtUp?: Promise<unknown>}} Keep
+ *   Where a login outlives its page. `hasExpired`: it ends although its user did not sign out. `caughtUp`: other tabs
+ *   have had time to tell of their renewals.
  */
 
 const EARLY_MS = 30_000;
@@ -227,6 +228,7 @@ export class Account {
   async accessToken() {
     const login = this.keep.load();
     if (!login || login.until > Date.now()) return login?.access;
+    await this.keep.caughtUp;
     return alone("login", async () => {
       const newest = this.keep.load(); // Another tab may have been quicker; a refresh token counts once.
       return !newest || newest.until > Date.now() ? newest?.access : await this.#refresh(newest);
@@ -239,6 +241,7 @@ export class Account {
       const login = this.keep.load();
       if (login) await this.#refresh(login);
     };
+    await this.keep.caughtUp;
     await alone("login", renew).catch(() => {}); // Without an answer the login stays.
   }
 

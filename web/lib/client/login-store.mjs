@@ -5,11 +5,13 @@
 /**
  * @typedef {import("./account.mjs").Login} Login
  * @typedef {"sessionStorage" | "localStorage"} Place
- * @typedef {{wanted?: boolean, offered?: Login, renewed?: Login, ended?: Login, hasExpired?: boolean}} Message
+ * @typedef {{wanted?: boolean, found?: Login, offered?: Login, renewed?: Login, ended?: Login, hasExpired?: boolean}} Message
  */
 
 /** All refresh tokens of one login begin with the same characters. */
 const FAMILY = 21;
+/** How long other tabs have to answer that they have renewed a login. */
+const ANSWER_MS = 600;
 
 /** @param {Place} place @param {string} key @returns {Login | null} */
 function read(place, key) {
@@ -45,6 +47,8 @@ export class LoginStore {
   #onChange;
   /** Whether the login ended, in any tab, because the nodes would not renew it. */
   hasExpired = false;
+  /** Wait for it before a renewal: an old refresh token would end the login in all tabs. @type {Promise<unknown>} */
+  caughtUp = Promise.resolve();
 
   /**
    * @param {boolean} needsRole @param {boolean} mayShare Not in a file: other files could read its storage.
@@ -60,6 +64,15 @@ export class LoginStore {
       // Then each tab signs in by itself.
     }
     this.#channel?.addEventListener("message", ({ data }) => this.#hear(data));
+    this.#catchUp();
+  }
+
+  /** A tab hears of no renewal while it shows another site, so each new page asks for what it has missed. */
+  #catchUp() {
+    const found = this.load();
+    if (!(this.#channel && found && familyOf(found))) return;
+    this.#channel.postMessage({ found });
+    this.caughtUp = new Promise((done) => setTimeout(done, ANSWER_MS));
   }
 
   #lasting() {
@@ -111,9 +124,10 @@ export class LoginStore {
   }
 
   /** @param {Message} message */
-  #hear({ wanted, offered, renewed, ended, hasExpired }) {
+  #hear({ wanted, found, offered, renewed, ended, hasExpired }) {
     const [own, told] = [this.load(), renewed ?? offered];
     if (wanted) this.#offer();
+    if (own && found && isSame(own, found) && own.until > found.until) this.#channel?.postMessage({ renewed: own });
     if (own && told && isSame(own, told) && told.until > own.until) this.#hold(told);
     if (isSame(own, ended) || (offered && !own && this.#onChange)) {
       this.#hold(offered ?? null, hasExpired);

@@ -3,16 +3,16 @@
 
 import { blankMeansAbstain, isByHeads } from "../counting/conditions.mjs";
 import { traitsOf } from "../counting/traits.mjs";
+import { effectOf } from "./doubts.mjs";
 import { listed, phrase, state } from "./model.mjs";
-import { optionList, optionName, tamed } from "./names.mjs";
-import { difference, shortened, votesOf } from "./numbers.mjs";
-import { decisionOf, roundsHeld } from "./record.mjs";
-import { thresholdStatements, weighted } from "./thresholds.mjs";
+import { difference, forUnit, optionList, optionName, shortened, tamed, votesOf } from "./names.mjs";
+import { decisionOf, roundsHeld, winnersOf } from "./record.mjs";
+import { thresholdStatements } from "./thresholds.mjs";
 
 /**
  * @import { Schemas } from "#api"
  * @import { Value } from "./model.mjs"
- * @import { Count, Question, ResultRecord } from "./record.mjs"
+ * @import { Count, Decision, Question, ResultRecord } from "./record.mjs"
  */
 
 const MOST_FIGURES = 12;
@@ -28,8 +28,9 @@ export function countStatements(record, number, count) {
   const statements = [
     ...thresholdStatements(count, { inMeeting: Boolean(record.in_meeting), hasShares, lacksQuorum }),
     ...Array.from(remarks(count), (remark) => state("reason", "count", remark)),
-    ...withdrawals(count),
-    ...ties(count, Boolean(record.decision)),
+    ...withdrawals(count, hasShares),
+    ...ties(count, Boolean(record.decision), hasShares),
+    ...caption(count, decision),
     ...Array.from(stages(count, hasShares), (figures) => state("figure", "votes", figures)),
     state("figure", "total", ...totals(count, hasShares)),
     ...onPaper(record, number, count),
@@ -46,6 +47,21 @@ export const writtenWinners = ({ outcome }) =>
     .filter(({ most }) => most)
     .map(({ name, votes }) => phrase("charts.written.most", { name: tamed(name), count: votes }));
 
+/** Tells a further count from the election's signed one. @param {Count} count @param {Decision} decision */
+export function countTitle({ round, question, result: { withdrawn }, is_recount: isRecount }, decision) {
+  const label = roundsHeld(decision) > 1 && phrase("decision.round", { number: round });
+  const figures =
+    isRecount && withdrawn && phrase("decision.recount", { names: optionList(question, withdrawn.options) });
+  const title = label && figures ? phrase("charts.standing", { label, figures }) : label || figures;
+  return state("figure", "heading", title || phrase("decision.by_ruling"));
+}
+
+/** @param {Count} count @param {Decision} decision */
+function* caption(count, { passed_over: passed = [] }) {
+  const names = winnersOf(count).filter((winner) => passed.some(({ name }) => name === winner));
+  if (names.length) yield state("figure", "caption", phrase("decision.includes", { names: listed(names) }));
+}
+
 /** @param {Count} count */
 function* remarks({ question: { rules, groups = [] }, outcome }) {
   const countBy = rules?.count_by ?? "weight";
@@ -55,38 +71,38 @@ function* remarks({ question: { rules, groups = [] }, outcome }) {
     if (!most) yield phrase("charts.written.many", { name: tamed(name), count: votes });
 }
 
-/** @param {Count} count */
-function* withdrawals({ question, outcome: { withdrawn }, is_recount: isRecount }) {
+/** @param {Count} count @param {boolean} hasShares */
+function* withdrawals({ question, outcome: { withdrawn }, is_recount: isRecount }, hasShares) {
   if (!withdrawn?.options.length) return;
   const phrases = [phrase("charts.withdrawn", { names: optionList(question, withdrawn.options) })];
   // Papers with several ticks are entered as totals, which do not tell what else a paper marked.
   const hasSeveralTicks = traitsOf(question.method).marking === "some";
   if (withdrawn.votes && !isRecount && !hasSeveralTicks)
-    phrases.push(phrase("charts.withdrawn.votes", { votes: withdrawn.votes }));
+    phrases.push(phrase(forUnit("charts.withdrawn.votes", hasShares), { votes: withdrawn.votes }));
   yield state("reason", "count", ...phrases);
 }
 
-/** A decision states the ties that the count left to a ruling. @param {Count} count @param {boolean} hasDecision */
-function* ties({ question, outcome }, hasDecision) {
+/** A decision states the ties that the count left to a ruling. @param {Count} count @param {boolean} hasDecision @param {boolean} hasShares */
+function* ties({ question, outcome }, hasDecision, hasShares) {
   for (const tie of outcome.ties) {
     if (["open", "ruling"].includes(tie.broken_by) && hasDecision) continue;
-    if (tie.decisive || tie.broken_by === "open") yield state("reason", "count", tiePhrase(question, tie));
-    else if (tie.broken_by === "lot") yield state("figure", "method", tiePhrase(question, tie));
+    if (tie.decisive || tie.broken_by === "open") yield state("reason", "count", tiePhrase(question, tie, hasShares));
+    else if (tie.broken_by === "lot") yield state("figure", "method", tiePhrase(question, tie, hasShares));
   }
 }
 
 /**
  * How a tie was settled. The option "none of these" wins one by rule, so no lot decided that.
- * @param {Question} question @param {Schemas["Tie"]} tie
+ * @param {Question} question @param {Schemas["Tie"]} tie @param {boolean} hasShares
  */
-export function tiePhrase(question, { options, chosen, broken_by: by, leaves }) {
+export function tiePhrase(question, { options, chosen, broken_by: by, leaves }, hasShares) {
   const names = optionList(question, options);
   const isByRule =
     by === "lot" && (options.length > 2 ? chosen : options).includes(Number(question.rules?.none_of_these));
   if (isByRule || by === "open" || by === "ruling") return phrase("decision.tied", { names });
   const rule = TIE_BREAKS[by] ?? by;
   const key = leaves && ["lot", "earlier"].includes(rule) ? `charts.tie.${rule}.leaves` : `charts.tie.${rule}`;
-  return phrase(key, { names, chosen: optionList(question, chosen) });
+  return phrase(forUnit(key, hasShares && rule === "earlier"), { names, chosen: optionList(question, chosen) });
 }
 
 /**
@@ -133,10 +149,10 @@ function* totals(count, hasShares) {
   const spoilt = paper?.spoilt ?? 0;
   const isSeparable = !spoilt || paper?.votes === paper?.ballots;
   const blank = difference(leftBlank(count), isSeparable ? spoilt : 0);
-  yield phrase(hasShares ? "charts.counted.shares" : "charts.counted", { count: counted });
+  yield phrase(forUnit("charts.counted", hasShares), { count: counted });
   if (blank && isSeparable && blankMeansAbstain(count.question))
-    yield weighted(phrase("charts.abstained", { votes: blank }), hasShares);
-  else if (blank) yield phrase(hasShares ? "charts.blank.shares" : "charts.blank", { count: blank });
+    yield phrase(forUnit("charts.abstained", hasShares), { votes: blank });
+  else if (blank) yield phrase(forUnit("charts.blank", hasShares), { count: blank });
   if (spoilt) yield phrase(isSeparable ? "charts.spoilt" : "charts.paper.spoilt", { count: spoilt });
 }
 
@@ -150,10 +166,8 @@ function* onPaper(record, number, { question, result, outcome: { paper, decimals
   yield state("figure", "paper", phrase("decision.paper", { votes }));
   // If all voted on paper, it goes without saying that the papers decided. In a named vote, members can check them.
   const isPart = paper.votes < votesOf(result.ballots, decimals);
-  const effect = influence === "none" ? [phrase("charts.paper.cannot")] : [];
-  if (influence === "possible" && isPart && !record.poll?.is_named) {
-    effect.push(phrase("charts.paper.could"));
-    yield state("warning", "paper", ...effect);
-  }
+  if (influence === "possible" && isPart && !record.poll?.is_named)
+    yield state("warning", "paper", effectOf(influence));
+  const effect = isOwn && isPart ? [effectOf(influence)] : [];
   yield state("figure", "trust", phrase("charts.paper", { votes }), ...effect);
 }

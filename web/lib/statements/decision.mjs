@@ -3,8 +3,7 @@
 
 import { isRecounted } from "../counting/conditions.mjs";
 import { listed, phrase, state } from "./model.mjs";
-import { bracketed, forSubject, noneLabel } from "./names.mjs";
-import { shortened, votesOf } from "./numbers.mjs";
+import { bracketed, forSubject, noneLabel, shortened, votesOf } from "./names.mjs";
 import { roundsHeld } from "./record.mjs";
 
 /**
@@ -13,23 +12,32 @@ import { roundsHeld } from "./record.mjs";
  */
 
 const MOST_RESERVES = 10;
-const DEPARTURES = ["declined", "ineligible", "resigned"];
+export const DEPARTURES = ["declined", "ineligible", "resigned"];
 export const VOID = ["no_quorum", "undecided"];
 
-/** @param {Partial<Question>} question @param {Decision} decision */
-export const verdictStatement = (question, decision) => state("verdict", "decision", ...verdictOn(question, decision));
+/**
+ * `vacant`: so many seats of the position were not on the ballot, because nobody stood for them.
+ * @param {Partial<Question>} question @param {Decision} decision
+ */
+export function verdictStatement(question, decision, { isAmended = false, vacant = 0 } = {}) {
+  if (isAmended && decision.verdict === "carried" && isMotion(decision))
+    return state("verdict", "decision", phrase("charts.verdict.amended"));
+  return state("verdict", "decision", ...verdictOn(question, decision, vacant));
+}
 
-/** @param {Partial<Question>} question @param {Decision} decision */
-function* verdictOn(question, decision) {
+/** Whether a candidate has lost a vote of Yes and No. @param {Decision} decision */
+const rejectsCandidate = ({ verdict, order = [] }) => verdict === "not_carried" && order.length > 0;
+
+/** @param {Partial<Question>} question @param {Decision} decision @param {number} vacant */
+function* verdictOn(question, decision, vacant) {
   const { verdict, seats = [], open_seats: open = 0, unfilled = [], order = [] } = decision;
   const awaitsRuling = verdict === "tied" && decision.tie?.decidable;
-  if (verdict === "not_carried" && order.length) {
-    // A vote of Yes and No on one candidate.
+  if (rejectsCandidate(decision)) {
     yield phrase("charts.not_elected", { name: order[0][0] });
     return;
   }
   if (seats.length) {
-    yield phrase(forSubject("charts.elected", question), { names: holders(decision), count: seats.length });
+    yield phrase(forSubject("charts.elected", question), { names: listed(holders(decision)), count: seats.length });
   } else if (!open || VOID.includes(verdict) || awaitsRuling) {
     yield phrase(`charts.verdict.${verdict}`);
     return;
@@ -37,12 +45,13 @@ function* verdictOn(question, decision) {
     yield phrase(forSubject("charts.unelected", question));
   }
   // Under the seating rules of version 0.4, the verdict is the only reason.
-  const gaps = unfilled.length || !open ? unfilled : [{ seats: open, reason: verdict, detail: "" }];
+  const gaps = unfilled.length || !open ? unfilled : [{ reason: verdict, detail: "" }];
+  if (!gaps.length) return;
   const named = seats.length ? openSeatNames(decision) : [];
   if (named.length) yield phrase("charts.seats.open.named", { names: listed(named) });
-  for (const { seats: count, reason, detail = "" } of gaps) {
-    if (!named.length && (seats.length || gaps.length > 1))
-      yield phrase(forSubject("charts.seats.open", question), { count });
+  else if (seats.length || gaps.length > 1)
+    yield phrase(forSubject("charts.seats.open", question), { count: open + vacant });
+  for (const { reason, detail = "" } of gaps) {
     if (awaitsRuling && reason === "tied") yield phrase("charts.verdict.tied");
     else if (reason === "no_majority" && hasLostLeader(decision)) yield phrase("charts.open.no_majority.remaining");
     else if (!["elected", "nobody"].includes(reason))
@@ -51,10 +60,11 @@ function* verdictOn(question, decision) {
         detail,
       });
   }
+  if (vacant && !named.length) yield phrase("decision.vacant");
 }
 
 /** @param {Partial<Decision>} decision */
-const holders = ({ seats = [] }) => listed(seats.map(({ name, term }) => bracketed(name, term)));
+const holders = ({ seats = [] }) => seats.map(({ name, term }) => bracketed(name, term));
 
 /** Whether somebody who may have had the majority has left, or was passed over. @param {Decision} decision */
 function hasLostLeader({ order = [], rounds = [], seats = [], open_seats: open = 0, passed_over: passed = [] }) {
@@ -81,6 +91,7 @@ export function explanations(question, decision) {
     ...openTies(decision),
     ...seating(decision),
     ...acceptances(decision),
+    ...(rejectsCandidate(decision) ? [phrase("charts.seat.open")] : []),
     ...reserves(question, decision),
   ];
   if (roundsHeld(decision) > 1) phrases.unshift(phrase("decision.rounds", { count: roundsHeld(decision) }));
@@ -127,10 +138,19 @@ function* seating(decision) {
   }
   yield* passed.slice(before).map(passedOver);
   yield* later.flatMap(recounted);
-  if (seats.some(({ replaces }) => !replaces) && later.some(({ result }) => result)) yield phrase("decision.kept");
+  if (recounts.some((recount) => fillsVacancy(decision, recount))) yield phrase("decision.kept");
   // With named seats, it is the next holder who takes that place.
   for (const { name, replaces: other } of seats)
     if (other && !seatNames.length) yield phrase("decision.replaces", { name, other });
+}
+
+/**
+ * Whether a recount followed a departure, and left others in their seats.
+ * @param {Decision} decision @param {Schemas["FurtherCount"]} recount
+ */
+export function fillsVacancy({ seats = [], passed_over: passed = [] }, { result, without }) {
+  const followsDeparture = passed.some(({ name, reason }) => DEPARTURES.includes(reason) && without.includes(name));
+  return Boolean(result) && followsDeparture && seats.some(({ replaces }) => !replaces);
 }
 
 /**
@@ -190,16 +210,20 @@ function* reserves({ method, rules = {} }, decision) {
   yield* ties.map((tie) => openTie(tie, decision));
 }
 
-/** What it takes to settle whatever is still open after the `last` count. @param {Count} last @param {Decision} decision */
+/**
+ * What it takes to settle whatever is still open after the `last` count.
+ * If a ruling has called for a new vote, the verdict says so. That vote is no runoff.
+ * @param {Count} last @param {Decision} decision
+ */
 export function* nextSteps(last, decision) {
   const { verdict, tie, unfilled = [], runoff = [] } = decision;
-  const needsRound = unfilled.some((gap) => gap.next_step === "further_round");
+  const needsRound = verdict !== "new_vote" && unfilled.some((gap) => gap.next_step === "further_round");
   const isLatest = last.round >= roundsHeld(decision);
   if (tie?.decidable) yield state("reason", "next", phrase("decision.next.ruling"));
   else if (VOID.includes(verdict)) yield state("reason", "next", phrase("charts.open.new_vote"));
   else if (needsRound && runoff.length > 1)
     yield state("reason", "next", phrase("decision.next.runoff", { names: listed(sorted(runoff)) }));
-  else if (needsRound && verdict !== "new_vote") yield state("reason", "next", phrase("charts.open.new_vote"));
+  else if (needsRound) yield state("reason", "next", phrase("charts.open.new_vote"));
   else if (verdict === "not_carried" && isLatest && last.question.rules?.further_rounds)
     yield state("reason", "next", phrase("decision.next.repeat"));
 }
@@ -228,11 +252,19 @@ function rulingStatement({ kind, candidates, chosen, reason, taken_back: takenBa
 /** @param {string} reason */
 const because = (reason) => (reason ? [phrase("charts.annulled.reason", { reason })] : []);
 
-/** The verdict on a position that needed no vote. @param {Partial<Decision>} decision */
+/**
+ * The verdict on a position that needed no vote. Somebody who has resigned was elected all the same.
+ * If nobody got a seat in this way, other seats of the position may be on the ballot, and may stay open too.
+ * @param {Partial<Decision>} decision
+ */
 export function unopposedStatement(decision) {
   const { seats = [], passed_over: gone = [], open_seats: count = 0 } = decision;
   const named = openSeatNames(decision);
-  const phrases = seats.length ? [phrase("decision.unopposed", { names: holders(decision) })] : [];
+  if (!(seats.length || gone.length || named.length))
+    return state("verdict", "decision", phrase("decision.no_candidate", { count }));
+  const resigned = gone.filter(({ reason }) => reason === "resigned").map(({ name }) => name);
+  const elected = [...holders(decision), ...resigned];
+  const phrases = elected.length ? [phrase("decision.unopposed", { names: listed(elected) })] : [];
   phrases.push(...acceptances(decision), ...gone.map(passedOver));
   if (named.length) phrases.push(phrase("charts.seats.open.named", { names: listed(named) }));
   else if (count) phrases.push(phrase("charts.seats.open", { count }));

@@ -3,6 +3,7 @@
 
 import { countStatements, writtenWinners } from "./count.mjs";
 import { explanations, nextSteps, rulingStatements, unopposedStatement, verdictStatement } from "./decision.mjs";
+import { doubtStatements } from "./doubts.mjs";
 import { leadOf } from "./lead.mjs";
 import { only, phrase, state } from "./model.mjs";
 import { decidingCounts, decisionOf, roundsHeld, signedCount } from "./record.mjs";
@@ -12,9 +13,6 @@ import { asWithdrawal, roundStatements, turnoutStatements } from "./rounds.mjs";
  * @import { Statement } from "./model.mjs"
  * @import { ResultRecord } from "./record.mjs"
  */
-
-/** @type {Record<string, string>} */
-const OTHER_VERDICTS = { quorum: "opening", majority: "opening", no_majority: "open" };
 
 /**
  * All that there is to say about one question, in reading order.
@@ -53,13 +51,14 @@ function* decided(record, number) {
   const counts = decidingCounts(record, number);
   const last = counts[counts.length - 1];
   const written = writtenWinners(last);
-  const verdict = verdictStatement(question, decision);
+  const vacant = record.vacant_seats?.[number];
+  const verdict = verdictStatement(question, decision, { isAmended: isAmended(record, number), vacant });
   const lead = leadOf(record, number);
   yield { ...verdict, more: [...verdict.more, ...written] };
   if (lead) yield state("figure", "lead", lead, ...written);
   for (const statement of [...explanations(question, decision), ...rulingStatements(record.rulings ?? [], number)])
     yield asWithdrawal(record, number, statement);
-  yield* doubts(record, number);
+  yield* doubtStatements(record, number);
   yield* roundStatements(record, number);
   for (const count of counts) {
     const { round } = count;
@@ -71,16 +70,11 @@ function* decided(record, number) {
   yield* nextSteps(last, decision);
 }
 
-/** @param {ResultRecord} record @param {number} number */
-function* doubts(record, number) {
-  const { at_opening: others, poll, basis } = record;
-  if (poll?.has_quorum === false && decisionOf(record, number).verdict !== "no_quorum")
-    yield state("warning", "doubt", phrase("charts.quorum.absent"));
-  const other = others?.[number];
-  if (other) {
-    const verdict = phrase(`charts.${OTHER_VERDICTS[other.verdict] ?? "verdict"}.${other.verdict}`);
-    yield state("warning", "doubt", phrase(`charts.opening.${other.of}`, { voters: other.voters, verdict }));
-  }
-  if (poll?.unfinished && basis?.[number]?.unfinished === "possible")
-    yield state("warning", "doubt", phrase("decision.unfinished", { count: poll.unfinished }));
+/**
+ * Whether an amendment was carried, or a further round had another wording. A correction of a draft is neither.
+ * @param {ResultRecord} record @param {number} number
+ */
+function isAmended({ amended, rounds }, number) {
+  const [first, ...later] = rounds?.[number] ?? [];
+  return amended || later.some((held) => held.text !== first.text || held.full_text !== first.full_text);
 }

@@ -4,8 +4,7 @@
 import { traitsOf } from "../counting/traits.mjs";
 import { countsShares } from "./count.mjs";
 import { phrase } from "./model.mjs";
-import { candidatesOf, optionName } from "./names.mjs";
-import { difference, shortened } from "./numbers.mjs";
+import { candidatesOf, difference, optionName, shortened } from "./names.mjs";
 import { decisionOf, signedCount } from "./record.mjs";
 
 /** @import { Count, ResultRecord } from "./record.mjs" */

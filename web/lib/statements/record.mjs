@@ -25,11 +25,24 @@ export function signedCount({ questions, tally, outcome, decision }, number) {
   };
 }
 
-/** @param {ResultRecord} record @param {number} number */
+/** The counts that gave the seats. @param {ResultRecord} record @param {number} number */
 export function decidingCounts(record, number) {
-  const counts = record.basis?.[number]?.counts;
-  return counts?.length ? counts : [signedCount(record, number)];
+  const basis = record.basis?.[number];
+  return [basis?.before_vacancy, basis?.counts].find((counts) => counts?.length) ?? [signedCount(record, number)];
 }
+
+/** The recounts and other rounds on which the decision rests. @param {ResultRecord} record @param {number} number */
+export function furtherCounts(record, number) {
+  const { before_vacancy: earlier = [], counts = [] } = record.basis?.[number] ?? {};
+  const stages = (/** @type {Count} */ count) => JSON.stringify(count.outcome.rounds);
+  const distinct = new Map([...earlier, ...counts].map((count) => [`${count.round} ${stages(count)}`, count]));
+  return [...distinct.values()].filter(
+    (count) => !count.is_own || stages(count) !== stages(signedCount(record, number)),
+  );
+}
+
+/** @param {Count} count */
+export const winnersOf = ({ question, outcome }) => outcome.winners.map((winner) => candidatesOf(question)[winner]);
 
 /**
  * Without a stated decision, the count decides alone.

@@ -2,8 +2,8 @@
 // The rounds of voting: the turnout of each, and what the organiser changed in it.
 
 import { listed, percentage, phrase, state } from "./model.mjs";
-import { percentBeside } from "./numbers.mjs";
-import { decisionOf, roundsHeld } from "./record.mjs";
+import { percentBeside } from "./names.mjs";
+import { decisionOf, roundsHeld, signedCount, winnersOf } from "./record.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -39,18 +39,26 @@ export function* turnoutStatements(record, number) {
  */
 export function asWithdrawal(record, number, statement) {
   if (statement.key !== "decision.passed.declined") return statement;
-  const { order = [], runoff = [], seats: held = [] } = decisionOf(record, number);
+  const { runoff = [] } = decisionOf(record, number);
   const name = String(statement.values.name);
   const last = record.rounds?.[number]?.at(-1);
-  const seats = Number(record.questions[number].rules?.seats ?? 1);
-  const couldHaveWon = order.slice(0, seats).flat().includes(name);
-  const leftASeat =
-    held.some(({ replaces }) => replaces === name) ||
-    record.rulings?.some((ruling) => ruling.new_vote && ruling.candidates.includes(name));
   const leftBeforeRound = runoff.length > 0 || (last && !last.candidates.includes(name));
-  return leftBeforeRound && !(couldHaveWon || leftASeat)
+  return leftBeforeRound && !hadASeat(record, number, name)
     ? { ...statement, key: "decision.passed.withdrawn" }
     : statement;
+}
+
+/** @param {ResultRecord} record @param {number} number @param {string} name */
+function hadASeat(record, number, name) {
+  const { order = [], seats = [] } = decisionOf(record, number);
+  const rulings = (record.rulings ?? []).filter((ruling) => ruling.question === number && !ruling.taken_back);
+  const leaders = order.slice(0, Number(record.questions[number].rules?.seats ?? 1)).flat();
+  return (
+    [...winnersOf(signedCount(record, number)), ...(record.basis?.[number]?.winners ?? [])].includes(name) ||
+    seats.some(({ replaces }) => replaces === name) ||
+    rulings.some((ruling) => ruling.new_vote && ruling.candidates.includes(name)) ||
+    (leaders.includes(name) && rulings.some(({ chosen }) => chosen.includes(name)))
+  );
 }
 
 /** @param {Schemas["RoundChange"]} change @param {boolean} inMeeting */

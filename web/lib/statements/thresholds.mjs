@@ -6,8 +6,17 @@ import { blankMeansAbstain, readShare } from "../counting/conditions.mjs";
 import { traitsOf } from "../counting/traits.mjs";
 import { VOID } from "./decision.mjs";
 import { listed, percentage, phrase, requiredShare, state } from "./model.mjs";
-import { bracketed, forSubject, optionList, optionName, requirement } from "./names.mjs";
-import { isSameShare, percentBeside, votesOf } from "./numbers.mjs";
+import {
+  bracketed,
+  forSubject,
+  forUnit,
+  isSameShare,
+  optionList,
+  optionName,
+  percentBeside,
+  requirement,
+  votesOf,
+} from "./names.mjs";
 
 /**
  * @import { Phrase, Value } from "./model.mjs"
@@ -50,15 +59,12 @@ function* conditions({ question, outcome: { conditions: all = [] } }, { inMeetin
   for (const { needs, of, by, group, votes, whole, needed, met_by: metBy } of all) {
     /** @type {Value[]} */
     const scope = group ? [group] : [];
-    if (hasHeads) scope.push(phrase(`condition.by.${by}`));
+    if (hasHeads || hasShares) scope.push(phrase(`condition.by.${by}`));
     const condition = bracketed(requirement(needs, of, inMeeting), scope.length ? listed(scope, ", ") : null);
     const lines = Object.entries(votes).map(([option, figure]) =>
       listed([optionName(question, Number(option)), figure], " "),
     );
-    const figures = weighted(
-      phrase("charts.condition", { condition, votes: listed(lines, " · "), needed, whole }),
-      hasShares && !hasHeads,
-    );
+    const figures = phrase("charts.condition", { condition, votes: listed(lines, " · "), needed, whole });
     if (!metBy.length) yield test(false, figures, phrase("charts.condition.unmet"));
     else if (traitsOf(question.method).isMotion) yield test(true, figures, phrase("charts.condition.met"));
     else yield test(true, figures, phrase("charts.condition.met_by", { names: optionList(question, metBy) }));
@@ -86,11 +92,11 @@ function* motionMajority(count, { inMeeting, hasShares }) {
   const rule = isTie ? phrase("charts.yes.tie") : phrase("charts.yes.needed", { needs });
   const byShares = hasShares || Boolean(outcome.heads);
   if (of === "roll" && inMeeting) {
-    yield test(yes >= needed, weighted(phrase("charts.yes.present", { yes, whole, needed, needs }), byShares));
+    yield test(yes >= needed, phrase(forUnit("charts.yes.present", byShares), { yes, whole, needed, needs }));
   } else if (of === "roll" || of === "members") {
-    yield test(yes >= needed, weighted(phrase(`charts.yes.${of}`, { share }), byShares), rule);
+    yield test(yes >= needed, phrase(forUnit(`charts.yes.${of}`, byShares), { share }), rule);
   } else {
-    const key = byShares ? "charts.yes.shares" : "charts.yes";
+    const key = forUnit("charts.yes", byShares);
     yield test(
       yes >= needed,
       phrase(of === "yes_no" && hasAbstentions(count) ? `${key}.abstentions` : key, { share }),
@@ -98,9 +104,6 @@ function* motionMajority(count, { inMeeting, hasShares }) {
     );
   }
 }
-
-/** @param {Phrase} text @param {boolean} hasShares */
-export const weighted = (text, hasShares) => (hasShares ? phrase("charts.by.weight", { text }) : text);
 
 /** @param {Count} count */
 const hasAbstentions = ({ question, outcome: { blank, paper, rounds } }) =>
@@ -118,7 +121,7 @@ function* minimum({ question, outcome: { heads, rounds } }, { hasShares }) {
   const isMet = Number(rounds[0].standing[0].votes) >= least && (!heads || heads.yes >= least);
   yield test(
     isMet,
-    weighted(phrase("charts.yes.minimum", { count: least }), hasShares && !heads),
+    phrase(forUnit("charts.yes.minimum", hasShares && !heads), { count: least }),
     phrase(isMet ? "charts.condition.met" : "charts.condition.unmet"),
   );
 }
@@ -129,8 +132,9 @@ function* winningMajority({ question, outcome: { needed, rounds, round, verdict 
   const rule = String(question.rules.needs);
   const of = String(question.rules.of ?? "counted");
   const needs = of === "counted" ? requiredShare(rule) : requirement(rule, of, inMeeting);
-  const text = phrase(forSubject("charts.majority", question), { needed, whole: rounds[round - 1].whole, needs });
-  yield test(verdict !== "no_majority", weighted(text, hasShares));
+  const key = hasShares ? "charts.majority.shares" : forSubject("charts.majority", question);
+  const text = phrase(key, { needed, whole: rounds[round - 1].whole, needs });
+  yield test(verdict !== "no_majority", text);
 }
 
 /** @param {Count} count */

@@ -26,11 +26,11 @@ export function askForPassphrase(desk) {
 
 /**
  * @param {Desk} desk @param {string} wanted The organiser's public key, in hex.
- * @param {() => unknown} [saveAgain] For the test of a file that was saved just now.
+ * @param {{passphrase: string, save: () => unknown}} [fresh] For the test of a file that was saved just now.
  */
-export function askForFile(desk, wanted, saveAgain) {
-  const locked = new LockedFile("code-file", "codes.file");
-  const message = saveAgain ? "codes.test" : "codes.open";
+export function askForFile(desk, wanted, fresh) {
+  const locked = new LockedFile("code-file", "codes.file", fresh?.passphrase);
+  const message = fresh ? "codes.test" : "codes.open";
   /** @param {string} text @param {string} passphrase */
   const read = async (text, passphrase) => {
     const file = await readCodeFile(text, passphrase);
@@ -41,10 +41,10 @@ export function askForFile(desk, wanted, saveAgain) {
   return prompt(desk, {
     title: t(message),
     content: (work) =>
-      html`<p>${t(`${message}.text`)}</p>${locked.view(work)} ${saveAgain ? nothing : [lost(desk), safer()]}`,
+      html`<p>${t(`${message}.text`)}</p>${locked.view(work)} ${fresh ? nothing : [lost(desk), safer()]}`,
     yes: t(message),
     onYes: () => locked.open(read),
-    more: saveAgain && button(t("codes.save.again"), { kind: "quiet", onClick: saveAgain }),
+    more: fresh && button(t("codes.save.again"), { kind: "quiet", onClick: fresh.save }),
   });
 }
 

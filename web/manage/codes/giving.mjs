@@ -6,6 +6,7 @@ import { follow, issue, newestCode } from "../../lib/client/issuing.mjs";
 import { turns } from "../../lib/client/turns.mjs";
 import { base64url, unbase64url } from "../../lib/format/bytes.mjs";
 import { fingerprint, writeLink } from "../../lib/format/codes.mjs";
+import { isRecognised } from "../../lists/likeness.mjs";
 import { Register } from "../../lists/members.mjs";
 import { Refused } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -36,7 +37,7 @@ export function withCodes(desk, listed) {
       desk,
       listed.filter((one) => !onRoll.find(one)),
       async (one) => {
-        const member = enter(file, newMember(textsOf(one), keptId(file, election, inFile.find(one), one)));
+        const member = enter(file, newMember(textsOf(one), keptId(file, election, recognised(inFile, one), one)));
         const newest = await newestCode(file, election, member);
         const { key } = newest ?? (await issue(file, election, member));
         if (election.status !== "draft") desk.codes.late.add(member.voter);
@@ -52,7 +53,7 @@ export async function giveCodes(desk, voters) {
   const before = desk.election.organiser_key ? await desk.codes.need() : null;
   const codes = await desk.codes.change((file) =>
     making(desk, voters, async (voter) => {
-      const asListed = () => newMember(textsOf({ ...listed.find(known(voter)), ...known(voter) }), voter.id);
+      const asListed = () => newMember(textsOf({ ...recognised(listed, known(voter)), ...known(voter) }), voter.id);
       const member = (await memberOf(desk, file, voter)) ?? enter(file, asListed());
       const { key } = await issue(file, desk.election, member, desk.codes.file && voter.key);
       return { voter: voter.id, key: base64url(key) };
@@ -107,12 +108,15 @@ const known = (voter) => ({ ...voter, number: voter.number ?? "", name: voter.na
 
 const textsOf = (listed) => ({ ...listed, postal: listed.postal?.join("\n") });
 
-/** @returns {{find: (member: any) => any}} */
+/** @returns {Register<any>} */
 function registerOf(members) {
   const register = new Register();
   for (const member of members) register.add(known(member));
   return register;
 }
+
+/** The number of somebody who has left may be another person's by now. */
+const recognised = (register, member) => register.find(member, (found) => isRecognised(found, member));
 
 /**
  * The id of one who comes back as `listed`. The nodes keep number, name and address with an id: if these differ there

@@ -116,7 +116,7 @@ export class Keyring extends Component {
     const passphrase = await askForPassphrase(desk);
     const save = () => this.#save(file, passphrase);
     await save();
-    this.#open = await askForFile(desk, key, save);
+    this.#open = await askForFile(desk, key, { passphrase, save });
     this.#unknown.clear();
     desk.take(await api.patch(desk.path, { organiser_key: key }));
   }

@@ -11,6 +11,7 @@ import { compared } from "./compared.mjs";
 import { openFirst, someOf } from "./names.mjs";
 import { savedNote } from "./notes.mjs";
 import { printLetters, putLettersAway, saveForMerge } from "./printing.mjs";
+import { Stopped } from "./prompt.mjs";
 import { offerNewCode } from "./replacing.mjs";
 
 /** @import { Holder } from "./compared.mjs" */
@@ -84,7 +85,7 @@ export class Screen extends Component {
       <p class="soft">${t("letters.secret")}</p>
       <div class="actions">
         ${button(t("letters.print", { count: ream.length }), { kind: "main", busy: desk.busy, onClick: print })}
-        ${button(t("letters.merge"), { busy: desk.busy, onClick: () => desk.try(() => saveForMerge(desk, wanted)) })}
+        ${button(t("letters.merge"), { busy: desk.busy, onClick: () => desk.try(async () => saveForMerge(desk, await this.#current(wanted, kind))) })}
       </div>
     </section>`;
   }
@@ -115,7 +116,21 @@ export class Screen extends Component {
   /** @param {Holder[]} holders @param {"invitation" | "reminder" | "replacement"} kind */
   #print(holders, kind) {
     const [paper, window] = /** @type {["A4" | "Letter", "left" | "right"]} */ (this.#chosen.format.split(" "));
-    return this.desk.try(() => printLetters(this.desk, holders, { kind, paper, window }));
+    return this.desk.try(async () =>
+      printLetters(this.desk, await this.#current(holders, kind), { kind, paper, window }),
+    );
+  }
+
+  /**
+   * Those of them who still get such a letter, with their codes as they are now. Throws Stopped if nobody does.
+   * @param {Holder[]} holders @param {string} kind
+   */
+  async #current(holders, kind) {
+    const wanted = new Set(holders.map(({ member }) => member.voter));
+    await this.#read();
+    const current = (this.#batches[kind] ?? this.#batches.invitation).filter(({ member }) => wanted.has(member.voter));
+    if (!current.length) throw new Stopped(t("refused.409"));
+    return current;
   }
 
   /** @param {Holder[]} holders */

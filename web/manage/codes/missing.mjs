@@ -29,12 +29,41 @@ export class MissingCodes extends Component {
   view() {
     const warning = t("codes.unreachable", { count: this.#unreachable });
     return html`${this.#unreachable ? notice({ kind: "warn", text: warning }) : nothing}
-      ${this.#voters.length ? this.#offer() : nothing}`;
+      ${this.#voters.length ? this.#card() : nothing}`;
   }
 
-  #offer() {
-    const { desk } = this;
-    const [count, words] = [this.#voters.length, desk.election.way === "mail" ? "codes.missing.mail" : "codes.missing"];
+  #card() {
+    const words = this.desk.election.way === "mail" ? "codes.missing.mail" : "codes.missing";
+    return html`
+      <section class="card" id="codeless"><h2>${t(words, { count: this.count })}</h2>
+        <p>${asWritten(someOf(this.#voters))}</p>
+        ${this.#canGiveCodes ? this.#offer(words) : this.#otherWays()}
+      </section>
+    `;
+  }
+
+  /** Only a draft can get a code file. A meeting's list stays one, and gives its codes to each vote that opens. */
+  get #canGiveCodes() {
+    const { election, meeting } = this.desk;
+    if (meeting) return Boolean(election.organiser_key) || !meeting.votes.some(({ status }) => status === "open");
+    return !election.meeting && (Boolean(election.organiser_key) || election.status === "draft");
+  }
+
+  /** A correction is not among them, because it keeps the voters and how they vote. */
+  #otherWays() {
+    const { meeting, paper, status, late_voters: mayCorrect } = this.desk.election;
+    if (meeting) return html`<p>${t("codes.missing.meeting")}</p>`;
+    const ways = [
+      mayCorrect && status === "open" && "address",
+      paper && "paper",
+      status === "open" ? "copy" : "draft",
+    ].filter(Boolean);
+    return html`<p>${t("codes.missing.late")}</p><ul>${ways.map((way) => html`<li>${t(`codes.missing.${way}`)}</li>`)}</ul>`;
+  }
+
+  /** @param {string} words */
+  #offer(words) {
+    const { desk, count } = this;
     const give = () =>
       desk.try(async () => {
         await (await loadCodeTools()).giveCodes(desk, this.#voters);
@@ -44,11 +73,6 @@ export class MissingCodes extends Component {
     const instead = html`<p>${t("codes.missing.paper")}</p>
       <details class="rare"><summary>${t("codes.missing.online")}</summary><p>${t(`${words}.text`)}</p>${offer}</details>`;
     const votesOnPaper = desk.election.paper && desk.election.way === "mail" && !desk.meeting;
-    return html`
-      <section class="card" id="codeless"><h2>${t(words, { count })}</h2>
-        <p>${asWritten(someOf(this.#voters))}</p>
-        ${votesOnPaper ? instead : html`<p>${t(`${words}.text`)}</p>${offer}`}
-      </section>
-    `;
+    return votesOnPaper ? instead : html`<p>${t(`${words}.text`)}</p>${offer}`;
   }
 }

@@ -8,8 +8,10 @@ import { holdsTheOnlyKey } from "../next.mjs";
 import { address } from "../route.mjs";
 
 /** Under which name the code file was saved, after it was made or changed. @param {import("../desk.mjs").Desk} desk */
-export function savedNote({ codes }) {
-  if (!codes.savedAs || !codes.file) return nothing;
+export function savedNote({ codes, election, meeting }) {
+  // Afterwards, only `destroyNote` says whether to keep it.
+  const isOver = meeting?.state === "ended" || ["tallied", "cancelled"].includes(election.status);
+  if (!codes.savedAs || !codes.file || isOver) return nothing;
   return notice({ title: t("codes.saved"), text: t("codes.saved.text", { name: codes.savedAs }) });
 }
 

@@ -79,8 +79,28 @@ export function candidateTable(form, isBrief = false) {
     <p class="hint">${t(contest.nominations ? "options.nominees" : "options.hint")}</p>
     ${error ? html`<p class="error" role="alert">${error}</p>` : nothing} ${lines.length ? table : nothing}
     ${lines.map((candidate, at) => (isInDoubt(candidate) ? whoQuestion(form, candidate, at) : nothing))}
-    ${kindOf(contest) === "people" && lines.some((line) => line.earlier_name) ? html`<p class="hint">${t("options.withdrawing")}</p>` : nothing}
+    ${lines.some((line) => hasAdvanced(form, line)) ? html`<p class="hint">${t("options.withdrawing")}</p>` : nothing}
     ${lines.length < MOST_CANDIDATES ? add : nothing}</fieldset>`;
+}
+
+/** Whoever the rules put into a further round leaves it only by withdrawing. @param {ContestForm} form @param {Candidate} candidate */
+function hasAdvanced({ contest, saved }, { name, earlier_name: earlier }) {
+  if (!earlier || kindOf(contest) !== "people") return false;
+  const question = saved?.contests?.findIndex(({ id }) => id === contest.id) ?? -1;
+  const added = saved?.round_changes?.[question]?.find(({ kind }) => kind === "added")?.after ?? [];
+  return !added.includes(name) && !added.includes(earlier);
+}
+
+/** Those in a meeting's other votes, if it allows one office each. @param {ContestForm} form @returns {string[]} */
+function namesElsewhere({ desk, saved }) {
+  if (!desk.meeting?.list.one_office) return [];
+  return desk.meeting.votes
+    .filter(({ id, status }) => id !== saved?.id && status !== "cancelled")
+    .flatMap(({ questions, nominees, unopposed }) => [
+      ...questions.flatMap(({ options, declared = [] }) => [...options, ...declared]),
+      ...(nominees ?? []),
+      ...(unopposed ?? []).flatMap(({ names }) => names),
+    ]);
 }
 
 /** Adds lines after this one, and puts the cursor into the last. @param {ContestForm} form @param {Candidate | undefined} before @param {string[]} names */
@@ -106,9 +126,10 @@ function row(form, candidate, at, columns, isBrief) {
   const remove = () => form.change({ candidates: contest.candidates.filter((other) => other !== candidate) });
   const more = html`<button type="button" class="button quiet" aria-expanded=${described === key}
     aria-label=${t("options.about.of", { name })} @click=${toggle}>${t("options.about")}</button>`;
+  const removal = html`<button type="button" class="tool" aria-label=${t("options.remove", { number: at + 1 })}
+    @click=${remove}><span aria-hidden="true">✕</span></button>`;
   return html`<tr><td>${nameField(form, candidate, at)}</td>${cells}
-      <td><div class="option">${isBrief ? nothing : more}<button type="button" class="tool" aria-label=${t("options.remove", { number: at + 1 })}
-        @click=${remove}><span aria-hidden="true">✕</span></button></div></td></tr>
+      <td><div class="option">${isBrief ? nothing : more}${hasAdvanced(form, candidate) ? nothing : removal}</div></td></tr>
     ${described === key && !isBrief ? html`<tr><td colspan=${columns.length + 2}>${statementFields(form, candidate)}</td></tr>` : nothing}`;
 }
 
@@ -135,7 +156,7 @@ function nameField(form, candidate, at) {
     const name = tidyField(inputOf(event));
     const wasFinished = typingIn !== event.target;
     typingIn = event.target;
-    if (wasFinished) form.onChange(() => typeOver(form.draft, form.contest, candidate, name));
+    if (wasFinished) form.onChange(() => typeOver(form.draft, form.contest, candidate, name, namesElsewhere(form)));
     else changeCandidate(form, candidate, { name });
   };
   return html`<input class="input" id=${id} aria-label=${t("options.number", { number: at + 1 })} data-limit=${MAX_NAME}

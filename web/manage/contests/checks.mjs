@@ -7,7 +7,7 @@ import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { isCount, typedAmount, typedShare } from "./amounts.mjs";
 import { confirmationOf, kindOf, linesOf, seatsOf, standing } from "./contest.mjs";
-import { isInDoubt, sameKey } from "./people.mjs";
+import { isInDoubt, isNamedIn, sameKey } from "./people.mjs";
 import { isFittedByNodes, pointsIn, tidyContest, tidyRules } from "./tidy.mjs";
 
 /**
@@ -63,7 +63,8 @@ export const canStayOpen = (contest) =>
   conditionsOf(contest).length > 0 || contest.rules.quota_required || (contest.rules.ties ?? "lot") !== "lot";
 
 /** @param {Contest} contest @returns {Generator<Finding>} */
-function* inAnswers({ candidates }) {
+function* inAnswers({ candidates, text, nominee }) {
+  if (nominee && !isNamedIn(text, nominee)) yield ["question", "text", "questions.text.nominee", { name: nominee }];
   const words = candidates.map(({ name }) => name.trim().toLowerCase());
   const unclear = words.findIndex((word, at) => !word || words.indexOf(word) < at);
   if (unclear >= 0) yield ["answers", `word${unclear}`, "motion.word.wrong"];

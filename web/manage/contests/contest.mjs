@@ -17,7 +17,7 @@ import { tidyRules } from "./tidy.mjs";
  * @typedef {{id: string, text: string, method: string, candidates: Candidate[], max_choices: number, rules: Rules,
  *   grades: string[], write_ins: number, full_text: string, shuffle: boolean, groups: string[], details: Detail[],
  *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot",
- *   yes_no?: Record<string, any>, aside?: Contest}} Contest
+ *   yes_no?: Record<string, any>, nominee?: string, aside?: Contest}} Contest
  *   `aside` is what it was before it became a motion, or stopped being one.
  * @typedef {"motion" | "people" | "things"} Kind
  */

@@ -9,7 +9,7 @@ import { withRules } from "./contest.mjs";
 /**
  * @import { Contest, Rules } from "./contest.mjs"
  * @typedef {{voters: number, weight: number}} Size
- * @typedef {Size & {groups: (Size & {name: string})[]}} Roll
+ * @typedef {Size & {groups: (Size & {name: string})[], decimals?: number}} Roll
  * @typedef {ReturnType<typeof newPart>} Part
  * @typedef {Partial<Parameters<typeof field>[0]>} FieldOptions
  */
@@ -22,8 +22,10 @@ export class ContestForm {
    * @param {import("../desk.mjs").Desk} desk @param {Contest} contest @param {number} number From 0.
    * @param {(apply: () => unknown) => void} onChange It applies the change, and keeps and shows it.
    * @param {Roll} [roll] @param {import("./people.mjs").Offices} [draft] What the contest is part of.
+   * @param {import("#api").Schemas["ElectionView"]} [saved] The same, as the server has it.
    */
-  constructor(desk, contest, number, onChange, roll = NO_ROLL, draft = desk.draft) {
+  constructor(desk, contest, number, onChange, roll = NO_ROLL, draft = desk.draft, saved = undefined) {
+    this.saved = saved;
     this.draft = draft;
     this.desk = desk;
     this.contest = contest;

@@ -95,7 +95,7 @@ export class Screen extends Component {
   }
 
   actions() {
-    return html`${button(t("next"), { kind: "main", type: "submit", busy: this.desk.busy })}`;
+    return html`${button(t("save"), { kind: "main", type: "submit", busy: this.desk.busy })}`;
   }
 
   /** The buttons below the question's own fields. @param {() => void} _done @returns {unknown} */
@@ -118,14 +118,16 @@ export class Screen extends Component {
     const isBlank = contests.length === 1 && !isBegun(contests[0]);
     if (isBlank && !this.isUnfolded && this.#editing.id !== contests[0].id) this.begin(contests[0]);
     const forms = contests.map(
-      (contest, number) => new ContestForm(this.desk, contest, number, this.#change, this.#roll, this.draft),
+      (contest, number) =>
+        new ContestForm(this.desk, contest, number, this.#change, this.#roll, this.draft, this.election),
     );
     const edited = forms.find(({ contest }) => contest.id === this.#editing.id);
     if (edited) return this.#editor(edited);
     const mayAdd = contests.length < MOST_CONTESTS && !this.election.first_round;
+    const isAcrossMeeting = Boolean(this.desk.meeting && this.desk.election.one_office);
     return html`<form novalidate @submit=${submitting(() => this.#submit())}>
       ${this.introduction()}
-      ${forms.map((form) => this.#summary(form))} ${oneOfficeFields(this.draft, this.#change)} ${this.settings()}
+      ${forms.map((form) => this.#summary(form))} ${oneOfficeFields(this.draft, this.#change, isAcrossMeeting)} ${this.settings()}
       ${this.desk.problems()}
       <div class="actions">${this.actions()} ${mayAdd ? button(t("questions.more"), { onClick: () => this.#add() }) : nothing}</div>
     </form>`;

@@ -25,14 +25,16 @@ const EXAMPLE_VOTES = 33;
 const [MOST_CONDITIONS, MOST_DISTINCT_ROUNDS] = [20, 8];
 export const NO_MAJORITY = Object.fromEntries(MAJORITY_RULES.map((rule) => [rule, undefined]));
 
-/** Such as "667 of 1,000 shares"; "" if the whole is not known yet, or has decimals. @param {ContestForm} form @param {Condition} condition */
+/** Such as "667 of 1,000 shares"; "" if the whole is not known yet. @param {ContestForm} form @param {Condition} condition */
 export function inNumbers(form, condition) {
   const { needs, of, by, group } = tidyCondition(condition);
   const [share, total] = [typedShare(needs), form.size(by, group)];
-  if (!share || !total || !Number.isInteger(total) || !(of === "members" || (of === "roll" && !form.inMeeting)))
-    return "";
+  if (!share || !total || !(of === "members" || (of === "roll" && !form.inMeeting))) return "";
+  const decimals = by === "heads" ? 0 : form.roll.decimals;
+  if (decimals === undefined) return "";
+  const unitsPerVote = 10 ** decimals;
   const amount = t(by === "weight" && form.isWeighted ? "majority.shares" : "majority.members", {
-    needed: fewest(share, total),
+    needed: fewest(share, Math.round(total * unitsPerVote)) / unitsPerVote,
     total,
   });
   return group ? `${amount} (${group})` : amount;

@@ -13,11 +13,18 @@ import { repeatedIn, spellingsOf } from "./people.mjs";
 /** @param {Candidate[]} candidacies */
 const namesOf = (candidacies) => spellingsOf(candidacies.map(({ name }) => name.trim()));
 
+/** Between a meeting's votes, no count leaves anybody out. @param {boolean} isAcrossMeeting @param {number} offices */
+function description(isAcrossMeeting, offices) {
+  if (!isAcrossMeeting) return t("seating.one_office.about");
+  return [t("seating.one_office.meeting"), offices > 1 && t("seating.one_office.within")].filter(Boolean).join(" ");
+}
+
 /**
  * It is asked only where several offices are filled.
  * @param {{contests: Contest[], one_office: boolean}} draft @param {(apply: () => unknown) => void} onChange
+ * @param {boolean} isAcrossMeeting Whether this is a vote of a meeting that has the rule.
  */
-export function oneOfficeFields(draft, onChange) {
+export function oneOfficeFields(draft, onChange, isAcrossMeeting) {
   const offices = draft.contests.filter((contest) => kindOf(contest) === "people");
   if (offices.length < 2 && !draft.one_office) return nothing;
   const people = repeatedIn(offices);
@@ -39,7 +46,8 @@ export function oneOfficeFields(draft, onChange) {
     });
   };
   const toggle = (/** @type {boolean} */ isOn) => onChange(() => (draft.one_office = isOn));
-  const rule = checkbox("one-office", t("seating.one_office"), draft.one_office, toggle, t("seating.one_office.about"));
+  const about = description(isAcrossMeeting, offices.length);
+  const rule = checkbox("one-office", t("seating.one_office"), draft.one_office, toggle, about);
   const twice = draft.one_office
     ? html`<fieldset><legend>${t("seating.same")}</legend><p class="hint">${t("seating.same.hint")}</p>${people.map(confirmation)}</fieldset>`
     : notice({ kind: "warn", text: t("seating.twice", { names: people.map(namesOf).join(", ") }) });

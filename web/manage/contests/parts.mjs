@@ -72,16 +72,20 @@ export function candidateFields(form, isFirstRound, isNew = false) {
     ${candidateTable(form)} ${contest.unopposed || hasSeatsForAll ? unopposedFields(form) : nothing}`;
 }
 
+/** Only a count can tell which office somebody gets, and a later item may add her second one. @param {ContestForm} form */
+const oneOfficeCaveat = ({ desk, draft }) =>
+  draft.one_office || desk.meeting?.list.one_office ? t("options.unopposed.one_office") : "";
+
 /** What happens while there is a seat for every candidate. @param {ContestForm} form */
 function unopposedFields(form) {
   const { contest, number } = form;
   /** @type {import("../choices.mjs").Option[]} */
   const options = [
     ["yes_no", t("options.unopposed.yes_no")],
-    ["elected", t("options.unopposed"), t("options.unopposed.about")],
+    ["elected", t("options.unopposed"), `${t("options.unopposed.about")} ${oneOfficeCaveat(form)}`.trim()],
   ];
   const chosen = contest.unopposed ? "elected" : (contest.if_unopposed ?? "ballot");
-  if (standing(contest).length > 1 || contest.if_unopposed === "ballot")
+  if (standing(contest).length > 1 || chosen === "ballot")
     options.push(["ballot", t("options.unopposed.ballot")]);
   const buttons = radioButtons(`unopposed-${number}`, options, chosen, (rule) =>
     form.change({ unopposed: false, if_unopposed: rule }),
@@ -90,14 +94,18 @@ function unopposedFields(form) {
 }
 
 /** @param {ContestForm} form @param {import("#api").Schemas["CallView"] | null} call */
-function candidateSummary({ contest, desk }, call) {
+function candidateSummary(form, call) {
+  const { contest, desk } = form;
   const names = standing(contest).map(({ name }) => name);
   const vacant = seatsOf(contest) - names.length;
   const listed =
     names.length > MOST_NAMES_SHOWN ? t("options.count", { count: names.length }) : asWritten(names.join(", "));
   if (facesYesOrNo(contest)) return html`${listed}<br /><span class="soft">${t("options.yes_no")}</span>`;
-  if (contest.unopposed || ((contest.if_unopposed === "elected" || !names.length) && isUncontested(contest)))
-    return html`${listed} ${names.length ? t("options.elected") : ""} ${vacant > 0 ? t("options.vacant", { count: vacant }) : ""}`;
+  if (contest.unopposed || ((contest.if_unopposed === "elected" || !names.length) && isUncontested(contest))) {
+    const caveat = names.length && !contest.unopposed ? oneOfficeCaveat(form) : "";
+    return html`${listed} ${names.length ? t("options.elected") : ""} ${vacant > 0 ? t("options.vacant", { count: vacant }) : ""}
+      ${caveat ? html`<br /><span class="soft">${caveat}</span>` : nothing}`;
+  }
   if (!contest.nominations) return listed;
   const count = contest.candidates.filter(({ nominated }) => nominated).length;
   const state = call?.closes_at
@@ -136,8 +144,9 @@ function methodFields(form) {
   const counts = [["", t("way.ticks.any")], ...numbers(1, Math.max(MOST_SEATS, contest.max_choices))];
   const setTicks = (/** @type {string} */ most) => form.change({ max_choices: Number(most) });
   const ticks = html`<div class="telling">${form.select("ticks", t("way.ticks"), contest.max_choices || "", counts, setTicks)}</div>`;
-  return html`<fieldset><legend>${t("way")}</legend><p class="hint">${t("way.lacking")}</p>
-    ${methods.map((method, at) => [buttons[at], traitsOf(method).marking === "some" && method === contest.method ? ticks : nothing])}</fieldset>`;
+  return html`<fieldset><legend>${t("way")}</legend>
+    ${methods.map((method, at) => [buttons[at], traitsOf(method).marking === "some" && method === contest.method ? ticks : nothing])}
+    <p class="hint under">${t("way.lacking")} <a href="/help/guide/organisers#questions" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p></fieldset>`;
 }
 
 /** @param {ContestForm} form @param {import("#api").Schemas["CallView"] | null} call @param {boolean} isFirstRound @returns {Part[]} */

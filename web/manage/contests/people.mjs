@@ -24,6 +24,12 @@ export function sameKey(text) {
   );
 }
 
+/** Whether the text has this name, and not just a longer word that contains it. @param {string} text @param {string} name */
+export function isNamedIn(text, name) {
+  const parts = sameKey(text).split(sameKey(name));
+  return parts.slice(1).some((after, at) => !/\p{Cased}$/u.test(parts[at]) && !/^\p{Cased}/u.test(after));
+}
+
 /** One person's names, as far as they differ. @param {string[]} names */
 export const spellingsOf = (names) => [...new Map(names.map((name) => [sameKey(name), name])).values()].join(" = ");
 
@@ -71,9 +77,12 @@ function doesRuleDependOn(draft, contest, candidate) {
 /**
  * Changes a finished name. If a rule depends on it, the organiser has to say who is meant: see `isInDoubt`.
  * @param {Offices} draft @param {Contest} contest @param {Candidate} candidate @param {string} name
+ * @param {string[]} [elsewhere] The names in the other votes of a meeting with one office each.
  */
-export function typeOver(draft, contest, candidate, name) {
-  if (candidate.name.trim() && doesRuleDependOn(draft, contest, candidate)) candidate.typedOver ??= candidate.name;
+export function typeOver(draft, contest, candidate, name, elsewhere = []) {
+  const standsElsewhere = kindOf(contest) === "people" && elsewhere.map(sameKey).includes(knownAs(candidate));
+  if (candidate.name.trim() && (standsElsewhere || doesRuleDependOn(draft, contest, candidate)))
+    candidate.typedOver ??= candidate.name;
   candidate.name = name;
   delete candidate.isRespelled;
 }

@@ -1,7 +1,7 @@
 // @ts-check
 // Brings what was typed into the form that the API wants, and into a question for the editor's preview.
 
-import { conditionsOf, SHORT_FORM } from "../../lib/counting/conditions.mjs";
+import { conditionsOf, readShare, SHORT_FORM } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { tidyText } from "../../ui/tidy.mjs";
 import { typedAmount } from "./amounts.mjs";
@@ -23,8 +23,14 @@ export function tidyCondition({ needs, of, by, group }) {
   return { needs: typeof amount === "number" ? amount : amount.replace(/^(?!>)/, ">="), of, by, group };
 }
 
+/** @param {Condition} condition */
+function asksAtLeastHalf({ needs }) {
+  const share = readShare(needs);
+  return Boolean(share && !share.isMore && share.part + share.part === share.whole);
+}
+
 /**
- * The short form where it means the same, because earlier versions know only that.
+ * The short form where it means the same, because earlier versions know only that. In it a tied motion always fails.
  * @param {string} method @param {Rules} rules @param {string[]} allowed The rules of the short form that may be used.
  * @returns {Rules}
  */
@@ -42,6 +48,7 @@ function withShortMajority(method, rules, allowed = SHORT_FORM) {
   const given = Object.entries(short).filter(([, value]) => value);
   const isShort =
     typeof needs === "string" &&
+    !(traitsOf(method).isMotion && !rules.ties && conditions.some(asksAtLeastHalf)) &&
     given.every(([rule]) => allowed.includes(rule) && (traitsOf(method).isMotion || ["needs", "of"].includes(rule))) &&
     JSON.stringify(conditionsOf({ method, rules: short })) === JSON.stringify(conditions);
   if (isShort) return { ...others, ...Object.fromEntries(given) };
@@ -89,7 +96,7 @@ function translated({ limits = [], ratios = {}, ...others }, replace) {
       ...limit,
       candidates: limit.candidates.flatMap((/** @type {string} */ key) => replace(key, "limits") ?? []),
     }))
-    .filter((/** @type {Rules} */ limit) => limit.candidates.length || limit.at_least);
+    .filter((/** @type {Rules} */ limit) => limit.candidates.length || limit.at_least || "at_most" in limit);
   const pairs = Object.entries(ratios).map(([key, ratio]) => [replace(key, "ratios"), ratio]);
   const compared = pairs.filter(([key]) => key !== undefined && key !== rules.default_option);
   return {

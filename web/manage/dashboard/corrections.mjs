@@ -13,7 +13,7 @@ import { address } from "../route.mjs";
 import { mayDraft } from "../stages.mjs";
 import { action, isRunning } from "./action.mjs";
 import { confirmStep } from "./confirmation.mjs";
-import { candidateOptions, candidatesOf, Withdrawals } from "./withdrawals.mjs";
+import { candidateOptions, candidatesOf, electsPeople, Withdrawals } from "./withdrawals.mjs";
 
 const MAX_NOTICE = 1000;
 const MAX_STATEMENT = 10_000;
@@ -34,7 +34,7 @@ export class Corrections extends Component {
       ballot:
         mayDraft() && (() => html`<a class="button" href=${address(election.id, "reissue")}>${t("live.again")}</a>`),
       notice: () => this.#notice(),
-      withdrawal: hasCandidates && (() => this.withdrawals.form()),
+      withdrawal: electsPeople(election) && (() => this.withdrawals.form()),
       statement: hasCandidates && (() => this.#statement()),
       cancel: () => this.#cancellation(),
     };

@@ -3,7 +3,7 @@
 
 import { api } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
-import { currentLanguage, moment, t } from "../../ui/i18n.mjs";
+import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
 import { fromField, isSkipped, toField, zone } from "../clock.mjs";
@@ -59,7 +59,7 @@ export class Deadline {
   }
 
   #moving() {
-    const hint = t("correct.deadline.hint", { zone: zone(currentLanguage()) });
+    const hint = t("correct.deadline.hint", { zone: zone() });
     const fields = html`${this.form.field("deadline", { label: t("correct.deadline.label"), hint, type: "datetime-local" })}
       <p>${button(t("correct.deadline"), { type: "submit", busy: this.desk.busy })}</p>`;
     return this.form.view(fields, ({ deadline }) => this.#move(deadline));

@@ -13,8 +13,9 @@ import { duration } from "./mail.mjs";
 /** Rounded as in the turnout chart. @param {{cast: number, roll_size: number}} election */
 export const turnoutShare = (election) => perCent(Math.min(100, percent(votesIn(election), election.roll_size) ?? 0));
 
-/** When voting ends, as a sentence. @param {{closes_at: string | null}} election */
-export const closing = ({ closes_at: time }) => (time ? t("open.closes", { time: moment(time) }) : t("open.byhand"));
+/** When voting ends, as a sentence. @param {{closes_at: string | null, time_zone?: string | null}} election */
+export const closing = (election) =>
+  election.closes_at ? t("open.closes", { time: moment(election.closes_at, election) }) : t("open.byhand");
 
 /** @param {string} time */
 const timeUntil = (time) => duration((Date.parse(time) - Date.now()) / 1000);

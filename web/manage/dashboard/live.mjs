@@ -142,7 +142,7 @@ export class Screen extends Component {
 
   #until() {
     const { status, opens_at: opens } = this.desk.election;
-    if (status === "scheduled") return t("open.opens", { time: moment(opens) });
+    if (status === "scheduled") return t("open.opens", { time: moment(opens, this.desk.election) });
     if (status !== "open") return t(status === "cancelled" ? "next.cancelled" : "live.over");
     return closing(this.desk.election);
   }

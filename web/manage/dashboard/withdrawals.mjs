@@ -35,6 +35,12 @@ const optionOf = ({ id, label, isWithdrawn }) => [id, isWithdrawn ? `${t("withdr
 /** For a menu. @param {Candidate[]} candidates @returns {[string, string][]} */
 export const candidateOptions = (candidates) => [["", t("withdraw.choose")], ...candidates.map(optionOf)];
 
+/** Those who face a Yes/No vote, which cannot change while it runs. @param {Schemas["ElectionView"]} election */
+const yesNoCandidates = ({ nominees }) => [...new Set(nominees ?? [])].filter(Boolean);
+
+/** @param {Schemas["ElectionView"]} election */
+export const electsPeople = (election) => candidatesOf(election).length + yesNoCandidates(election).length > 0;
+
 export class Withdrawals {
   #chosen = "";
 
@@ -55,11 +61,18 @@ export class Withdrawals {
 
   /** The form, folded away for a meeting's chair. */
   view() {
-    if (this.desk.isObserver || !isRunning(this.#election) || !candidatesOf(this.#election).length) return nothing;
+    if (this.desk.isObserver || !isRunning(this.#election) || !electsPeople(this.#election)) return nothing;
     return html`<details class="rare" id="withdrawals"><summary>${t("withdraw")}</summary>${this.form()}</details>`;
   }
 
   form() {
+    const names = yesNoCandidates(this.#election).join(", ");
+    const remedy = t(this.vote ? "agenda.annul" : "live.again");
+    return html`${candidatesOf(this.#election).length ? this.#choice() : nothing}
+      ${names ? html`<p>${t("withdraw.yes_no", { names, remedy })}</p>` : nothing}`;
+  }
+
+  #choice() {
     const { desk } = this;
     const candidates = candidatesOf(this.#election);
     const chosen = candidates.find(({ id }) => id === this.#chosen);

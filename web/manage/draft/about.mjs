@@ -19,7 +19,7 @@ export class Screen extends Component {
         ${textField(desk, "title")} ${textField(desk, "organised_by")} ${textField(desk, "contact")}
         ${textField(desk, "description", { lines: true, maxlength: 5000 })}
         ${languageField(desk)} ${desk.problems()}
-        <div class="actions">${button(t("next"), { kind: "main", type: "submit", busy: desk.busy })}</div>
+        <div class="actions">${button(t("save"), { kind: "main", type: "submit", busy: desk.busy })}</div>
       </form>
       ${id === NEW ? deleting(desk) : nothing}
     `;

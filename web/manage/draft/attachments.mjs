@@ -40,12 +40,6 @@ async function attach(desk, file) {
 }
 
 /** @param {Desk} desk */
-export function attachmentsField(desk) {
-  const isOpen = desk.election.attachments.length > 0 || Boolean(desk.errorAt(FIELD));
-  return html`<details class="rare" ?open=${isOpen}><summary>${t("attach")}</summary>${attachmentFields(desk)}</details>`;
-}
-
-/** @param {Desk} desk */
 export function attachmentFields(desk) {
   const { id, attachments = [], private_attachments: hidden = [] } = desk.election;
   const error = desk.errorAt(FIELD);

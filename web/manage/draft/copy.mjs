@@ -2,7 +2,7 @@
 
 import { DEFAULT_SCHEME } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
-import { asWritten, button } from "../../ui/components.mjs";
+import { asWritten, button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
@@ -18,10 +18,12 @@ import {
   roundFields,
   roundKind,
   undecidedQuestions,
+  withdrawalButton,
 } from "../result/next-round.mjs";
 import { asList, canListVoters, votersOf } from "../roll/earlier-voters.mjs";
 import { address, NEW } from "../route.mjs";
 import { mayDraft } from "../stages.mjs";
+import { countCopiedVoters } from "./copied-voters.mjs";
 import { draftOf } from "./draft.mjs";
 import { keep, keepList, kept } from "./keep.mjs";
 
@@ -35,14 +37,21 @@ async function draftFrom(desk, what, fields) {
 
 export class Screen extends Component {
   form = new Form(this.desk, "copy-", this.desk.election.id, { title: this.desk.election.title, voters: true });
+  #voterCount = 0;
+
+  async load() {
+    this.#voterCount = await countCopiedVoters(this.desk, this.desk.election);
+  }
 
   view() {
     const { desk, form } = this;
-    const { roll_size: count, trustees } = desk.election;
+    const { trustees } = desk.election;
+    const count = this.#voterCount;
     const isQuestion = isItsOwnTitle(desk.election);
     const fields = html`${form.field("title", { label: t(isQuestion ? "simple.question" : "copy.title"), maxlength: 200 })}
       ${count ? checkbox("copy-voters", t("copy.voters", { count }), form.values.voters, (voters) => form.set({ voters })) : nothing}
-      ${trustees.some(({ node }) => !node) ? html`<p>${t(holdsTheOnlyKey(desk.election) ? "own.copy" : "copy.trustees")}</p>` : nothing} ${desk.problems()}
+      ${trustees.some(({ node }) => !node) ? html`<p>${t(holdsTheOnlyKey(desk.election) ? "own.copy" : "copy.trustees")}</p>` : nothing}
+      ${keptDocuments(desk.election)} ${desk.problems()}
       <div class="actions">${button(t("copy.go"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
     const submit = async ({ voters }) => (await this.#copy(form.text("title"), voters)) && form.clear();
     return html`<h1>${t("stage.copy")}</h1>
@@ -73,6 +82,14 @@ export class Screen extends Component {
   }
 }
 
+/** Last year's accounts must not reach this year's voters unnoticed. */
+function keptDocuments({ attachments }) {
+  const names = attachments.map(({ name }) => name).join(" · ");
+  return names
+    ? notice({ kind: "warn", title: t("copy.documents", { names }), text: t("copy.documents.text") })
+    : nothing;
+}
+
 /** A vote from the simple form is named after its one question. */
 const isItsOwnTitle = ({ title, questions, nominations, unopposed, vacancies }) =>
   !(nominations || unopposed?.length || vacancies?.length) && questions.length === 1 && questions[0].text === title;
@@ -94,7 +111,8 @@ export function secondRound(desk, results) {
     first || second
       ? html`<p class="actions no-print">${link(second, "second.open")}${link(first, "second.first")}</p>`
       : nothing;
-  if (desk.isObserver || status === "draft" || !leavesSeatOpen(results) || results.annulled) return links;
+  if (desk.isObserver || !leavesSeatOpen(results) || results.annulled) return links;
+  if (status === "draft") return html`${links}<div class="no-print">${withdrawalButton(results)}</div>`;
   const draft = () => desk.try(() => draftFrom(desk, "second-round", roundBody(desk.election.id)));
   const number = nextRoundNumber(results);
   const subjects = undecidedQuestions(results).map((at) => results.questions[at].text);

@@ -2,7 +2,7 @@
 // When the vote opens and closes, and how its result is published.
 
 import { button, field, notice } from "../../ui/components.mjs";
-import { currentLanguage, moment, t } from "../../ui/i18n.mjs";
+import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { menu, radioButtons } from "../choices.mjs";
 import { closesFarAway, fromField, inAWeek, isSkipped, toField, yearOf, zone, zoneNames } from "../clock.mjs";
@@ -33,12 +33,12 @@ export class Screen extends Component {
     return html`
       <h1>${t("dates")}</h1>
       <form novalidate @submit=${submitting(() => this.#next())}>
-        <p class="lead">${t("dates.zone", { zone: zone(currentLanguage()) })}</p>
+        <p class="lead">${t("dates.zone", { zone: zone() })}</p>
         ${this.forecast.before(desk.draft)}
         ${this.#when("opens_at", dayAfter(Date.now()))} ${this.#when("closes_at", inAWeek())}
         ${closesFarAway(desk.draft) ? notice({ kind: "warn", text: t("dates.far", { year: yearOf(desk.draft.closes_at) }) }) : nothing}
         ${this.#publishing()} ${this.#zone()} ${desk.problems()}
-        <div class="actions">${button(t("next"), { kind: "main", type: "submit", busy: desk.busy })}</div>
+        <div class="actions">${button(t("save"), { kind: "main", type: "submit", busy: desk.busy })}</div>
       </form>
     `;
   }

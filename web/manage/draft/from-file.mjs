@@ -3,7 +3,7 @@
 
 import { api } from "../../ui/api.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
-import { pickFile } from "../../ui/files.mjs";
+import { chooseFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
 import { inAWeek } from "../clock.mjs";
@@ -17,6 +17,16 @@ import { address } from "../route.mjs";
  * @import { Refused } from "../../ui/api.mjs"
  * @typedef {{fields: Partial<Schemas["DraftBody"]>, trustees: {name: string, email: string}[]}} ElectionFile
  */
+
+/** No name may be garbled by a wrong encoding. Throws Stopped. @param {File} file */
+async function textOf(file) {
+  const { decode, Unclear } = await import("../../lists/sheet.mjs");
+  try {
+    return decode(new Uint8Array(await file.arrayBuffer()));
+  } catch (error) {
+    throw new Stopped(t(error instanceof Unclear && error.what === "encoding" ? "file.encoding" : "file.wrong"));
+  }
+}
 
 /** Dates that have passed give way to those of a new election. Throws Stopped. @param {string} text @returns {ElectionFile} */
 function read(text) {
@@ -48,8 +58,9 @@ export class FromFile extends Component {
 
   async #open() {
     const { desk } = this;
-    const [text, before] = [await pickFile(), this.#file];
-    if (!(await desk.try(async () => (this.#file = read(text))))) return;
+    const file = await chooseFile();
+    const before = this.#file;
+    if (!(await desk.try(async () => (this.#file = read(await textOf(file)))))) return;
     if (JSON.stringify(before.fields) !== JSON.stringify(this.#file.fields)) this.#id = "";
     const onYes = () => desk.try(() => this.#draft());
     const names = this.#file.trustees.map(({ name, email }) => html`<li>${asWritten(`${name}, ${email}`)}</li>`);

@@ -18,7 +18,8 @@ import { keptList } from "./keep.mjs";
  * @import { Contest } from "../contests/contest.mjs"
  * @import { Desk, Election } from "../desk.mjs"
  * @import { Step } from "../next.mjs"
- * @typedef {{screen?: string, label: string, text: unknown}} Row One that cannot be changed has no `screen`.
+ * @typedef {{screen?: string, label: string, text: unknown, action?: string}} Row One that cannot be changed has no
+ *   `screen`. Its link says `action`, or else "Change".
  */
 
 /** Its text, any special majority, and who is left in a further round. @param {Contest} contest @param {boolean} isFurtherRound */
@@ -56,7 +57,7 @@ export const laterOpening = ({ opens_at: opens }) => (opens && Date.parse(opens)
 export function datesRow({ election, draft }) {
   const opens = laterOpening(draft);
   const sentences = [
-    opens && t("open.opens", { time: moment(opens) }),
+    opens && t("open.opens", { time: moment(opens, draft) }),
     closing(draft),
     countSentence({ ...election, count_waits: draft.count_waits, counts_at: draft.counts_at }),
   ];
@@ -67,7 +68,7 @@ export function datesRow({ election, draft }) {
 function secrecySentence(election) {
   const count = election.trustees.filter(({ node }) => !node).length;
   if (isNamed(election)) return t("summary.named");
-  if (!count) return t("summary.no_trustees");
+  if (!count) return t(election.way === "code" ? "summary.codes" : "summary.no_trustees");
   return holdsTheOnlyKey(election) ? t("own.only") : t("trustees.needed", { needed: election.keys_needed, count });
 }
 
@@ -90,18 +91,18 @@ export function nominationsRow({ election }) {
 }
 
 /** @param {Desk} desk @param {string} screen @param {string} name */
-export const changeLink = (desk, screen, name) =>
-  html`<a class="change" href=${desk.addressOf(screen)} aria-label=${t("open.change.of", { name })}>${t("open.change")}</a>`;
+export const changeLink = (desk, screen, name, action = "") =>
+  html`<a class="change" href=${desk.addressOf(screen)} aria-label=${action ? `${action}: ${name}` : t("open.change.of", { name })}>${action || t("open.change")}</a>`;
 
 /** @param {Desk} desk @param {Row[]} rows @param {Step[]} faults What is missing. Each is shown in the row of its screen. */
 export function summaryRows(desk, rows, faults) {
   /** @param {Row} row */
-  const line = ({ screen, label, text }) => {
+  const line = ({ screen, label, text, action }) => {
     const fault = faults.find((step) => step.screen === screen);
     const content = fault
       ? html`<span class="tag warn">${t("summary.missing")}</span> ${t(fault.key, fault.values)}`
       : text;
-    return html`<div><dt>${label}</dt><dd>${content}</dd>${screen ? html`<dd>${changeLink(desk, screen, label)}</dd>` : nothing}</div>`;
+    return html`<div><dt>${label}</dt><dd>${content}</dd>${screen ? html`<dd>${changeLink(desk, screen, label, action)}</dd>` : nothing}</div>`;
   };
   return html`<dl class="card summary">${rows.map(line)}</dl>`;
 }

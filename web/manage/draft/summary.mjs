@@ -5,7 +5,7 @@ import { asWritten, button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
-import { missing } from "../next.mjs";
+import { missing, needsNoVote } from "../next.mjs";
 import { enrol } from "../review/sending.mjs";
 import { ListField } from "../roll/list-field.mjs";
 import { address, NEW } from "../route.mjs";
@@ -77,8 +77,11 @@ export class Screen extends Component {
   #ofSavedDraft() {
     const { desk } = this;
     const copy = html`<p class="under"><a class="button quiet" href=${desk.addressOf("copy")}>${t("stage.copy")}</a></p>`;
+    // A new draft is vacant too, until its candidates are typed.
+    const mayConclude = needsNoVote(desk.election) && (desk.election.unopposed?.length || desk.election.nominations);
     return html`${this.#rows()} ${this.#extras()} ${desk.problems()}
-      <div class="actions">${button(t("simple.review"), { kind: "main", onClick: () => desk.go("review") })}</div>
+      <div class="actions">${button(t("simple.review"), { kind: "main", onClick: () => desk.go("review") })}
+        ${mayConclude ? button(t("conclude.link"), { onClick: () => desk.go("results") }) : nothing}</div>
       <div class="tools">${mayDraft() ? copy : nothing} ${deleting(desk)}</div>`;
   }
 

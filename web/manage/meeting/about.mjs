@@ -1,6 +1,5 @@
 // What a meeting is called, when it begins, and its quorum: of a new one, or of the one at hand.
 
-import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -10,12 +9,9 @@ import { fromField, isSkipped, toField } from "../clock.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { typedAmount, typedShare } from "../contests/amounts.mjs";
 import { audienceField, languageField, textField } from "../draft/about.mjs";
-import { attachmentsField } from "../draft/attachments.mjs";
-import { deleting } from "../draft/deleting.mjs";
 import { blank, bodyOf, changes } from "../draft/draft.mjs";
 import { readReaders } from "../draft/readers.mjs";
 import { Form } from "../form.mjs";
-import { namingField } from "../questions/naming.mjs";
 import { address } from "../route.mjs";
 import { moveToMeeting, typedAtStart } from "../simple/to-meeting.mjs";
 
@@ -61,25 +57,24 @@ export class Screen {
       onInput: (value) => document.querySelector("#opens_at:valid") && form.set({ date: value }),
     });
     const setOneOffice = (checked) => this.type({ one_office: checked });
-    // A meeting that exists may have trustees, whose ballot scheme must stay.
-    const setNamed = (named) => this.type(desk.meeting ? { named } : { scheme: named ? NAMED_SCHEME : DEFAULT_SCHEME });
-    const details = DETAILS.map((name) => form.field(name, { label: t(`agenda.${name}`), maxlength: 200 }));
+    const [place, ...officers] = DETAILS.map((name) =>
+      form.field(name, { label: t(`agenda.${name}`), maxlength: 200 }),
+    );
     const content = html`
-      ${textField(this, "title", { label: t("chair.title"), hint: t("chair.title.hint") })} ${date} ${this.#quorum()}
+      ${textField(this, "title", { label: t("chair.title"), hint: t("chair.title.hint") })} ${date} ${place} ${this.#quorum()}
       ${textField(this, "organised_by")} ${textField(this, "contact")}
       ${checkbox("one_office", t("seating.one_office"), Boolean(draft.one_office), setOneOffice, t("chair.one_office"))}
-      ${namingField(desk.draft?.named ?? isNamed(draft), setNamed, t("naming.meeting"))}
-      <details class="rare" id="details" ?open=${form.isResumed}><summary>${t("agenda.details")}</summary>${details}</details>
+      <details class="rare" id="details" ?open=${form.isResumed}><summary>${t("agenda.details")}</summary>${officers}</details>
       <details class="rare"><summary>${t("chair.more")}</summary>
         ${textField(this, "description", { lines: true, maxlength: 5000 })} ${audienceField(this)} ${languageField(this)}
       </details>
-      ${desk.meeting ? attachmentsField(desk) : nothing} ${desk.problems()}
-      <div class="actions">${button(t("next"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
+      ${desk.problems()}
+      <div class="actions">${button(t("save"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
     return html`<div class=${desk.meeting ? "" : "list"}>
       <h1>${t(desk.meeting ? "stage.meeting" : "chair.new")}</h1>
       ${this.#typed ? html`<p class="lead">${t("simple.meeting.kept")}</p>` : nothing}
       ${desk.meeting && form.isResumed ? notice({ kind: "warn", text: t("chair.unsaved") }) : nothing}
-      ${form.view(content, (values, element) => this.#next(values, element.opens_at))} ${deleting(desk)}
+      ${form.view(content, (values, element) => this.#next(values, element.opens_at))}
     </div>`;
   }
 
@@ -113,7 +108,7 @@ export class Screen {
       const meeting = await this.#save(details, { quorum: quorum || null, quorum_by: values.quorum_by });
       if (this.#typed) moveToMeeting(this.#typed, meeting);
       form.clear();
-      location.hash = address(meeting.id, "voters");
+      location.hash = address(meeting.id, "summary");
     });
   }
 

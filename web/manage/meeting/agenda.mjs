@@ -23,10 +23,20 @@ export class Screen extends Component {
   withoutVote = new WithoutVote(this.desk);
 
   async load() {
-    await Promise.all([this.exclusions.load(), this.obstacles.load(), this.withoutVote.load(this.desk.meeting.votes)]);
+    await this.#loadParts();
     const unsaved = !this.desk.isObserver && unsavedVote(this.desk);
     if (unsaved) await this.#edit(unsaved);
   }
+
+  #loadParts() {
+    return Promise.all([this.exclusions.load(), this.obstacles.load(), this.withoutVote.load(this.desk.meeting.votes)]);
+  }
+
+  /** A change to one item can also change who is unopposed in the others. */
+  #reload = async () => {
+    await this.desk.reload();
+    await this.#loadParts();
+  };
 
   async #edit(vote) {
     const editor = new Editor(this.desk, vote, this.#leave);
@@ -36,7 +46,7 @@ export class Screen extends Component {
 
   #leave = async () => {
     const { desk } = this;
-    await desk.try(() => Promise.all([desk.reload(), this.obstacles.load()]));
+    await desk.try(this.#reload);
     this.#editor = null;
     desk.page.turn();
   };
@@ -79,7 +89,7 @@ export class Screen extends Component {
 
   #actions() {
     const { desk } = this;
-    const next = desk.meeting.state === "running" ? "room" : desk.mails ? "invite" : "letters";
+    const next = desk.meeting.state === "running" ? "room" : "summary";
     return html`
       <div class="actions">
         ${button(t("chair.add"), { kind: "main", onClick: () => this.#open(newVote(desk.meeting)) })}
@@ -92,7 +102,7 @@ export class Screen extends Component {
   #askToDrop({ id, title, is_vote: isVote }) {
     const { desk } = this;
     const path = isVote ? `/api/elections/${id}` : `${desk.meetingPath}/items/${id}`;
-    const onYes = () => desk.try(() => api.delete(path).finally(() => desk.reload()));
+    const onYes = () => desk.try(() => api.delete(path).finally(this.#reload));
     const text = t(isVote ? "chair.drop.text" : "agenda.item.drop");
     confirmStep(desk, { title: t("chair.drop.of", { title }), text, kind: "danger", yes: t("chair.drop"), onYes });
   }
@@ -101,7 +111,7 @@ export class Screen extends Component {
   #reorder(items) {
     const { desk } = this;
     const order = { votes: items.map(({ id }) => id), version: desk.meeting.agenda_version };
-    return desk.tryOrReread(async () => (desk.meeting = await api.put(`${desk.meetingPath}/agenda`, order)));
+    return desk.try(() => api.put(`${desk.meetingPath}/agenda`, order).finally(this.#reload));
   }
 
   #tools(items, at) {

@@ -2,6 +2,7 @@
 // Annuls the vote at hand, open or over, and makes its repeat the next vote, which can then be amended like any other.
 
 import { isNamed } from "../../lib/scheme/name.mjs";
+import { DEPARTURES } from "../../lib/statements/decision.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -12,38 +13,60 @@ import { candidatesOf } from "../dashboard/withdrawals.mjs";
 import { Form } from "../form.mjs";
 import { keyed } from "../keyed.mjs";
 
+/** @import { Schemas } from "#api" */
+
+/**
+ * Who withdrew or left by a ruling, and so is left out of the repeat.
+ * @param {Schemas["ElectionView"]} vote @param {Schemas["RulingView"][]} rulings Those of all its rounds.
+ */
+function leftOut(vote, rulings) {
+  const candidates = candidatesOf(vote);
+  const unopposed = (vote.unopposed ?? []).flatMap(({ names }) => names);
+  const standing = [...candidates.map(({ name }) => name), ...(vote.nominees ?? []), ...unopposed];
+  const withdrawn = candidates.flatMap(({ name, isWithdrawn }) => (isWithdrawn ? name : []));
+  const departed = rulings.flatMap((ruling) =>
+    DEPARTURES.includes(ruling.kind) && !ruling.taken_back ? ruling.candidates : [],
+  );
+  return [...new Set([...withdrawn, ...departed.filter((name) => standing.includes(name))])];
+}
+
 export class Annulling {
   /** By vote. @type {Record<string, Form<{reason: string, reinstate: boolean}>>} */
   #forms = {};
+  /** The repeat reaches the agenda last. Until then, another vote would pass for the next one. */
+  isUnderWay = false;
 
   /** @param {import("./controls.mjs").Controls} controls */
   constructor(controls) {
     this.controls = controls;
   }
 
-  /** @param {import("#api").Schemas["ElectionView"]} vote */
-  view(vote) {
+  /** @param {Schemas["ElectionView"]} vote @param {Schemas["RulingView"][]} rulings */
+  view(vote, rulings) {
     const { desk } = this.controls;
     if (desk.isObserver || annulment(vote)) return nothing;
     this.#forms[vote.id] ??= new Form(desk, "annul-", vote.id, { reason: "", reinstate: Boolean(vote.first_round) });
     const form = this.#forms[vote.id];
-    const withdrawn = candidatesOf(vote).flatMap(({ name, isWithdrawn }) => (isWithdrawn ? name : []));
-    const label = t("agenda.annul.reinstate", { names: withdrawn.join(", ") });
+    const gone = leftOut(vote, rulings);
+    const label = t("agenda.annul.reinstate", { names: gone.join(", ") });
     const reinstating = checkbox("annul-reinstate", label, form.values.reinstate, (reinstate) =>
       form.set({ reinstate }),
     );
     const content = html`<p>${t("agenda.annul.text", { title: vote.title })}</p>
       ${vote.status === "tallied" && !isNamed(vote) ? notice({ kind: "warn", text: t("secrecy.counted") }) : nothing}
       ${form.field("reason", { label: t("agenda.annul.reason"), hint: t("agenda.annul.reason.hint"), maxlength: 1000 })}
-      ${withdrawn.length ? reinstating : nothing}
+      ${gone.length ? reinstating : nothing}
       <p>${button(t("agenda.annul.yes"), { kind: "danger", type: "submit", busy: desk.busy })}</p>`;
-    const annul = form.view(content, ({ reason, reinstate }) => {
+    const annul = form.view(content, async ({ reason, reinstate }) => {
       if (!reason.trim()) return form.refuse("reason", t("agenda.reason.missing"));
-      return this.controls.run(async () => {
+      this.isUnderWay = true;
+      await this.controls.run(async () => {
         if (vote.status === "open" && vote.way !== "mail") await act(desk, "cancel", {}, vote);
-        await act(desk, "annul", { reason, repeat: null, ...(withdrawn.length > 0 && { reinstate }) }, vote);
+        await act(desk, "annul", { reason, repeat: null, ...(gone.length > 0 && { reinstate }) }, vote);
         form.clear();
       });
+      this.isUnderWay = false;
+      desk.page.update();
     });
     return keyed(
       vote.id,

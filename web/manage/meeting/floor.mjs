@@ -38,14 +38,15 @@ export class Floor extends Component {
     document.getElementById("motion").focus();
   }
 
-  view() {
+  /** @param {number | undefined} decimals The decimal places of the members' weights. */
+  view(decimals) {
     const { desk, form } = this;
     const [motion, { members, members_weight: weight }] = [this.#motion, desk.meeting.presence];
     const change = (apply) => {
       apply();
       form.set({ motion });
     };
-    const contest = new ContestForm(desk, motion, 0, change, { ...NO_ROLL, voters: members, weight });
+    const contest = new ContestForm(desk, motion, 0, change, { ...NO_ROLL, voters: members, weight, decimals });
     const onInput = (text) => contest.change({ text });
     const amends = this.#amendable.find(({ id }) => id === form.values.amends)?.id;
     const motions = [{ id: "", title: t("chair.floor.amends.none") }, ...this.#amendable];

@@ -12,7 +12,7 @@ import { named, someOf } from "../codes/names.mjs";
 import { forget, keep, kept } from "../draft/keep.mjs";
 import { PaperForm } from "../paper/form.mjs";
 import { memberName } from "../paper/summary.mjs";
-import { isSingleChoice } from "../paper/typing.mjs";
+import { isSingleChoice, takesTotals } from "../paper/typing.mjs";
 import { PaperVotes } from "../paper/votes.mjs";
 import { inOrder } from "../roll/roll-pages.mjs";
 import { adoptHands, partOf, shareHand } from "./hand-notes.mjs";
@@ -27,6 +27,13 @@ import { comparisonView, readReports, sendingView } from "./teller-counts.mjs";
 
 /** @param {PaperForm} form */
 const unsentName = (form) => `unsent:${form.votes.election.id}`;
+
+/** Rankings, grades and several questions are entered after the close. @param {PaperForm} form */
+const isAnsweredAtOnce = ({ votes: { questions } }) => questions.length === 1 && takesTotals(questions[0]);
+
+/** The log has who raised a hand, but a restart of all servers can lose the answer. @param {PaperForm} form @param {Member} member */
+const lacksAnswer = (form, member) =>
+  isAnsweredAtOnce(form) && form.votes.tickOf(member) === "hand" && !form.hasAnswer(member);
 
 export class Hands {
   /** Those of the vote that is open, or waits for its hands. @type {PaperForm | null} */
@@ -50,6 +57,8 @@ export class Hands {
   #unsent = {};
   /** By member: the answer that was last tapped on this device. @type {Map<string, string>} */
   #tapped = new Map();
+  /** Whose answer was missing when this device closed the vote. @type {Member[]} */
+  #lost = [];
 
   /** @param {import("./controls.mjs").Controls} controls @param {{isTeller?: boolean}} [who] */
   constructor(controls, { isTeller = false } = {}) {
@@ -85,6 +94,7 @@ export class Hands {
     }
     this.#unsent = (form && kept(unsentName(form))) || {};
     this.#tapped.clear();
+    this.#lost = [];
     this.list.query = "";
   }
 
@@ -149,36 +159,34 @@ export class Hands {
     return html`<legend>${asWritten(memberName(member))}${details ? html` <span class="soft">${details}</span>` : nothing}</legend>`;
   }
 
-  /**
-   * Answers that take more than one tap are entered after the close.
-   * @param {PaperForm} form @param {Member} member @param {boolean} isOpen
-   */
+  /** @param {PaperForm} form @param {Member} member @param {boolean} isOpen */
   #line(form, member, isOpen) {
     const { votes } = form;
-    const [part, ...more] = form.partsOf({ key: member.id, voters: [member] });
+    const part = partOf(form, member);
     const ticked = this.#unsent[member.id] ?? votes.tickOf(member);
     /** @param {Tap} tap */
     const tick = (tap) => this.#tap(form, member, tap);
-    const isOneTap = isOpen && !more.length && isSingleChoice(part.question);
+    const showsBallot = isOpen && isAnsweredAtOnce(form);
     const [label, checked] = [t(isOpen ? "hands.later" : "hands.raise"), ticked === "hand"];
     const onChange = (/** @type {boolean} */ isOn) => tick(isOn ? "hand" : "none");
-    const answers = isOneTap
-      ? form.choices(part, () => tick("hand"))
+    const answers = showsBallot
+      ? form.choices(part, () => tick(form.hasAnswer(member) ? "hand" : "none"))
       : choice({ name: `hand-${member.id}`, value: "hand", type: "checkbox", label, checked, onChange });
     // One button for both, so that the keyboard's focus stays on it.
     const isTicked = ticked !== "none";
-    const hasButton = isTicked ? isOneTap || ticked === "slip" : !votes.isNamed;
+    const hasButton = isTicked ? showsBallot || ticked === "slip" : !votes.isNamed;
     const onClick = () => tick(isTicked ? "none" : "slip");
     return html`<fieldset class="hand">${this.#legend(member)}
       ${ticked === "slip" ? html`<span class="tag good">${t("slips.ticked")}</span>` : answers}
       ${hasButton ? button(t(isTicked ? "paper.untick" : "slips.tick"), { kind: "quiet", onClick }) : nothing}
-      <p role="status">${this.#doubt(form, member)}</p></fieldset>`;
+      <p role="status">${this.#doubt(form, member, isOpen)}</p></fieldset>`;
   }
 
-  /** @param {PaperForm} form @param {Member} member */
-  #doubt(form, member) {
+  /** @param {PaperForm} form @param {Member} member @param {boolean} isOpen */
+  #doubt(form, member, isOpen) {
     if (this.#taps) return nothing;
     if (this.#unsent[member.id]) return html`<span class="tag warn">${t("hands.unsent")}</span>`;
+    if (isOpen && lacksAnswer(form, member)) return html`<span class="tag warn">${t("hands.lost")}</span>`;
     const shown = JSON.stringify(partOf(form, member).typed.cells);
     const isChanged = (this.#tapped.get(member.id) ?? shown) !== shown;
     return isChanged ? html`<span class="tag warn">${t("hands.changed")}</span>` : nothing;
@@ -252,6 +260,7 @@ export class Hands {
   async close(vote, raising = []) {
     if (this.#hasUnticked) throw new NoAnswer("a raised hand is not saved yet");
     const form = this.#form?.votes.election.id === vote.id ? this.#form : null;
+    this.#lost = form ? this.#roll.filter((member) => lacksAnswer(form, member)) : [];
     await form?.votes.tick(raising.map(({ id }) => id));
     const closed = await act(this.desk, "close", {}, vote);
     if (!closed.awaits_paper || !form) return;
@@ -282,6 +291,7 @@ export class Hands {
     const corrections = html`<details class="rare" id="correct-hands"><summary>${t("hands.correct")}</summary>
       <p class="hint">${t("hands.correct.hint")}</p>${this.#members(form, false)}</details>`;
     return html`<div id="hands"><p>${t(isTeller ? "teller.lead" : `${kind}.enter.lead`)}</p>
+      ${this.#lost.length ? notice({ kind: "warn", title: this.#lost.map(memberName).join(", "), text: t("hands.lost") }) : nothing}
       ${isTeller ? nothing : [comparisonView(form, this.#reports), this.#forAllOthers(form)]} ${form.view()}
       ${isTeller ? sendingView(form, this.#reports, controls) : record} ${desk.meeting?.code_file_lost_at ? nothing : corrections}</div>`;
   }

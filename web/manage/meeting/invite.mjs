@@ -26,7 +26,7 @@ export class Screen extends Component {
       ${desk.problems()}
       <div class="actions">
         ${button(yes, { kind: isSent ? "plain" : "main", busy: desk.busy, onClick })}
-        ${button(t("onward"), { kind: isSent ? "main" : "plain", onClick: () => desk.go("room") })}
+        ${button(t("onward"), { kind: isSent ? "main" : "plain", onClick: () => desk.go("summary") })}
       </div>
       ${mail.view()}
     `;

@@ -1,6 +1,7 @@
 // @ts-check
 // The minute-taker's notes on the items of the agenda.
 
+import { inNumberedOrder } from "../../meeting/order.mjs";
 import { api } from "../../ui/api.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { annulment } from "../../ui/corrections.mjs";
@@ -27,7 +28,7 @@ export class Notes extends Autosave {
 
   /** With dropped votes, and items that somebody dropped before their notes were saved. Items with the same title are numbered. */
   get #items() {
-    const listed = itemsOf(this.desk);
+    const listed = inNumberedOrder(itemsOf(this.desk));
     const withdrawn = this.desk.meeting?.votes.filter((vote) => !listed.some(({ id }) => id === vote.id)) ?? [];
     const items = [...listed, ...withdrawn.map((vote) => ({ ...vote, title: `(${stateOf(vote)}) ${vote.title}` }))];
     const dropped = Object.keys(this.edits).filter((id) => !items.some((item) => item.id === id));

@@ -24,7 +24,7 @@ const SCREENS = {
 export class Obstacles extends Component {
   /** @type {Schemas["Obstacle"][]} */
   #found = [];
-  /** The ballot for which office holders were last looked up. */
+  /** The ballot for which they were last looked up in a running meeting. */
   #checked = "";
 
   /** Throws Refused, NoAnswer. */
@@ -36,16 +36,50 @@ export class Obstacles extends Component {
    * In a running meeting. Every arrival refreshes the desk, so this asks only if the answer may have changed.
    * @param {Schemas["ElectionView"] | undefined} next @param {boolean} mayBeRuled
    */
-  async loadHolders(next, mayBeRuled) {
+  async loadInSession(next, mayBeRuled) {
+    const { election, path } = this.desk;
     const ballot = JSON.stringify([next?.id, next?.questions]);
-    if (next && this.desk.election.one_office && (mayBeRuled || ballot !== this.#checked)) await this.load();
+    if (next && (mayBeRuled || ballot !== this.#checked)) {
+      // A meeting's own answer leaves the nominations out.
+      if (election.one_office || (await api.get(path)).nominations === "pending") await this.load();
+      else this.#found = [];
+    }
     this.#checked = ballot;
+  }
+
+  /** The votes that wait for the nominations. A change to any nomination takes all nominees off the ballots. */
+  get unconfirmed() {
+    /** @type {Schemas["ElectionView"][]} */
+    const votes = waiting(this.desk.meeting);
+    return votes.filter(({ id }) => this.#pending.some(({ vote }) => vote === id));
+  }
+
+  get #pending() {
+    return this.#found.filter(({ refusal }) => refusal === "NominationsPending");
+  }
+
+  /** Names those votes, and leads to the nominations. */
+  confirmation() {
+    const titles = this.unconfirmed.map(({ title }) => title);
+    return titles.length ? this.#reason(this.#pending[0], titles) : nothing;
   }
 
   /** Names somebody on this ballot who already holds an office. @param {Schemas["ElectionView"] | undefined} next */
   holder(next) {
     const found = this.#found.find(({ vote, cause }) => vote === next?.id && cause === "holds_office");
     return found && this.desk.election.one_office ? notice({ kind: "warn", text: causeText(found) }) : nothing;
+  }
+
+  /** For the rows of the summary. @returns {import("../next.mjs").Step[]} */
+  steps() {
+    const found = this.#found.filter(({ vote }) =>
+      waiting(this.desk.meeting).some((/** @type {{id: string}} */ { id }) => id === vote),
+    );
+    return found.map(({ refusal }) => ({
+      screen: SCREENS[refusal] ?? "agenda",
+      key: SCREENS[refusal] && has(`refused.${refusal}`) ? `refused.${refusal}` : "chair.obstacle",
+      values: { count: found.filter((other) => SCREENS[other.refusal] === SCREENS[refusal]).length },
+    }));
   }
 
   /** One notice for each reason, with the votes that it stops. */

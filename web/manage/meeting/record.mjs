@@ -1,6 +1,8 @@
 // @ts-check
 // What a meeting has decided: the minutes to print, who was present, and the way to each result and to the check.
 
+import { positionsOf } from "../../lib/statements/index.mjs";
+import { inNumberedOrder } from "../../meeting/order.mjs";
 import { api } from "../../ui/api.mjs";
 import { storiesOf, summary } from "../../ui/charts.mjs";
 import { button, notice } from "../../ui/components.mjs";
@@ -33,6 +35,7 @@ export class Screen extends Component {
   withoutVote = new WithoutVote(this.desk, () => this.minutes.refreshSoon());
 
   async load() {
+    if (this.desk.meeting?.state === "planned") return;
     const path = /** @type {const} */ (`${this.desk.meetingPath}/minutes`);
     this.#record = await api.get(path);
     await Promise.all([this.minutes.load(), this.withoutVote.load(this.#record.meeting.votes)]);
@@ -47,14 +50,9 @@ export class Screen extends Component {
 
   view() {
     const { desk, minutes } = this;
-    const record = /** @type {Record} */ (this.#record);
+    const record = this.#record;
+    if (!record) return html`<h1>${t("stage.minutes")}</h1><p class="lead">${t("chair.minutes.planned")}</p>`;
     const { meeting, held: votes, attended } = record;
-    // A first round's decision covers its further rounds.
-    const decided = votes.flatMap(({ id, results }) =>
-      (results.tally && !results.annulled ? storiesOf(results) : []).filter(
-        ({ decision }) => (decision?.rounds[0]?.election ?? id) === id,
-      ),
-    );
     const listPeople = (/** @type {boolean} */ checked) => {
       minutes.attendance = checked;
       minutes.refreshSoon();
@@ -69,10 +67,32 @@ export class Screen extends Component {
         ${this.notes.view()} ${minutes.remarks.view(votes)}
         <p class="actions">${button(t("chair.came.save"), { onClick: () => desk.try(() => saveAttendance(desk)) })}
           <a class="button" href="/check/#${meeting.id}">${t("chair.check")}</a></p>
-        ${isWhole(record) ? destroyNote(desk) : nothing} ${decided.length ? summary(decided) : nothing}
-        ${meeting.votes.map((vote) => this.withoutVote.view(vote))} ${heldList(held(meeting))}
+        ${isWhole(record) ? destroyNote(desk) : nothing} ${this.#decisions(record)} ${heldList(held(meeting))}
+        ${meeting.state === "ended" && !desk.isObserver ? html`<p><a class="back" href=${desk.addressOf("tidy")}>${t("stage.tidy")}</a></p>` : nothing}
       </div>
       ${minutes.view()}
     `;
+  }
+
+  /** With or without a vote, in the order of the agenda. @param {Record} record */
+  #decisions({ meeting, held: votes }) {
+    const order = inNumberedOrder(meeting.agenda?.items ?? []).map(({ id }) => id);
+    const counted = votes.filter(({ results }) => results.tally && !results.annulled);
+    // A first round's decision covers its further rounds.
+    const decided = counted.flatMap(({ id, results }) =>
+      storiesOf(results)
+        .filter(({ decision }) => (decision?.rounds[0]?.election ?? id) === id)
+        .map((story) => ({ ...story, place: order.indexOf(id) })),
+    );
+    const positions = meeting.votes.flatMap((vote) => {
+      const results = counted.find(({ id }) => id === vote.id)?.results ?? this.withoutVote.results.get(vote.id);
+      const own = results && !results.annulled ? positionsOf(results) : [];
+      return own.map((position, at) => ({
+        ...position,
+        place: order.indexOf(vote.id),
+        action: at === own.length - 1 ? this.withoutVote.form(vote) : nothing,
+      }));
+    });
+    return decided.length || positions.length ? summary(decided, positions) : nothing;
   }
 }

@@ -9,6 +9,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { newElection } from "../contests/contest.mjs";
 import { prepareOpening } from "../draft/opening.mjs";
+import { isAllUnopposed } from "../next.mjs";
 import { ballotPaper, sheetWords } from "../paper/sheet.mjs";
 import { WeightClasses } from "../roll/weight-classes.mjs";
 import { address } from "../route.mjs";
@@ -21,7 +22,7 @@ import { Notes } from "./notes.mjs";
 import { Obstacles } from "./obstacles.mjs";
 import { runningOrder } from "./running-order.mjs";
 import { Tellers } from "./tellers.mjs";
-import { held, putFirst, waiting } from "./votes.mjs";
+import { held, putFirst, unopened, waiting } from "./votes.mjs";
 import { Voting } from "./voting.mjs";
 
 /** In a large hall these events come every second. They change neither results, nor notes, nor tellers. */
@@ -38,8 +39,6 @@ export class Screen extends Component {
   #vote = null;
   /** While a vote is amended, or an election is taken from the floor. @type {Editor | null} */
   #editor = null;
-  /** The items of the invitation, in its order. They are final once the meeting has begun. @type {string[] | null} */
-  #invited = null;
   /** The paper slip, while the browser prints it. It must stand before all that the printer leaves out. @type {unknown} */
   #slip = nothing;
   controls = new Controls(this.desk, this.#refresh);
@@ -96,21 +95,17 @@ export class Screen extends Component {
     const { meeting } = this.desk;
     const [next] = meeting.state === "running" ? waiting(meeting) : [];
     const obstacles = () =>
-      meeting.state === "planned" ? this.obstacles.load() : this.obstacles.loadHolders(next, this.#readsAll);
+      meeting.state === "planned" ? this.obstacles.load() : this.obstacles.loadInSession(next, this.#readsAll);
     const forNextVote = this.voting.isOpen ? [] : [this.classes.load(next), obstacles()];
     const opening = prepareOpening(this.desk, next ?? this.desk.election);
     const readsAll = this.#readsAll;
     this.#readsAll = false;
     const seldom = readsAll ? [this.notes.load(), this.tellers.load()] : [];
-    const always = [this.voting.load(readsAll), this.members.load(), this.#loadInvited(), opening];
+    const always = [this.voting.load(readsAll), this.members.load(), opening];
     return Promise.all([...always, ...seldom, ...forNextVote]).catch((error) => {
       this.#readsAll ||= readsAll;
       throw error;
     });
-  }
-
-  async #loadInvited() {
-    if (this.desk.meeting.state === "running") this.#invited ??= (await api.get(`${this.desk.path}/remarks`)).invited;
   }
 
   announcements() {
@@ -166,10 +161,11 @@ export class Screen extends Component {
     const { opens_at: opens, presence } = desk.meeting;
     const figures = { members: presence.members, votes: waiting(desk.meeting).length };
     return html`
-      <p class="lead">${opens ? html`${moment(opens)}<br />` : nothing}${t("chair.planned", figures)}</p>
+      <p class="lead">${opens ? html`${moment(opens, desk.election)}<br />` : nothing}${t("chair.planned", figures)}</p>
       ${presence.members ? nothing : notice({ kind: "warn", text: html`<a href=${address(desk.election.id, "voters")}>${t("next.voters")}</a>` })}
-      ${this.obstacles.view()} ${this.classes.secrecy()} ${this.#addresses()} ${this.tellers.view()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
+      ${this.obstacles.view()} ${this.classes.secrecy()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
       <div class="actions">${this.controls.button(t("chair.begin"), this.#step("begin"), "main")}</div>
+      <section class="card addresses">${this.#addresses()} ${this.#projector()}</section> ${this.tellers.view()}
     `;
   }
 
@@ -179,14 +175,14 @@ export class Screen extends Component {
     const exposed = vote && desk.meeting.presence.present ? this.classes.secrecy({ present: true, vote }) : nothing;
     const { roll } = this.members;
     const withoutPhone = vote ? this.voting.hands.withoutPhone(roll, this.#printSlips(vote)) : nothing;
-    const warnings = html`${this.obstacles.holder(vote)} ${withoutPhone} ${this.members.warnings()} ${exposed}`;
+    const warnings = html`${this.obstacles.confirmation()} ${this.obstacles.holder(vote)} ${withoutPhone} ${this.members.warnings()} ${exposed}`;
     const elect = () => this.#edit(newVote(desk.meeting, [newElection()]));
-    const election = button(t("chair.floor.election"), { onClick: elect });
+    const election = button(t("chair.floor.election"), { kind: "quiet", onClick: elect });
     const mayAdd = !(desk.isObserver || this.#editor) && desk.meeting.state === "running";
     const current = desk.meeting.agenda?.debated ?? held(desk.meeting).at(-1)?.id;
     const mayEnd = mayAdd && !(this.voting.isOpen || this.voting.hands.count);
     const isEndNext = mayEnd && this.voting.isFinished && !desk.meeting.adjourned_at;
-    const atHand = () => this.#recess() ?? this.voting.view(warnings);
+    const atHand = () => this.#recess() ?? this.voting.view(warnings, this.obstacles.unconfirmed.includes(vote));
     return html`${this.#slip}<div class="room">
       <div class="room-head">${title} ${this.#presence()}</div>
       <section class="room-vote" aria-label=${t("chair.vote")}><div class="scrolls" tabindex="0">
@@ -197,9 +193,11 @@ export class Screen extends Component {
         <h2>${t("chair.who")}</h2>${this.members.view()}
       </section>
       <section class="room-agenda scrolls" tabindex="0" aria-label=${t("stage.agenda")}>
-        ${runningOrder(desk, this.voting.isOpen, this.#invited ?? [])} ${this.notes.viewOne(current)}
-        ${mayAdd ? html`${this.floor.view()} <p>${election}</p>` : nothing}
-        ${this.tellers.view()} ${this.#addresses()} ${this.#lostFile()} ${mayEnd && !isEndNext ? this.#ending(false) : nothing}
+        ${runningOrder(desk, this.voting.isOpen)} ${this.notes.viewOne(current)}
+        ${mayAdd ? html`${this.floor.view(this.classes.decimals)} <p>${election}</p>` : nothing}
+        ${this.tellers.view()}
+        <details class="card addresses"><summary><strong>${t("chair.addresses")}</strong></summary>${this.#addresses()}</details>
+        <p>${this.#projector("quiet")}</p> ${this.#lostFile()} ${mayEnd && !isEndNext ? this.#ending(false) : nothing}
       </section>
     </div>`;
   }
@@ -237,10 +235,14 @@ export class Screen extends Component {
       const link = new URL(`${path}#${id}`, document.baseURI).href;
       return html`<p>${t(key)}<br /><a href=${link} target="_blank" translate="no">${link}</a></p>`;
     };
-    return html`<section class="card addresses">
-      ${line("chair.address", "/meeting/")} ${trustees.length ? line("chair.address.trustees", "/trustee/") : nothing}
-      <a class="button" href="/meeting/screen/#${id}" target="_blank">${t("chair.projector")}</a>
-    </section>`;
+    return [
+      line("chair.address", "/meeting/"),
+      trustees.length ? line("chair.address.trustees", "/trustee/") : nothing,
+    ];
+  }
+
+  #projector(kind = "") {
+    return html`<a class="button ${kind}" href="/meeting/screen/#${this.desk.election.id}" target="_blank">${t("chair.projector")}</a>`;
   }
 
   /** It is offered only while the file is not open on this page. */
@@ -263,11 +265,20 @@ export class Screen extends Component {
       <div class="actions next-action">${this.controls.button(t("chair.resume"), this.#step("resume"), "main")}</div>`;
   }
 
+  /** The end of the meeting settles the items that need no vote, whether or not the chair has called them. */
+  #unopposed() {
+    const { meeting } = this.desk;
+    const items = unopened(meeting).filter(isAllUnopposed);
+    if (!items.length) return nothing;
+    return html`<p>${t("chair.end.unopposed", { titles: items.map(({ title }) => title).join(" · ") })}</p>
+      ${meeting.presence.has_quorum === false ? notice({ kind: "warn", text: t("chair.end.inquorate") }) : nothing}`;
+  }
+
   /** @param {boolean} isNext */
   #ending(isNext) {
     const { controls, desk } = this;
     const count = waiting(desk.meeting).length;
-    const text = `${t("chair.end.text")} ${count ? t("chair.end.left", { count }) : ""}`;
+    const text = html`<p>${t("chair.end.text")} ${count ? t("chair.end.left", { count }) : ""}</p>${this.#unopposed()}`;
     const end = controls.confirmed("chair.end", text, this.#step("end"), { kind: isNext ? "main" : "plain" });
     const adjourn = controls.confirmed("chair.adjourn", t("chair.adjourn.text"), this.#step("adjourn"), {
       isFinal: false,

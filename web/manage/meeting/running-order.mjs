@@ -1,9 +1,11 @@
 // @ts-check
 // The agenda on the chair's desk: where the meeting stands, and what the room is shown.
 
+import { inNumberedOrder } from "../../meeting/order.mjs";
 import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { isAllUnopposed } from "../next.mjs";
 import { address } from "../route.mjs";
 import { rowButton } from "./controls.mjs";
 import { itemsOf, showForDebate } from "./items.mjs";
@@ -14,17 +16,14 @@ import { putFirst, stateOf, waiting } from "./votes.mjs";
  * @import { Desk } from "../desk.mjs"
  */
 
-/**
- * The item's number in the invitation, which a repeat takes over. 0 if it has none.
- * @param {Desk} desk @param {string[]} invited @param {string} id @returns {number}
- */
-function numberOf(desk, invited, id) {
-  const repeats = itemsOf(desk).find((item) => item.id === id)?.repeats;
-  return repeats ? numberOf(desk, invited, repeats) : invited.indexOf(id) + 1;
+/** The screen that shows its result, or "". @param {Schemas["MeetingView"]} meeting @param {Schemas["ElectionView"]} vote */
+function resultAddress(meeting, vote) {
+  if (vote.eid) return address(vote.id, "results");
+  return isAllUnopposed(vote) ? address(meeting.id, "agenda") : "";
 }
 
-/** @param {Desk} desk @param {boolean} isVoteOpen @param {string[]} invited The invitation's items. */
-export function runningOrder(desk, isVoteOpen, invited) {
+/** @param {Desk} desk @param {boolean} isVoteOpen */
+export function runningOrder(desk, isVoteOpen) {
   const meeting = /** @type {Schemas["MeetingView"]} */ (desk.meeting);
   /** @param {Schemas["ItemView"]} item */
   const line = (item) => {
@@ -32,17 +31,17 @@ export function runningOrder(desk, isVoteOpen, invited) {
     const isShown = meeting.agenda?.debated === item.id;
     const isToCome = !vote || waiting(meeting).includes(vote);
     const title = asWritten(item.title);
-    const number = numberOf(desk, invited, item.id);
+    const result = vote && resultAddress(meeting, vote);
     const amended = itemsOf(desk).find(({ id }) => id === item.amends);
     return html`<li aria-current=${isShown || vote?.status === "open" ? "step" : nothing}>
-      <p>${number ? `${number}. ` : nothing}<strong>${vote?.eid ? html`<a href=${address(vote.id, "results")}>${title}</a>` : title}</strong>
+      <p>${item.number ? `${item.number}. ` : nothing}<strong>${result ? html`<a href=${result}>${title}</a>` : title}</strong>
         ${vote && !isToCome ? html`<span class="tag">${stateOf(vote)}</span>` : nothing}
         ${isShown ? html`<span class="tag">${t("agenda.shown")}</span>` : nothing}</p>
-      ${amended ? html`<p class="soft small">${t("chair.amends", { title: amended.title })}</p>` : nothing}
+      ${amended ? html`<p class="soft small">${t("meeting.amends", { title: amended.title })}</p>` : nothing}
       ${isToCome && !isVoteOpen && !desk.isObserver ? showButton(desk, item, isShown) : nothing}
     </li>`;
   };
-  return html`<h2>${t("stage.agenda")}</h2><ol class="items" id="items">${itemsOf(desk).map(line)}</ol>`;
+  return html`<h2>${t("stage.agenda")}</h2><ol class="items" id="items">${inNumberedOrder(itemsOf(desk)).map(line)}</ol>`;
 }
 
 /** @param {Desk} desk @param {Schemas["ItemView"]} item @param {boolean} isShown */

@@ -1,6 +1,6 @@
 // The votes of a meeting: which wait, how they are put into order, and how one is shown to the chair.
 
-import { blankMeansAbstain } from "../../lib/counting/conditions.mjs";
+import { traitsOf } from "../../lib/counting/traits.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
 import { asWritten } from "../../ui/components.mjs";
@@ -8,16 +8,16 @@ import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { conditions, worded } from "../../ui/rules.mjs";
+import { answersTo, conditions } from "../../ui/rules.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
+import { isAllUnopposed } from "../next.mjs";
 import { onlyFor } from "../questions/groups.mjs";
 import { address } from "../route.mjs";
 
 export const unopened = ({ votes }) => votes.filter(({ status }) => ["draft", "frozen"].includes(status));
 
-/** Without those that need no vote, because their positions are unopposed or vacant. */
-export const waiting = (meeting) =>
-  unopened(meeting).filter((vote) => vote.questions.length || !(vote.unopposed?.length || vote.vacancies?.length));
+/** Without those that need no vote. */
+export const waiting = (meeting) => unopened(meeting).filter((vote) => !isAllUnopposed(vote));
 
 export const held = ({ votes }) => votes.filter(({ eid }) => eid);
 
@@ -29,19 +29,21 @@ export async function putFirst(desk, votes) {
   desk.meeting = await api.put(`${desk.meetingPath}/agenda`, { votes: votes.map(({ id }) => id) });
 }
 
-const answersTo = (question) => [
-  ...worded(question).options,
-  ...(blankMeansAbstain(question) ? [t("motion.abstain.option")] : []),
-];
+/** Of an election. "" for a motion. @param {import("#api").Schemas["Question"]} question */
+export function seatsAndMethod({ method, rules, max_choices: marks }) {
+  if (traitsOf(method).isMotion) return "";
+  const places = t(rules?.things ? "agenda.winners" : "agenda.seats", { count: rules?.seats ?? 1 });
+  return `${places} ${t(`method.${method}`, { count: marks })}`;
+}
 
 /** All that members will be asked. */
 export function wording({ title, description, questions, scheme, unopposed = [], vacancies = [] }) {
-  const question = (one) => html`
-    ${onlyFor(one)} ${title.startsWith(one.text) ? nothing : html`<p class="label">${asWritten(one.text)}</p>`} ${fullText(one.full_text)}
-    <p class="soft">${asWritten(answersTo(one).join(" · "))}<br />${conditions(one, true)}</p>
+  const asked = (question) => html`
+    ${onlyFor(question)} ${title.startsWith(question.text) ? nothing : html`<p class="label">${asWritten(question.text)}</p>`} ${fullText(question.full_text)}
+    <p class="soft">${asWritten(answersTo(question).join(" · "))}<br />${seatsAndMethod(question)} ${conditions(question, true)}</p>
   `;
   const named = isNamed({ scheme }) ? html`<p><span class="tag">${t("vote.named")}</span></p>` : nothing;
-  return html`${named}${description ? html`<p>${asWritten(description)}</p>` : nothing}${questions.map(question)}${unopposedView({ unopposed, vacancies })}`;
+  return html`${named}${description ? html`<p>${asWritten(description)}</p>` : nothing}${questions.map(asked)}${unopposedView({ unopposed, vacancies })}`;
 }
 
 /** Of a vote that is not `waiting`. @param {import("#api").Schemas["ElectionView"]} vote */

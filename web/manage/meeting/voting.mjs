@@ -3,7 +3,7 @@
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api } from "../../ui/api.mjs";
 import { roundChangeNotices } from "../../ui/charts/rounds.mjs";
-import { questionResult, storiesOf } from "../../ui/charts.mjs";
+import { verdictsView } from "../../ui/charts/verdicts.mjs";
 import { asWritten, button, notice, progress } from "../../ui/components.mjs";
 import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -144,12 +144,20 @@ export class Voting {
     return Boolean(last?.awaits_paper) && !this.isOpen && last.status !== "cancelled" && !annulment(last);
   }
 
-  /** @param {unknown} warnings What the chair should know before the next vote opens. */
-  view(warnings) {
+  /**
+   * @param {unknown} warnings What the chair should know before the next vote opens.
+   * @param {boolean} isUnconfirmed Whether its ballot waits for the nominations, so that it cannot open.
+   */
+  view(warnings, isUnconfirmed) {
     const [last, [next]] = [this.#last, waiting(this.desk.meeting)];
-    const lastView = last ? keyed(last.id, [this.#lastView(last), this.annulling.view(last)]) : nothing;
-    if (this.isOpen || this.awaitsHands) return [lastView];
-    return [lastView, this.#nextItem(), next ? this.#next(next, warnings) : html`<p>${t("chair.agenda.empty")}</p>`];
+    const rulings = (last?.id === this.#counted.id && this.#counted.results.rulings) || [];
+    const lastView = last ? keyed(last.id, [this.#lastView(last), this.annulling.view(last, rulings)]) : nothing;
+    if (this.isOpen || this.awaitsHands || this.annulling.isUnderWay) return [lastView];
+    return [
+      lastView,
+      this.#nextItem(),
+      next ? this.#next(next, warnings, isUnconfirmed) : html`<p>${t("chair.agenda.empty")}</p>`,
+    ];
   }
 
   #lastView(vote) {
@@ -185,7 +193,7 @@ export class Voting {
     return html`<section class="card now"><p class="example-title">${t(label)}</p><h2>${asWritten(vote.title)}</h2>${content}</section>`;
   }
 
-  #next(vote, warnings) {
+  #next(vote, warnings, isUnconfirmed) {
     const { desk, controls } = this;
     const { present } = desk.meeting.presence;
     const keyless = takesTurns(vote) ? [] : vote.trustees.filter(({ status }) => status === "invited");
@@ -206,9 +214,9 @@ export class Voting {
       ? nothing
       : html`<p>${button(amending, { kind: "quiet", onClick: () => this.amend(vote) })}</p>`;
     // Where the buttons stay in sight while the card scrolls, they say what they are for.
-    const reminder = html`<p class="reminder" data-title=${vote.title}>
+    const reminder = html`<p class="reminder" data-title="${t("chair.next")} · ${vote.title}">
       <button type="button" class="tag warn" @click=${toWarnings}>${t("chair.warnings")}</button></p>`;
-    const mayOpen = present && !desk.isObserver && !this.#review?.nearMatchIn(vote);
+    const mayOpen = present && !desk.isObserver && !isUnconfirmed && !this.#review?.nearMatchIn(vote);
     return this.#card(
       "chair.next",
       vote,
@@ -230,10 +238,9 @@ export class Voting {
     const voted = cast + this.hands.count;
     const label = t("chair.turnout", { cast: voted, count: vote.roll_size });
     const bar = progress({ label, value: voted, max: vote.roll_size });
-    const actions = html`<div class="actions next-action"><p class="reminder" aria-hidden="true" data-title=${label}></p>
-      ${this.closing.button(vote, false)}</div> ${this.closing.dialog}`;
+    const actions = html`<div class="actions next-action">${bar} ${this.closing.button(vote, false)}</div> ${this.closing.dialog}`;
     // The note stands below the buttons, which must not move while ballots come in.
-    const content = html`${wording(vote)} ${bar} ${desk.isObserver ? nothing : actions} ${unfinishedNote(issued - cast)}`;
+    const content = html`${wording(vote)} ${desk.isObserver ? bar : actions} ${unfinishedNote(issued - cast)}`;
     return this.#card("chair.running", vote, content);
   }
 
@@ -242,20 +249,27 @@ export class Voting {
       return this.#card("chair.last", vote, notice({ title: t("charts.annulled"), text: asWritten(annulment(vote)) }));
     if (vote.id !== this.#counted.id) return this.#card("chair.last", vote, this.#uncounted(vote));
     const { results } = this.#counted;
-    const verdict = (story) => questionResult(story, { title: vote.title, brief: true });
-    return html`${storiesOf(results).map(verdict)} ${leavesSeatOpen(results) ? this.#secondRound(vote) : nothing}
+    return html`${verdictsView(results)} ${leavesSeatOpen(results) ? this.#secondRound(vote) : nothing}
       ${this.rulings.view(results, vote)} ${this.#unsettled === "tie" ? toRuling() : nothing}`;
   }
 
   #uncounted(vote) {
     const { id, status, keys_missing: count, trustees } = vote;
     if (status === "cancelled") return notice({ text: t("chair.void.done") });
-    if (!count || trustees.some(({ node }) => node)) return progress({ label: t("next.counting") });
+    if (!count || trustees.some(({ node }) => node)) return this.#counting(vote);
     const never = html`<a href=${address(id, "results")}>${t("chair.keys.never")}</a>`;
     if (takesTurns(vote)) return this.desk.trusteeKeys.waiting(vote, never);
     const late = names(trustees.filter((one) => one.status !== "released"));
     const text = html`${t("chair.keys.release", { names: late })} ${never}`;
     return notice({ kind: "warn", title: t("next.keys", { count }), text });
+  }
+
+  /** With one office each, results are published in the order of their votes. */
+  #counting({ waits_for_vote: id }) {
+    const earlier = this.desk.meeting.votes.find((vote) => vote.id === id);
+    if (!earlier) return progress({ label: t("next.counting") });
+    const text = html`${t("chair.waits.text")} <a href=${address(id, "results")}>${t("chair.waits.link")}</a>`;
+    return notice({ kind: "warn", title: t("chair.waits", { title: earlier.title }), text });
   }
 
   /** Somebody has withdrawn since the round was prepared, so the rules may let another candidate go on. */

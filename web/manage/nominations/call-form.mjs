@@ -2,16 +2,14 @@
 // The call for nominations: its period, its rules and its mail. The positions are set in the list of contests.
 
 import { api } from "../../ui/api.mjs";
-import { currentLanguage, plainDigits, t } from "../../ui/i18n.mjs";
+import { plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { radios } from "../choices.mjs";
-import { fromField, inAWeek, isSkipped, toField, zone } from "../clock.mjs";
+import { endOfNominations, fromField, isSkipped, toField, zone } from "../clock.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { wasInvited } from "../dashboard/invitations.mjs";
 import { MailPreview } from "../dashboard/mail-preview.mjs";
 import { Form } from "../form.mjs";
-
-const WEEK_MS = 7 * 86_400_000;
 
 /** @param {import("../desk.mjs").Desk} desk @param {import("./screen.mjs").List | null} list */
 export function callForm(desk, list) {
@@ -19,7 +17,7 @@ export function callForm(desk, list) {
   const form = new Form(desk, "", `call:${desk.election.id}`, {
     organised_by: "",
     opens_at: toField(call?.opens_at ?? null),
-    closes_at: toField(call?.closes_at ?? inAWeek(new Date(Date.now() + WEEK_MS))),
+    closes_at: toField(call?.closes_at ?? endOfNominations(desk.election)),
     supporters: String(call?.supporters || ""),
     instructions: call?.instructions ?? "",
     unopposed: call?.unopposed ?? "yes_no",
@@ -29,7 +27,7 @@ export function callForm(desk, list) {
   const agreed = list?.nominations.length ? call?.unopposed : undefined; // Nominees have consented under this rule.
   const view = () => html`
     ${needsSender ? field("organised_by", { label: t("about.organised_by"), maxlength: 200 }) : nothing}
-    <p class="soft">${t("dates.zone", { zone: zone(currentLanguage()) })}</p>
+    <p class="soft">${t("dates.zone", { zone: zone() })}</p>
     ${field("opens_at", { type: "datetime-local" })} ${field("closes_at", { type: "datetime-local", hint: "" })}
     ${field("supporters", { inputmode: "numeric" })}
     ${radios(form, "unopposed", "nominations.unopposed", ["yes_no", "elected"], agreed)}

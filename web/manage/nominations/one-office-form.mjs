@@ -12,11 +12,12 @@ import { doubleCandidates } from "./overview.mjs";
 /** @type {import("./screen.mjs").Opener} */
 export function oneOfficeForm(desk, list) {
   const { id, one_office: rule } = desk.election;
-  const form = new Form(desk, "", `one-office:${id}`, { offices: rule ? "one" : "" });
+  const one = desk.meeting ? "one_in_meeting" : "one";
+  const form = new Form(desk, "", `one-office:${id}`, { offices: rule ? one : "" });
   const view = () => html`<p class="lead">${t("nominations.twice", { names: doubleCandidates(list).join(", ") })}</p>
-    ${radios(form, "offices", "nominations.offices", ["one", "several"])}`;
+    ${radios(form, "offices", "nominations.offices", [one, "several"])}`;
   async function run() {
-    const isOne = form.values.offices === "one";
+    const isOne = form.values.offices !== "several";
     if (!form.values.offices) throw new Stopped(t("nominations.offices.missing"));
     if (isOne !== Boolean(rule)) await api.patch(desk.path, { one_office: isOne });
     await api.post(`/api/nominations/${id}/ballot`, {});

@@ -10,6 +10,7 @@ import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
+import { needsNoVote } from "../next.mjs";
 import { WithoutVote } from "../result/without-vote.mjs";
 import { address } from "../route.mjs";
 import { callForm, mailForm } from "./call-form.mjs";
@@ -112,13 +113,15 @@ export class Screen extends Component {
     const done = this.#done ? notice({ kind: "good", text: t(`nominations.${this.#done}`) }) : nothing;
     if (this.#step) return this.#stepView(this.#step, done);
     const open = (/** @type {string} */ id) => this.#act({ label: "", opens: verdictForm(id, this.#mayChange) });
+    const mayConclude = needsNoVote(election) && !election.concluded && !this.desk.isObserver;
     const [text, actions] = this.#state(list, meeting ? "agenda" : "questions");
     return html`<div class="no-print">
         <h1>${t("stage.nominations")}</h1>
         ${done} ${this.desk.problems()} ${this.#mayChange ? departuresNotice(list) : nothing}
         <p class="lead">${text}</p>
         ${list && this.#hasPositions && list.call.period !== "closed" ? this.#running(list) : nothing}
-        <div class="actions field">${this.#minutes?.buttons("main") ?? (this.#mayChange ? actions : nothing)}</div>
+        <div class="actions field">${this.#minutes?.buttons("main") ?? (this.#mayChange ? actions : nothing)}
+          ${mayConclude ? button(t("conclude.link"), { onClick: () => this.desk.go("results") }) : nothing}</div>
         ${this.#minutes ? this.withoutVote.view(election) : list ? nothing : unopposedView(election)}
         ${list ? [nominationsTable(list, open), list.call.order.map((number) => positionSummary(list, number))] : nothing}
         ${list && !this.desk.isObserver ? this.#settings(list) : nothing}
@@ -145,7 +148,7 @@ export class Screen extends Component {
     if (!list?.call.closes_at) return [t("nominations.none")];
     const { period, opens_at: opens, closes_at: closes } = list.call;
     const count = this.#mayChange && waiting(list).length;
-    const state = t(`nominate.period.${period}`, { time: moment(period === "open" ? closes : opens) });
+    const state = t(`nominate.period.${period}`, { time: moment(period === "open" ? closes : opens, list.call) });
     const text = count ? `${state} ${t("nominations.waiting", { count })}` : state;
     if (period === "closed") return count || !this.#mayChange ? [text] : this.#closed(list);
     const { roll_size: hasRoll, organised_by: sender, organiser_key: hasCodes } = this.desk.election;

@@ -1,7 +1,7 @@
 // @ts-check
 // One nomination in full, and the committee's decision on it.
 
-import { detailField, limitsOf, nomineeCard, profileOf, stateKey } from "../../nominate/profile.mjs";
+import { detailFields, limitsOf, nomineeCard, profileOf, stateKey } from "../../nominate/profile.mjs";
 import { api } from "../../ui/api.mjs";
 import { asWritten, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
@@ -49,7 +49,7 @@ export const verdictForm = (id, mayChange) => (desk, list) => {
   const hint = waives ? "nominations.waive.hint" : `nominations.reason.${isMailed ? "hint" : "unmailed"}`;
   const view = () => html`${card(desk, list, nomination)}
     ${limits.details.length ? html`<p>${t("nominations.limits.hint")}</p>` : nothing}
-    ${limits.details.map((detail, at) => detailField(detail, at, answers(), (change) => form.set(change), list.nominations))}
+    ${detailFields(limits.details, answers(), (change) => form.set(change), list.nominations)}
     ${mayDecide && (stands || waives) ? form.field("reason", { label: t("nominations.reason"), hint: t(hint), lines: true, maxlength: 2000 }) : nothing}`;
   const decide = (/** @type {boolean} */ accept) => async () => {
     const reason = accept && !waives ? "" : form.values.reason;

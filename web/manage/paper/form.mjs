@@ -123,7 +123,7 @@ export class PaperForm {
   #fields(part) {
     if (!typing.takesTotals(part.question)) return this.#oneByOne(part);
     const [first, ...others] = part.pile.voters;
-    if (!others.length && !first.slip && typing.isSingleChoice(part.question)) return this.choices(part);
+    if (!others.length && !first.slip) return this.choices(part);
     const hint = typing.isSingleChoice(part.question) ? "paper.totals" : "paper.totals.several";
     return html`<p class="hint">${t(hint)}</p>
       <div class="totals">${[...this.#marks(part), ...this.#noMarks(part)].map(([cell, label]) => this.#cell(part, cell, label))}</div>`;
@@ -140,20 +140,28 @@ export class PaperForm {
       t(`paper.${cell}`),
     ]);
 
-  /** One member's answer to a question that takes one mark. @param {Part} part @param {() => void} [onChosen] */
+  /** One member's answer to a question that is answered by ticking. @param {Part} part @param {() => void} [onChosen] */
   choices(part, onChosen) {
     const { id, question, typed } = part;
     const offersAbstention =
       this.votes.election.meeting && traitsOf(question.method).isMotion && question.options.length > 2;
+    const type = typing.isSingleChoice(question) ? "radio" : "checkbox";
+    const marks = this.#marks(part).map(([cell]) => cell);
+    const ticked = type === "radio" ? [] : marks.filter((cell) => typed.cells[cell] === "1");
     /** @param {string[]} line */
     const offer = ([cell, label]) => {
-      const onChange = () => {
-        this.change(part, { cells: { [cell]: "1" } });
+      const checked = typed.cells[cell] === "1";
+      // "Blank" and "Spoilt" go with no other tick.
+      const others = marks.includes(cell) ? ticked.filter((other) => other !== cell) : [];
+      const onChange = (/** @type {boolean} */ isOn) => {
+        const cells = isOn ? [...others, cell] : others;
+        this.change(part, { cells: Object.fromEntries(cells.map((chosen) => [chosen, "1"])) });
         onChosen?.();
       };
-      return choice({ name: id, value: cell, label: asWritten(label), checked: typed.cells[cell] === "1", onChange });
+      const disabled = !checked && others.length >= question.maxChoices;
+      return choice({ name: id, value: cell, label: asWritten(label), type, checked, disabled, onChange });
     };
-    const error = this.desk.errorAt(`${id}-0`);
+    const error = [...marks, "blank"].map((cell) => this.desk.errorAt(`${id}-${cell}`)).find(Boolean);
     return html`<div class="answers" id="${id}-0" tabindex="-1">
         ${[...this.#marks(part), ...(offersAbstention ? [] : this.#noMarks(part))].map(offer)}</div>
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}`;

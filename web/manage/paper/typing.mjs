@@ -85,10 +85,9 @@ function fromTotals(question, typed, count) {
   const totals = marks.map((mark) => numberIn(typed, cellOf(mark)) ?? 0);
   const [blank, spoilt] = ["blank", "spoilt"].map((cell) => numberIn(typed, cell) ?? 0);
   const [marked, sum] = [count - blank - spoilt, totals.reduce((all, total) => all + total, 0)];
-  if (question.maxChoices === 1 && sum !== marked) {
-    const values = { found: sum + blank + spoilt, count };
-    throw new Fault("0", count === 1 && !values.found ? "paper.fault.choose" : "paper.fault.sum", values);
-  }
+  const found = sum + blank + spoilt;
+  if (count === 1 && !found) throw new Fault("0", "paper.fault.choose", { found, count });
+  if (question.maxChoices === 1 && sum !== marked) throw new Fault("0", "paper.fault.sum", { found, count });
   if (marked < 0) throw new Fault("blank", "paper.fault.sum", { found: blank + spoilt, count });
   const high = totals.findIndex((total) => total > marked);
   if (high >= 0) throw new Fault(cellOf(marks[high]), "paper.fault.high", { marked });

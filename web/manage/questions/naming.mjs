@@ -21,8 +21,18 @@ export function namingField(named, onChange, hint = "") {
   return html`<details class="rare" id="naming"><summary>${t(named ? "naming.named" : "naming.secret")}</summary>${box}</details>`;
 }
 
-/** For an election outside a meeting. If it is secret and has trustees, they shuffle its ballots. @param {Desk} desk */
+/** A meeting keeps its trustees and their ballot scheme, for its secret votes. @param {Desk} desk */
+function meetingNamingField(desk) {
+  const onChange = (/** @type {boolean} */ named) => {
+    desk.type({ named });
+    desk.try(() => desk.save());
+  };
+  return namingField(Boolean(desk.draft.named), onChange, t("naming.meeting"));
+}
+
+/** For an election, or for all votes of a meeting. If an election is secret and has trustees, they shuffle its ballots. @param {Desk} desk */
 export function electionNamingField(desk) {
+  if (desk.meeting) return meetingNamingField(desk);
   const { draft, election } = desk;
   if (draft.scheme === TRUSTEE_SCHEME && election.scheme === TRUSTEE_SCHEME) return nothing;
   const gainsTrustees = isNamed(election) && election.trustees?.length;

@@ -5,9 +5,10 @@ import { traitsOf } from "../../lib/counting/traits.mjs";
 import { leftBlank } from "../../lib/statements/count.mjs";
 import { positionsOf } from "../../lib/statements/index.mjs";
 import { headline, without } from "../../lib/statements/model.mjs";
+import { decisionOf } from "../../lib/statements/record.mjs";
+import { storiesOf } from "../../ui/charts/card.mjs";
 import { idle } from "../../ui/charts/story.mjs";
 import { textOf } from "../../ui/charts/wording.mjs";
-import { storiesOf } from "../../ui/charts.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { sheet } from "./sheet.mjs";
 
@@ -26,11 +27,12 @@ const COLUMNS = [
 
 const heading = (column) => t(column === "points" ? "charts.points" : `sheet.${column}`);
 
-/** The same rows as `ballot organiser results --csv` has, in the reader's language. */
+/** The same rows as `ballot organiser results --csv --all-counts` has, in the reader's language. */
 export function resultSheet(results) {
-  const rows = storiesOf(results).flatMap((story) =>
-    rowsOf(story).map((row) => ({ question: story.question.text, ...row })),
-  );
+  const rows = storiesOf(results).flatMap((story, number) => {
+    const seats = results.annulled ? [] : decisionOf(results, number).seats;
+    return rowsOf(story, seats).map((row) => ({ question: story.question.text, ...row }));
+  });
   for (const { position, names, statements } of positionsOf(results)) {
     const shared = { question: position, note: noteOf(statements) };
     if (results.annulled || !names.length) rows.push(shared);
@@ -39,33 +41,48 @@ export function resultSheet(results) {
   return sheet([COLUMNS.map(heading), ...rows.map((row) => COLUMNS.map((name) => row[name]))]);
 }
 
-/** The result in words, without the marks that isolate a name from the direction of its sentence. */
+/** The result in words. */
 function noteOf(statements) {
-  const details = without(statements, "verdict", "lead", "votes", "paper", "turnout");
-  return textOf(headline(statements), ...details).replace(/[\u2068\u2069]/g, "");
+  const details = without(statements, "verdict", "lead", "votes", "paper", "turnout", "caption");
+  return withoutMarks(textOf(headline(statements), ...details));
 }
 
-/** Where the decision differs from the count, those who hold the seats come first, and only they are elected. */
-function rowsOf(story) {
-  const { outcome, result, decision } = story;
-  const seats = decision?.differs ? decision.seats : [];
-  const written = ({ name, votes }) => ({ option: name, votes, note: t("sheet.written") });
-  const blank = leftBlank(story);
+/** Removes the marks that isolate a name from the direction of its sentence. */
+const withoutMarks = (text) => text.replace(/[\u2068\u2069]/g, "");
+
+/** Only those who hold the `seats` are elected. They come first, unless they are exactly the winners of the count. */
+function rowsOf(story, seats) {
+  const winners = story.outcome.winners.map((option) => story.names[option]);
+  const countStands = seats.length === winners.length && seats.every(({ name }) => winners.includes(name));
+  const furtherRows = (count) => {
+    const question = `${story.question.text} – ${withoutMarks(count.label)}`;
+    return countRows(count, false).map((row) => ({ ...row, question }));
+  };
   return [
-    ...seats.map(({ name, term }) => ({ option: name, elected: t("yes"), note: term })),
-    ...outcome.rounds.flatMap((round) => roundRows(story, round)),
-    { votes: blank, note: t(blankMeansAbstain(story.question) ? "charts.abstain" : "sheet.blank") },
-    ...(blank === outcome.blank ? [] : [{ votes: outcome.withdrawn.votes, note: t("minutes.withdrawn") }]),
-    ...(result.write_ins?.listed ?? []).map(written),
+    ...(countStands ? [] : seats).map(({ name, term }) => ({ option: name, elected: t("yes"), note: term })),
+    ...countRows(story, countStands),
+    ...story.further.flatMap(furtherRows),
     { note: noteOf(story.statements) },
   ];
 }
 
-function roundRows({ question, result, names, decision, annulled }, { round, unit, whole, standing }) {
+function countRows(story, countStands) {
+  const { outcome, result } = story;
+  const written = ({ name, votes }) => ({ option: name, votes, note: t("sheet.written") });
+  const blank = leftBlank(story);
+  return [
+    ...outcome.rounds.flatMap((round) => roundRows(story, round, countStands)),
+    { votes: blank, note: t(blankMeansAbstain(story.question) ? "charts.abstain" : "sheet.blank") },
+    ...(blank === outcome.blank ? [] : [{ votes: outcome.withdrawn.votes, note: t("minutes.withdrawn") }]),
+    ...(result.write_ins?.listed ?? []).map(written),
+  ];
+}
+
+function roundRows({ question, result, names }, { round, unit, whole, standing }, countStands) {
   const grade = result.grades ? t("sheet.grade", { grade: question.grades[round - 1] }) : "";
   const line = ({ option, votes, percent, fate }) => ({
     ...{ round, option: names[option], [unit]: votes, percent: percent?.toFixed(1), of: percent === null ? "" : whole },
-    elected: fate === "elected" && !decision?.differs && !annulled ? t("yes") : "",
+    elected: fate === "elected" && countStands ? t("yes") : "",
     note: fate === "out" ? t("charts.bar.out") : grade,
   });
   const unused = idle(result.rounds[round - 1]);

@@ -5,6 +5,7 @@ import { traitsOf } from "../../lib/counting/traits.mjs";
 import { asWritten, button, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { tidyText } from "../../ui/tidy.mjs";
 import { checkboxes, menu } from "../choices.mjs";
 import { Form } from "../form.mjs";
 import { beginWithdrawal } from "./rulings.mjs";
@@ -12,14 +13,15 @@ import { beginWithdrawal } from "./rulings.mjs";
 /**
  * @typedef {import("#api").Schemas["ResultsView"]} Results
  * @typedef {import("#api").Schemas["Decision"]} Decision
- * @typedef {{field: string, needs: string, names: Record<number, string>, limits: Record<string, string[]>}} Plan
+ * @typedef {{field: string, needs: string, names: Record<number, string>, limits: Record<string, string[]>,
+ *   details: Record<string, Record<string, string>>}} Plan
  */
 
 const NEEDS = [">1/2", ">=3/5", ">=2/3", ">=3/4"];
 const REPEATED = ["no_quorum", "undecided"];
 const HELD_AGAIN = ["no_majority", "tied", "new_vote", ...REPEATED];
 /** @type {Plan} */
-const BLANK = { field: "", needs: "", names: {}, limits: {} };
+const BLANK = { field: "", needs: "", names: {}, limits: {}, details: {} };
 
 /** What was chosen, by the id of the election on whose result it was. @type {Map<string, Form<Plan>>} */
 const plans = new Map();
@@ -53,19 +55,32 @@ export function roundKind(results) {
 const namesIn = (typed = "") => [...new Set(typed.split("\n").map((name) => name.trim()))].filter(Boolean);
 
 /**
- * Asks which of the question's limits each new candidate belongs to.
+ * Asks which of the question's limits each new candidate belongs to, or for the details from which that follows.
  * @param {Form<Plan>} form @param {Results} results @param {number} number
  */
 function limitFields(form, results, number) {
   const plan = form.values;
   const binding = [...(results.limits?.[number] ?? []), ...(results.unstated_limits?.[number] ?? [])];
+  const details = results.details?.[number] ?? [];
   /** @type {[string, unknown][]} */
-  const limits = binding.map(({ name }) => [name, asWritten(name)]);
-  return (limits.length ? namesIn(plan.names[number]) : []).map((name, at) => {
+  const limits = binding
+    .filter(({ name }) => !details.some(({ label }) => name.startsWith(`${label}: `)))
+    .map(({ name }) => [name, asWritten(name)]);
+  return namesIn(plan.names[number]).map((name, at) => {
     const key = `${number} ${name}`;
     const tick = (/** @type {string[]} */ ticked) => form.set({ limits: { ...plan.limits, [key]: ticked } });
     const boxes = checkboxes(`round-limits-${number}-${at}`, limits, plan.limits[key] ?? [], tick);
-    return html`<fieldset><legend>${t("round.limits", { name })}</legend>${boxes}</fieldset>`;
+    const answers = details.map(({ id, label }, column) =>
+      field({
+        name: `round-detail-${number}-${at}-${column}`,
+        label: `${label}: ${name}`,
+        value: plan.details[key]?.[id || label] ?? "",
+        onInput: (answer) =>
+          form.set({ details: { ...plan.details, [key]: { ...plan.details[key], [id || label]: answer } } }),
+      }),
+    );
+    return html`${answers}
+      ${limits.length ? html`<fieldset><legend>${t("round.limits", { name })}</legend>${boxes}</fieldset>` : nothing}`;
   });
 }
 
@@ -142,11 +157,20 @@ export function departedFrom({ contests }, { rulings = [] }) {
   })[0]?.name;
 }
 
+/** @param {Record<string, string>} answers */
+const tidyAnswers = (answers = {}) =>
+  Object.fromEntries(Object.entries(answers).map(([detail, answer]) => [detail, tidyText(answer)]));
+
 /** The fields of POST …/second-round. @param {string} id */
 export function roundBody(id) {
-  const { field: standing, needs, names, limits } = plans.get(id)?.values ?? BLANK;
+  const { field: standing, needs, names, limits, details } = plans.get(id)?.values ?? BLANK;
   const nominated = Object.entries(names).flatMap(([question, typed]) =>
-    namesIn(typed).map((name) => ({ question: Number(question), name, limits: limits[`${question} ${name}`] ?? [] })),
+    namesIn(typed).map((name) => ({
+      question: Number(question),
+      name,
+      limits: limits[`${question} ${name}`] ?? [],
+      details: tidyAnswers(details[`${question} ${name}`]),
+    })),
   );
   return {
     ...(standing && { field: standing }),

@@ -16,7 +16,7 @@ import { Form, submitting } from "../form.mjs";
  * @import { Schemas } from "#api"
  * @typedef {Schemas["ResultsView"]} Results
  * @typedef {Required<Schemas["Decision"]>} Decision
- * @typedef {Schemas["Question"] & {decision: Decision}} Contest
+ * @typedef {Schemas["Question"] & {decision: Decision, vacant?: number}} Contest
  * @typedef {object} Ruling One that can be recorded now. Its `body` goes to the round that is this `election`.
  * @property {string} kind
  * @property {string} label Whom or what it is about.
@@ -172,10 +172,10 @@ const keyOf = ({ kind, election, label, tie, body }) =>
   kind === "take_back" || tie ? JSON.stringify([election, body, tie?.about]) : label;
 
 /** The questions, and then the unopposed positions. @param {Results} results */
-function contestsOf({ decision: decisions, questions, unopposed = [] }) {
+function contestsOf({ decision: decisions, questions, unopposed = [], vacant_seats: vacant = [] }) {
   if (!decisions && questions.length) return [];
   return /** @type {Contest[]} */ ([
-    ...questions.map((question, number) => ({ ...question, decision: decisions?.[number] })),
+    ...questions.map((question, number) => ({ ...question, decision: decisions?.[number], vacant: vacant[number] })),
     ...unopposed.map(({ position, decision }) => ({ text: position, decision })),
   ]);
 }
@@ -242,7 +242,7 @@ function differences(results, { decision: decisions, others = [], skipped = [] }
 
 /** @param {Contest} contest */
 function inWords(contest) {
-  const { text, decision } = contest;
+  const { text, decision, vacant } = contest;
   const runoff = decision.verdict === "no_majority" ? (decision.runoff ?? []).join(", ") : "";
-  return `${text} → ${textOf(verdictStatement(contest, decision))} ${runoff && t("rulings.preview.runoff", { names: runoff })}`.trim();
+  return `${text} → ${textOf(verdictStatement(contest, decision, { vacant }))} ${runoff && t("rulings.preview.runoff", { names: runoff })}`.trim();
 }

@@ -6,6 +6,7 @@ import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
+import { isAllUnopposed } from "../next.mjs";
 import { Rulings } from "./rulings.mjs";
 
 /**
@@ -27,9 +28,7 @@ export class WithoutVote {
 
   /** Those that need a vote are left out. @param {Election[]} elections */
   async load(elections) {
-    const settled = elections.filter(
-      (own) => !own.questions.length && (own.unopposed?.length || own.vacancies?.length),
-    );
+    const settled = elections.filter(isAllUnopposed);
     this.results.clear();
     await Promise.all(settled.map(({ id }) => this.#read(id)));
   }
@@ -42,12 +41,16 @@ export class WithoutVote {
   /** @param {Election} election */
   view(election) {
     const results = this.results.get(election.id);
-    if (!results) return nothing;
+    return results ? html`${unopposedView(results)} ${this.form(election)}` : nothing;
+  }
+
+  /** The form for a ruling, or the button that opens it. @param {Election} election */
+  form(election) {
+    const results = this.results.get(election.id);
+    if (!results || this.desk.isObserver || !election.unopposed?.length) return nothing;
     const onClick = this.desk.updating(() => (this.#chosen = election.id));
-    const form =
-      this.#chosen === election.id
-        ? html`<p class="hint">${t("cause.result_final")}</p>${this.rulings.view(results, election)}`
-        : html`<div class="actions">${button(t("rulings"), { onClick })}</div>`;
-    return html`${unopposedView(results)} ${this.desk.isObserver || !election.unopposed?.length ? nothing : form}`;
+    return this.#chosen === election.id
+      ? html`<p class="hint">${t("cause.result_final")}</p>${this.rulings.view(results, election)}`
+      : html`<div class="actions">${button(t("rulings"), { onClick })}</div>`;
   }
 }

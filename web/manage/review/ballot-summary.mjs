@@ -7,7 +7,7 @@ import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { worded } from "../../ui/rules.mjs";
+import { answersTo } from "../../ui/rules.mjs";
 import { prose } from "../../ui/text.mjs";
 import { namedNotice } from "../../vote/marking.mjs";
 
@@ -26,7 +26,7 @@ function row(question, number, all) {
   return html`${isNewRule ? html`<p class="hint">${ruleOf(question)}</p>` : nothing}
     <div class="summary-row"><strong>${asWritten(text)}</strong>
       ${groups.length ? html`<span class="soft">${t("groups.only", { names: groups.join(", ") })}</span>` : nothing}
-        ${asWritten(worded(question).options.join(" · "))} ${fullText(wording)}</div>`;
+        ${asWritten(answersTo(question).join(" · "))} ${fullText(wording)}</div>`;
 }
 
 /** @param {import("../desk.mjs").Desk} desk @param {Question[]} questions */

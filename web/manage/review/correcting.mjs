@@ -11,6 +11,7 @@ import { Component } from "../component.mjs";
 import { correctionBody } from "../draft/draft.mjs";
 import { Form } from "../form.mjs";
 import { holdsTheOnlyKey } from "../next.mjs";
+import { wholeRoll } from "../roll/roll-pages.mjs";
 import { address } from "../route.mjs";
 import { OwnKey } from "../simple/own-key.mjs";
 import { openAndInvite } from "./sending.mjs";
@@ -21,13 +22,18 @@ const PATIENCE_MS = 600_000;
 export class Correcting extends Component {
   /** After a lost answer, the same request goes on where it stopped. */
   #key = crypto.randomUUID();
+  /** How many voters no email reaches. */
+  #unreached = 0;
   form = new Form(this.desk, "", `reissue:${this.desk.election.id}`, { reason: "" });
   ownKey = new OwnKey(this.desk);
   scheme = this.desk.election.scheme;
 
-  /** A key serves one vote, so an organiser who holds the only one makes a new one. */
   async load() {
-    const { election } = this.desk;
+    const { election, mails } = this.desk;
+    this.#unreached = mails
+      ? (await wholeRoll(this.desk, { has_email: "no" })).filter(({ erased }) => !erased).length
+      : election.roll_size;
+    // A key serves one vote, so an organiser who holds the only one makes a new one.
     if (holdsTheOnlyKey(election) && election.way === "mail" && !election.first_round) await this.ownKey.require();
   }
 
@@ -70,11 +76,16 @@ export class Correcting extends Component {
     const count = issued + onPaper;
     const sentences = [
       t(this.#needsMoreSteps ? "reissue.later" : "reissue.links"),
+      this.#unreached && t("reissue.unreached", { count: this.#unreached }),
       withdrawn.flat().length > 0 && t("reissue.withdrawn"),
       proxies && t("reissue.proxies"),
     ];
     const title = count ? t("reissue.voted", { count }) : t("reissue.nobody");
-    return notice({ kind: count ? "warn" : "info", title, text: sentences.filter(Boolean).join(" ") });
+    return notice({
+      kind: count || this.#unreached ? "warn" : "info",
+      title,
+      text: sentences.filter(Boolean).join(" "),
+    });
   }
 
   /** Returns the address that follows. Throws Stopped, Refused, NoAnswer. */

@@ -102,7 +102,7 @@ export class Opening extends Component {
     if (!this.#list) return html`<p class="voters">${count}</p>`;
     const names = firstItems(this.#list.voters, MAX_LISTED, (voter) => asWritten(labelOf(voter)));
     return html`<details class="voters"><summary>${count}</summary><ul tabindex="0">${names}</ul></details>
-      ${refusals([...this.#list.reading.refused, ...this.#refused])}`;
+      ${refusals([...this.#list.reading.refused, ...this.#refused], true)}`;
   }
 
   fields() {

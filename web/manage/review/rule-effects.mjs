@@ -4,7 +4,7 @@
 import { asWritten, button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { spellingsOf } from "../contests/people.mjs";
+import { sameKey, spellingsOf } from "../contests/people.mjs";
 import { keep, kept } from "../draft/keep.mjs";
 import { address } from "../route.mjs";
 import { candidatesWith, spellAlike, tellApart } from "./near-matches.mjs";
@@ -57,6 +57,7 @@ export const openNearMatch = ({ id }, review) =>
 
 /**
  * Asks whether two texts mean the same. A nomination or another vote of the meeting cannot be respelled from here.
+ * Two votes cannot tell typed names apart that differ only in capitals or spaces, so one of those has to change.
  * @param {{id: string, meeting?: string | null}} election @param {Contest[]} contests @param {NearMatch} match
  * @param {(apply: () => unknown) => void} onChange It applies the answer, and saves it.
  */
@@ -74,8 +75,12 @@ export function nearMatchQuestion({ id, meeting }, contests, match, onChange) {
     keep(keyOf(id, match), true);
     if (!match.detail && !meeting) tellApart(contests, match);
   };
+  const needsOtherName = first.election !== second.election && sameKey(first.text) === sameKey(second.text);
+  const different = needsOtherName
+    ? html`<p>${t("near.rename")}</p>`
+    : button(t("near.different"), { onClick: () => onChange(noteDifference) });
   return html`<fieldset class="doubt-question">
     <legend>${t(match.detail ? "near.answers" : "near.names", { first: first.text, second: second.text })}</legend>
-    <div class="actions">${same.length ? same : elsewhere} ${button(t("near.different"), { onClick: () => onChange(noteDifference) })}</div>
+    <div class="actions">${same.length ? same : elsewhere} ${different}</div>
   </fieldset>`;
 }

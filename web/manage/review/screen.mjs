@@ -166,7 +166,7 @@ export class Screen extends Component {
     const link =
       election.id === NEW
         ? html`<button type="button" class="text-link" @click=${() => this.#offerMoreSecrecy()}>${t("e.way.more")}</button>`
-        : html`<a href="/check/" target="_blank">${t("e.way.more")}</a>`;
+        : html`<a href="/help/guide/limits" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a>`;
     return html`<p class="small soft">${trustSentence({ ...election, scheme }, ownKey.isChosen || holdsTheOnlyKey(election))} ${link}</p>`;
   }
 

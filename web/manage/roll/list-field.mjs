@@ -98,7 +98,7 @@ export class ListField {
         ${this.isEmpty ? nothing : [this.#question(), questions.map((question) => this.#lines(question))]}
         <div class="list-tools">${this.isEmpty ? picker : details}${shortcut}</div>
         <span class="unseen" role="status">${this.isEmpty || unclear ? "" : found}</span>
-        ${refusals(refused)}
+        ${refusals(refused, !isDetailed)}
       </div>
     `;
   }

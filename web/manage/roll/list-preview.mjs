@@ -63,13 +63,18 @@ function addedUp(members) {
 
 export const nameOf = ({ number, heading, example }) => heading || t("voters.column", { number, example });
 
-/** @param {import("../../lists/reading.mjs").Refused[]} refused */
-export function refusals(refused) {
+/**
+ * @param {import("../../lists/reading.mjs").Refused[]} refused
+ * @param {boolean} [isShortForm] It cannot add a member without an address, and says where that is done.
+ */
+export function refusals(refused, isShortForm = false) {
   if (!refused.length) return nothing;
   const listed = [...refused].sort((first, second) => first.line - second.line).slice(0, MOST_REFUSED);
   const rows = listed.map(({ line, value, cause, of, detail }) => {
     const isMisplaced = cause === "missing" && value.includes("@");
-    const reason = t(`voters.refused.${detail ?? (isMisplaced ? "misplaced" : cause)}`, { line: String(of) });
+    const why = detail ?? (isMisplaced ? "misplaced" : cause);
+    const key = isShortForm && why === "missing" ? "simple.voters.no_address" : `voters.refused.${why}`;
+    const reason = t(key, { line: String(of) });
     return [String(line), html`<strong>${reason}</strong><br /><bdi>${value}</bdi>`];
   });
   const columns = [{ label: t("voters.line") }, { label: t("voters.reason") }];

@@ -67,12 +67,13 @@ export class ListUpload {
     if (!changes) return nothing;
     const { busy } = this.desk;
     const [added, changed, removed] = [changes.add.length, changes.change.length, changes.remove.length];
+    const newcomers = this.comparison.withFreeNumbers(changes.add);
     /** @param {string} key @param {"main" | "plain"} kind */
     const add = (key, kind) =>
-      button(t(added ? key : "compare.keep", { count: added }), {
+      button(t(newcomers.length ? key : "compare.keep", { count: newcomers.length }), {
         kind,
         busy,
-        onClick: () => this.#send({ ...changes, change: [], remove: [] }),
+        onClick: () => this.#send({ ...changes, add: newcomers, change: [], remove: [] }),
       });
     if (!changed && !removed) return html`<div class="actions">${add("voters.send", "main")}</div>`;
     const [title, text] = [t("compare.replace.title"), t("compare.replace.text", { added, changed, removed })];

@@ -8,6 +8,7 @@ import { api } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
 import { has, plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
+import { shortId } from "../../ui/short-id.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
@@ -105,7 +106,7 @@ export class Screen extends Component {
     ];
     return html`<li>
       <div><strong>${member}</strong><br /><span class="soft">${t("proxies.through")} ${holder}</span>
-        ${desk.election.way === "code" && desk.codes.file ? html`<br /><span class="soft">${t("proxies.id", { id: proxy.member.id })}</span>` : nothing}</div>
+        ${desk.election.way === "code" && desk.codes.file ? html`<br /><span class="soft">${t("proxies.id", { id: shortId(proxy.member.id) })}</span>` : nothing}</div>
       ${tags.map((tag) => html`<span class="tag">${t(`proxies.${tag}`)}</span>`)}
       ${isFixed ? nothing : html`<span class="tools">${button(t(proxy.by ? "proxies.remove" : "proxies.confirm"), { kind: "quiet", onClick })}</span>`}
     </li>`;

@@ -3,6 +3,7 @@
 
 import { compare } from "../../lists/comparison.mjs";
 import { labelOf } from "../../lists/members.mjs";
+import { numberOf, planNumbers } from "../../lists/renumbering.mjs";
 import { asWritten, button, choice, notice, progress } from "../../ui/components.mjs";
 import { locale, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -100,14 +101,34 @@ export class RollComparison {
     const size = this.desk.election.roll_size;
     if (!found) return size && size <= MAX_COMPARED_UNASKED ? null : { add: this.list.voters, change: [], remove: [] };
     if (found.open.length) return null;
-    return {
-      version: this.#roll?.version,
-      add: found.new.filter((member) => !this.#declined.has(labelOf(member))),
-      change: found.changed
-        .map((change) => ({ entry: change.entry, fields: this.#possible(change).fields }))
-        .filter(({ entry, fields }) => Object.keys(fields).length && !this.#declined.has(entry.id)),
-      remove: found.gone.filter((entry) => !this.#whyStays(entry) && !this.#declined.has(entry.id)),
-    };
+    const { add, change, remove } = this.#accepted(found);
+    return { version: this.#roll?.version, add, change, remove };
+  }
+
+  /** What is ticked and possible. The lines in `blocked` need the number of a voter who keeps it. @param {Comparison} found */
+  #accepted(found) {
+    const added = found.new.filter((member) => !this.#declined.has(labelOf(member)));
+    const changed = found.changed
+      .filter(({ entry }) => !this.#declined.has(entry.id))
+      .map((change) => ({ ...change, fields: this.#possible(change).fields }));
+    const gone = new Set(found.gone.filter((entry) => !this.#whyStays(entry) && !this.#declined.has(entry.id)));
+    const staying = (this.#roll?.voters ?? []).filter((entry) => !gone.has(entry));
+    const { ordered, kept } = planNumbers(staying, changed, this.desk.mails);
+    const renumbered = ordered.filter(({ fields }) => "number" in fields).map(({ member }) => member);
+    const blocked = new Set([...added, ...renumbered].filter((member) => kept.has(numberOf(member))));
+    const change = ordered
+      .map(({ entry, member, fields }) => {
+        const { number, ...others } = fields;
+        return { entry, fields: blocked.has(member) ? others : fields };
+      })
+      .filter(({ fields }) => Object.keys(fields).length);
+    return { add: added.filter((member) => !blocked.has(member)), change, remove: [...gone], blocked: [...blocked] };
+  }
+
+  /** Those who can be added while the rest of the roll stays as it is. @param {Member[]} members */
+  withFreeNumbers(members) {
+    const numbers = new Set(this.#roll?.voters.map(numberOf));
+    return members.filter((member) => !member.number || !numbers.has(numberOf(member)));
   }
 
   /** Whether the list looks like a whole roll, and not like some more voters. */
@@ -145,6 +166,7 @@ export class RollComparison {
     const kept = (key, voters) =>
       voters.length ? notice({ title: t(key, { count: voters.length }), text: asWritten(someOf(voters)) }) : nothing;
     const outdated = found.outdated.map(({ entry }) => entry);
+    const blocked = found.open.length ? [] : this.#accepted(found).blocked;
     return html`
       <section class="comparison" aria-labelledby="comparison-title">
         <h2 id="comparison-title">${t("compare.title")}</h2>
@@ -156,6 +178,7 @@ export class RollComparison {
         ${this.#part("changed", found.changed, true, (change) => this.#change(change))}
         ${this.#part("gone", found.gone, isReplacement, (entry) => this.#tick(entry.id, entry, this.#whyStays(entry)))}
         ${found.open.length ? notice({ kind: "warn", text: t("compare.answer") }) : nothing}
+        ${blocked.length ? notice({ kind: "warn", title: t("compare.taken", { count: blocked.length }), text: asWritten(someOf(blocked)) }) : nothing}
       </section>
     `;
   }

@@ -2,6 +2,7 @@
 // One voter: a new one is added, and one on the roll is corrected, mailed again or taken off.
 
 import { compare } from "../../lists/comparison.mjs";
+import { hasMoved, isRecognised, mayBeSame } from "../../lists/likeness.mjs";
 import { labelOf } from "../../lists/members.mjs";
 import { weightIn } from "../../lists/weights.mjs";
 import { api } from "../../ui/api.mjs";
@@ -28,6 +29,14 @@ const FIELDS = ["name", "email", "number", "group", "weight"];
 
 /** @param {Details} form */
 const isUnsaved = ({ values, initial }) => FIELDS.some((name) => values[name] !== initial[name]);
+
+/** Whether the typing may turn this voter into somebody else. @param {Details} form @param {Voter} voter */
+function mayNameAnother(form, voter) {
+  const before = { number: "", name: voter.name ?? "", email: voter.email ?? "" };
+  const after = { number: "", name: form.text("name"), email: form.text("email") };
+  if (!before.name || !after.name || isRecognised(before, after)) return false;
+  return hasMoved(before, after) || !mayBeSame(before, after);
+}
 
 export class VoterForm {
   /** Whether the new voter may be somebody on the roll. */
@@ -110,7 +119,7 @@ export class VoterForm {
         ${mayMail ? button(t(voter.status === "added" ? "roll.invite" : "roll.mail"), { busy: desk.busy, onClick: mail }) : nothing}
         ${mayRemove ? button(t("roll.remove"), { kind: "quiet", onClick: () => confirmStep(desk, { ...removal, kind: "danger" }) }) : nothing}
       </div>`;
-    if (isOpen) return [toggle, form.view(content(), () => this.#correct(form, voter, isDraft))];
+    if (isOpen) return [toggle, form.view(content(), () => this.#save(form, voter, isDraft))];
     return [toggle, isUnsaved(form) ? html`<span class="tag warn">${t("roll.unsaved")}</span>` : nothing];
   };
 
@@ -151,6 +160,15 @@ export class VoterForm {
       this.opened.clear();
       await this.onChanged(message);
     });
+  }
+
+  /** A correction keeps the code and the nominations. @param {Details} form @param {Voter} voter @param {boolean} isDraft */
+  #save(form, voter, isDraft) {
+    const onYes = () => this.#correct(form, voter, isDraft);
+    if (!mayNameAnother(form, voter)) return onYes();
+    const names = { before: voter.name ?? "", after: form.text("name") };
+    const question = { title: t("roll.same.title", names), text: t("roll.same.text", names) };
+    return confirmStep(this.desk, { ...question, yes: t("compare.same"), no: t("cancel"), onYes });
   }
 
   /** @param {Details} form @param {Voter} voter @param {boolean} isDraft */

@@ -48,7 +48,7 @@ export class Screen extends Component {
     const { eid, status, title, late_voters: isLate, roll_size: size, issued, on_paper: onPaper } = desk.election;
     const mayPrepare = status === "draft" && !desk.isObserver;
     const mayAdd = mayPrepare || (isLate && status === "open" && !desk.isObserver && !desk.election.meeting);
-    const next = () => desk.go(desk.meeting ? "trustees" : "summary");
+    const next = () => desk.go("summary");
     const onward = button(t("onward"), { kind: upload.list.voters.length ? "plain" : "main", onClick: next });
     return html`
       <h1>${t(eid ? "stage.voters" : "voters")}</h1>

@@ -16,10 +16,14 @@ export class WeightClasses extends Component {
   #shown = { keys_wanted: 0, keys_ready: 0, classes: 0, exposed: 0, warnings: [], groups: [], unknown_groups: [] };
   /** @type {unknown} */
   #doubleVotes;
+  /** The decimal places of the weights, once they are loaded. @type {number | undefined} */
+  decimals;
 
   /** @param {{id: string}} [vote] A meeting's next vote, which may exclude members or go by heads. */
   async load(vote = this.desk.election) {
-    this.#shown = await api.get(`/api/elections/${vote.id}/registrars`);
+    const shown = await api.get(`/api/elections/${vote.id}/registrars`);
+    this.#shown = shown;
+    this.decimals = shown.decimals;
     if (this.desk.meeting || this.#doubleVotes) return;
     const { readDoubleVotes } = await import("./several-groups.mjs");
     const groups = this.#shown.groups.map(({ name }) => name);

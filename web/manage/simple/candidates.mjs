@@ -2,7 +2,7 @@
 // An election of people on the simple form: the candidates, the number of seats, and how people answer.
 
 import { t } from "../../ui/i18n.mjs";
-import { html, nothing } from "../../ui/page.mjs";
+import { html } from "../../ui/page.mjs";
 import { candidateTable } from "../contests/candidates.mjs";
 import { facesYesOrNo } from "../contests/checks.mjs";
 import { byMethod, methodsFor, seatsOf } from "../contests/contest.mjs";
@@ -18,6 +18,6 @@ export function candidateFields(form) {
     hint: t(`way.${contest.method}.count`),
     options: [...new Set([...methods, contest.method])].map((name) => [name, methodName(name)]),
   });
-  const lacking = html`<p class="hint">${t("way.lacking")}</p>`;
-  return html`<div class="halves"><div>${candidateTable(form, true)}${facesYesOrNo(contest) ? html`<p class="hint">${t("options.yes_no")}</p>` : nothing}</div><div>${seatsField(form)}${method}${seatsOf(contest) > 1 ? lacking : nothing}</div></div>`;
+  const answering = facesYesOrNo(contest) ? html`<p class="hint">${t("options.yes_no")}</p>` : method;
+  return html`<div class="halves"><div>${candidateTable(form, true)}</div><div>${seatsField(form)}${answering}</div></div>`;
 }

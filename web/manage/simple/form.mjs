@@ -10,6 +10,7 @@ import { firstFault } from "../contests/checks.mjs";
 import { isBegun, MOST_CONTESTS, newElection, newMotion } from "../contests/contest.mjs";
 import { ContestForm } from "../contests/form.mjs";
 import { textField } from "../contests/parts.mjs";
+import { countCopiedVoters } from "../draft/copied-voters.mjs";
 import { deleting } from "../draft/deleting.mjs";
 import { submitting } from "../form.mjs";
 import { asList, canListVoters, votersOf } from "../roll/earlier-voters.mjs";
@@ -36,6 +37,7 @@ export class Screen {
   isAlone = true;
   /** @type {import("#api").Schemas["ElectionView"] | undefined} */
   #last;
+  #lastVoterCount = 0;
 
   /** @param {import("../desk.mjs").Desk} desk */
   constructor(desk) {
@@ -49,17 +51,22 @@ export class Screen {
   load() {
     if (!api.user) return;
     const fits = (/** @type {any} */ election) => election.eid && !election.meeting && canListVoters(election);
-    const take = this.desk.updating(({ elections }) => (this.#last = elections.find(fits)));
-    shortForm("/api/elections?role=organiser&limit=10", "brief=1").then(take, () => {});
+    const read = async () => {
+      this.#last = (await shortForm("/api/elections?role=organiser&limit=10", "brief=1")).elections.find(fits);
+      if (this.#last) this.#lastVoterCount = await countCopiedVoters(this.desk, this.#last);
+      this.desk.page.update();
+    };
+    read().catch(() => {});
   }
 
   /** "The same people as last time" for an empty list, and "Add me" for one that lacks the organiser. */
   #shortcut() {
     const { desk, list } = this;
     const [last, own] = [this.#last, api.user?.email];
-    if (list.isEmpty && last) {
+    const count = this.#lastVoterCount;
+    if (list.isEmpty && last && count) {
       const onClick = () => desk.try(async () => list.fill(asList(await votersOf(last))));
-      return button(t("simple.voters.same", { count: last.roll_size }), { kind: "quiet", busy: desk.busy, onClick });
+      return button(t("simple.voters.same", { count }), { kind: "quiet", busy: desk.busy, onClick });
     }
     if (!own || !list.isAppendable || list.voters.some(({ email }) => email === own)) return nothing;
     return button(t("simple.voters.me"), { kind: "quiet", onClick: () => list.append(own) });

@@ -6,6 +6,7 @@ import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
+import { isDeleted } from "../next.mjs";
 
 const QUERY = "role=organiser&archived=1";
 
@@ -18,7 +19,6 @@ export class Screen extends Component {
     let cursor = "";
     do {
       const { elections, next } = await api.get(`/api/elections?${QUERY}&brief=1&limit=200${cursor}`);
-      const isDeleted = (/** @type {(typeof elections)[0]} */ { status, eid }) => status === "cancelled" && !eid;
       this.#archived.push(...elections.filter((vote) => !vote.meeting && !vote.replaced_by && !isDeleted(vote)));
       cursor = next ? `&cursor=${next}` : "";
     } while (cursor);

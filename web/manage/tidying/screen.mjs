@@ -23,7 +23,7 @@ export class Screen extends Component {
   async load() {
     const { election, meeting, path } = this.desk;
     this.#preview = await askPatiently("GET", `${path}/erasure`);
-    if (election.status === "tallied" || meeting?.began_at) {
+    if (election.status === "tallied" || election.concluded || meeting?.began_at) {
       this.#minutes = new Minutes(this.desk);
       if (meeting) this.#minutes.attendance = true;
       await this.#minutes.load();
@@ -74,6 +74,7 @@ export class Screen extends Component {
       <p>${asWritten(losing.join(", "))}</p></details>`;
     return html`${lines.length ? html`<p>${t("tidy.related")}</p><ul>${lines}</ul>` : nothing}
       ${losing.length ? losers : nothing}
+      ${desk.election.organiser_key ? html`<p>${t("tidy.codes")}</p>` : nothing}
       <p>${t("tidy.save")}</p>
       <p class="actions">
         ${this.#minutes?.buttons("plain") ?? nothing}

@@ -62,9 +62,7 @@ function joining({ id, known }) {
 
 function quorum(presence) {
   const { present, members, present_weight: weight, members_weight: whole, needed, has_quorum: hasQuorum } = presence;
-  // The stream does not say what the quorum counts. It is shares where the number needed cannot be of people.
-  const fitsPeople = Number.isInteger(needed) && needed <= members && present >= needed === hasQuorum;
-  const isOfShares = whole !== members && !fitsPeople;
+  const isOfShares = presence.quorum_by === "weight" && whole !== members;
   const state = hasQuorum ? "" : presence.lost_quorum ? ".lost" : ".not";
   const text = t(`meeting.quorum${state}${isOfShares ? ".weight" : ""}`, { weight, whole });
   const line = html`<p class="quorum ${hasQuorum ? "good" : "warn"}">${text}</p>`;

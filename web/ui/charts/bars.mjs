@@ -1,7 +1,8 @@
 // The pictures of a result as they stand in a page: lists whose bars are drawn, so that they can be read out, too.
 
+import { forUnit } from "../../lib/statements/names.mjs";
 import { asWritten } from "../components.mjs";
-import { t } from "../i18n.mjs";
+import { parts as messageParts, t } from "../i18n.mjs";
 import { html, nothing, svg } from "../vendor/lit-html.js";
 import { duels } from "./story.mjs";
 import { figure, perCent } from "./words.mjs";
@@ -55,7 +56,8 @@ export function votesPicture({ bars, threshold, exhausted, whole: most, digits, 
 }
 
 /** What grades everybody was given, the best first, and the middle of the voters. */
-export function gradesPicture({ question, result: { grades, majority, winners }, order, names, decision, annulled }) {
+export function gradesPicture({ question, result, order, names, decision, annulled, hasShares }) {
+  const { grades, majority, winners } = result;
   const most = grades[order[0]].reduce((total, votes) => total + votes, 0);
   const bar = (number) => {
     const parts = grades[number].map((votes, grade) => [votes, `grade ${tone(question, grade)}`]);
@@ -69,7 +71,7 @@ export function gradesPicture({ question, result: { grades, majority, winners },
   return html`
     <ul class="key">${question.grades.map(key)}</ul>
     <ol class="bars">${order.map(bar)}</ol>
-    <p class="hint">${t("charts.middle")}</p>
+    <p class="hint">${t(forUnit("charts.middle", hasShares))}</p>
   `;
 }
 
@@ -79,7 +81,7 @@ const TONES = 7;
 const tone = ({ grades }, grade) => `tone-${Math.round((grade * (TONES - 1)) / Math.max(1, grades.length - 1))}`;
 
 /** The winner beside each of the others: how many prefer whom. */
-export function duelsPicture({ question, result, names, order, decision = null }) {
+export function duelsPicture({ question, result, names, order, decision = null, hasShares = false }) {
   const winner = order.find((option) => decision?.seats.some(({ name }) => name === names[option])) ?? order[0];
   const bar = ({ name, votes, against }) => {
     const figures = `${figure(votes, result.decimals)} : ${figure(against, result.decimals)}`;
@@ -95,8 +97,8 @@ export function duelsPicture({ question, result, names, order, decision = null }
     });
   };
   return html`
-    <h3>${t("charts.duel", { name: names[winner] })}</h3>
+    <h3>${messageParts("charts.duel", { name: asWritten(names[winner]) })}</h3>
     <ol class="bars">${duels(question, result, winner).map(bar)}</ol>
-    <p class="hint">${t("charts.duel.how", { name: names[winner] })}</p>
+    <p class="hint">${messageParts(forUnit("charts.duel.how", hasShares), { name: asWritten(names[winner]) })}</p>
   `;
 }

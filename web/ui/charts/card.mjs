@@ -2,18 +2,18 @@
 
 import { listsConditions } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
-import { countsShares } from "../../lib/statements/count.mjs";
+import { countsShares, countTitle } from "../../lib/statements/count.mjs";
 import { statementsOf } from "../../lib/statements/index.mjs";
 import { headline, only, without } from "../../lib/statements/model.mjs";
-import { percentBeside } from "../../lib/statements/numbers.mjs";
-import { decidingCounts, signedCount } from "../../lib/statements/record.mjs";
+import { forUnit, percentBeside } from "../../lib/statements/names.mjs";
+import { decidingCounts, furtherCounts, signedCount } from "../../lib/statements/record.mjs";
 import { asWritten, notice } from "../components.mjs";
 import { t } from "../i18n.mjs";
 import { worded } from "../rules.mjs";
 import { html, nothing, svg } from "../vendor/lit-html.js";
 import { duelsPicture, gradesPicture, votesPicture } from "./bars.mjs";
 import { changeLines } from "./rounds.mjs";
-import { contestedRounds, isRunoff, neededShare, storyOf } from "./story.mjs";
+import { contestedRounds, isRunoff, neededShare, shownThreshold, storyOf } from "./story.mjs";
 import { textOf, viewOf } from "./wording.mjs";
 
 /**
@@ -27,22 +27,26 @@ export function storiesOf(record) {
     const statements = statementsOf(record, number);
     const decision = record.decision?.[number];
     const signed = signedCount(record, number);
-    const chartOf = ({ question, result, outcome, round, is_own: isOwn = false, is_recount: isRecount = false }) => {
+    const hasVacancy = record.basis?.[number]?.before_vacancy?.length > 0;
+    const chartOf = ({ question, result, outcome, round }) => {
       const own = statements.filter((statement) => statement.round === round);
       const story = {
         ...storyOf(worded(question), result, outcome, t("charts.other")),
         statements: own,
         label: textOf(...only(own, "heading")),
-        isSigned: isOwn && !isRecount,
         hasShares: countsShares(record, question),
         inMeeting,
         annulled,
       };
       if (annulled) return { ...marked(story, []), isChanged: true };
-      return decision ? beside(story, decision, round) : story;
+      return decision ? beside(story, decision, round, hasVacancy) : story;
     };
     const counts = annulled ? [signed] : decidingCounts(record, number);
-    return { ...chartOf(signed), statements, counts: counts.map(chartOf) };
+    const titled = (count) => ({ ...chartOf(count), label: textOf(countTitle(count, decision)) });
+    const further = annulled ? [] : furtherCounts(record, number).map(titled);
+    const own = counts.find((count) => count.is_own && !count.is_recount);
+    const label = own ? chartOf(own).label : t("decision.earlier_count");
+    return { ...chartOf(signed), statements, label, isSuperseded: !own, counts: counts.map(chartOf), further };
   });
 }
 
@@ -60,10 +64,12 @@ function marked(story, holders) {
   return { ...story, deciding: { ...complete, bars } };
 }
 
-/** One count beside the decision. Whoever won a seat only after this `round` is not marked in it. */
-function beside(story, decision, round) {
+/** One count beside the decision. Whoever won a seat only after this `round`, or in a later recount, is not marked in it. */
+function beside(story, decision, round, hasVacancy) {
   const { outcome, names } = story;
-  const holders = decision.seats.flatMap((seat) => (seat.round > round ? [] : [seat.name]));
+  const holders = decision.seats.flatMap((seat) =>
+    seat.round > round || (hasVacancy && seat.replaces) ? [] : [seat.name],
+  );
   const hasSameWinners =
     holders.length === outcome.winners.length && outcome.winners.every((option) => holders.includes(names[option]));
   return { ...marked(story, holders), decision, isChanged: !hasSameWinners || decision.verdict !== outcome.verdict };
@@ -86,16 +92,19 @@ export function resultCard(story, more = nothing) {
   `;
 }
 
-/** Without what the headline, a ruling with its reason, or the list of rounds says anyway. */
+/** Without what the headline or the list of rounds says anyway. A ruling with its reason replaces the bare sentence. */
 function aboutDecision(statements) {
-  const rulings = only(statements, "history").map((statement) => textOf(statement));
-  const isRepeated = (statement) =>
-    (statement.key === "decision.by_lot" && headline(statements).key.endsWith(".lot")) ||
-    (statement.key === "decision.rounds" && only(statements, "rounds").length > 0) ||
-    (statement.topic === "decision" && rulings.some((text) => text.startsWith(textOf(statement))));
-  return without(statements, "verdict", "lead", "notice", "turnout").filter(
+  const rulings = only(statements, "history").reverse();
+  const withReason = (statement) =>
+    (statement.topic === "decision" && rulings.find((ruling) => textOf(ruling).startsWith(textOf(statement)))) ||
+    statement;
+  const isRepeated = ({ key }) =>
+    (key === "decision.by_lot" && headline(statements).key.endsWith(".lot")) ||
+    (key === "decision.rounds" && only(statements, "rounds").length > 0);
+  const shown = without(statements, "verdict", "lead", "notice", "turnout", "trust").filter(
     (statement) => !statement.round && !isRepeated(statement),
   );
+  return [...new Set(shown.map(withReason))];
 }
 
 function remark(statement) {
@@ -106,12 +115,12 @@ function remark(statement) {
 }
 
 function countView(count) {
-  const footnotes = only(count.statements, "total", "paper");
+  const footnotes = only(count.statements, "caption", "total", "paper");
   // A room has seen its hands, so it needs no warning about them.
   const shown = count.inMeeting ? without(footnotes, "warning") : footnotes;
   return html`
     ${count.label ? html`<h3>${count.label}</h3>` : nothing}
-    ${without(count.statements, "heading", "votes", "total", "paper", "trust").map(remark)} ${picture(count)}
+    ${without(count.statements, "heading", "caption", "votes", "total", "paper", "trust").map(remark)} ${picture(count)}
     <p class="soft small">${stageOf(count)} ${viewOf(...shown)} ${wholeSentence(count)}</p>
   `;
 }
@@ -130,7 +139,7 @@ function picture(story) {
   const { isMotion } = traitsOf(question.method);
   const missed = isMotion && missedCondition(outcome);
   if (missed) return conditionPicture(story, missed);
-  return [votesPicture({ ...deciding, threshold: lineAt(question, deciding), isMotion }), goal(question, deciding)];
+  return [votesPicture({ ...deciding, threshold: lineAt(question, deciding), isMotion }), goal(story, deciding)];
 }
 
 /** The first condition that defeated a motion, if the votes of the main count do not show it. */
@@ -150,7 +159,7 @@ function conditionPicture(
   });
   const round = { ...deciding, bars, whole, threshold: needed, isMotion: true };
   const scope = [group, hasShares && t(`condition.by.${by}`)].filter(Boolean).join(", ");
-  return [votesPicture(round), goal(question, round, scope)];
+  return [votesPicture(round), goal({ question }, round, scope)];
 }
 
 /** A motion's line stands at the share that its rule names. The votes that it takes can be far more: two of two. */
@@ -164,16 +173,16 @@ const wholeSentence = ({ deciding: { unit, whole } }) =>
   whole && unit === "points" ? t("charts.whole.points", { count: whole }) : "";
 
 /** What the line across the bars is. In a runoff it is not of the same whole as they are. */
-function goalKey({ method, rules }) {
+function goalKey({ question: { method, rules }, hasShares = false }) {
   const { isMotion, transfers, quota } = traitsOf(method);
   const needsHalf = transfers && !quota;
   if (isMotion || (rules?.things && !needsHalf)) return "charts.motion.needed";
   if (rules?.needs || rules?.conditions) return "charts.needed";
-  return needsHalf ? "charts.half" : "charts.quota";
+  return forUnit(needsHalf ? "charts.half" : "charts.quota", hasShares);
 }
 
-function goal(question, { threshold, active }, scope = "") {
+function goal(story, { threshold, active, digits }, scope = "") {
   if (!threshold) return nothing;
   const mark = svg`<svg class="goal-key" aria-hidden="true"><line x1="50%" x2="50%" y1="0" y2="100%" class="goal" /></svg>`;
-  return html`<p class="hint">${mark}${t(goalKey(question), { count: threshold, active })}${scope && ` (${scope})`}</p>`;
+  return html`<p class="hint">${mark}${t(goalKey(story), { count: shownThreshold({ threshold, digits }), active })}${scope && ` (${scope})`}</p>`;
 }

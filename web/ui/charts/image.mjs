@@ -22,7 +22,7 @@ export function resultImage({ title, story, note }) {
   const heading = wrapped(textOf(headline(story.statements)), 44, 700);
   const asked = wrapped(`${title} · ${story.question.text}`, 26, 400);
   const bars = lastBars(story);
-  const remarks = only(story.statements, "reason", "warning", "heading", "total", "paper").map((statement) =>
+  const remarks = only(story.statements, "reason", "warning", "heading", "caption", "total", "paper").map((statement) =>
     textOf(statement),
   );
   const foot = [...remarks, note].flatMap((remark) => wrapped(remark, 22, 400));

@@ -2,7 +2,7 @@
 
 import { conditionsOf, isOnMainCount, readShare } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
-import { percentBeside } from "../../lib/statements/numbers.mjs";
+import { percentBeside } from "../../lib/statements/names.mjs";
 
 /**
  * @typedef {{option: number, name: string, votes: number, had: number, percent: number | null, fate: string}} Bar
@@ -83,7 +83,8 @@ function withPoint(result) {
  * @property {import("../../lib/statements/model.mjs").Statement[]} statements
  * @property {boolean} [inMeeting]
  * @property {boolean} [hasShares]
- * @property {boolean} [isSigned] It is this election's own count, and no recount.
+ * @property {boolean} [isSuperseded] This election's signed count is not among those that gave the seats.
+ * @property {any[]} [further] The stories of the recounts and other rounds on which the decision rests.
  * @property {any} [decision] As the API has it.
  * @property {any[]} [counts] The stories of the counts that decided.
  * @property {string} [label] Which count this is, if the decision has several.
@@ -131,6 +132,15 @@ function sparedIn({ rules }, { votes, eliminated }) {
 /** The share of a round's whole that it takes to win; null where no rule names one. */
 export const neededShare = (question) =>
   readShare(conditionsOf(question).find((condition) => isOnMainCount(question, condition))?.needs);
+
+/**
+ * The votes that elect, rounded. A falling quota just above a whole number stays exact, as that number does not elect.
+ * @param {{threshold: number, digits: number}} round
+ */
+export function shownThreshold({ threshold, digits }) {
+  const rounded = Number(threshold.toFixed(Math.max(3, digits)));
+  return Number.isInteger(rounded) ? threshold : rounded;
+}
 
 /** Of a vote: less than what is shown. */
 const LEAST = 0.005;

@@ -18,6 +18,7 @@ function anErasureNamesItsElectionInFull({ event, election }) {
 
 /** @param {Step<"VotersKept">} step */
 function keptVotersWereOnTheRoll({ event, election }) {
+  if (election.isRollForgotten) return;
   const areKnown = [...event.voters, event.without].every((voter) => election.roll.has(hex(voter)));
   ensure(areKnown, "ballots", "KeptWrongly", "a voter was never added to the roll");
 }

@@ -23,6 +23,7 @@ function anExclusionIsFromAVoteOfTheMeeting(step) {
   const [list, voter] = [listOf(step), hex(event.voter)];
   ensure(list, "ballots", "ExcludedWrongly", "this is no vote of the meeting");
   ensure(event.excluded !== election.excluded.has(voter), "ballots", "ExcludedWrongly", "it changes nothing");
+  if (list.isRollForgotten) return;
   ensure(!event.excluded || list.hasVoter(voter), "ballots", "ExcludedWrongly", "this person is not on the list");
 }
 

@@ -37,8 +37,7 @@ function theDefinitionHasItsEidAndTheFrozenRoll({ event, election }) {
 }
 
 /** Whether a second round may follow. @param {import("../tables.mjs").Election} election */
-export const leftASeatOpen = ({ count }) =>
-  /"verdict":"(no_majority|tied)"/.test(new TextDecoder().decode(count.document));
+const leftASeatOpen = ({ count }) => /"verdict":"(no_majority|tied)"/.test(new TextDecoder().decode(count.document));
 
 /** Rules and rulings can keep a seat open that the count has filled. @param {import("../tables.mjs").Election} election */
 function mayHaveFurtherRound(election) {

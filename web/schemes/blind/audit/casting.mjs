@@ -110,6 +110,7 @@ function theVotersRegistrarSigned({ state, index, event, election }) {
 /** @param {{state: AuditState, index: number, election: Election}} step */
 export function noMoreCredentialsAreUsedThanIssued({ state, index, election }) {
   const { credentials, board } = rowsOf(election);
+  if (credentials.areForgotten) return;
   const used = Math.max(election.casts, election.publishedAt ? board.spent.size + credentials.unspent : 0);
   const issued = credentials.issued.size;
   if (used > issued) findMinted(state, index, election, `${used} were used, ${issued} were issued`);

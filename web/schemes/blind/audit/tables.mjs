@@ -20,6 +20,8 @@ class Credentials {
   claimsUntilUs = 0n;
   /** Whether it was reported that more were used than issued. */
   areMinted = false;
+  /** After `forgetBallots`, a late claim cannot be compared with those that were issued and used. */
+  areForgotten = false;
 }
 
 export class Board {
@@ -82,8 +84,13 @@ export const keysOf = table(ClusterRows);
 /** For the states after the opening. @param {Election} election */
 export const definitionOf = (election) => /** @type {BlindDefinition} */ (election.definition);
 
-/** Later rules still count the ballots and the seeds. @param {Election} election */
+/** @param {Election} election */
 export function forgetBallots(election) {
-  const { board, seeds } = rowsOf(election);
-  for (const list of [board.ballots, board.names, seeds.all]) list.fill(NO_BYTES);
+  const { board, credentials, seeds } = rowsOf(election);
+  board.ballots = [];
+  board.names = [];
+  board.spent.clear();
+  seeds.all = [];
+  credentials.issued.clear();
+  credentials.areForgotten = true;
 }

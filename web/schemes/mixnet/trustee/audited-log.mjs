@@ -1,12 +1,10 @@
 // @ts-check
 // The log as a trustee sees it: audited from its first entry on, and followed as it grows. It is read as it
-// arrives, and other elections are forgotten when they are over.
+// arrives, and the ballots and rolls of other elections are forgotten when they are over.
 
 import { BATCH_BYTES, inBatches } from "../../../lib/audit/batches.mjs";
 import { ChainCheck } from "../../../lib/audit/chain.mjs";
 import { runHere } from "../../../lib/audit/checks.mjs";
-import { leftASeatOpen } from "../../../lib/audit/election/opening.mjs";
-import { FINISHED } from "../../../lib/audit/life-cycle.mjs";
 import { readRecords } from "../../../lib/audit/run.mjs";
 import { AuditState } from "../../../lib/audit/state.mjs";
 import { namedElection } from "../../../lib/audit/unreadable.mjs";
@@ -44,14 +42,6 @@ class TrusteeState extends AuditState {
   findBrokenRule(_level, name, index) {
     const election = this.#followedAt(index);
     if (election) this.warnings.push({ election, name, index });
-  }
-
-  /** What later entries say about a forgotten election is void here, and concerns no other. */
-  forgetOthers() {
-    for (const [id, election] of this.elections) {
-      const isOver = FINISHED.includes(election.status);
-      if (isOver && !this.covers(election) && !leftASeatOpen(election)) this.elections.delete(id);
-    }
   }
 
   /** The id in hex of the election that this entry names, if the trustee follows it. @param {number} index */

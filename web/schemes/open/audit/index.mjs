@@ -8,7 +8,7 @@ import { lotSeed } from "../../../lib/counting/index.mjs";
 import { answersIn, saltOf } from "../ballot.mjs";
 import { CASTING } from "./casting.mjs";
 import { PUBLISHING, requireUncountable } from "./publishing.mjs";
-import { definitionOf, rowsOf } from "./tables.mjs";
+import { definitionOf, forgetBallots, rowsOf } from "./tables.mjs";
 
 /** @import { SchemeAudit } from "../../interface.mjs" */
 
@@ -30,6 +30,7 @@ export const AUDIT = {
   topics: [CASTING, PUBLISHING],
   jobs: {},
   ballots: (election) => [...rowsOf(election).ballots.values()],
+  forgetBallots,
   recount,
   requireUncountable,
 };

@@ -21,3 +21,10 @@ export const rowsOf = table(Rows);
 
 /** For the states after the opening. @param {Election} election */
 export const definitionOf = (election) => /** @type {OpenDefinition} */ (election.definition);
+
+/** @param {Election} election */
+export function forgetBallots(election) {
+  const { digests, ballots } = rowsOf(election);
+  digests.clear();
+  ballots.clear();
+}

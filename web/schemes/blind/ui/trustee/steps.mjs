@@ -47,7 +47,7 @@ function releasing(office) {
     return html`<p>${t("trustee.release.text")}</p>${keyForm(office, "release", check)}${giving(office)}`;
   }
   const closes = election.closes_at
-    ? t("trustee.release.when", { time: moment(election.closes_at) })
+    ? t("trustee.release.when", { time: moment(election.closes_at, election) })
     : t("trustee.release.later");
   return html`
     <p>${election.count_waits ? t("trustee.count.waits") : closes}</p>

@@ -26,12 +26,11 @@ export const changedKeyView = (session, key) => html`
   <div class="actions">${button(t("mix.key.accept"), { onClick: () => session.accept(key) })}</div>
 `;
 
-/** @param {Progress} progress @param {Listed} own */
-export function waitingFor({ waiting_for: waiting, needed }, own) {
-  const others = waiting.filter((name) => name !== own.name);
-  if (!others.length) return progressBar({ label: t("mix.working") });
-  const key = needed < others.length ? "mix.waiting.some" : "mix.waiting";
-  return html`<p role="status">${t(key, { names: others.join(", "), needed })}</p>`;
+/** A trustee whose own turn is not over waits for nobody. @param {Progress} progress @param {Listed} own */
+export function waitingFor({ waiting_for: names, needed }, own) {
+  if (!names.length || names.includes(own.name)) return progressBar({ label: t("mix.working") });
+  const key = needed < names.length ? "mix.waiting.some" : "mix.waiting";
+  return html`<p role="status">${t(key, { names: names.join(", "), needed })}</p>`;
 }
 
 /** @param {Session} session @param {Counting} counting */

@@ -110,7 +110,9 @@ function count(session) {
   if (running.length && keyFile.key) return running.map((counting) => countView(session, counting));
   if (running.some(({ turn }) => turn)) return html`<p><strong>${t("mix.count.turn")}</strong></p>${unlock(session)}`;
   if (running.length) return html`${waitingFor(running[0].progress, session.own)}${unlock(session)}`;
-  const closes = election.closes_at ? t("mix.count.when", { time: moment(election.closes_at) }) : t("mix.count.byhand");
+  const closes = election.closes_at
+    ? t("mix.count.when", { time: moment(election.closes_at, election) })
+    : t("mix.count.byhand");
   const when = election.count_waits ? t("trustee.count.waits") : closes;
   const early = meeting
     ? unlock(session)

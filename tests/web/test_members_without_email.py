@@ -1,0 +1,115 @@
+"""The console offers a member without an email address only what works, and counts only those whom it can reach."""
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.ledger.format.base64url import b64
+from ballot.lists.members import RollMember
+from tests.cluster.test_erasure_keeps_the_record import erase
+from tests.stories.people import look, press, says
+from tests.support.town import FRUIT
+from tests.web.test_console import club as club
+from tests.web.test_console_codes import make_file
+from tests.web.test_simple_vote import FORM
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+FRED = RollMember(name="Fred Gull")
+
+
+def with_address(town):
+    return RollMember(name="Ann Bell", email=f"ann{next(town.numbers)}@heron.example")
+
+
+async def opened(town, *members, **rules):
+    election = await town.organiser.draft("Boathouse", [FRUIT], **rules)
+    await town.organiser.upload_roll(election, members)
+    await town.organiser.open(election)
+    await town.caught_up()
+    return b64(election)
+
+
+@pytest.mark.parametrize(("rule", "advice"), [("late_voters", "enter it with “Change”"), ("paper", "vote on paper")])
+async def test_an_open_vote_without_a_code_file_offers_no_code(club, console, rule, advice):
+    election = await opened(club.town, with_address(club.town), FRED, **{rule: True})
+    async with console.at(f"{election}/voters") as sue:
+        card = sue.page.locator("#codeless")
+        await expect(card.locator("button")).to_have_count(0)
+        await expect(card.locator("li")).to_contain_text([advice, "cancel this vote"])
+        await expect(card.locator("li")).to_have_count(2)
+        await look(sue.page, f"no-code-{rule}")
+        if rule == "late_voters":
+            await press(sue.page, "Change: Fred Gull")
+            await sue.page.fill("#person-email", "fred@heron.example")
+            await press(sue.page, "Save")
+            await card.wait_for(state="detached")
+
+
+async def test_a_meeting_gets_its_first_code_only_between_votes(club, console):
+    town = club.town
+    chair = await town.organiser.call_meeting("Annual meeting")
+    await town.organiser.upload_roll(chair.meeting, [with_address(town), FRED])
+    votes = [
+        await chair.add_vote(
+            {"contests": [{"text": text, "method": "motion", "candidates": [{"name": "Yes"}, {"name": "No"}]}]}
+        )
+        for text in ("Dues?", "Boat?")
+    ]
+    await chair.begin()
+    meeting = b64(chair.meeting)
+    async for voter in town.organiser.voters(chair.meeting):
+        await town.organiser_account.api.ask(
+            "PUT", f"/api/meetings/{meeting}/attendance/{voter['id']}", {"present": True}
+        )
+    await town.organiser.open(votes[0])
+    async with console.at(f"{meeting}/voters") as sue:
+        page = sue.page
+        await expect(page.locator("#codeless button")).to_have_count(0)
+        await says(page, "once the open vote is closed")
+        await look(page, "no-code-meeting")
+        await town.organiser.close(votes[0])
+        await sue.show(f"{meeting}/summary")
+        await sue.show(f"{meeting}/voters")
+        await press(page, "Make a code for a letter")
+        await make_file(page)
+        await page.wait_for_selector("#codeless", state="detached")
+    await town.organiser.open(votes[1])
+    assert (await town.organiser.election(votes[1]))["organiser_key"]
+    await town.organiser.close(votes[1])
+
+
+async def test_the_short_form_says_where_such_a_member_is_added(console):
+    async with console.at(FORM) as sue:
+        page = sue.page
+        await page.fill("#text-0", "Paint the boathouse?")
+        await page.fill("#roll", "Ann Bell <ann@heron.example>\nFred Gull")
+        await expect(page.locator(".refusals")).to_contain_text("“More options” in the form, then “Voters”")
+        await look(page, "no-address-short")
+        await press(page, "More options")
+        await page.get_by_role("link", name="Change: Voters").click()
+        await expect(page.locator(".refusals")).to_contain_text("Add one person")
+        await look(page, "no-address-voters")
+        await press(page, "Keep the roll as it is")
+        await expect(page.get_by_role("button", name="Add one person")).to_be_visible()
+
+
+async def test_a_correction_says_how_many_get_no_email(club, console):
+    election = await opened(club.town, with_address(club.town), FRED, paper=True)
+    async with console.at(f"{election}/reissue") as sue:
+        await press(sue.page, "Review")
+        await says(sue.page, "1 voter gets no email, so you must tell them yourself.")
+        await look(sue.page, "correction-unreached")
+
+
+async def test_a_copy_does_not_count_an_erased_voter(club, console):
+    town = club.town
+    ann = with_address(town)
+    election = await opened(town, ann, with_address(town), FRED)
+    await town.organiser_account.api.ask("POST", f"/api/elections/{election}/cancel", {})
+    await erase(town, ann.email)
+    await town.caught_up()
+    async with console.at(f"{election}/copy") as sue:
+        await says(sue.page, "With its voters (2)")
+        await look(sue.page, "copy-erased")
+        await sue.show(FORM)
+        await says(sue.page, "The same people as last time (2)")

@@ -1,0 +1,73 @@
+"""What the desk and the phones say about a repeat, an amendment, and a result that waits."""
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.ledger.format.base64url import unb64
+from tests.drafts.test_agenda_numbers import motion
+from tests.drafts.test_office_holders import CHAIR, TREASURER, declined, held
+from tests.support.drafting import Committee, question
+from tests.web.console import signed_in
+from tests.web.test_chair import annul, look
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+
+async def test_a_phone_has_the_desks_numbers_and_tells_amendments_and_repeats_apart(pages, console):
+    committee = await Committee.of(pages.town)
+    meeting = (await committee.ask("POST", "/meetings", {"title": "Meeting", "scheme": "open"}))["id"]
+    member = committee.voters[0]
+    await committee.ask("POST", f"/elections/{meeting}/roll", {"voters": [{"email": member.email}]})
+    party, dues = [await committee.add_vote(meeting, **motion(text)) for text in ("Party", "Dues")]
+    await committee.ask("POST", f"/meetings/{meeting}/begin", {})
+    await committee.ask("DELETE", f"/elections/{party.id}")
+    async with pages.at(f"/meeting/#{meeting}", script=signed_in(member)) as phone:
+        await phone.click("button:has-text('I am here')")
+        await phone.wait_for_selector(".tag.good")
+        amendment = await committee.add_vote(meeting, amends=dues.id, **motion("Less"))
+        await amendment.open()
+        await expect(phone.locator("main:has(#question-0)")).to_contain_text("Amendment to: Dues")
+        repeat = await amendment.make("/annul", reason="Guests voted.")
+        await repeat.open()
+        for words in ("Repeated vote", "Amendment to: Dues"):
+            await expect(phone.locator("main:has(#question-0)")).to_contain_text(words)
+        await look(phone, "repeated-amendment")
+        await repeat.post("/close")
+        for _ in ("as it was", "reloaded"):
+            await phone.click("summary:has-text('Agenda')")
+            items = ["Less Does not count Amendment to: Dues", "Less Repeated vote Amendment to: Dues", "2. Dues"]
+            await expect(phone.locator(".items li")).to_have_text(items)
+            await expect(phone.locator("h2 ~ details summary")).to_have_text(["Less Does not count"])
+            await look(phone, "agenda-with-a-repeat")
+            await phone.reload()
+    async with console.at(f"{meeting}/room") as sue:
+        await expect(sue.page.locator("#items li").last).to_contain_text("2. Dues")
+
+
+async def test_the_desk_names_who_declined_and_the_count_that_a_result_waits_for(town, console):
+    committee = await Committee.of(town)
+    meeting = await committee.meeting(one_office=True)
+    officers = await committee.add_vote(meeting, contests=[CHAIR, TREASURER])
+    await held(officers, {"Ada": 7})
+    await declined(officers, 1, "Lea Roth")
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await expect(page.locator("#annul")).to_contain_text("stand again: Lea Roth")
+        await page.click("#annul summary")
+        await look(page, "annulling")
+        await page.click("#annul summary")
+        await annul(page)
+        await expect(page.locator(".now").last).to_contain_text("Ada · Bo")
+        await expect(page.locator(".now").last).not_to_contain_text("Lea Roth")
+
+        repeat = (await committee.ask("GET", f"/meetings/{meeting}"))["votes"][-1]["id"]
+        await town.organiser.open(unb64(repeat))
+        await town.organiser.tick_paper_voters(unb64(repeat), [unb64((await officers.voter_ids())[0])])
+        await town.organiser.close(unb64(repeat))
+        clerk = await committee.add_vote(meeting, questions=[question("Clerk", "Ada", "Max")])
+        await clerk.open()
+        await clerk.vote_and_close({"Ada": 7})
+        await expect(page.locator(".now")).to_contain_text("This result waits until “Chair” is counted")
+        await look(page, "result-waits")
+        await committee.ask("POST", f"/elections/{repeat}/annul", {"reason": "The hands were not counted."})
+        await expect(page.locator(".winner")).to_contain_text("Ada")

@@ -1,0 +1,68 @@
+"""The console's forms for a further round's newcomers, names that a meeting's votes share, and a saved file."""
+
+import json
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.ledger.format.base64url import unb64
+from tests.drafts.test_idle_caps import tied_board
+from tests.stories.console import changing, question
+from tests.support.drafting import Committee, contest
+from tests.web.test_chair import look
+from tests.web.test_contest_editor import saved
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+
+async def test_a_newcomer_is_asked_for_her_employer_and_only_she_can_be_removed(town, console):
+    first = await tied_board(await Committee.of(town))
+    async with console.at(first.id) as sue:
+        page = sue.page
+        await page.click("#round summary")
+        await page.get_by_label("New candidates, one on each line").fill("Eve")
+        await page.get_by_label("Employer: Eve").fill("Birch ")
+        await look(page, "round-newcomer")
+        await page.locator("section:has(> #round) > button").click()
+        await page.wait_for_url(lambda url: first.id not in url)
+        second = (await first.get())["second_round"]
+        await page.evaluate("id => location.hash = `${id}/questions`", second)
+        async with changing(question(page, 0), "Candidates"):
+            await expect(page.get_by_label("Remove option")).to_have_count(1)
+            await expect(page.get_by_label("Employer: Eve")).to_have_value("Birch")
+            await page.get_by_label("Employer: Eve").fill("Cedar")
+            await look(page, "round-candidates")
+        [asked] = (await saved(town, page, unb64(second)))["questions"]
+        assert asked["rules"]["limits"] == [{"name": "Employer: Cedar", "candidates": ["Cy", "Eve"], "at_most": 1}]
+        await page.evaluate("id => location.hash = id", first.id)
+        await page.get_by_role("button", name="A candidate withdraws").click()
+        await expect(page.locator("#ruling-kind")).to_have_value("withdrew")
+
+
+async def test_typing_over_a_name_from_another_vote_asks_who_is_meant(town, console):
+    committee = await Committee.of(town)
+    meeting = await committee.meeting(one_office=True)
+    chair = await committee.add_vote(meeting, contests=[contest("Chair", "Lea", if_unopposed="yes_no")])
+    await committee.add_vote(meeting, contests=[contest("Clerk", "Lea", "Max")])
+    await chair.open()
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await page.click("#withdrawals summary")
+        await expect(page.locator("#withdrawals")).to_contain_text("The Yes/No vote on Lea cannot change")
+        await look(page, "yes-no-withdrawal")
+        await page.evaluate("id => location.hash = `${id}/agenda`", meeting)
+        await page.locator(".agenda li", has_text="Clerk").get_by_role("button", name="Amend").first.click()
+        await page.fill("#option-0-0", "Noe")
+        await expect(page.locator(".doubt-question")).to_contain_text("The same person, or somebody else?")
+
+
+async def test_no_encoding_garbles_the_names_in_a_saved_file(town, console):
+    text = json.dumps({"title": "Zoë's vote", "contests": [contest("Chair", "Zoë", "Bo")]}, ensure_ascii=False)
+    async with console.at("") as sue:
+        page = sue.page
+        for encoding, shown in (("cp1252", "save it as UTF-8"), ("utf-16", "Zoë's vote")):
+            async with page.expect_file_chooser() as choosing:
+                await page.get_by_role("button", name="Open an election file").click()
+            file = {"name": "vote.json", "mimeType": "application/json", "buffer": text.encode(encoding)}
+            await (await choosing.value).set_files(file)
+            await expect(page.locator("main")).to_contain_text(shown)

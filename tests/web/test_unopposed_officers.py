@@ -1,0 +1,186 @@
+"""Officers who are elected without a vote, on the console's screens."""
+
+import json
+
+import pytest
+from playwright.async_api import expect
+
+from ballot.ledger.format.base64url import b64
+from tests.stories.console import list_candidates
+from tests.stories.people import confirm, look, press, says
+from tests.support import node
+from tests.support.drafting import Committee, contest
+from tests.support.nominating import NAMES, Society
+from tests.web.console import signed_in
+from tests.web.test_console import club as club
+
+pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+
+ADA, BO, CY, _ = NAMES
+
+
+async def meeting_with_officers(town, **rules):
+    chair = await town.organiser.call_meeting("Annual meeting", **rules)
+    await town.organiser.upload_roll(chair.meeting, [f"person{next(town.numbers)}@example.org" for _ in NAMES])
+    for office, name in (("Treasurer", ADA), ("Secretary", BO)):
+        contest = {"text": office, "if_unopposed": "elected", "candidates": [{"name": name}]}
+        await chair.add_vote({"contests": [contest]})
+    await chair.begin()
+    return b64(chair.meeting)
+
+
+async def test_after_each_change_the_agenda_names_those_who_are_unopposed_now(club, console):
+    meeting = await meeting_with_officers(club.town, one_office=True)
+    async with console.at(f"{meeting}/agenda") as sue:
+        page = sue.page
+
+        async def assert_elected(*names):
+            verdicts = await page.locator("ol.agenda strong").all_inner_texts()
+            assert verdicts == [f"Elected unopposed, without a vote: {name}." for name in names]
+
+        for candidates, elected in (([CY], [CY, BO]), ([CY, ADA], [BO]), ([CY, ADA, BO], [])):
+            await press(page, "Amend: Treasurer")
+            await page.get_by_label("Option 1", exact=True).wait_for()
+            await list_candidates(page, candidates)
+            await press(page, "Save the amendment")
+            await page.wait_for_selector("ol.agenda")
+            await assert_elected(*elected)
+        await press(page, "Drop: Treasurer")
+        await confirm(page, "Drop")
+        await says(page, "Record a ruling")
+        await assert_elected(BO)
+
+
+async def test_with_one_office_each_the_editor_says_when_there_is_a_vote_after_all(club, console):
+    meeting = await meeting_with_officers(club.town, one_office=True)
+    async with console.at(f"{meeting}/agenda") as sue:
+        await press(sue.page, "Amend: Treasurer")
+        await press(sue.page, "Rules and method")
+        await says(sue.page, "also stands for another office, this goes to a vote")
+        await look(sue.page, "unopposed-with-one-office")
+
+
+async def test_the_chair_is_warned_before_a_meeting_without_its_quorum_elects_them(club, console):
+    meeting = await meeting_with_officers(club.town, quorum=3, needs_quorum=True)
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await press(page, "End the meeting")
+        question = await page.get_by_role("dialog").inner_text()
+        assert "Treasurer · Secretary" in question
+        assert "no quorum" in question
+        await look(page, "ending-with-unopposed")
+        await confirm(page, "Go back")
+        await page.get_by_role("link", name="Treasurer").click()
+        await expect(page.locator("ol.agenda")).to_contain_text(ADA)
+
+
+async def test_a_stale_tab_does_not_conclude_with_somebody_whom_it_never_showed(club, console):
+    def draft(name):
+        return {"contests": [{"text": "Secretary", "if_unopposed": "elected", "candidates": [{"name": name}]}]}
+
+    api = club.town.organiser_account.api
+    election = (await api.ask("POST", "/api/elections?unfinished=1", {"title": "Officers"} | draft(ADA))).json()["id"]
+    async with console.at(f"{election}/summary") as sue:
+        page = sue.page
+        await press(page, "See the result and conclude")
+        await says(page, f"without a vote: {ADA}")
+        await api.ask("PATCH", f"/api/elections/{election}", draft(BO))
+        for is_concluded, sentence in ((False, "Somebody else has changed this"), (True, "Concluded without a vote.")):
+            await press(page, "Conclude the election")
+            await confirm(page, "Conclude the election")
+            await says(page, f"without a vote: {BO}")
+            await says(page, sentence)
+            assert (await api.ask("GET", f"/api/elections/{election}")).json()["concluded"] == is_concluded
+        in_console = page.url
+        await page.goto(f"{club.town.cluster.nodes[0].url}/e/#{election}")
+        await says(page, f"without a vote: {BO}")
+        assert "cancelled" not in await page.inner_text("main")
+        await look(page, "concluded-public")
+        await page.goto(in_console)
+        await says(page, "Concluded without a vote.")
+
+
+async def test_one_office_each_is_described_as_a_meeting_applies_it(club, console):
+    society = await Society().begin(club.town, {"title": "Chair"}, {"title": "Auditor"}, meeting=True)
+    for name, position in ((ADA, 0), (BO, 0), (ADA, 1)):
+        await society.nominate(name, position)
+    await society.close_in(-1)
+    async with console.at(f"{society.id}/nominations") as sue:
+        page = sue.page
+        await press(page, "Put the candidates on the ballot")
+        await page.get_by_label("you must take a winner off the later ballots").check()
+        await look(page, "one-office-nominations")
+        await press(page, "Put the candidates on the ballot")
+        await page.get_by_role("link", name="Check the ballot").click()
+        await press(page, "Amend: Chair")
+        await says(page, "unless they decline the earlier office")
+        await expect(page.locator("main")).not_to_contain_text("even if they decline")
+        await look(page, "one-office-amend")
+
+
+async def test_the_desk_says_that_the_ballot_must_be_confirmed_again(club, console):
+    society = await Society().begin(club.town, {"title": "Secretary"}, {"title": "Treasurer"}, meeting=True)
+    for name, position in ((ADA, 0), (BO, 1), (CY, 1)):
+        await society.nominate(name, position)
+    await society.confirm()
+    await society.ask("POST", f"/api/meetings/{society.id}/begin", {})
+    for voter in (await society.election("GET", "/roll"))["voters"]:
+        await society.ask("PUT", f"/api/meetings/{society.id}/attendance/{voter['id']}", {"present": True})
+    async with console.at(f"{society.id}/room") as sue:
+        page = sue.page
+        opening = page.get_by_role("button", name="Open the vote")
+        await expect(opening).to_be_visible()
+        await society.decide(CY, 1, accept=False, reason="Stood down")
+        await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+        await says(page, "it must be confirmed again")
+        await expect(opening).to_have_count(0)
+        await look(page, "desk-unconfirmed")
+        await page.locator(".now").get_by_role("link", name="Nominations").click()
+        await press(page, "Put the candidates on the ballot")
+        await says(page, "The ballot is up to date.")
+        await page.get_by_role("link", name="In the room").click()
+        await expect(page.locator("#items .tag")).to_have_text(["No vote needed"] * 2)
+
+
+async def test_they_keep_their_place_on_the_desk_the_phones_and_in_the_decisions(club, console):
+    town = club.town
+    committee = await Committee.of(town)
+    meeting = (await committee.ask("POST", "/meetings", {"title": "Annual meeting", "scheme": "open"}))["id"]
+    await committee.ask(
+        "POST", f"/elections/{meeting}/roll", {"voters": [{"email": voter.email} for voter in committee.voters]}
+    )
+    await committee.add_vote(meeting, contests=[contest("Secretary", BO, if_unopposed="elected")])
+    vote = await committee.add_vote(meeting, contests=[contest("Treasurer", ADA, CY)])
+    await committee.ask("POST", f"/meetings/{meeting}/begin", {})
+    for voter in await vote.voter_ids():
+        await committee.ask("PUT", f"/meetings/{meeting}/attendance/{voter}", {"present": True})
+    await vote.open()
+    await vote.count({ADA: 7})
+    async with club.at(f"/meeting/#{meeting}", script=signed_in(committee.voters[0], "voter")) as phone:
+        await phone.get_by_text("Agenda").click()
+        await expect(phone.locator(".items li")).to_have_text(["1. Secretary", "2. Treasurer"])
+        await look(phone, "order-phone")
+    async with console.at(f"{meeting}/room") as sue:
+        page = sue.page
+        await expect(page.locator("#items strong")).to_have_text(["Secretary", "Treasurer"])
+        await sue.show(f"{meeting}/minutes")
+        await expect(page.locator(".decisions dt")).to_have_text(["Secretary", "Treasurer"])
+        await look(page, "order-decisions")
+        await page.locator(".decisions").get_by_role("button", name="Record a ruling").click()
+        await look(page, "order-ruling")
+
+
+def test_items_from_the_floor_stay_with_what_they_belong_to():
+    items = [
+        {"id": "accounts", "number": 1},
+        {"id": "amendment", "amends": "dues"},
+        {"id": "dues", "number": 3},
+        {"id": "floor"},
+        {"id": "unopposed", "number": 2},
+        {"id": "added"},
+    ]
+    [ids] = node.evaluate(f"""
+        const {{ inNumberedOrder }} = await import("./web/meeting/order.mjs");
+        console.log(JSON.stringify(inNumberedOrder({json.dumps(items)}).map(({{ id }}) => id)));
+    """)
+    assert ids == ["accounts", "unopposed", "amendment", "dues", "floor", "added"]

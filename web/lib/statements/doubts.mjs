@@ -1,0 +1,29 @@
+// @ts-check
+// What could have changed a decision, and which votes nobody can verify.
+
+import { phrase, state } from "./model.mjs";
+import { decisionOf } from "./record.mjs";
+
+/** @type {Record<string, string>} */
+const OTHER_VERDICTS = { quorum: "opening", majority: "opening", no_majority: "open" };
+const EFFECTS = { none: "charts.paper.cannot", unknown: "decision.influence.unknown", possible: "charts.paper.could" };
+
+/** @param {import("./record.mjs").ResultRecord} record @param {number} number */
+export function* doubtStatements(record, number) {
+  const { at_opening: others, poll, basis } = record;
+  if (poll?.has_quorum === false && decisionOf(record, number).verdict !== "no_quorum")
+    yield state("warning", "doubt", phrase("charts.quorum.absent"));
+  const other = others?.[number];
+  if (other) {
+    const verdict = phrase(`charts.${OTHER_VERDICTS[other.verdict] ?? "verdict"}.${other.verdict}`);
+    yield state("warning", "doubt", phrase(`charts.opening.${other.of}`, { voters: other.voters, verdict }));
+  }
+  const count = poll?.unfinished;
+  if (!count) return;
+  const influence = basis?.[number]?.unfinished ?? "unknown";
+  if (influence === "possible") yield state("warning", "doubt", phrase("decision.unfinished", { count }));
+  else yield state("figure", "trust", phrase("decision.unfinished.count", { count }), effectOf(influence));
+}
+
+/** It follows a sentence that names the votes. @param {keyof typeof EFFECTS} influence */
+export const effectOf = (influence) => phrase(EFFECTS[influence]);

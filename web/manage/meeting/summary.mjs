@@ -1,0 +1,161 @@
+// @ts-check
+// The tab "Prepare": a meeting in the same few rows as the draft of an election.
+
+import { asWritten, button } from "../../ui/components.mjs";
+import { moment, t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { amount } from "../../ui/rules.mjs";
+import { Component } from "../component.mjs";
+import { Report } from "../dashboard/mail.mjs";
+import { deleting } from "../draft/deleting.mjs";
+import { keptList } from "../draft/keep.mjs";
+import { readersRow, readReaders } from "../draft/readers.mjs";
+import { changeLink, documentsRow, secrecyRow, summaryRows, votersRow } from "../draft/summary-rows.mjs";
+import { unsavedVote } from "./editor.mjs";
+import { itemsOf } from "./items.mjs";
+import { Obstacles } from "./obstacles.mjs";
+import { meetingScreens } from "./tabs.mjs";
+import { seatsAndMethod } from "./votes.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @import { Row } from "../draft/summary-rows.mjs"
+ * @import { Step } from "../next.mjs"
+ */
+
+export class Screen extends Component {
+  mail = new Report(this.desk);
+  obstacles = new Obstacles(this.desk);
+
+  async load() {
+    await Promise.all([
+      readReaders(),
+      this.#has("invite") && this.mail.load(),
+      this.#isPlanning && this.obstacles.load(),
+    ]);
+  }
+
+  get #meeting() {
+    return /** @type {Schemas["MeetingView"]} */ (this.desk.meeting);
+  }
+
+  get #mayChange() {
+    return this.#has("meeting");
+  }
+
+  get #isPlanning() {
+    return this.#mayChange && this.#meeting.state === "planned";
+  }
+
+  get #invitations() {
+    return this.mail.count({ kind: "invitation" });
+  }
+
+  #has(screen = "") {
+    return meetingScreens(this.desk).includes(screen);
+  }
+
+  view() {
+    const { desk } = this;
+    const faults = this.#isPlanning ? this.#missing() : [];
+    const rows = this.#rows().map((row) => {
+      if (!this.#has(row.screen)) return { ...row, screen: "" };
+      return this.#mayChange ? row : { ...row, action: t("chair.view") };
+    });
+    return html`<div class="draft-summary">
+      <div class="headline"><h1>${asWritten(desk.draft.title)}</h1>
+        ${this.#mayChange ? changeLink(desk, "meeting", t("stage.meeting")) : nothing}</div>
+      ${summaryRows(desk, rows, faults)} ${this.#extras(rows)} ${desk.problems()}
+      ${this.#isPlanning ? this.#nextStep(faults) : nothing} <div class="tools">${deleting(desk)}</div>
+    </div>`;
+  }
+
+  /** @returns {Step[]} */
+  #missing() {
+    const { desk } = this;
+    const { id, roll_size: size } = desk.election;
+    const faults = [];
+    if (unsavedVote(desk)) faults.push({ screen: "agenda", key: "next.unsaved" });
+    if (!itemsOf(desk).length) faults.push({ screen: "agenda", key: "next.questions" });
+    if (!size) faults.push({ screen: "voters", key: keptList(id) ? "summary.list" : "next.voters" });
+    return [...faults, ...this.obstacles.steps()];
+  }
+
+  #rows() {
+    const { desk } = this;
+    /** @type {Row[]} */
+    const rows = [this.#agendaRow(), ...this.#nominationRows(), votersRow(desk), this.#dateRow(), this.#quorumRow()];
+    rows.push(this.#secrecyRow(), readersRow(desk.draft), documentsRow(desk));
+    if (this.#has("invite")) {
+      const count = this.#invitations;
+      const text = count ? t("chair.invited", { count }) : t("chair.invited.not");
+      rows.push({ screen: "invite", label: t("stage.invite"), text, action: t("chair.view") });
+    }
+    if (this.#has("letters"))
+      rows.push({ screen: "letters", label: t("stage.letters"), text: t("chair.letters"), action: t("chair.view") });
+    return rows;
+  }
+
+  #agendaRow() {
+    /** @param {Schemas["ItemView"]} item */
+    const line = ({ id, title }) => {
+      const questions = this.#meeting.votes.find((vote) => vote.id === id)?.questions ?? [];
+      const notes = questions.map(seatsAndMethod).filter(Boolean);
+      return html`<li>${asWritten(title)} ${notes.map((note) => html`<div class="small soft">${note}</div>`)}</li>`;
+    };
+    const items = itemsOf(this.desk);
+    const text = items.length ? html`<ul>${items.map(line)}</ul>` : t("summary.none");
+    return { screen: "agenda", label: t("stage.agenda"), text };
+  }
+
+  #nominationRows() {
+    const isAwaited = this.obstacles.steps().some(({ screen }) => screen === "nominations");
+    const row = { screen: "nominations", label: t("stage.nominations"), text: t("chair.nominations") };
+    return isAwaited || this.desk.election.nominations ? [row] : [];
+  }
+
+  #dateRow() {
+    const { opens_at: begins, agenda } = this.#meeting;
+    const text = html`${begins ? moment(begins, this.desk.election) : t("chair.when.open")}
+      ${agenda?.place ? html`<div>${asWritten(agenda.place)}</div>` : nothing}`;
+    return { screen: "meeting", label: t("chair.when"), text };
+  }
+
+  /** It is fixed once a vote was opened. */
+  #quorumRow() {
+    const { quorum, quorum_by: by, votes } = this.#meeting;
+    const text = quorum ? t(`chair.quorum.needs.${by}`, { needs: amount(quorum) }) : t("chair.quorum.none");
+    const binding =
+      quorum && this.desk.draft.needs_quorum ? html`<div class="small soft">${t("needs_quorum")}</div>` : nothing;
+    return { screen: votes.some(({ eid }) => eid) ? "" : "meeting", label: t("part.quorum"), text: [text, binding] };
+  }
+
+  /** Each vote may be named or secret, whatever the meeting's votes usually are. */
+  #secrecyRow() {
+    const { election } = this.desk;
+    const row = secrecyRow(this.desk);
+    const others = this.#meeting.votes.filter((vote) => vote.status !== "cancelled" && vote.named !== election.named);
+    const titles = others.map(({ title }) => title).join(" · ");
+    const exceptions = html`<div class="small soft">${t(election.named ? "chair.except.secret" : "chair.except.named", { titles })}</div>`;
+    return { ...row, text: [election.named ? t("summary.named") : row.text, titles ? exceptions : nothing] };
+  }
+
+  /** What most meetings do without. @param {Row[]} rows */
+  #extras(rows) {
+    const { desk } = this;
+    const screens = ["committee"];
+    if (this.#mayChange || desk.election.proxies) screens.unshift("proxies");
+    if (this.#mayChange && !rows.some(({ screen }) => screen === "nominations")) screens.unshift("nominations");
+    return html`<ul class="extras" aria-label=${t("simple.more")}>
+      ${screens.map((screen) => html`<li><a href=${desk.addressOf(screen)}>${t(`stage.${screen}`)}</a></li>`)}
+    </ul>`;
+  }
+
+  /** @param {Step[]} faults */
+  #nextStep([fault]) {
+    const whenReady = this.#has("invite") && !this.#invitations ? "invite" : "room";
+    const label = t(fault ? "onward" : `chair.go.${whenReady}`);
+    const onClick = () => this.desk.go(fault?.screen ?? whenReady);
+    return html`<div class="actions">${button(label, { kind: "main", onClick })}</div>`;
+  }
+}
