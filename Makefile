@@ -115,6 +115,7 @@ story-test: $(STAMP) $(NODE_STAMP) ## run only the stories, in which made-up org
 
 story-minutes: $(STAMP) $(NODE_STAMP) ## play the stories, and renew their minutes in tests/stories/minutes
 	RENEW_MINUTES=1 $(TEST_FILES) tests/stories
+	RENEW_MINUTES=1 $(BIN)/python -m tests.release.full_size
 
 test-long: $(STAMP) $(NODE_STAMP) ## run what make test-all leaves out: rare procedures, and all forged entries
 	$(TEST_FILES) -m long
@@ -160,7 +161,7 @@ load: $(STAMP) ## ask three times what a real cluster can take (SECONDS=600) and
 pictures: $(STAMP) ## take the pictures that README and docs show, of pages on a real cluster
 	$(BIN)/python -m tests.web.pictures
 
-release-check: $(STAMP) ## run what CI cannot, mostly in containers (as root; PARTS="answers webkit demo-13 demo-12 test-13 test-12 compose host swarm")
+release-check: $(STAMP) $(NODE_STAMP) ## run what CI cannot, mostly in containers (as root; PARTS="answers webkit full-size demo-13 demo-12 test-13 test-12 compose host swarm")
 	$(BIN)/python -m tests.release $(PARTS)
 
 compose-test: $(STAMP) ## hold an election on compose.yaml's server, through an update of its image (as root)

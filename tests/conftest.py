@@ -4,13 +4,15 @@ import asyncio
 import gc
 import inspect
 import os
-import re
 import tempfile
 from collections.abc import Callable, Coroutine, Generator, Iterator
 from contextlib import AbstractAsyncContextManager, AsyncExitStack, contextmanager, suppress
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
+import brotli
+import gmpy2
 import pytest
 import redis as blocking
 import uvloop
@@ -27,6 +29,8 @@ from ballot.redis_clients import make_redis
 from tests.support.guards import run_without_guards
 from tests.support.in_process import InProcessCluster
 from tests.support.postgres import empty, running_postgres
+from tests.support.processor_time import ProcessorTime
+from tests.support.selection import may_be_selected
 from tests.support.town import Town, running_town
 from tests.support.waiting import PATIENCE_S
 from tests.support.witnesses import WITNESS
@@ -39,10 +43,13 @@ settings.load_profile("any speed")
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--mutations", action="store_true", help="run each test again without the guards that it names")
+    parser.addoption("--processor-time", type=int, metavar="N", help="list the N files that cost the most")
 
 
-def pytest_configure() -> None:
-    """Browsers and servers exchange many small messages, and need a tenth less time if these do not interrupt them."""
+def pytest_configure(config: pytest.Config) -> None:
+    if listed_files := config.getoption("processor_time"):
+        config.pluginmanager.register(ProcessorTime(listed_files))
+    # Browsers and servers exchange many small messages, and need a tenth less time if these do not interrupt them.
     with suppress(AttributeError, OSError):
         os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))
 
@@ -104,18 +111,16 @@ LONGEST = (
     *("stories/", "cluster/test_host", "chaos/", "byzantine/", "stateful/", "test_readme.py", "cluster/test_up.py"),
     *("cluster/test_membership.py", "sim/", "replay/test_second_verifier.py", "fuzz/", "api/test_openapi.py", "bench/"),
     *("web/test_booth.py", "web/test_console", "web/test_meeting", "web/test_chair.py", "web/test_devices.py"),
+    *("web/test_reference.py", "web/test_mixnet_trustees.py"),
 )
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Where only marked tests run, files without a mark are not even read: each worker would take seconds for them."""
-    wanted = config.getoption("markexpr")
-    if not wanted or wanted.startswith("not") or not collection_path.name.startswith("test_"):
+    """A file whose marks show that `-m` wants none of it is not even imported: each worker would take seconds."""
+    expression = config.getoption("markexpr")
+    if not expression or not collection_path.match("test_*.py"):
         return None
-    return (
-        not re.search(r"mark\.(cluster|chaos|demo|slow|long|mutation)\b|fails_without", collection_path.read_text())
-        or None
-    )
+    return None if may_be_selected(collection_path.read_text(), expression) else True
 
 
 SHARED_TOWNS = {"three_nodes": (Cluster, 3), "one_node": (Cluster, 1), "in_process": (InProcessCluster, 1)}
@@ -127,20 +132,27 @@ def _town_kind(test: pytest.Item) -> str:
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    if "town_kind" in metafunc.fixturenames and (kind := _town_kind(metafunc.definition)) != "three_nodes":
+    """pytest replaces the town whenever one of these parameters changes."""
+    if "town_kind" not in metafunc.fixturenames:
+        return
+    if (kind := _town_kind(metafunc.definition)) != "three_nodes":
         metafunc.parametrize("town_kind", [kind], indirect=True, ids=[pytest.HIDDEN_PARAM])
+    if metafunc.definition.get_closest_marker("own_town"):
+        metafunc.parametrize("town_owner", [metafunc.module.__name__], indirect=True, ids=[pytest.HIDDEN_PARAM])
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Files without a shared town come first, then those of each kind of town.
+    """Files without the `town` come first, then those with their own, then those of each kind of shared town.
 
     So a worker starts each town once, and none stands idle: three idle nodes use a fifth of a core.
     """
     groups = dict.fromkeys((item.path for item in items), 0)
     for item in items:
-        if "town_kind" in getattr(item, "fixturenames", ()):
-            groups[item.path] = 1 + list(SHARED_TOWNS).index(_town_kind(item))
+        if item.get_closest_marker("own_town"):
+            groups[item.path] = 1
+        elif "town_kind" in getattr(item, "fixturenames", ()):
+            groups[item.path] = 2 + list(SHARED_TOWNS).index(_town_kind(item))
 
     def place(item: pytest.Item) -> tuple[int, bool, Path]:
         return groups[item.path], not item.nodeid.removeprefix("tests/").startswith(LONGEST), item.path
@@ -162,7 +174,15 @@ def quick_keys() -> Iterator[None]:
     """Whatever makes RSA keys in this process gets good ones without waiting. What the tests start makes its own."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(rsa, "generate", quick_key)
+        # Every audit of a shared town tests all its keys again, and there are more than the audit remembers.
+        patch.setattr(gmpy2, "is_prime", cache(gmpy2.is_prime))
         yield
+
+
+@pytest.fixture
+def quick_packing(monkeypatch: pytest.MonkeyPatch) -> None:
+    """For a test that requests hundreds of files, and does not look at their packed size."""
+    monkeypatch.setattr(brotli, "compress", partial(brotli.compress, quality=1))
 
 
 @pytest.fixture(scope="session")
@@ -221,7 +241,13 @@ def town_kind(request: pytest.FixtureRequest) -> str:
 
 
 @pytest.fixture(scope="session")
-def town(town_kind: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Town]:
+def town_owner(request: pytest.FixtureRequest) -> str:
+    """The module that has the town to itself, if there is one."""
+    return getattr(request, "param", "")
+
+
+@pytest.fixture(scope="session")
+def town(town_kind: str, town_owner: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Town]:
     """Nodes with a PostgreSQL each, and one Redis. Tests that kill a node start it again before they end.
 
     At the end, all that the tests have written into its log must pass the audit.

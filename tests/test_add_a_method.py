@@ -46,6 +46,7 @@ assert ported([record], ["en"])[0]["statements"] == msgspec.to_builtins(statemen
 """
 
 
+@pytest.mark.slow
 def test_the_guide_adds_a_method_with_its_decision_and_sentences(tmp_path):
     try_section("Add a counting method", "scripts.method_traits", TRIED, tmp_path)
 
@@ -76,6 +77,7 @@ def stated(history, prefix):
     return repr([decisions, [statements_of(record, 0) for record in records]]).replace(prefix, "")
 
 
+@pytest.mark.slow
 def test_every_method_gives_the_same_decision_and_sentences_under_a_second_name(monkeypatch):
     histories = [random_history(seed) for seed in range(200)]
     assert {counted.question.method for history in histories for counted in history.contests} == set(METHODS)

@@ -136,6 +136,39 @@ class Users(Town):
         await keeper.enrol(await keeper.compare(signed), file.members)
         await organiser.open(signed, (await keeper.prepare_opening(await keeper.compare(signed))).eid)
 
+    async def erase(self, notes="Nothing."):
+        """A member of a past meeting erases herself. Returns until when that waits."""
+        member = await self.account(password=True)
+        chair = await self.organiser.call_meeting("Past meeting")
+        await self.organiser.upload_roll(chair.meeting, [member.email, "stays@example.org"])
+        await chair.add_item("Report", notes.format(member.email))
+        await chair.begin()
+        await chair.end()
+        member.api.index = self.organiser_account.api.index
+        until = await member.erase()
+        self.organiser_account.api.index = member.api.index
+        left = {voter["email"] async for voter in self.organiser.voters(chair.meeting)}
+        assert left == {"stays@example.org", member.email if until else None}
+        return until
+
+    async def erase_unmentioned(self):
+        assert await self.erase() is None
+
+    async def erase_mentioned(self):
+        assert await self.erase("By {}.") is None
+
+    async def wait_for_erasure(self):
+        """An upgraded node keeps the agenda, which it cannot redact yet."""
+        assert await self.erase("By {}.")
+
+    async def tidy(self):
+        """These requests are new, but the audit of 0.5.0 must still pass."""
+        api = self.organiser_account.api
+        contest = {"text": "Chair", "method": "plurality", "candidates": [{"name": "Ada"}], "unopposed": True}
+        draft = await api.ask("POST", "/api/elections?unfinished=1", {"title": "Board", "contests": [contest]})
+        await api.ask("POST", f"/api/elections/{draft.json()['id']}/conclude", {})
+        await api.ask("PUT", f"/api/elections/{draft.json()['id']}/archive", {})
+
     async def end(self):
         await self.counted(self.long.id)
         assert await self.cast_count(self.long.id) == 5

@@ -11,6 +11,8 @@ from tests.support.exporting import as_bytes
 from tests.support.releases import RELEASE, unpack
 from tests.world.rounds import Rounds, members, motion
 
+pytestmark = pytest.mark.slow
+
 RELEASE_0_4 = "d1fd908d"
 AUDIT = """import sys
 from tests.support.auditing import audited, found

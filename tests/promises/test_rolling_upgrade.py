@@ -103,6 +103,8 @@ def test_voters_and_organisers_keep_working(cluster, users):
         await users("meet", second)
         await users("decide", second)
         await users("nominate", second)
+        await users("erase_unmentioned", second)
+        await users("wait_for_erasure", second)
         assert (await erase_voters(second)).startswith("UpgradeNeeded: this feature needs cluster version 7")
 
         await upgrade(cluster, first, users)
@@ -112,6 +114,9 @@ def test_voters_and_organisers_keep_working(cluster, users):
         await users("mix", third, first)
         await users("decide", third)
         await users("nominate", third)
+        await users("erase_mentioned", third)
+        await users("erase_unmentioned", second)
+        await users("wait_for_erasure", second)
         for node in (first, second):
             assert (await erase_voters(node)).endswith(f"upgraded and started node {third.number}")
 
@@ -124,6 +129,8 @@ def test_voters_and_organisers_keep_working(cluster, users):
         await users("nominate", *cluster.nodes)
         await users("merge", *cluster.nodes)
         await users("decide", *cluster.nodes)
+        await users("erase_mentioned", *cluster.nodes)
+        await users("tidy", *cluster.nodes)
         await users("end", *cluster.nodes)  # With the audit of 0.5.0.
         for node in cluster.nodes:
             assert "skipped entries" not in node.log.read_text()

@@ -1,4 +1,4 @@
-"""`make release-check`: what CI does not run. All parts but `answers` and `webkit` need root and containers."""
+"""`make release-check`: what CI does not run. All parts but the first three need root and containers."""
 
 import argparse
 import subprocess
@@ -11,6 +11,7 @@ PREVIOUS_RELEASE = "db69a8ea"
 PARTS = {
     "answers": ["tests.release.answers"],
     "webkit": ["tests.release.webkit"],
+    "full-size": ["tests.release.full_size"],
     "demo-13": ["tests.release.fresh", "demo", "13"],
     "demo-12": ["tests.release.fresh", "demo", "12"],
     "test-13": ["tests.release.fresh", "test", "13"],

@@ -1,5 +1,6 @@
 """An earlier release's client holds the same elections against its own server and today's. The answers must agree.
 
+The last release also leaves work half done. Finishing it after an upgrade must give the answers that a restart gives.
 Ids, times, new fields and what `corrections.py` names may differ. This needs neither root nor a container.
 """
 
@@ -12,15 +13,17 @@ import tempfile
 from collections import Counter
 from pathlib import Path
 
-from tests.support.releases import EarlierCluster, unpack
+from tests.support.releases import RELEASE, EarlierCluster, unpack
 from tests.support.shortcuts import shortcuts
 
 from .corrections import correction_for
 from .differences import differences
 from .machine import ROOT, conclude, say
+from .minutes import losses
 
 RELEASES = {"0.3.0": "ee95055f", "0.4.0": "d1fd908d", "0.5.0": "db69a8ea"}
 ELECTIONS = Path(__file__).with_name("elections.py")
+UNFINISHED = Path(__file__).with_name("unfinished.py")
 
 
 def record(release, client, server, file):
@@ -34,11 +37,36 @@ def record(release, client, server, file):
         cluster.remove()
 
 
+def record_unfinished(release, client, server, file):
+    """As `record`, but the work begins on the release's own server."""
+    cluster = EarlierCluster.temporary(nodes=1, settings=client)
+    command = [sys.executable, UNFINISHED, cluster.folder, file]
+    path = os.pathsep.join([client["PYTHONPATH"], str(ELECTIONS.parent)])
+    environment = os.environ | client | {"PYTHONPATH": path}
+    try:
+        cluster.start()
+        with subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as users:
+            assert users.stdout.readline() == b"half done\n", f"the client of {release} could not begin"
+            [node] = cluster.nodes
+            node.stop()
+            node.environment |= server
+            node.start()
+            cluster.wait_ready()
+            users.communicate(b"\n")
+        assert users.returncode == 0, f"the client of {release} could not finish"
+    finally:
+        cluster.remove()
+
+
+WORK = {"elections": record, "unfinished": record_unfinished}
+
+
 def report(release, earlier, today):
     """Returns whether the answers agree."""
     failures = [f"{name}: {error}" for run in (earlier, today) for name, error in run["failures"].items()]
     corrected = Counter()
-    for difference in differences(earlier["answers"], today["answers"]):
+    answers = earlier["answers"], today["answers"]
+    for difference in (*differences(*answers), *losses(*answers)):
         if correction := correction_for(release, difference):
             corrected[correction.reason] += 1
         else:
@@ -51,13 +79,13 @@ def report(release, earlier, today):
     return not failures
 
 
-def compare(release, kept):
+def compare(release, work, kept):
     with tempfile.TemporaryDirectory(prefix="ballot-release-") as code:
         client, runs = shortcuts() | unpack(RELEASES[release], Path(code)), []
         for name, server in (("its own", client), ("today's", shortcuts())):
-            say(f"the client of {release} holds its elections on {name} server")
-            file = (kept or Path(code)) / f"{release}-{'earlier' if server is client else 'today'}.json"
-            record(release, client, server, file)
+            say(f"the client of {release} runs {work}.py on {name} server")
+            file = (kept or Path(code)) / f"{release}-{work}-{'earlier' if server is client else 'today'}.json"
+            WORK[work](release, client, server, file)
             runs.append(json.loads(file.read_text()))
     return report(release, *runs)
 
@@ -71,7 +99,9 @@ def main():
         parser.error(f"there is no release {min(unknown)}: choose from {', '.join(RELEASES)}")
     if given.keep:
         given.keep.mkdir(parents=True, exist_ok=True)
-    verdicts = [compare(release, given.keep) for release in given.releases or RELEASES]
+    releases = given.releases or RELEASES
+    verdicts = [compare(release, "elections", given.keep) for release in releases]
+    verdicts += [compare(release, "unfinished", given.keep) for release in releases if RELEASES[release] == RELEASE]
     return conclude("answers", lambda: all(verdicts))
 
 

@@ -115,7 +115,7 @@ CORRECTIONS = [
     Correction("0.4.0", "A second draft of a round was refused.", "^two drafts.*/second-round #2", "status|refusal"),
     Correction(
         "0.4.0 0.5.0",
-        "The minutes share the pages' sentences, call shares shares, and have roll calls and attendance in the annex.",
+        "The minutes are reworded and rearranged. `minutes.py` still requires their verdicts, names and figures.",
         "/elections/{}/minutes",
         r"body\.(body|annexes).*",
     ),
@@ -124,6 +124,64 @@ CORRECTIONS = [
         "A result's mail omitted its annulment, majority, quorum and next step.",
         "counted.*/mail/preview",
         r"body\.(text|html)",
+    ),
+    Correction(
+        "0.5.0",
+        "A correction was made from the ballot, and lost its contests with their rules and people.",
+        "^(corrected nominations|declared elected)",
+        r"body\.(question_ids|contests\..*)",
+    ),
+    Correction(
+        "0.5.0",
+        "Under two spellings, somebody could be unopposed for one office and win another.",
+        "^declared twice.*/open",
+        "status|body",
+    ),
+    Correction(
+        "0.5.0",
+        "A Yes/No vote ignored its position's majority, and a later office cannot wait for that majority's next round.",
+        "^office that cannot wait.*/open",
+        "status|body",
+    ),
+    Correction(
+        "0.5.0",
+        "A meeting's votes took two spellings of a name for two people.",
+        "^two spellings.*/open",
+        "status|body",
+    ),
+    Correction(
+        "0.5.0",
+        "A changed name that could be either person could win a second office.",
+        "^typed over.*/reissue",
+        "status|body",
+    ),
+    Correction("0.5.0", "An unopposed position lost its term.", "^between rounds", r".*\.unopposed\.0\.position"),
+    Correction(
+        "0.5.0",
+        "A further round with another majority lost the base of the first one.",
+        "^base of a majority",
+        r"body\.round_changes\.0\.0\.after",
+    ),
+    Correction(
+        "0.5.0",
+        "A third round undid the corrections to the second one's roll.",
+        "^third round",
+        r".*\.(roll_size|roll\.size|roll|voters|alike)",
+    ),
+    Correction(
+        "0.5.0", "A copy lost its vacant positions.", "^copied vacancy", r"body\.(vacancies|contests|unopposed)"
+    ),
+    Correction(
+        "0.5.0",
+        "A correction lost the rule for the unopposed. It needs no vote if withdrawals have left only them.",
+        "^emptied ballot.*/reissue",
+        r"body\.(status|questions|question_ids|contests|unopposed|eid|definition|opened_at|withdrawn)",
+    ),
+    Correction(
+        "0.5.0",
+        "By amending a further round, a `limited` key could change who votes in it.",
+        "^limited key",
+        r"status|body|.*\.description",
     ),
 ]
 

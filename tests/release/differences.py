@@ -46,14 +46,14 @@ def normalised(value, name=""):
 
 
 def _without_chance(fields):
-    """The lot orders the candidates in an open tie, and a trustee is mailed only if she is slower than the server."""
-    if fields.get("tie") and {"order", "reserves"} <= fields.keys():
-        tie = fields["tie"] | {"candidates": sorted(fields["tie"]["candidates"])}
+    """The lot orders candidates who are tied, and a trustee is mailed only if she is slower than the server."""
+    if {"order", "reserves"} <= fields.keys():
         return fields | {
-            "tie": tie,
             "order": list(map(sorted, fields["order"])),
-            "reserves": sorted(fields["reserves"]),
+            "reserves": sorted(fields["reserves"]) if fields.get("tie") else fields["reserves"],
         }
+    if {"candidates", "decidable"} <= fields.keys():
+        return fields | {"candidates": sorted(fields["candidates"])}
     if {"counts", "mail"} <= fields.keys():
         return fields | {name: [row for row in fields[name] if row["kind"] != "release"] for name in ("counts", "mail")}
     return fields

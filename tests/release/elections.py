@@ -384,9 +384,10 @@ SCENARIOS = [
 ]
 
 
-def main(folder, offered, file):
+def running_cluster(folder):
+    """The node that runs in this folder. Another process starts and stops it."""
     settings = read_settings(read_environment(folder / "node1" / "environment"))
-    cluster = SimpleNamespace(
+    return SimpleNamespace(
         nodes=[SimpleNamespace(url="http://{}:{}".format(*settings.http))],
         mailbox=folder / "mailbox",
         genesis=load_genesis(folder / "keys" / "genesis"),
@@ -394,6 +395,10 @@ def main(folder, offered, file):
         start=lambda: None,
         remove=lambda: None,
     )
+
+
+def main(folder, offered, file):
+    cluster = running_cluster(folder)
     club, failures = Club(cluster, sorted(set(re.findall(r"^route GET (\S+)", offered.read_text(), re.MULTILINE)))), {}
     club.start()
     club.recording.listen()

@@ -23,13 +23,14 @@ class CodeFile:
         await page.get_by_label("Passphrase", exact=True).fill(self.passphrase)
         await page.get_by_label("The passphrase again").fill(self.passphrase)
         await download(page, "Save the code file", self.path)
-        await self.open(page, "Test the code file")
+        await page.get_by_label("The code file", exact=True).set_input_files(self.path)
+        await confirm(page, "Test the code file")
         await says(page, "Your code file is saved")
 
-    async def open(self, page: Page, button: str = "Open the code file") -> None:
+    async def open(self, page: Page) -> None:
         await page.get_by_label("The code file", exact=True).set_input_files(self.path)
         await page.get_by_label("Passphrase", exact=True).fill(self.passphrase)
-        await confirm(page, button)
+        await confirm(page, "Open the code file")
 
 
 def election_on(page: Page) -> str:
@@ -45,7 +46,7 @@ async def go(page: Page, screen: str) -> None:
 async def to_summary(page: Page) -> None:
     """From any screen of a draft."""
     if not page.url.endswith("/summary"):
-        await page.locator("main a[href$='/summary']").click()
+        await page.locator("main a[href$='/summary']").first.click()
     await page.wait_for_selector(".draft-summary")
 
 
@@ -74,7 +75,7 @@ async def begin(page: Page, title: str, organisation: str, contact: str) -> None
     await page.get_by_label("Name of the election").fill(title)
     await page.get_by_label("Who organises it").fill(organisation)
     await page.get_by_label("Where voters can ask").fill(contact)
-    await press(page, "Save and go on")
+    await press(page, "Save")
 
 
 def question(page: Page, number: int) -> Locator:

@@ -225,7 +225,7 @@ class Association:
         await self.desk.locator("#ruling-chosen").get_by_label(YES, exact=True).check()
         await self.rules(CASTING_VOTE)
         for page in (self.wall, self.phone):
-            await expect(page.locator(".winner").first).to_contain_text("Angenommen")
+            await expect(page.locator(".winner").first).to_contain_text("In geänderter Fassung angenommen.")
             await expect(page.locator(".result").first).not_to_contain_text(de("charts.paper.could"))
         await look(self.wall, "wall-casting-vote", checks=False)
         await look(self.phone, "phone-casting-vote", checks=False)

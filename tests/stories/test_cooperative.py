@@ -1,4 +1,4 @@
-"""A co-operative meets in a hall: 1,000 members on one Wi-Fi, so all of them come from one address.
+"""A co-operative meets in a hall: up to 1,000 members on one Wi-Fi, so all of them come from one address.
 
 All of them sign in and are present. To keep the story short, only about a dozen cast a ballot in each vote, and nothing
 is timed: `python -m bench.meeting` has a thousand voters, and says how long they wait.
@@ -19,6 +19,7 @@ from ballot.lists.members import RollMember
 from ballot.node.worker import allow_open_files
 from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, review, says
+from tests.stories.size import IS_FULL_SIZE, minutes_name
 from tests.stories.stage import Stage
 from tests.support.waiting import PATIENCE_S
 from tests.web.shots import device, flaws
@@ -28,7 +29,9 @@ from tests.world.keys import quick_ballot_key
 pytestmark = pytest.mark.cluster
 
 TITLE, CHAIR = "General meeting of the co-operative", "chair@coop.example"
-HALL, PROXIES, AWAY = 1000, 40, 100
+HALL = 1000 if IS_FULL_SIZE else 150
+PROXIES = 40
+AWAY = 100
 MEMBERS = [RollMember(number=f"{at}", name=f"Member {at}", email=f"m{at}@coop.example") for at in range(HALL + AWAY)]
 HOLDERS, ABSENT = MEMBERS[:PROXIES], MEMBERS[HALL : HALL + PROXIES]
 """Each holder votes for the absent member at the same place. The first of them does so in a browser."""
@@ -83,6 +86,7 @@ class Cooperative:
         await self.stage.town.caught_up()
 
     async def the_chair_begins(self, desk: Page, wall: Page) -> None:
+        await console.go(desk, "In the room")
         await press(desk, "Begin the meeting")
         await says(desk, f"No quorum (members needed: {QUORUM})")
         await says(wall, TITLE, "Scan to join", "No quorum yet")
@@ -136,7 +140,7 @@ class Cooperative:
             await says(page, f"Voted: {cast} of {HALL + PROXIES:,}")
         await press(desk, "Close the vote")
         await confirm(desk, "Close it now")
-        self.decided.append(f"{round(100 * yes / cast, 1):g}% voted Yes. More than half was needed.")
+        self.decided.append(f"{round(100 * yes / cast, 1):g}% voted in favour. More than half was needed.")
         for page in (wall, phone, desk):
             await shows_verdict(page, moved, self.decided[-1])
 
@@ -153,7 +157,7 @@ class Cooperative:
         await says(desk, "Print the minutes")
         await expect(desk.get_by_text("These minutes are not complete")).to_be_hidden()
         minutes = " ".join(await console.printed(desk, "Print the minutes", self.stage.folder / "minutes.pdf"))
-        await golden.compare_page("cooperative", desk)
+        await golden.compare_page(minutes_name("cooperative"), desk)
         assert f"Minutes: {TITLE}" in minutes and f"Members who attended {HALL:,} of" in minutes
         assert minutes.count(f"this vote: {len(MEMBERS):,}. Present: {HALL + PROXIES:,}.") == len(MOTIONS)
         for number, (moved, figures) in enumerate(zip(MOTIONS, self.decided, strict=True), 1):

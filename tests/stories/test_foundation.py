@@ -176,7 +176,7 @@ class Foundation:
             for seat, term in enumerate(3 * ["2 years"] + 2 * ["1 year"], 1):
                 await page.get_by_label(f"Term of seat {seat}").fill(term)
             await expect(page.locator(".example .photo")).to_have_count(1)
-        await press(page, "Save and go on")
+        await press(page, "Save")
         await page.wait_for_url("**/summary")
         await console.review(page)
         await console.send_and_follow(page)

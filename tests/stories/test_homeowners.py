@@ -63,7 +63,7 @@ class House:
             await press(page, "Put 111 voters on the roll")
             await says(page, "The roll: 111 voters")
             await console.change(page, "questions")
-            await says(page, "That is 56 of 111 members.", "That is 501 of 1,000 shares.")
+            await says(page, "That is 56 of 111 members.", "That is 500.001 of 1,000 shares.")
             await console.review(page)
             await says(page, "74 voters have that in common with nobody: their votes will be known. 4 voters have")
             # The servers make a key for each of 78 weights.
@@ -96,7 +96,9 @@ class House:
             await expect(page.locator(".winner")).to_have_text("Carried.")
             minutes, _ = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
             await golden.compare_page("homeowners", page)
-        assert "of all eligible votes were Yes. More than half was needed." in minutes and f"Yes {yes} " in minutes
+        assert (
+            "of all eligible shares were in favour. More than half was needed." in minutes and f"Yes {yes} " in minutes
+        )
         assert "Quorum reached: 62 voted (needed: 56)." in minutes
 
 

@@ -80,7 +80,7 @@ class Club:
             async with console.adding(statutes, "Quorum"):
                 await page.get_by_label("How many must take part?").fill("1/4")
             await console.move(page, 3, "Do you accept the accounts?")
-            await press(page, "Save and go on")
+            await press(page, "Save")
             await says(page, "Say who may vote.")
             self.id = console.election_on(page)
             await console.appoint(page, "Organiser", self.treasurer.email)
@@ -202,7 +202,7 @@ class Club:
         await expect(page.locator(".winner")).to_contain_text(VERDICTS)
         sheets = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
         await golden.compare_page("rowing_club", page)
-        for words in ("Grace is elected.", *VERDICTS[1:], *STATUTES, "67.7% voted Yes", "50% voted Yes"):
+        for words in ("Grace is elected.", *VERDICTS[1:], *STATUTES, "67.7% voted in favour", "50% voted in favour"):
             assert words in " ".join(sheets)
         [signed] = [sheet for sheet in sheets if "Place and date" in sheet]
         assert len(sheets) <= 4 and "The deadline was moved" in " ".join(sheets) and "deadline" in signed

@@ -99,7 +99,9 @@ class Society:
                 await trustee.makes_a_key(own)
             assert len({await fingerprint_on(one) for one in (page, *pages)}) == 1
             await look(pages[0], "trustee-compare")
-        await until(lambda: self.stage.town.letters(f"The trustees are ready: {TITLE}", self.secretary.email))
+        await until(
+            lambda: self.stage.town.letters(f"{TITLE} \N{EN DASH} The trustees are ready", self.secretary.email)
+        )
 
     def _overhear(self, page: Page) -> None:
         page.on("request", lambda request: self.sent_by_trustees.append(request.post_data_buffer or b""))
@@ -164,7 +166,7 @@ class Society:
             await golden.compare_page("society", page)
 
     def _called_to_count(self) -> list:
-        return self.stage.town.letters(f"You are needed for the count: {TITLE}")
+        return self.stage.town.letters(f"{TITLE} \N{EN DASH} You are needed for the count")
 
     async def _two_trustees_count_one_after_the_other(self, secretary: Page) -> None:
         tess, theo, _ = self.trustees
@@ -189,7 +191,7 @@ class Society:
             await tess.opens_the_key(page)
             await says(page, "The votes are counted.", "Delete your key file")
             await look(page, "trustee-destroy")
-        await until(lambda: len(self.stage.town.letters(f"Please destroy your key: {TITLE}")) == 3)
+        await until(lambda: len(self.stage.town.letters(f"{TITLE} \N{EN DASH} Please destroy your key")) == 3)
 
     async def the_operator_and_one_trustee_cannot_open_a_ballot(self) -> None:
         operator = self.operator

@@ -1,6 +1,6 @@
 """A union with three branches elects its president, its executive and a delegate for each branch.
 
-Members need the union's own sign-in and the code from a letter. All 5,000 are on the roll, and two dozen vote. The
+Members need the union's own sign-in and the code from a letter. All of them are on the roll, and two dozen vote. The
 story sees the first day of invitations only: `tests/projections/jobs/test_mailing.py` turns a clock through the others.
 """
 
@@ -13,13 +13,16 @@ from playwright.async_api import Page, expect
 from ballot.client.voter import Voter
 from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, says, vote
+from tests.stories.size import IS_FULL_SIZE, minutes_name
 from tests.stories.stage import Stage
 from tests.support.provider import LocalProvider, running_provider
 
 pytestmark = pytest.mark.cluster
 
-TITLE, SIZE = "Elections of the Harbour Union", 5000
-MAILS_A_DAY = 2000
+TITLE = "Elections of the Harbour Union"
+SIZE = 5000 if IS_FULL_SIZE else 1100
+"""Even the smaller roll needs more than one signed entry."""
+MAILS_A_DAY = SIZE * 2 // 5
 SECOND_TITLE = f"{TITLE}: second round"
 PRESIDENTS = ["Alma", "Boris", "Chidi"]
 EXECUTIVE = ["Dana", "Emil", "Fay", "Goran", "Hana", "Ivo", "Jun", "Kofi", "Lars"]
@@ -174,7 +177,7 @@ class Union:
         elected = await page.locator(".winner").nth(1).inner_text()
         assert [name for name in EXECUTIVE if name in elected] == EXECUTIVE[:7]
         minutes = " ".join(await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf"))
-        await golden.compare_page("union", page, tied="Dana Emil Fay")
+        await golden.compare_page(minutes_name("union"), page, tied="Dana Emil Fay")
         assert f"Only for Docks: 8 of {len(range(0, SIZE, len(BRANCHES))):,} took part." in minutes
         await press(page, "Prepare a second round")
         await says(page, SECOND_TITLE, "In this round")

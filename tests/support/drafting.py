@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from ballot.client.api import Refused
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.open.voting.ballot import SALT_BYTES, make_ballot
+from ballot.voting.write_in import normal_form
 from tests.support.coded import in_days
 from tests.support.waiting import until
 
@@ -49,10 +50,12 @@ async def refused(request):
 class Committee:
     town: object
     voters: list
+    weights: tuple = WEIGHTS
 
     @classmethod
-    async def of(cls, town):
-        return cls(town, [await town.account() for _ in WEIGHTS])
+    async def of(cls, town, weights=WEIGHTS):
+        """With other `weights`, the votes must be given as rankings."""
+        return cls(town, [await town.account() for _ in WEIGHTS], weights)
 
     async def ask(self, method, path, body=None):
         return json.loads(
@@ -83,7 +86,8 @@ class Committee:
         return Vote(self, (await self.ask("POST", f"/meetings/{meeting}/votes", fields))["id"], meeting)
 
     async def _enrol(self, election, members):
-        lines = [{"email": voter.email, "weight": weight} for voter, weight in zip(self.voters, WEIGHTS, strict=True)]
+        weighted = zip(self.voters, self.weights, strict=True)
+        lines = [{"email": voter.email, "weight": weight} for voter, weight in weighted]
         lines += [{"name": name, "email": f"member{number}@example.org"} for number, name in enumerate(members)]
         await self.ask("POST", f"/elections/{election}/roll", {"voters": lines})
 
@@ -137,7 +141,15 @@ class Vote:
         return [ids[voter.email] for voter in self.committee.voters]
 
     async def count(self, *totals):
-        """Votes and returns the results. Each question has totals by name, and a motion has its Yes votes."""
+        """Votes and returns the results.
+
+        Each question has totals by name or a list of the voters' rankings, and a motion has its Yes votes. A name in
+        a ranking that is not on the ballot is written in.
+        """
+        await self.vote_and_close(*totals)
+        return await self.results()
+
+    async def vote_and_close(self, *totals):
         questions = (await self.get())["questions"]
         for account, voter, weight in zip(self.committee.voters, await self.voter_ids(), WEIGHTS, strict=True):
             answers = [_answer(asked, total, weight) for asked, total in zip(questions, totals, strict=True)]
@@ -145,6 +157,8 @@ class Vote:
             fields = {"voter": voter, "ballot": ballot, "refresh_token": account.refresh_token}
             await account.api.ask("POST", f"/api/elections/{self.id}/named-votes", fields)
         await self.committee.town.organiser.close(unb64(self.id))
+
+    async def results(self):
         await until(self._is_counted)
         return await self.get("/results")
 
@@ -155,4 +169,8 @@ class Vote:
 def _answer(question, totals, weight):
     if question["method"] == "motion":
         return [0 if totals & weight else 1]
+    if isinstance(totals, list):
+        ranking = totals[WEIGHTS.index(weight)]
+        options = {name: option for option, name in enumerate(question["options"])}
+        return [options.get(name, normal_form(name)) for name in ranking[: question["max_choices"]]]
     return [option for option, name in enumerate(question["options"]) if totals.get(name, 0) & weight]

@@ -13,7 +13,8 @@ globalThis.document = { getElementById: () => null, createTreeWalker: () => null
 Object.defineProperty(navigator, "languages", { value: ["en-GB", "pt-PT"] });
 globalThis.fetch = async (url) => new Response(readFileSync(url));
 const { textOf } = await import("../../web/ui/charts/wording.mjs");
-const { resultCard, storiesOf } = await import("../../web/ui/charts/card.mjs");
+const { verdictsView } = await import("../../web/ui/charts/verdicts.mjs");
+const { resultSheet } = await import("../../web/manage/result/files.mjs");
 
 /** The text that a template shows, with its markup. */
 function shown(part) {
@@ -22,13 +23,14 @@ function shown(part) {
   return ["string", "number"].includes(typeof part) ? String(part) : "";
 }
 
-await speak("en", ["charts", "election"]);
+await speak("en", ["charts", "election", "results"]);
 const results = (await json(process.stdin)).map((record) => ({
   statements: [
     ...record.questions.flatMap((_, number) => statementsOf(record, number)),
     ...positionsOf(record).flatMap(({ statements }) => statements),
   ],
-  card: shown(storiesOf(record).map((story) => resultCard(story))),
+  card: shown(verdictsView(record)),
+  sheet: resultSheet(record),
   texts: {},
 }));
 for (const language of process.argv.slice(2)) {

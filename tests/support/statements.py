@@ -1,5 +1,7 @@
 """Statements about results as sentences, and as the JavaScript port makes them."""
 
+from base64 import b64encode
+
 import msgspec
 from msgspec.structs import replace
 
@@ -41,3 +43,12 @@ def page_sentences(records, *kinds):
         ]
         for port in ported(records)
     ]
+
+
+def checked(export):
+    """What the check page makes of each counted election, by its id. See `ported`."""
+    records = node.run("tests/support/checked.mjs", data=b64encode(export).decode())
+    return {
+        bytes.fromhex(record["audited"]["election"]): port
+        for record, port in zip(records, ported(records), strict=True)
+    }

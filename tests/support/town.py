@@ -13,6 +13,8 @@ from dataclasses import dataclass
 from email import message_from_bytes, policy
 from email.message import EmailMessage
 from functools import cache
+from operator import itemgetter
+from pathlib import Path
 from time import monotonic
 from typing import Any, TypeVar
 
@@ -68,10 +70,11 @@ async def refusal(work: Awaitable[object]) -> str:
 
 
 @cache
-def _read_mail(content: bytes) -> tuple[str, str, EmailMessage]:
-    """Its subject, its recipient and the mail. Tests look into the mailbox many times a second while they wait."""
-    mail = message_from_bytes(content, policy=policy.default)
-    return str(mail["Subject"]), mail["To"], mail
+def _read_mail(path: str) -> tuple[int, str, str, EmailMessage]:
+    """Its time, subject and recipient, and the mail. Tests look into the mailbox many times a second as they wait."""
+    file = Path(path)
+    mail = message_from_bytes(file.read_bytes(), policy=policy.default)
+    return file.stat().st_mtime_ns, str(mail["Subject"]), mail["To"], mail
 
 
 def sealed(voter: Voter, election: TrustedElection, option: int) -> bytes:
@@ -231,9 +234,8 @@ class Town:
 
     def letters(self, ending: str = "", to: str = "") -> list[EmailMessage]:
         """The mail so far whose subject ends like this, to everybody or to one address, oldest first."""
-        files = sorted((self.cluster.mailbox / "new").iterdir(), key=lambda path: path.stat().st_mtime_ns)
-        found = [_read_mail(path.read_bytes()) for path in files]
-        return [mail for subject, recipient, mail in found if subject.endswith(ending) and to in ("", recipient)]
+        found = sorted((_read_mail(file.path) for file in os.scandir(self.cluster.mailbox / "new")), key=itemgetter(0))
+        return [mail for _, subject, recipient, mail in found if subject.endswith(ending) and to in ("", recipient)]
 
     async def caught_up(self, account: Account | None = None) -> None:
         """Returns when every running node has applied what this account last saw, by default the organiser's."""

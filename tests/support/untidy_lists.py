@@ -215,6 +215,10 @@ IDENTITY = {
     ),
 }
 PASTED = {
+    "logins before the names": naming(f"aberg,{A},Ada Berg\nbholt,{B},Bo Holt", *PLAIN),
+    "logins beside the names": naming(f"Ada.Berg,Ada Berg,{A}\nBo_Holt,Bo Holt,{B}", *PLAIN),
+    "logins before first and last names": naming(f"ABerg,Ada,Berg,{A}\nBHolt,Bo,Holt,{B}", *PLAIN),
+    "names in lower case before towns": naming(f"ada,{A},Leeds\nbo,{B},York", f"|ada|{A}|1||", f"|bo|{B}|1||"),
     "pasted with first names": naming(f"Ada {A}\nBo {B}", f"|Ada|{A}|1||", f"|Bo|{B}|1||"),
     **{
         f"pasted as {form}": naming(f"{form.format('Ada Berg', A)}\n{form.format('Bo Holt', B)}", *PLAIN)

@@ -2,7 +2,7 @@
 
 Python runs this file at its start if its folder is in PYTHONPATH: see `shortcuts()`. The product
 has no setting for them. Keys keep their size, and no key is handed out twice. The processes that count also stay
-between tests, instead of starting again for each.
+between tests, instead of starting again for each, and the folder of the pages is seldom searched for changes.
 """
 
 import os
@@ -49,7 +49,12 @@ def keep_counting_processes(counting):
     counting.CountPool.idle_s = 600.0
 
 
+def scan_pages_seldom(static):
+    static.RESCAN_S = 600.0
+
+
 PATCHES = {
+    "ballot.http.pages.static": scan_pages_seldom,
     "ballot.ledger.format.rsa": use_prepared_primes,
     "ballot.projections.jobs.counting": keep_counting_processes,
     "bcrypt": use_few_rounds,
