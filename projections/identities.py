@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ..lists.likeness import name_key
 from ..lists.members import searchable
-from .listings import Listing, Listings
+from .listings import Listings, RollListing
 from .private import PrivateReader
 from .rows import Connection, select
 from .spellings import are_two_people, with_spellings
@@ -48,7 +48,7 @@ async def tags_of(connection: Connection, private: PrivateReader, person: bytes,
     return found
 
 
-def _tags(listings: Sequence[Listing]) -> list[bytes]:
+def _tags(listings: Sequence[RollListing]) -> list[bytes]:
     return [*dict.fromkeys(listing.tag for listing in listings)]
 
 
@@ -64,7 +64,7 @@ async def _users_of(listings: Listings, mailbox: bytes) -> list[bytes]:
     return [*dict.fromkeys(found)]
 
 
-async def _reached_by(listings: Listings, mailbox: bytes, own: Sequence[Listing]) -> list[Listing]:
+async def _reached_by(listings: Listings, mailbox: bytes, own: Sequence[RollListing]) -> list[RollListing]:
     """Of one member's listings, those with this address and with the ones that led to it. None if no roll keeps it."""
     rolls = await _last_by_roll(listings, own)
     kept_at = [last.added_at for last in rolls if last.mailbox == mailbox]
@@ -80,7 +80,7 @@ async def _reached_by(listings: Listings, mailbox: bytes, own: Sequence[Listing]
     return [listing for listing in own if listing.mailbox in reached]
 
 
-async def _last_by_roll(listings: Listings, own: Sequence[Listing]) -> list[Listing]:
+async def _last_by_roll(listings: Listings, own: Sequence[RollListing]) -> list[RollListing]:
     """What each roll says about the member now, or said when she left it. A list answers for the rolls it governs."""
     rolls = defaultdict(list)
     for listing in [one for one in own if one.is_on_roll or not one.is_copied_history] or own:
@@ -90,7 +90,7 @@ async def _last_by_roll(listings: Listings, own: Sequence[Listing]) -> list[List
     return [listing for listing in last if not listing.is_outdated] or last
 
 
-async def _has_successors_address(listings: Listings, own: Sequence[Listing], listing: Listing) -> bool:
+async def _has_successors_address(listings: Listings, own: Sequence[RollListing], listing: RollListing) -> bool:
     """Whether its line was changed into another person in two steps: first the address, and then the whole name."""
     words = set(name_key(listing.name).split())
     for other in await listings.linked_to(listing):
@@ -101,7 +101,7 @@ async def _has_successors_address(listings: Listings, own: Sequence[Listing], li
     return False
 
 
-def _members(listings: Sequence[Listing]) -> list[_Member]:
+def _members(listings: Sequence[RollListing]) -> list[_Member]:
     """With a ballot for each group, one person has several rows on a roll, so these tell nobody apart."""
     rolls = defaultdict(set)
     for listing in listings:

@@ -43,7 +43,7 @@ _HAS_ACCOUNT = """
 select from accounts where tag = %(tag)b union all select from trustee_tags where tag = %(tag)b limit 1"""
 
 
-class Listing(NamedTuple):
+class RollListing(NamedTuple):
     """One set of details on one roll. Its `tag` is the same on all rolls. `added_at` and `changed_at` are entries."""
 
     number: str
@@ -89,22 +89,22 @@ class Listings:
         self._connection = connection
         self._private = private
         self._details: dict[bytes, ListedAddress] = {}
-        self._answers: dict[tuple[str, bytes, bytes], list[Listing]] = {}
-        self._linked: dict[Listing, tuple[list[Replaced], list[Listing]]] = {}
-        self._changes: dict[Listing, list[Change]] = {}
-        self._by_mailbox_and_name: dict[bytes, dict[str, list[Listing]]] = {}
+        self._answers: dict[tuple[str, bytes, bytes], list[RollListing]] = {}
+        self._linked: dict[RollListing, tuple[list[Replaced], list[RollListing]]] = {}
+        self._changes: dict[RollListing, list[Change]] = {}
+        self._by_mailbox_and_name: dict[bytes, dict[str, list[RollListing]]] = {}
 
-    async def with_tag(self, tag: bytes) -> list[Listing]:
+    async def with_tag(self, tag: bytes) -> list[RollListing]:
         return await self._ask(_WITH_TAG, tag)
 
-    async def with_mailbox(self, mailbox: bytes) -> list[Listing]:
+    async def with_mailbox(self, mailbox: bytes) -> list[RollListing]:
         return await self._ask(_WITH_MAILBOX, mailbox)
 
     async def has_account(self, mailbox: bytes) -> bool:
         """Whether an account or a trustee has this address."""
         return bool(await select(self._connection, _HAS_ACCOUNT, {"tag": mailbox}))
 
-    async def changes_of(self, listing: Listing) -> list[Change]:
+    async def changes_of(self, listing: RollListing) -> list[Change]:
         """The oldest first. A listing can leave and come back, and only the log remembers each time."""
         if listing not in self._changes:
             values = listing.election, listing.added_at, listing.changed_at, listing.voter
@@ -116,29 +116,29 @@ class Listings:
             ]
         return self._changes[listing]
 
-    async def correction_that_added(self, listing: Listing) -> bytes | None:
+    async def correction_that_added(self, listing: RollListing) -> bytes | None:
         """The id of that command, if there is one."""
         entry = await queries.entry(self._connection, listing.added_at)
         return correcting_command(named_in(entry.public, "command") or b"") if entry else None
 
-    async def linked_to(self, listing: Listing) -> list[Listing]:
+    async def linked_to(self, listing: RollListing) -> list[RollListing]:
         """All that stood in its place on its roll, before or after any number of corrections."""
         return (await self._corrections(listing))[1]
 
-    async def next_to(self, listing: Listing) -> list[Listing]:
+    async def next_to(self, listing: RollListing) -> list[RollListing]:
         """Those that it replaced when it was new, and the new ones that replaced it."""
         links, linked = await self._corrections(listing)
         pairs = ((sorted((listing, other), key=lambda one: one.added_at), other) for other in linked)
         return [other for (old, new), other in pairs if (old.voter, new.voter) in links]
 
-    async def _corrections(self, listing: Listing) -> tuple[list[Replaced], list[Listing]]:
+    async def _corrections(self, listing: RollListing) -> tuple[list[Replaced], list[RollListing]]:
         if listing not in self._linked:
             links = await replacements.links(self._connection, listing.election, [listing.voter])
             ids = list({voter for link in links for voter in link})
             self._linked[listing] = links, await self._read(_WITH_IDS, ids, listing.election) if ids else []
         return self._linked[listing]
 
-    async def sharing_a_detail(self, listing: Listing) -> list[Listing]:
+    async def sharing_a_detail(self, listing: RollListing) -> list[RollListing]:
         """Those on its roll with its number, its address or its name. It is among them itself."""
         found = []
         for query, tag in ((_WITH_NUMBER, listing.number_tag), (_WITH_NAME, listing.name_tag)):
@@ -147,7 +147,7 @@ class Listings:
             other for other in await self.with_mailbox(listing.mailbox) if other.election == listing.election
         ]
 
-    async def under_any_number(self, listing: Listing) -> list[Listing]:
+    async def under_any_number(self, listing: RollListing) -> list[RollListing]:
         """Those with its name and its address. Without an address, they are sought only on the rolls that have it."""
         if not listing.mailbox:
             same = await self.with_tag(listing.tag)
@@ -159,7 +159,7 @@ class Listings:
                 by_name.setdefault(name_key(other.name), []).append(other)
         return self._by_mailbox_and_name[listing.mailbox].get(name_key(listing.name), [])
 
-    async def _ask(self, query: str, tag: bytes | None, election: bytes = b"") -> list[Listing]:
+    async def _ask(self, query: str, tag: bytes | None, election: bytes = b"") -> list[RollListing]:
         if not tag:
             return []
         key = query, tag, election
@@ -167,7 +167,7 @@ class Listings:
             self._answers[key] = await self._read(query, tag, election)
         return self._answers[key]
 
-    async def _read(self, query: str, value: bytes | list[bytes], election: bytes) -> list[Listing]:
+    async def _read(self, query: str, value: bytes | list[bytes], election: bytes) -> list[RollListing]:
         rows = await select(self._connection, query, {"value": value, "election": election})
         unread = {tag: (address_at, voter) for address_at, _, _, voter, tag, *_ in rows if tag not in self._details}
         members = await self._private.members(self._connection, set(unread.values()))
@@ -177,5 +177,5 @@ class Listings:
             member = self._details[tag]
             name = member.name.removesuffix(f" ({group})")
             details = member.number, name, member.address, name != member.name
-            listings.append(Listing._make((*details, election_of_row, voter, tag, *rest)))
+            listings.append(RollListing._make((*details, election_of_row, voter, tag, *rest)))
         return listings

@@ -12,10 +12,10 @@ from ..ledger.turns import take_turn
 from ..lists.likeness import are_alike, first_name, name_key
 from ..voting.contests.names import are_near, may_be_respelled
 from ..voting.identity import are_different
-from .listings import Listing, Listings
+from .listings import Listings, RollListing
 
 
-async def with_spellings(listings: Listings, tags: Sequence[bytes]) -> list[Listing]:
+async def with_spellings(listings: Listings, tags: Sequence[bytes]) -> list[RollListing]:
     """The listings with these tags, and the member's others. Each later tag was found by those before it."""
     own = await _step_by_step(listings, tags)
     while found := await _distant_spelling(listings, own):
@@ -23,7 +23,7 @@ async def with_spellings(listings: Listings, tags: Sequence[bytes]) -> list[List
     return own
 
 
-async def _step_by_step(listings: Listings, tags: Sequence[bytes]) -> list[Listing]:
+async def _step_by_step(listings: Listings, tags: Sequence[bytes]) -> list[RollListing]:
     """Follows single corrections, and the same details to other numbers. Two namesakes who are one step apart have
     stood on the roll together, which those who are further apart may not have.
     """
@@ -39,7 +39,7 @@ async def _step_by_step(listings: Listings, tags: Sequence[bytes]) -> list[Listi
     return own
 
 
-async def _distant_spelling(listings: Listings, own: Sequence[Listing]) -> Listing | None:
+async def _distant_spelling(listings: Listings, own: Sequence[RollListing]) -> RollListing | None:
     """One that no single step reaches, such as the earlier details that a copy has."""
     for listing in own:
         await take_turn()
@@ -54,14 +54,16 @@ async def _distant_spelling(listings: Listings, own: Sequence[Listing]) -> Listi
     return None
 
 
-async def _is_own_entry(listings: Listings, own: Sequence[Listing], listing: Listing, other: Listing) -> bool:
+async def _is_own_entry(
+    listings: Listings, own: Sequence[RollListing], listing: RollListing, other: RollListing
+) -> bool:
     """Whether `other` is the member's `listing`, entered again on the same roll."""
     if other.election != listing.election or not (_is_entered_again(listing, other) and _fits_the_names(own, other)):
         return False
     return not await are_two_people(listings, own, [other])
 
 
-async def _is_own_correction(listings: Listings, own: Sequence[Listing], other: Listing) -> bool:
+async def _is_own_correction(listings: Listings, own: Sequence[RollListing], other: RollListing) -> bool:
     """Corrections link `other` to the member's `own` listings.
 
     Details that may as well be a relative's or a stranger's count only if nothing else uses them.
@@ -77,26 +79,26 @@ async def _is_own_correction(listings: Listings, own: Sequence[Listing], other: 
     return any(_may_be_same(listing, other) for listing in own) and await _is_unused(listings, own, other)
 
 
-async def _is_unused(listings: Listings, own: Sequence[Listing], other: Listing) -> bool:
+async def _is_unused(listings: Listings, own: Sequence[RollListing], other: RollListing) -> bool:
     if not other.was_replaced or await listings.has_account(other.mailbox):
         return False
     return not any(one.is_on_roll and one not in own for one in await listings.under_any_number(other))
 
 
-def _is_recognised(one: Listing, other: Listing) -> bool:
+def _is_recognised(one: RollListing, other: RollListing) -> bool:
     """Whether a correction between the two has kept the name, or the address and something of the name."""
     if not (one.name and other.name):
         return one.mailbox == other.mailbox or _addresses_are_alike(one, other)
     return _names_are_same(one, other) or (one.mailbox == other.mailbox and _may_be_same(one, other))
 
 
-def _may_be_same(one: Listing, other: Listing) -> bool:
+def _may_be_same(one: RollListing, other: RollListing) -> bool:
     """Whether `other` has no name, a name that is alike, or only another last name and an address that is alike."""
     has_other_last_name = _first_names_are_same(one, other) and _addresses_are_alike(one, other)
     return not other.name or _names_are_alike(one, other) or has_other_last_name
 
 
-def _is_entered_again(one: Listing, other: Listing) -> bool:
+def _is_entered_again(one: RollListing, other: RollListing) -> bool:
     """Whether they are one member although no correction links them: she was removed and added again, which is also
     how version 0.2.0 recorded a correction, or a list has moved her to another number.
     """
@@ -113,7 +115,7 @@ def _is_entered_again(one: Listing, other: Listing) -> bool:
     return (has_same_number or has_free_number or was_moved) and _is_recognised(one, other)
 
 
-def _fits_the_names(own: Sequence[Listing], other: Listing) -> bool:
+def _fits_the_names(own: Sequence[RollListing], other: RollListing) -> bool:
     """A listing without a name must not lead from one name to any other."""
     named = [listing for listing in own if listing.name]
     if not (named and other.name):
@@ -121,32 +123,32 @@ def _fits_the_names(own: Sequence[Listing], other: Listing) -> bool:
     return any(_names_are_alike(listing, other) or _first_names_are_same(listing, other) for listing in named)
 
 
-def _names_are_same(one: Listing, other: Listing) -> bool:
+def _names_are_same(one: RollListing, other: RollListing) -> bool:
     return bool(one.name and other.name) and (
         name_key(one.name) == name_key(other.name) or are_near(one.name, other.name)
     )
 
 
-def _names_are_alike(one: Listing, other: Listing) -> bool:
+def _names_are_alike(one: RollListing, other: RollListing) -> bool:
     return bool(one.name and other.name) and (may_be_respelled(one.name, other.name) or are_alike(one.name, other.name))
 
 
-def _first_names_are_same(one: Listing, other: Listing) -> bool:
+def _first_names_are_same(one: RollListing, other: RollListing) -> bool:
     return first_name(one.name) == first_name(other.name) != ""
 
 
-def _addresses_are_alike(one: Listing, other: Listing) -> bool:
+def _addresses_are_alike(one: RollListing, other: RollListing) -> bool:
     return bool(one.address and other.address) and may_be_respelled(one.address, other.address)
 
 
-async def are_two_people(listings: Listings, own: Sequence[Listing], others: Sequence[Listing]) -> bool:
+async def are_two_people(listings: Listings, own: Sequence[RollListing], others: Sequence[RollListing]) -> bool:
     """Whether some roll has had one of each at the same time, under whichever numbers."""
     these = {same for listing in own for same in await listings.under_any_number(listing)}
     those = {same for listing in others for same in await listings.under_any_number(listing)}
     return await _any_stood_together(listings, these, those)
 
 
-async def _any_stood_together(listings: Listings, these: Iterable[Listing], those: Iterable[Listing]) -> bool:
+async def _any_stood_together(listings: Listings, these: Iterable[RollListing], those: Iterable[RollListing]) -> bool:
     for one, other in product(these, those):
         first, second = (one, other) if one.added_at <= other.added_at else (other, one)
         if one.election == other.election and one.tag != other.tag and await _stood_together(listings, first, second):
@@ -154,7 +156,7 @@ async def _any_stood_together(listings: Listings, these: Iterable[Listing], thos
     return False
 
 
-async def _stood_together(listings: Listings, first: Listing, second: Listing) -> bool:
+async def _stood_together(listings: Listings, first: RollListing, second: RollListing) -> bool:
     """Whether both are on their roll now, or the `first` was when the `second` was added."""
     if first.is_on_roll and second.is_on_roll:
         return True

@@ -27,6 +27,7 @@ INTERNAL = {
         "changes",
         "decision",
         "redaction",
+        "rehearsal",
         "round",
         "member-tag",
         "one-time-code",

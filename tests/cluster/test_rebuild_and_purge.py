@@ -94,7 +94,7 @@ async def test_nomination_mail_that_waits_survives_a_crash_and_is_sent_once(serv
     async with Redis.from_url(node.settings.redis_url) as redis:  # The pause ends when a node starts.
         await Provider(None, redis, MailLimits()).note("quota", "enough for today")
     await call.ask(proposer, "POST", "/proposals", {"nominee": nominee.email})
-    await call.stand(nominee)
+    await call.stand(nominee, listed=True)
     node.kill_ledger()
     assert not server.letters("AGM", nominee.email)
     node.start_ledger()

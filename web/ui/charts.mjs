@@ -11,7 +11,7 @@ import { resultImage, savePicture } from "./charts/image.mjs";
 import { stageCaption } from "./charts/stages.mjs";
 import { contestedRounds, idle } from "./charts/story.mjs";
 import { textOf, viewOf } from "./charts/wording.mjs";
-import { certainty, figure, isolated, perCent } from "./charts/words.mjs";
+import { figure, isolated, perCent } from "./charts/words.mjs";
 import { asWritten, button, notice, table } from "./components.mjs";
 import { t } from "./i18n.mjs";
 import { html, nothing } from "./vendor/lit-html.js";
@@ -20,6 +20,14 @@ export { storiesOf };
 
 /** With more questions than this, each one's figures are folded into its row of the decisions. */
 const MAX_UNFOLDED = 5;
+
+/** Whether the result may still change: [kind of notice, sentence]. `servers`: how many there are, 0 if unknown. */
+function certainty({ status, final, disputed, attestations }, servers = 0) {
+  const agreed = attestations.filter(({ agrees }) => agrees).length;
+  if (disputed && !final) return ["bad", t("charts.disputed")];
+  if (status !== "tallied" || !(final ?? agreed > servers / 2)) return ["warn", t("charts.notyet")];
+  return ["good", t("charts.final")];
+}
 
 /**
  * The result of every question, and whether it is final. Nothing before the count.

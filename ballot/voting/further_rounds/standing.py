@@ -89,13 +89,11 @@ def standings(chain: Chain, rolls: Mapping[str, ComparedRoll]) -> dict[str, list
 
     Raises BallotsNeeded.
     """
-    decide, related = cache(chain.decide), chain.related()
+    decide = cache(chain.decide)
+    related = chain.related()
     decisions = decide()
-    corrected = (
-        decisions
-        if chain.edition == CURRENT or any(map(_is_too_entangled, chain.contests))
-        else decide(edition=CURRENT)
-    )
+    can_be_corrected = chain.edition != CURRENT and not any(map(_is_too_entangled, chain.contests))
+    corrected = decide(edition=CURRENT) if can_be_corrected else decisions
     officers = _officers(chain, decisions)
 
     def summary(place: int, link: RoundLink) -> RoundSummary:

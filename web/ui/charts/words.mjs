@@ -1,6 +1,6 @@
-// Figures and names as readers write them, and whether a count is final.
+// Figures and names as readers write them.
 
-import { locale, t } from "../i18n.mjs";
+import { locale } from "../i18n.mjs";
 
 /** A number as readers write it, with at most `digits` decimals. */
 export const figure = (number, digits = 2) => number.toLocaleString(locale(), { maximumFractionDigits: digits });
@@ -15,12 +15,4 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff]/;
 export function isolated(name) {
   const other = RIGHT_TO_LEFT.test(name) !== (document.documentElement.dir === "rtl");
   return other ? `\u2068${name}\u2069` : name;
-}
-
-/** Whether the result may still change: [kind of notice, sentence]. `servers`: how many there are, 0 if unknown. */
-export function certainty({ status, final, disputed, attestations }, servers = 0) {
-  const agreed = attestations.filter(({ agrees }) => agrees).length;
-  if (disputed && !final) return ["bad", t("charts.disputed")];
-  if (status !== "tallied" || !(final ?? agreed > servers / 2)) return ["warn", t("charts.notyet")];
-  return ["good", t("charts.final")];
 }
