@@ -1,5 +1,7 @@
 """A further round opens only if its ballot states the rules that will decide it."""
 
+import json
+
 import pytest
 
 from tests.support.drafting import EMPLOYER, Vote, contest, employee, refused, winners
@@ -106,6 +108,8 @@ async def test_a_round_about_terms_only_orders_those_who_are_tied(committee):
         assert await cause_with(second, contests=[changed]) == "round_about_terms"
     await second.patch(contests=[with_rules(board, seats=2, terms=["3 years", "2 years"])])
     assert winners(await held(second, {"Cy": 7, "Bo": 3})) == [["Cy", "Bo", "Ada"]]
+    minutes = json.dumps(await first.get("/minutes?language=en"))
+    assert "Elected in this round: " in minutes and "Not every seat" not in minutes
 
 
 @pytest.mark.parametrize("has_rule", [False, True])
