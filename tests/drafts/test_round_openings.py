@@ -85,9 +85,12 @@ async def test_a_respelling_joins_two_candidacies_only_if_that_changes_no_decisi
     first = await committee.opened(contests=[CHAIR, clerk], one_office=True)
     await first.count(TIE, {"Adah": 3, "Cy": 3, "Bob": 1})
     second = await first.make("/second-round")
+    drafted = await second.contests()
     await respell(second, "Ada", "Adah")
     assert (await refused(second.open())).cause == "round_changes_earlier"
-    await respell(second, "Adah", "Ada")
+    await respell(second, "Adah", "Ada")  # The draft still takes both for one person.
+    assert (await refused(second.open())).cause == "round_joins_people"
+    await second.patch(contests=drafted)
     await respell(second, "Bo", "Bob")
     assert winners(await held(second, {"Bob": 7}, {"Cy": 7})) == [["Bob"], ["Cy"]]
 

@@ -8,7 +8,7 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import unb64
 from tests.drafts.test_idle_caps import tied_board
 from tests.stories.console import changing, question
-from tests.support.drafting import Committee, contest
+from tests.support.drafting import Committee, Vote, contest
 from tests.web.test_chair import look
 from tests.web.test_contest_editor import saved
 
@@ -37,6 +37,55 @@ async def test_a_newcomer_is_asked_for_her_employer_and_only_she_can_be_removed(
         await page.evaluate("id => location.hash = id", first.id)
         await page.get_by_role("button", name="A candidate withdraws").click()
         await expect(page.locator("#ruling-kind")).to_have_value("withdrew")
+
+
+async def test_a_newcomer_to_one_round_does_not_follow_to_that_of_another_office(town, console):
+    committee = await Committee.of(town)
+    offices = [
+        contest("Chair", "Ada", "Bo", rules={"ties": "open"}),
+        contest("Clerk", "Ada", "Cy", "Di", rules={"ties": "open"}),
+    ]
+    first = await committee.opened(contests=offices, one_office=True)
+    await first.count({"Ada": 3, "Bo": 3}, {"Ada": 4, "Cy": 2, "Di": 2})
+    async with console.at(first.id) as sue:
+        page = sue.page
+        await page.click("#round summary")
+        await page.fill("#round-names-0", "Eve")
+        await page.locator("section:has(> #round) > button").click()
+        await page.wait_for_url(lambda url: first.id not in url)
+        runoff = Vote(committee, (await first.get())["second_round"])
+        await runoff.open()
+        await runoff.count({"Ada": 7})
+        await page.evaluate("id => location.hash = id", first.id)
+        await expect(page.locator("#round-names-1")).to_be_attached()
+        await page.locator("section:has(> #round) > button").click()
+        await page.wait_for_url(lambda url: first.id not in url)
+        [clerk] = await Vote(committee, page.url.partition("#")[2].partition("/")[0]).contests()
+        assert [candidate["name"] for candidate in clerk["candidates"]] == ["Cy", "Di"]
+
+
+async def test_the_editor_offers_no_change_to_what_a_round_inherits(town, console):
+    committee = await Committee.of(town)
+    offices = [
+        contest("Chair", "Ada", "Bo", rules={"ties": "open", "terms": ["2 years"]}),
+        contest("Clerk", "Cy", "Di", rules={"ties": "open"}),
+    ]
+    first = await committee.opened(contests=offices)
+    await first.count({"Ada": 3, "Bo": 3}, {"Cy": 3, "Di": 3})
+    second = await first.make("/second-round")
+    async with console.at(f"{second.id}/questions") as sue:
+        page = sue.page
+        await expect(question(page, 0)).to_contain_text("2 years")
+        await expect(page.locator("main [id$='-terms'], #one-office")).to_have_count(0)
+        await expect(page.get_by_label("One office each")).to_have_count(0)
+        await look(page, "round-questions")
+        async with changing(question(page, 0), "Question and seats"):
+            await expect(page.locator("#text-0")).to_have_value("Chair")
+            await expect(page.locator("#seats-0, #place-0, [name=kind-0]")).to_have_count(0)
+            await look(page, "round-question")
+        await question(page, 1).locator(".contest-foot button").click()
+        await expect(page.locator(".offers")).to_contain_text("Quorum")
+        await expect(page.locator(".offers")).not_to_contain_text("Terms")
 
 
 async def test_typing_over_a_name_from_another_vote_asks_who_is_meant(town, console):

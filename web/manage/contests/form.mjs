@@ -32,6 +32,8 @@ export class ContestForm {
     this.number = number;
     this.onChange = onChange;
     this.roll = roll;
+    /** It inherits its seats, terms and limits, and the order of its offices. */
+    this.isFurtherRound = Boolean(saved?.first_round);
     this.inMeeting = Boolean(desk.meeting);
     this.isWeighted = roll.weight !== roll.voters;
     this.groups = inOrder(roll.groups.map(({ name }) => name).filter(Boolean));
@@ -78,9 +80,9 @@ export class ContestForm {
 }
 
 /**
- * One row of a contest's summary, and the fields that change it.
+ * One row of a contest's summary, and the fields that change it, if it can be changed.
  * @param {string} name @param {string} kind It names the title's message.
- * @param {() => unknown} summary @param {() => unknown} fields @param {() => void} [remove]
+ * @param {() => unknown} summary @param {(() => unknown) | null} fields @param {() => void} [remove]
  */
 export const newPart = (name, kind, summary, fields, remove) => ({ name, kind, summary, fields, remove });
 

@@ -127,7 +127,7 @@ export class Screen extends Component {
     const isAcrossMeeting = Boolean(this.desk.meeting && this.desk.election.one_office);
     return html`<form novalidate @submit=${submitting(() => this.#submit())}>
       ${this.introduction()}
-      ${forms.map((form) => this.#summary(form))} ${oneOfficeFields(this.draft, this.#change, isAcrossMeeting)} ${this.settings()}
+      ${forms.map((form) => this.#summary(form))} ${oneOfficeFields(this.draft, this.#change, isAcrossMeeting, Boolean(this.election.first_round))} ${this.settings()}
       ${this.desk.problems()}
       <div class="actions">${this.actions()} ${mayAdd ? button(t("questions.more"), { onClick: () => this.#add() }) : nothing}</div>
     </form>`;
@@ -135,7 +135,7 @@ export class Screen extends Component {
 
   /** @param {ContestForm} form */
   #parts(form) {
-    return [...commonParts(form, this.#call, !this.election.first_round), ...ruleParts(form)];
+    return [...commonParts(form, this.#call), ...ruleParts(form)];
   }
 
   /** @param {ContestForm} form */
@@ -147,10 +147,10 @@ export class Screen extends Component {
       html`<button type="button" class="text-link" id="${contest.id}-${part}" aria-label="${label}: ${name}"
         @click=${() => this.#edit(contest, part)}>${label}</button>`;
     /** @param {Part} part */
-    const row = ({ name, kind, summary }) => {
+    const row = ({ name, kind, summary, fields }) => {
       const [title, fault] = [t(`part.${kind}`), faults.find(({ part }) => part === name)];
       return html`<div><dt>${title}</dt><dd>${fault ? html`<span class="error">${fault.text}</span>` : summary()}</dd>
-        <dd>${link(name, t("open.change"), title)}</dd></div>`;
+        <dd>${fields ? link(name, t("open.change"), title) : nothing}</dd></div>`;
     };
     const count = seatsOf(contest);
     const parts = this.#parts(form);
@@ -160,7 +160,7 @@ export class Screen extends Component {
       <div class="contest-head"><h2>${heading}</h2>
         ${count > 1 ? html`<span class="soft">${t(`kind.${kindOf(contest)}.count`, { count })}</span>` : nothing}
         ${link("question", t("open.change"), t("part.question"))}</div>
-      ${this.isUnfolded ? this.#wordFields(form) : fullText(contest.full_text)} ${candidates?.fields() ?? nothing}
+      ${this.isUnfolded ? this.#wordFields(form) : fullText(contest.full_text)} ${candidates?.fields?.() ?? nothing}
       <dl>${parts.filter((part) => part !== candidates).map(row)}</dl>
       ${faults.length ? nothing : outvotedWarning(questionOf(contest), form.groups)}
       ${contest.unopposed ? nothing : html`<p class="contest-foot">${link(NEW_RULE, t("part.add"), contest.text)}</p>`}
@@ -201,7 +201,7 @@ export class Screen extends Component {
       : html`${t(`part.${part?.kind ?? "add"}`)}: ${asWritten(contest.text)}`;
     return html`<div class="pair"><form novalidate @submit=${submit}>
         <h2 id="part" tabindex="-1">${title}</h2>
-        ${part?.fields() ?? (isQuestion ? this.#questionFields(form) : this.#offers(form))} ${this.desk.problems()}
+        ${part?.fields?.() ?? (isQuestion ? this.#questionFields(form) : this.#offers(form))} ${this.desk.problems()}
         <div class="actions">
           ${ownActions === nothing ? button(t(name === NEW_RULE ? "cancel" : "part.done"), { kind: name === NEW_RULE ? "plain" : "main", type: "submit" }) : ownActions}
           ${part?.remove ? button(t("part.remove"), { kind: "quiet", onClick: remove }) : nothing}
@@ -232,9 +232,9 @@ export class Screen extends Component {
     const move = (/** @type {string} */ place) =>
       this.#change(() => contests.splice(Number(place) - 1, 0, ...contests.splice(form.number, 1)));
     if (this.#editing.part === NEW_CONTEST)
-      return html`${questionFields(form)} ${traitsOf(form.contest.method).isMotion ? nothing : candidateFields(form, !this.election.first_round, true)}`;
+      return html`${questionFields(form)} ${traitsOf(form.contest.method).isMotion ? nothing : candidateFields(form, true)}`;
     const place = form.select("place", t("questions.place"), form.number + 1, numbers(1, contests.length), move);
-    return html`${questionFields(form)} ${contests.length > 1 ? place : nothing}`;
+    return html`${questionFields(form)} ${contests.length > 1 && !form.isFurtherRound ? place : nothing}`;
   }
 
   /** @param {ContestForm} form */

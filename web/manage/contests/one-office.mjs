@@ -23,8 +23,9 @@ function description(isAcrossMeeting, offices) {
  * It is asked only where several offices are filled.
  * @param {{contests: Contest[], one_office: boolean}} draft @param {(apply: () => unknown) => void} onChange
  * @param {boolean} isAcrossMeeting Whether this is a vote of a meeting that has the rule.
+ * @param {boolean} isInherited A further round has the rule if its first round had it.
  */
-export function oneOfficeFields(draft, onChange, isAcrossMeeting) {
+export function oneOfficeFields(draft, onChange, isAcrossMeeting, isInherited) {
   const offices = draft.contests.filter((contest) => kindOf(contest) === "people");
   if (offices.length < 2 && !draft.one_office) return nothing;
   const people = repeatedIn(offices);
@@ -51,5 +52,5 @@ export function oneOfficeFields(draft, onChange, isAcrossMeeting) {
   const twice = draft.one_office
     ? html`<fieldset><legend>${t("seating.same")}</legend><p class="hint">${t("seating.same.hint")}</p>${people.map(confirmation)}</fieldset>`
     : notice({ kind: "warn", text: t("seating.twice", { names: people.map(namesOf).join(", ") }) });
-  return html`${rule}${people.length ? twice : nothing}`;
+  return html`${isInherited ? nothing : rule}${people.length ? twice : nothing}`;
 }

@@ -43,9 +43,9 @@ export function questionFields(form) {
   const kinds = menu("kind", ["motion", "people", "things"]);
   const buttons = radioButtons(`kind-${number}`, kinds, kindOf(contest), (kind) => form.change(ofKind(contest, kind)));
   const isMotion = traitsOf(contest.method).isMotion;
-  return html`${textField(form, t("questions.text"), t("questions.text.hint"))}
-    <fieldset><legend>${t("kind")}</legend>${buttons}</fieldset>
-    ${isMotion ? nothing : seatsField(form)} ${isMotion || contest.full_text || contest.aside?.full_text ? wordingField(form) : nothing}`;
+  const subject = html`<fieldset><legend>${t("kind")}</legend>${buttons}</fieldset> ${isMotion ? nothing : seatsField(form)}`;
+  return html`${textField(form, t("questions.text"), t("questions.text.hint"))} ${form.isFurtherRound ? nothing : subject}
+    ${isMotion || contest.full_text || contest.aside?.full_text ? wordingField(form) : nothing}`;
 }
 
 /** The words on a motion's ballot, which may be in another language than this page. @param {ContestForm} form */
@@ -56,9 +56,10 @@ export const answerFields = (form) =>
     }),
   );
 
-/** @param {ContestForm} form @param {boolean} isFirstRound @param {boolean} [isNew] Then its lines are still empty. */
-export function candidateFields(form, isFirstRound, isNew = false) {
+/** @param {ContestForm} form @param {boolean} [isNew] Then its lines are still empty. */
+export function candidateFields(form, isNew = false) {
   const { contest } = form;
+  const isFirstRound = !form.isFurtherRound;
   const toggle = (/** @type {boolean} */ isOn) => {
     const listed = contest.candidates.filter(({ name, nominated }) => name.trim() && !nominated);
     const candidates = isOn || standing(contest).length ? listed : [...emptyLines(), ...listed];
@@ -85,8 +86,7 @@ function unopposedFields(form) {
     ["elected", t("options.unopposed"), `${t("options.unopposed.about")} ${oneOfficeCaveat(form)}`.trim()],
   ];
   const chosen = contest.unopposed ? "elected" : (contest.if_unopposed ?? "ballot");
-  if (standing(contest).length > 1 || chosen === "ballot")
-    options.push(["ballot", t("options.unopposed.ballot")]);
+  if (standing(contest).length > 1 || chosen === "ballot") options.push(["ballot", t("options.unopposed.ballot")]);
   const buttons = radioButtons(`unopposed-${number}`, options, chosen, (rule) =>
     form.change({ unopposed: false, if_unopposed: rule }),
   );
@@ -149,8 +149,8 @@ function methodFields(form) {
     <p class="hint under">${t("way.lacking")} <a href="/help/guide/organisers#questions" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a></p></fieldset>`;
 }
 
-/** @param {ContestForm} form @param {import("#api").Schemas["CallView"] | null} call @param {boolean} isFirstRound @returns {Part[]} */
-export function commonParts(form, call, isFirstRound) {
+/** @param {ContestForm} form @param {import("#api").Schemas["CallView"] | null} call @returns {Part[]} */
+export function commonParts(form, call) {
   const { contest } = form;
   const { method, groups, max_choices: most } = contest;
   /** @param {string} name @param {() => unknown} summary @param {(form: ContestForm) => unknown} fields */
@@ -169,7 +169,7 @@ export function commonParts(form, call, isFirstRound) {
   const candidates = part(
     "candidates",
     () => candidateSummary(form, call),
-    () => candidateFields(form, isFirstRound),
+    () => candidateFields(form),
     kindOf(contest),
   );
   const how = () =>

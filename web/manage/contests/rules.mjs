@@ -24,6 +24,7 @@ import { questionOf, tidyRules } from "./tidy.mjs";
  * @property {string[]} [keys] All the rules that it sets.
  * @property {(contest: Contest) => boolean} [isUsed] By default, whether it has one of its keys.
  * @property {(form: ContestForm) => string} [summary] By default, what the ballot says about it.
+ * @property {boolean} [isInherited] A further round cannot change it.
  * @property {(form: ContestForm) => void} [remove] Whatever has to go besides its keys.
  */
 
@@ -49,6 +50,7 @@ function sentences({ contest, inMeeting }, keys, method = "") {
 /** @param {"terms" | "seat_names"} rule @returns {Rule} */
 const labelForEachSeat = (rule) => ({
   fits: (contest) => isOffice(contest) && !contest.rules.terms && !contest.rules.seat_names,
+  isInherited: true,
   add: setting({ [rule]: [] }),
   fields: (form) => {
     const labels = Array.from({ length: seatsOf(form.contest) }, (_, seat) => form.contest.rules[rule][seat] ?? "");
@@ -238,6 +240,8 @@ export function withNone(contest, label = USUAL_NONE) {
 const keysOf = (name) => RULES[name].keys ?? [name];
 /** @param {Contest} contest @param {string} name */
 const isUsed = (contest, name) => RULES[name].isUsed?.(contest) ?? keysOf(name).some((key) => key in contest.rules);
+/** @param {ContestForm} form @param {Rule} rule */
+const isFixed = (form, rule) => form.isFurtherRound && rule.isInherited;
 
 /** A limit for each answer, such as each employer; or seats that are reserved. @param {ContestForm} form @param {Detail} detail @returns {Part} */
 function detailPart(form, detail) {
@@ -284,6 +288,7 @@ export function ruleParts(form) {
     .filter(([name]) => isUsed(contest, name))
     .map(([name, rule]) => {
       const summary = () => rule.summary?.(form) ?? sentences(form, keysOf(name));
+      if (isFixed(form, rule)) return newPart(name, name, summary, null);
       const remove = () => {
         rule.remove?.(form);
         without(keysOf(name));
@@ -296,7 +301,8 @@ export function ruleParts(form) {
       const summary = () =>
         sentences({ ...form, contest: { ...contest, rules: { limits: [limit] } } }, ["limits"]) || limit.name;
       const remove = () => form.set({ limits: all.length > 1 ? spliced(all, at, 1) : undefined });
-      return newPart(`limit${at}`, "limit", summary, () => html`<p>${summary()}</p>${candidateTable(form)}`, remove);
+      const fields = () => html`<p>${summary()}</p>${candidateTable(form)}`;
+      return newPart(`limit${at}`, "limit", summary, fields, form.isFurtherRound ? undefined : remove);
     },
   );
   const listed = [...SHOWN_ELSEWHERE, ...Object.keys(RULES).flatMap(keysOf)];
@@ -315,7 +321,7 @@ export function ruleParts(form) {
 export function rulesToAdd(form) {
   const { contest } = form;
   const offers = Object.entries(RULES)
-    .filter(([name, rule]) => rule.fits(contest) && !isUsed(contest, name))
+    .filter(([name, rule]) => rule.fits(contest) && !isUsed(contest, name) && !isFixed(form, rule))
     .map(([name, rule]) => ({
       name,
       add: () => {

@@ -88,7 +88,9 @@ function limitFields(form, results, number) {
 export function roundFields(desk, id, results) {
   const { questions, decision } = results;
   const open = undecidedQuestions(results).filter((number) => !traitsOf(questions[number].method).isMotion);
-  const [subject, earlier] = [`${id}:${open.length && nextRoundNumber(results)}`, plans.get(id)];
+  // What was typed for one office's round must not reach another's.
+  const subject = `${id}:${open.map((number) => `${number}.${decision?.[number].rounds?.length}`)}`;
+  const earlier = plans.get(id);
   const form = earlier?.subject === subject ? earlier : new Form(desk, "round-", subject, BLANK);
   plans.set(id, form);
   if (!open.length) return nothing;
