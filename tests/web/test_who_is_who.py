@@ -153,10 +153,13 @@ async def test_a_stored_ordinary_ballot_for_one_candidate_can_be_saved_as_it_is(
     draft = await committee.draft(contests=[contest("Treasurer", "Ada Berg", method="plurality")])
     async with console.at(f"{draft.id}/questions") as sue:
         page = sue.page
-        await page.get_by_role("button", name="Change Candidates").click()
+        await page.get_by_role("button", name="Change: Candidates").click()
         await expect(page.get_by_label("Keep the ordinary ballot")).to_be_checked()
         await look(page, "ordinary-ballot")
         await press(page, "Done")
+        await expect(page.locator(".contest")).to_contain_text("Ada Berg")
+        await press(page, "Save")
+        await page.wait_for_url(lambda url: not url.endswith("/questions"))
         await sue.show(f"{draft.id}/review")
         await sent(committee, page)
     assert [question["options"] for question in (await draft.get())["questions"]] == [["Ada Berg"]]

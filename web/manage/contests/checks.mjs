@@ -80,7 +80,8 @@ function* inCandidates(contest) {
     if (isOffice && contest.if_unopposed) {
       // A position without any lines is vacant, as after nominations that brought nobody.
       if (!count && linesOf(contest).length && contest.if_unopposed !== "elected") yield [...where, "options.nobody"];
-    } else if (candidates.length < 2) yield [...where, isOffice ? "options.few.people" : "options.few"];
+    } else if (isOffice && !count) yield [...where, "options.nobody"];
+    else if (!isOffice && candidates.length < 2) yield [...where, "options.few"];
     else if (count < seatsOf(contest)) yield [...where, "electing.seats.many"];
   }
   if (contest.unopposed && !isUncontested(contest))
