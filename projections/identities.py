@@ -42,8 +42,8 @@ async def tags_of(connection: Connection, private: PrivateReader, person: bytes,
         return found
     behind = _members(await listings.with_mailbox(mailbox))
     same = _same_person(behind, found)
-    found = _tags(await with_spellings(listings, [*found, *(one.tag for one in same)]))
-    if mailbox not in found and all(one.tag in found for one in behind) and await listings.has_account(mailbox):
+    found = _tags(await with_spellings(listings, [*found, *(listing.tag for listing in same)]))
+    if mailbox not in found and all(listing.tag in found for listing in behind) and await listings.has_account(mailbox):
         found.append(mailbox)
     return found
 
@@ -73,7 +73,7 @@ async def _reached_by(listings: Listings, mailbox: bytes, own: Sequence[RollList
     used = {last: {listing.mailbox for listing in own if listing.election == last.election} for last in rolls}
     later = {last.mailbox for last in rolls if mailbox in used[last] and last.added_at > max(kept_at)}
     reached = {mailbox}
-    while earlier := {one for last in rolls if last.mailbox in reached for one in used[last]} - reached - later:
+    while earlier := {mailbox for last in rolls if last.mailbox in reached for mailbox in used[last]} - reached - later:
         reached |= earlier
     if all(last.mailbox in reached for last in rolls):
         return list(own)
@@ -83,7 +83,7 @@ async def _reached_by(listings: Listings, mailbox: bytes, own: Sequence[RollList
 async def _last_by_roll(listings: Listings, own: Sequence[RollListing]) -> list[RollListing]:
     """What each roll says about the member now, or said when she left it. A list answers for the rolls it governs."""
     rolls = defaultdict(list)
-    for listing in [one for one in own if one.is_on_roll or not one.is_copied_history] or own:
+    for listing in [listed for listed in own if listed.is_on_roll or not listed.is_copied_history] or own:
         is_own_address = listing.is_on_roll or not await _has_successors_address(listings, own, listing)
         rolls[listing.election].append(((listing.is_on_roll, is_own_address, listing.changed_at), listing))
     last = [max(ranked, key=lambda pair: pair[0])[1] for ranked in rolls.values()]
@@ -109,7 +109,8 @@ def _members(listings: Sequence[RollListing]) -> list[_Member]:
             rolls[listing.tag].add(listing.election)
     by_tag = {listing.tag: listing for listing in listings}
     return [
-        _Member(tag, searchable(one.number), searchable(one.name), frozenset(rolls[tag])) for tag, one in by_tag.items()
+        _Member(tag, searchable(listing.number), searchable(listing.name), frozenset(rolls[tag]))
+        for tag, listing in by_tag.items()
     ]
 
 
@@ -117,16 +118,17 @@ def _same_person(behind: Sequence[_Member], known: Sequence[bytes]) -> list[_Mem
     """Those behind a mailbox who are the person with the `known` tags. A row that could be anybody's is theirs only if
     there is no sign of a second person.
     """
-    own, others = [one for one in behind if one.tag in known], [one for one in behind if one.tag not in known]
+    own = [member for member in behind if member.tag in known]
+    others = [member for member in behind if member.tag not in known]
     unclear = []
     for other in others:
-        verdicts = {_is_same(one, other) for one in own}
-        if True in verdicts and not any(one.rolls & other.rolls for one in own):
+        verdicts = {_is_same(member, other) for member in own}
+        if True in verdicts and not any(member.rolls & other.rolls for member in own):
             own.append(other)
         elif verdicts == {None}:
             unclear.append(other)
     is_alone = len(own) + len(unclear) == len(behind) and not any(
-        _is_same(one, other) is False for one in unclear for other in unclear if one is not other
+        _is_same(member, other) is False for member in unclear for other in unclear if member is not other
     )
     return own + unclear if is_alone else own
 

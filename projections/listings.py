@@ -128,7 +128,7 @@ class Listings:
     async def next_to(self, listing: RollListing) -> list[RollListing]:
         """Those that it replaced when it was new, and the new ones that replaced it."""
         links, linked = await self._corrections(listing)
-        pairs = ((sorted((listing, other), key=lambda one: one.added_at), other) for other in linked)
+        pairs = ((sorted((listing, other), key=lambda listed: listed.added_at), other) for other in linked)
         return [other for (old, new), other in pairs if (old.voter, new.voter) in links]
 
     async def _corrections(self, listing: RollListing) -> tuple[list[Replaced], list[RollListing]]:
@@ -151,7 +151,9 @@ class Listings:
         """Those with its name and its address. Without an address, they are sought only on the rolls that have it."""
         if not listing.mailbox:
             same = await self.with_tag(listing.tag)
-            named = [other for one in same for other in await self._ask(_WITH_NAME, one.name_tag, one.election)]
+            named = [
+                other for listed in same for other in await self._ask(_WITH_NAME, listed.name_tag, listed.election)
+            ]
             return [*same, *(other for other in named if not other.mailbox and other.tag != listing.tag)]
         if listing.mailbox not in self._by_mailbox_and_name:
             by_name = self._by_mailbox_and_name[listing.mailbox] = {}

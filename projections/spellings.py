@@ -82,7 +82,7 @@ async def _is_own_correction(listings: Listings, own: Sequence[RollListing], oth
 async def _is_unused(listings: Listings, own: Sequence[RollListing], other: RollListing) -> bool:
     if not other.was_replaced or await listings.has_account(other.mailbox):
         return False
-    return not any(one.is_on_roll and one not in own for one in await listings.under_any_number(other))
+    return not any(listed.is_on_roll and listed not in own for listed in await listings.under_any_number(other))
 
 
 def _is_recognised(one: RollListing, other: RollListing) -> bool:

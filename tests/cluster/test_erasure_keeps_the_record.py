@@ -83,7 +83,7 @@ async def what_stays(server, account):
     own = await ask(account, "GET", "/api/auth/erase")
     admins = await ask(await server.admin(), "GET", f"/api/users/{b64(account.id)}/erase")
     told, known = (
-        {one["title"]: one["public"] for one in seen["elections"] if one["public"]} for seen in (own, admins)
+        {row["title"]: row["public"] for row in seen["elections"] if row["public"]} for seen in (own, admins)
     )
     assert told == known
     return told

@@ -26,7 +26,8 @@ for (const [entries, members] of JSON.parse(readFileSync(PATH, "utf8"))) {
   const staying = roll.filter((entry) => entry.began || !found.gone.includes(entry));
   const { ordered, kept } = planNumbers(staying, found.changed.filter(({ entry }) => !entry.began), true);
   const pairs = (changes) => changes.map(({ entry, member, isGuess }) => [entry.id, member.line, isGuess]);
-  const [gone, added] = [found.gone.map(({ id }) => id), found.new.map(({ line }) => line)];
+  const gone = found.gone.map(({ id }) => id);
+  const added = found.new.map(({ line }) => line);
   console.log(JSON.stringify([added, gone, ...[found.changed, found.doubts, ordered].map(pairs), [...kept].sort()]));
 }"""
 
@@ -83,14 +84,16 @@ def check_people(roll: list[RollEntry], members: list[RollMember], found: Compar
 def check_numbers(roll: list[RollEntry], found: Comparison) -> list[Any]:
     """Those who have voted stay as they are. Returns what the page must find."""
     staying = [entry for entry in roll if entry.began or entry not in found.gone]
-    ordered, kept = plan_numbers(staying, [one for one in found.changed if not one.entry.began], on_server=True)
-    moved = {one.entry: one.member.number for one in ordered if one.member.number not in kept}
+    ordered, kept = plan_numbers(
+        staying, [change for change in found.changed if not change.entry.began], on_server=True
+    )
+    moved = {change.entry: change.member.number for change in ordered if change.member.number not in kept}
     numbers = [moved.get(entry, entry.number) for entry in staying]
     assert kept <= set(numbers)
     numbers += [member.number for member in found.new if member.number not in kept]
     assert len(set(numbers)) == len(numbers)
     pairs = [
-        [[one.entry.id, one.member.line, one.is_guess] for one in changes]
+        [[change.entry.id, change.member.line, change.is_guess] for change in changes]
         for changes in (found.changed, found.doubts, ordered)
     ]
     return [[member.line for member in found.new], [entry.id for entry in found.gone], *pairs, sorted(kept)]

@@ -15,7 +15,8 @@ pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
 TABS = ["Prepare", "In the room", "Minutes"]
 OUT_OF_SIGHT = """(elements) => elements.filter((element) => {
     const { left, right, top, bottom } = element.getBoundingClientRect();
-    const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+    const x = (left + right) / 2;
+    const y = (top + bottom) / 2;
     const edges = [[x, top + 2], [x, bottom - 2], [left + 2, y], [right - 2, y]];
     return !edges.every((point) => element.contains(document.elementFromPoint(...point)));
 }).map((element) => element.innerText)"""

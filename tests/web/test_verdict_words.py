@@ -69,8 +69,8 @@ def test_the_minutes_say_the_same(rules, votes, sentence):
 def test_in_a_meeting_a_majority_of_the_roll_is_one_of_those_present():
     record = replace(counted({"needs": ">=3/4", "of": "took_part"}, (11, 5, 0)), in_meeting=True)
     record.questions[0].rules["of"] = "roll"
-    [said] = page_sentences([record], "threshold")
-    assert said == ["11 of the 16 votes present were in favour, and 12 were needed (at least 3/4)."]
+    [sentences] = page_sentences([record], "threshold")
+    assert sentences == ["11 of the 16 votes present were in favour, and 12 were needed (at least 3/4)."]
 
 
 def test_pages_and_minutes_put_the_changed_rules_of_a_round_into_the_same_words():
