@@ -91,13 +91,19 @@ CORRECTIONS = [
         "0.4.0",
         "The minutes spoke of an open vote as if it were over, and of a corrected address as of another voter.",
         "^(every method|proxies and paper|unused groups|late voters), open.*/minutes",
-        r"body\.body\.(1\.rows\.\d\.2|\d+\.text)",
+        r"body\.body\.(1\.rows\.\d\.2|\d+\.text)|minutes\.verdicts",
     ),
     Correction(
         "0.4.0",
         "The minutes count the members who voted by proxy, because a show of hands has no ballots.",
         "^proxies and paper.*/minutes",
         r"body\.body\.3\.facts\.[12]\.1",
+    ),
+    Correction(
+        "0.4.0",
+        'The minutes gave "Nobody is elected" as the verdict of an open tie, and of a round that another followed.',
+        "^(rulings, counted|second round, (second round counted|first round afterwards)).*/minutes",
+        r"minutes\.verdicts",
     ),
     Correction("0.4.0", "The minutes' annexes are rearranged.", "/elections/{}/minutes", r"body\.annexes.*"),
     Correction(
