@@ -73,7 +73,7 @@ async def _reached_by(listings: Listings, mailbox: bytes, own: Sequence[RollList
     used = {last: {listing.mailbox for listing in own if listing.election == last.election} for last in rolls}
     later = {last.mailbox for last in rolls if mailbox in used[last] and last.added_at > max(kept_at)}
     reached = {mailbox}
-    while earlier := {mailbox for last in rolls if last.mailbox in reached for mailbox in used[last]} - reached - later:
+    while earlier := {former for last in rolls if last.mailbox in reached for former in used[last]} - reached - later:
         reached |= earlier
     if all(last.mailbox in reached for last in rolls):
         return list(own)
