@@ -123,8 +123,8 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     return None if may_be_selected(collection_path.read_text(), expression) else True
 
 
-SHARED_TOWNS = {"three_nodes": (Cluster, 3), "one_node": (Cluster, 1), "in_process": (InProcessCluster, 1)}
-"""The kinds of the shared town, in the order in which their tests run. A file chooses one of the last two by a mark."""
+SHARED_TOWNS = {"three_nodes": (Cluster, 3), "in_process": (InProcessCluster, 1)}
+"""The kinds of the shared town, in the order in which their tests run. A file chooses the second by a mark."""
 
 
 def _town_kind(test: pytest.Item) -> str:

@@ -6,7 +6,7 @@ from ballot.ledger.format.base64url import b64
 from ballot.lists.members import RollMember
 from tests.support.town import FRUIT
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 EARLIER, BROWSER = "Python/3.11 aiohttp/3.13.0", "Mozilla/5.0"
 

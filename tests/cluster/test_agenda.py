@@ -14,7 +14,7 @@ from tests.support.minutes import minutes_text
 from tests.support.town import Town, refusal
 from tests.web.test_chair import cast
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 class Owners:

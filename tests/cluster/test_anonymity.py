@@ -30,7 +30,7 @@ from tests.support.mix_town import count_mixnet, invite_trustees, make_keys, ope
 from tests.support.town import FRUIT, refusal
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def warnings(town, election, **action):

@@ -19,7 +19,7 @@ from tests.cluster.test_powers import organiser as new_organiser
 from tests.support.town import FRUIT, Town
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 QUESTION = {"text": "Who?", "method": "plurality", "options": ["Ada", "Grace"], "max_choices": 1}
 

@@ -20,7 +20,7 @@ from tests.support.mail import text_of
 from tests.support.town import FRUIT, refusal
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 QUESTION = {"text": "Who?", "method": "plurality", "options": ["Ada", "Bo"], "max_choices": 1}
 

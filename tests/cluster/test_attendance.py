@@ -14,7 +14,7 @@ from tests.cluster.test_meetings import called, motion
 from tests.support.coded import Coded, signed_in
 from tests.support.town import Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def coded_meeting(town: Town, way: str, email: str = "") -> tuple[Chair, Coded]:

@@ -21,7 +21,7 @@ from ballot.people import organising, voter_session
 from ballot.people.election_file import EXAMPLE
 from ballot.people.voter_wallet import Wallet
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 WORDS = "four words or more"
 HEAD = "Member no.;Name;E-mail;Street;City\n"

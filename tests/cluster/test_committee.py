@@ -15,7 +15,7 @@ from tests.cluster.test_powers import organiser
 from tests.support.town import FRUIT, PASSWORD, Town, refusal
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def seated(town: Town, owner: Account, draft: bytes, seat: str, *, password: bool = False) -> Account:

@@ -22,7 +22,7 @@ from tests.support.nominating import BOARD, NAMES, Society
 from tests.support.town import refusal
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ADA, BO, CY, DI = NAMES
 TREASURER = {"title": "Treasurer"}

@@ -14,7 +14,7 @@ from ballot.voting.definitions.definition import Question, decode_definition
 from tests.support.coded import Coded
 from tests.support.town import FRUIT, Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 DAMAGED = "data:image/jpeg;base64,/9j/AAAA"
 

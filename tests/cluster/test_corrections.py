@@ -14,7 +14,7 @@ from tests.support.mail import text_of
 from tests.support.town import FRUIT, Town, refusal
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 DAY = timedelta(days=1)
 

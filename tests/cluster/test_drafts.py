@@ -10,7 +10,7 @@ from ballot.voting.definitions.definition import MAX_TEXT, About
 from ballot.voting.definitions.question import Question
 from tests.support.town import FRUIT, Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 def with_statements(count: int) -> Question:

@@ -11,7 +11,7 @@ from ballot.ledger.format.base64url import b64
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 HOST = b"Host: node\r\n"
 CLOSE = HOST + b"Connection: close\r\n"

@@ -8,7 +8,7 @@ from tests.cluster.test_erasure import private_parts
 from tests.cluster.test_mail import settled
 from tests.support.town import Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_an_admin_erases_somebody_who_never_had_an_account(town: Town) -> None:

@@ -17,7 +17,7 @@ from tests.cluster.test_api_keys import create
 from tests.cluster.test_powers import organiser
 from tests.support.town import Town
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_the_example_of_a_voter_casts_a_ballot(town: Town) -> None:

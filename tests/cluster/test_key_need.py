@@ -9,7 +9,7 @@ from tests.cluster.test_meetings import called, motion
 from tests.support.coded import Coded
 from tests.support.town import PATIENCE_S, Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def needed_for(town: Town, election: bytes, kind: str) -> str | None:

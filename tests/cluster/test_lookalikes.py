@@ -16,7 +16,7 @@ from tests.cluster.test_meetings import motion
 from tests.cluster.test_one_vote import Roll
 from tests.support.town import FRUIT, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 def members(*lines):

@@ -18,7 +18,7 @@ from tests.cluster.test_commands import QuickShell, Shell
 from tests.support.town import Town
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def keys_due(trustee: Shell, meeting: str) -> dict[str, int]:

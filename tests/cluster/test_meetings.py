@@ -19,7 +19,7 @@ from ballot.schemes.blind.client.meeting_trustee import MeetingTrustee
 from tests.support.town import Town, refusal
 from tests.support.waiting import PATIENCE_S, beside, until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 YES, NO = [[0]], [[1]]
 

@@ -22,7 +22,7 @@ from tests.support.lists import ROLLS
 from tests.support.mail import text_of
 from tests.support.town import FRUIT, Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def roll(town: Town, election: bytes, **wanted: str) -> list[dict[str, Any]]:

@@ -9,7 +9,7 @@ from ballot.voting.counting import Choice, Tally
 from ballot.voting.definitions.question import Question
 from tests.support.town import Town
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 TITLE = "Assembly with every method"
 QUESTIONS = [

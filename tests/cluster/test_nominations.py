@@ -13,7 +13,7 @@ from tests.support.nominating import NAMES, Society
 from tests.support.town import refusal
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 class Called:

@@ -10,7 +10,7 @@ from tests.support.mix_town import invite_trustees
 from tests.support.town import FRUIT, PATIENCE_S, Town, refusal
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def mailed(town: Town, subject: str) -> str:

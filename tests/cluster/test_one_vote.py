@@ -24,7 +24,7 @@ from tests.cluster.test_commands import QuickShell
 from tests.cluster.test_mail import returned, settled
 from tests.support.town import FRUIT, Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ANN = RollMember(number="1042", name="Ann Lee", email="ann@old.example")
 

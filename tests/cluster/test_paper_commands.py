@@ -11,7 +11,7 @@ from tests.cluster.test_code_commands import club as club
 from tests.support.town import FRUIT
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 MOTION = {"text": "Buy a boat?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1, "rules": {"quorum": 2}}
 

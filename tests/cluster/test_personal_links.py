@@ -16,7 +16,7 @@ from tests.support.town import FRUIT, Town, refusal
 from tests.support.waiting import until
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 MOTION = {"questions": [{"text": "Shall we?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}]}
 

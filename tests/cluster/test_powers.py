@@ -16,7 +16,7 @@ from tests.cluster.test_accounts import NEW, begun, post
 from tests.support.town import FRUIT, PASSWORD, Town, refusal
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def organiser(town: Town, *, password: bool = False) -> tuple[Account, bytes]:

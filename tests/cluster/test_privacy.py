@@ -11,7 +11,7 @@ from ballot.ledger.format.base64url import unb64
 from ballot.ledger.format.entry import Entry
 from tests.support.town import FRUIT, Town
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ID_BYTES = 16
 ABOUT_PEOPLE = ("VotersKept", "AddressesKept", "PrivateErased")

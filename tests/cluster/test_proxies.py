@@ -20,7 +20,7 @@ from tests.support.minutes import minutes_text
 from tests.support.town import FRUIT, Town, quick_ballot_key, refusal
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 MOTION = {"questions": [{"text": "Shall we?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}]}
 

@@ -15,7 +15,7 @@ from tests.support.coded import Coded
 from tests.support.mail import text_of
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 UNOPPOSED = [{"position": "Auditor", "names": ["Jo"]}]
 PDF = b"%PDF-1.4\n%%EOF\n"

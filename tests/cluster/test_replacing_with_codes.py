@@ -4,7 +4,7 @@ import pytest
 
 from tests.cluster.test_code_commands import club  # noqa: F401
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 LAST_YEAR = "Name;E-mail\nAda Abel;ada@old.example\nBo Berg;bo@old.example\nCy Cole;cy@old.example\n"
 THIS_YEAR = "Name;E-mail\nAda Abel;ada@old.example\nBo Berg;bo@new.example\nDi Dahl;di@new.example\n"

@@ -15,7 +15,7 @@ from tests.support.lists import A, B, workbook
 from tests.support.town import FRUIT, Town, refusal
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 LINES = 2_000
 

@@ -21,7 +21,7 @@ from tests.support.mail import text_of
 from tests.support.town import FRUIT, Town, refusal
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 IN_A_YEAR = datetime.now(UTC) + timedelta(days=365)
 

@@ -11,7 +11,7 @@ from ballot.people.weight_classes import warnings
 from ballot.voting.definitions.question import Question
 from tests.support.town import Town
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ROOF = Question("Roof?", "motion", ["Yes", "No"], 1, {"of": "roll", "quorum": 2, "quorum_by": "weight"})
 NORTH = Question("Delegate?", "plurality", ["Ada", "Bo"], 1, {"quorum": "1/2"}, groups=["North"])

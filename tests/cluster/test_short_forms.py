@@ -6,7 +6,7 @@ from ballot.ledger.format.base64url import b64
 from ballot.voting.definitions.question import About, Question
 from tests.cluster.test_meetings import called, motion
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 LONG = " ".join(["Whereas"] * 100)
 

@@ -7,7 +7,7 @@ from tests.support.mix_town import count_mixnet, open_mixnet
 from tests.support.town import refusal
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_the_first_trustee_to_ask_gets_a_head_start_that_ends(town):

@@ -14,7 +14,7 @@ from tests.cluster.test_meetings import called, motion
 from tests.support.services import StubLedger, make_deps
 from tests.support.town import Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 FOR_TELLERS = {
     "get paper",

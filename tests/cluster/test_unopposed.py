@@ -13,7 +13,7 @@ from tests.support.town import refusal
 from tests.support.waiting import until
 from tests.web.test_record import vote as vote_on_all
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ADA, BO, CY, DI = NAMES
 TREASURER, CHAIR = {"title": "Treasurer"}, {"title": "Chair"}

@@ -24,7 +24,7 @@ from tests.cluster.test_meetings import motion
 from tests.support.coded import BLINDED, Coded, in_days, signed_challenge, signed_in
 from tests.support.town import Town, refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 SIGN_IN = "/api/auth/voting-code"
 

@@ -21,7 +21,7 @@ from tests.support.town import refusal
 from tests.support.waiting import PATIENCE_S, until
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 SEED = int(os.environ.get("SEARCH_SEED", "1"))
 SEARCH = settings(

@@ -5,7 +5,7 @@ import pytest
 from tests.stateful.pages import OpenPage, login_of
 from tests.support.nominating import NAMES, Society
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 HEADING, REOPEN = "What voters see", "Re-open nominations"
 EMPLOYER = {"id": "employer", "label": "Employer", "at_most": 1}

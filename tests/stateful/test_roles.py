@@ -14,7 +14,7 @@ from tests.stateful.pages import OpenPage, login_of
 from tests.support.node import ROOT
 from tests.support.town import refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 class Purpose(NamedTuple):

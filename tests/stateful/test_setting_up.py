@@ -15,7 +15,7 @@ from tests.stateful.club import CHAIR, MOTION
 from tests.support.nominating import NAMES, Society
 from tests.support.town import refusal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 SEED = int(os.environ.get("SEARCH_SEED", "1"))
 SEARCH = settings(

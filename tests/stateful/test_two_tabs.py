@@ -13,7 +13,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from tests.stateful.pages import MESSAGES, OpenPage, login_of
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 RECORDED, NOT_SENT, OFFLINE = (MESSAGES[key] for key in ("vote.recorded", "vote.earlier", "meeting.offline"))
 TABS = ("left", "right")

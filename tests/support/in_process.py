@@ -25,6 +25,7 @@ from gunicorn.glogging import Logger
 from gunicorn.workers import gasgi
 
 from ballot.http.app import create_app
+from ballot.http.pages import static
 from ballot.http.plumbing.sse import STOPPING
 from ballot.local.cluster import Cluster, ClusterNode
 from ballot.node import run
@@ -153,6 +154,7 @@ class InProcessCluster(Cluster):
         for owner, name, replacement in (
             (gasgi, "ASGIProtocol", Protocol),
             (counting, "ProcessPoolExecutor", lambda *arguments, **options: ThreadPoolExecutor(1)),
+            (static, "RESCAN_S", 600.0),
             (run, "relax_collector", lambda: None),
             (run, "collect_often", AsyncMock()),
             (bcrypt, "gensalt", lambda rounds: gensalt(4)),

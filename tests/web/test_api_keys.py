@@ -7,7 +7,7 @@ from tests.support.town import refusal
 from tests.web.console import signed_in
 from tests.web.shots import flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_a_key_is_shown_once_and_revoked(pages):

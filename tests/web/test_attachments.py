@@ -21,7 +21,7 @@ from tests.support.town import FRUIT, refusal
 from tests.web.polls import Polls
 from tests.web.test_drafts import look
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 BUDGET = b"%PDF-1.7\n" + random.Random(1).randbytes(2 * PART_BYTES) + b"\n%%EOF\n"
 AGENDA = b"%PDF-1.4\n%%EOF"

@@ -12,7 +12,7 @@ from tests.web.polls import CASTS, HARBOUR, UNSENT, Polls, cast, choose, recorde
 from tests.web.shots import SIZES, SMALL, flaws
 from tests.web.test_console import Hands
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 LATER = datetime(datetime.now(UTC).year + 1, 6, 18, 16, tzinfo=UTC)
 COUNT_TAPS = "globalThis.taps = 1; addEventListener('touchend', () => taps++)"

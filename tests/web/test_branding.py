@@ -15,7 +15,7 @@ from tests.web.console import signed_in
 from tests.web.shots import device, flaws
 from tests.web.test_letters import LONGEST, OUTSIDE, batch, letter, poppler
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 NAME, YELLOW = "St Cecilia <Chamber> Choir", "#ffd400"
 SVG = b"""<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 100 100"><script>alert(1)</script>

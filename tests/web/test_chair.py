@@ -21,7 +21,7 @@ from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
 from tests.web.test_console_codes import LATE, LIST, choose_way, give_file, go, make_file, saved, send_list
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 STATUTES, BOARD = "Shall the statutes change?", "Who shall chair?"
 

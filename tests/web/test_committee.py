@@ -8,7 +8,7 @@ from tests.web.shots import flaws
 from tests.web.test_console import club as club
 from tests.web.test_signin import sign_in
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 OBSERVER = "watcher@example.org"
 SECOND_ROUND = """async () => {

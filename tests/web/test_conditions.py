@@ -13,7 +13,7 @@ from tests.web.test_chair import look
 from tests.web.test_console import club as club
 from tests.web.test_record import vote
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 OUTVOTED = "could pass with more No than Yes"
 

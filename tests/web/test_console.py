@@ -19,7 +19,7 @@ from tests.support.waiting import PATIENCE_S, until
 from tests.web.console import LOADED, Console, Hands, signed_in
 from tests.web.shots import SMALL, Pages, flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 CHAIR = Question("Who shall chair?", "irv", ["=Ada", "Grace", "Katherine"], 3)
 DRAFT = ["about", "questions", "voters", "trustees", "dates", "documents", "summary", "review"]

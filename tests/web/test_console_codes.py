@@ -26,7 +26,7 @@ from tests.web.test_console import PASSPHRASE, Club
 from tests.web.test_single_file import made
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 HEAD = "Number;Name;E-mail;Street;City;Shares\n"
 LIST = HEAD + "".join(

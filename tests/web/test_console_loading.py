@@ -6,7 +6,7 @@ from tests.web.console import LOADED
 from tests.web.test_console import Club
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 NEWER = 'import { addedLater } from "./route.mjs";'
 FILE_BYTES = """Object.fromEntries(performance.getEntriesByType("resource")

@@ -15,7 +15,7 @@ from tests.support.nominating import Society
 from tests.web.test_chair import look
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ANOTHER_CONDITION = "Add a condition that must hold as well"
 

@@ -12,7 +12,7 @@ from tests.web.polls import Polls
 from tests.web.shots import flaws
 from tests.web.test_console import club, hold_a_key  # noqa: F401
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 SKIPPED = "2035-03-25T02:30"  # In Berlin.
 NOTICE = "<b>Grace</b> has withdrawn.\nThe others stand."

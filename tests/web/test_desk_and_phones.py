@@ -19,7 +19,7 @@ from tests.web.test_meeting import RECORDED, WALL, arrive, called, look, motion,
 from tests.web.test_voting_with_a_letter import typed
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 LAPTOP = {"viewport": {"width": 1280, "height": 720}}
 FRANCE, POLAND = "france@congress.example", "poland@congress.example"

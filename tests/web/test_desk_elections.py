@@ -19,7 +19,7 @@ from tests.web.test_console_codes import go
 from tests.web.test_rounds import record
 from tests.world.rounds import motion, office
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 @dataclass

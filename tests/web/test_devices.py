@@ -13,7 +13,7 @@ from tests.web.polls import CASTS, HARBOUR, Polls, cast, choose, recorded
 from tests.web.shots import MODULES, SMALL, flaws
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 NO_STORAGE = "Object.defineProperty(window, 'indexedDB', {get() { throw new Error('private window') }})"
 IPHONE = """

@@ -14,7 +14,7 @@ from tests.web.console import Console
 from tests.web.shots import SIZES, Pages, flaws
 from tests.web.test_console import Club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 SAVE = "main form .actions button.main"
 MOTION = {"text": "Buy a boat?", "method": "motion", "options": ["Yes", "No"], "max_choices": 1}

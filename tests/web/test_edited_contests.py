@@ -15,7 +15,7 @@ from tests.web.test_record import vote
 from tests.web.test_rounds import counted, prepare_round
 from tests.world.rounds import office
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def save(page):

@@ -19,7 +19,7 @@ RECORDED = "Your vote is recorded"
 
 
 @pytest.mark.cluster
-@pytest.mark.one_node
+@pytest.mark.in_process
 @pytest.mark.skipif(not FIREFOX, reason="there is no Firefox here: on Debian, apt-get install firefox-esr")
 async def test_a_voter_votes_in_firefox_and_it_keeps_the_receipt(polls: Polls, tmp_path) -> None:
     email = next(polls.emails)

@@ -8,7 +8,7 @@ from tests.stories.people import press, says
 from tests.web.test_desk_and_phones import ids_of
 from tests.web.test_meeting import arrive, called, look, motion, sign_in
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 BOARD = {"method": "approval", "options": ["Ada", "Bo", "Cy"], "max_choices": 2, "rules": {"seats": 2}}
 

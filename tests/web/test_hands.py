@@ -16,7 +16,7 @@ from tests.support.waiting import PATIENCE_S, until
 from tests.web.test_chair import cast, go, look
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 NAMES = ["Ada", "Bo", "Cy"]
 WATCH_FOR_THE_FORM = """() => new MutationObserver(() => {

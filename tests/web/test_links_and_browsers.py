@@ -13,7 +13,7 @@ from tests.support.town import FRUIT
 from tests.web.polls import HARBOUR, cast, choose, recorded
 from tests.web.test_personal_links import follow, picture
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 SAFARI_15_3 = """
 delete Object.hasOwn, delete Array.prototype.at, delete Array.prototype.findLast;

@@ -16,7 +16,7 @@ from tests.web.polls import Polls
 from tests.web.shots import Pages, flaws
 from tests.web.test_console import Club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 LIST = f"Name;Street;E-mail;Votes\nBo Holt;Ring 1;;120\nBo Holt;Weg 9;;85\nAda Berg;Ring 3;{A};50\nJumla;;;255"
 PETRA = "petra@classes.example"

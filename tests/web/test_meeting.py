@@ -25,7 +25,7 @@ from tests.web.test_single_file import made
 from tests.web.test_voting_with_a_letter import link_of, typed
 from tests.world.keys import quick_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 COUNT_TAPS = "globalThis.taps = 0; addEventListener('touchend', () => taps++)"
 RECORDED = ".notice.good:has-text('Your vote is recorded')"

@@ -28,7 +28,7 @@ from tests.web.test_meeting import RECORDED, arrive, called, look, motion, sign_
 from tests.web.test_voting_with_a_letter import code_of, typed
 from tests.world.keys import quick_ballot_key
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node, pytest.mark.own_town]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process, pytest.mark.own_town]
 
 ANN, BOB, CY = (f"{name}@mishap.example" for name in ("ann", "bob", "cy"))
 

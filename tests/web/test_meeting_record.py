@@ -21,7 +21,7 @@ from tests.web.test_minutes import folder_for, in_order
 from tests.web.test_record import roll_of, shot
 from tests.web.test_voting_with_a_letter import typed
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 MEMBERS = ["Ann", "Ben", "Cleo", "Dev", "Eva", "Finn"]
 

@@ -10,7 +10,7 @@ from tests.web.test_chair import add_vote, save_vote
 from tests.web.test_console_codes import go
 from tests.web.test_meeting import called, motion
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 TABS = ["Prepare", "In the room", "Minutes"]
 OUT_OF_SIGHT = """(elements) => elements.filter((element) => {

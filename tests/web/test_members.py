@@ -16,7 +16,7 @@ from tests.web.shots import flaws
 from tests.web.test_console import Club
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 KEPT = """() => new Promise((done) => indexedDB.databases().then(([{ name }]) => {
   indexedDB.open(name).onsuccess = ({ target }) => {

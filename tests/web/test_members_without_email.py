@@ -12,7 +12,7 @@ from tests.web.test_console import club as club
 from tests.web.test_console_codes import make_file
 from tests.web.test_simple_vote import FORM
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 FRED = RollMember(name="Fred Gull")
 

@@ -25,7 +25,7 @@ from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
 from tests.web.test_record import change, missing, roll_of, shot, vote
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 SEVEN = ["Anna Müller", "Ben Okafor", "Clara Rossi", "Dev Patel", "Eva Novak", "Finn Berg", "Gül Demir"]
 ANSWERS = ["Yes", "No", "Abstain"]

@@ -26,7 +26,7 @@ from tests.web.test_single_file import made
 from tests.world.log import Log, founded
 from tests.world.mixnet import MixVote
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 PASSPHRASE = "four words of mine"  # noqa: S105
 HOLDERS = "any 2 of these 3 trustees can use: Cy, Ada, Bo."

@@ -18,7 +18,7 @@ from tests.web.test_public import DROP
 from tests.web.test_single_file import made
 from tests.web.test_voting_with_a_letter import code_of, link_of, short_id, typed
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 BALLOTS = "**/mixnet/ballot"
 

@@ -13,7 +13,7 @@ from tests.stories.console import adding, changing, done, question
 from tests.web.shots import flaws
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 WORDING = "§ 4 reads:\n\nThe board has five members."
 RULES = {"needs": ">=2/3", "quorum": "1/2"}

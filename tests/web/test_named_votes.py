@@ -20,7 +20,7 @@ from tests.web.test_console_codes import go
 from tests.web.test_meeting import RECORDED, arrive, sign_in, vote
 from tests.world.paper import batch
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 NAMES = ("Ann Abel", "Bo Berg", "Cy Cole", "Di Dorn")
 QUESTIONS = [

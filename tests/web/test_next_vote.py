@@ -23,7 +23,7 @@ from tests.web.console import signed_in
 from tests.web.shots import device, flaws
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 MEMBERS = [RollMember(name=name, email=f"{name[:3].lower()}@next.example") for name in ("Ann Lee", "Berg; Bo")]
 

@@ -23,7 +23,7 @@ from tests.web.console import signed_in as login_script
 from tests.web.shots import profile
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 STATEMENT = "My aims:\n• Lower fees\nI wrote this for hours."
 

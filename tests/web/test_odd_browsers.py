@@ -10,7 +10,7 @@ from tests.web.polls import HARBOUR, Polls, cast, choose
 from tests.web.shots import SMALL, flaws
 from tests.web.test_booth import tap_without
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 CLOSES_STORAGE = """
 const open = IDBFactory.prototype.open, opened = [];

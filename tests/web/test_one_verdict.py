@@ -19,7 +19,7 @@ from tests.web.test_minutes import folder_for, in_order
 from tests.web.test_record import roll_of, shot
 from tests.world.paper import batch
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ARABIC_NAME = "سلمى حداد"
 ARABIC_MOTION = "تدفع الجمعية إلى شركة Acme مبلغ 500 يورو."

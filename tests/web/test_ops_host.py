@@ -11,7 +11,7 @@ from ballot.host.alarms import TITLES
 from ballot.http.views.host import HostProblem, HostView
 from tests.web.shots import Pages, flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_every_alarm_has_a_title_and_the_copies_have_a_row(pages: Pages) -> None:

@@ -13,7 +13,7 @@ from tests.support.waiting import until
 from tests.web.test_console import Club
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 PASSPHRASE = "four words of my own"  # noqa: S105
 KEEP = ("Keep your key file", "The corrected vote is not counted yet")

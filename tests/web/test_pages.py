@@ -16,7 +16,7 @@ from tests.web.serve import serving
 from tests.web.shots import MODULES, SIZES, Pages, flaws
 from tests.web.test_spreadsheet import run
 
-pytestmark = pytest.mark.one_node
+pytestmark = pytest.mark.in_process
 
 
 def test_the_libraries_that_were_copied_in_are_the_published_ones() -> None:

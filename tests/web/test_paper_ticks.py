@@ -4,7 +4,7 @@ import pytest
 
 from ballot.ledger.format.base64url import b64
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 TWO_ORGANISERS = """async (id) => {
   const [{ api }, { PaperVotes }] = await Promise.all(["ui/api.mjs", "manage/paper/votes.mjs"].map(importAsPage));

@@ -16,7 +16,7 @@ from tests.support.town import FRUIT
 from tests.web.polls import HARBOUR, Polls, cast, choose
 from tests.web.shots import flaws
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 STORED = "JSON.stringify({ ...sessionStorage, ...localStorage })"
 

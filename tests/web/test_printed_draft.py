@@ -16,7 +16,7 @@ from tests.web.test_console_codes import give_file, go, print_letters
 from tests.web.test_meeting import motion
 from tests.web.test_meeting_mishaps import list_with_code_file
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 SEED = int(os.environ.get("SEARCH_SEED", "1"))
 SEARCH = settings(max_examples=2, phases=[Phase.generate], database=None, deadline=None)

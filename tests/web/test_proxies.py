@@ -8,7 +8,7 @@ from tests.web.test_console import Club
 from tests.web.test_console import club as club
 from tests.web.test_meeting import arrive, called, look, motion, sign_in
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ANN, BOB, CY = (f"{name}@proxy.example" for name in ("ann", "bob", "cy"))
 

@@ -22,7 +22,7 @@ from tests.web.test_letters import poppler
 from tests.world.corrected import changed_list_log, shrunk_log
 from tests.world.meeting import MEETING
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 QUESTIONS = [
     Question("Sell the boathouse?", "motion", ["Yes", "No"], 1, {"quorum": "1/2", "quorum_by": "weight"}),

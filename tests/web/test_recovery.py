@@ -12,7 +12,7 @@ from tests.web.shots import Pages
 from tests.web.test_meeting import motion, sign_in
 from tests.web.test_voting_with_a_letter import link_of
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def fail_once(context: BrowserContext, path: str) -> list[str]:

@@ -11,7 +11,7 @@ from ballot.http.plumbing.sections import TOUR
 from ballot.ledger.format.base64url import unb64
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 # Opens all operations of the one open section, and returns those that show their responses and no error.
 OPEN_OPERATIONS = """async () => {

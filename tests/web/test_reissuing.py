@@ -15,7 +15,7 @@ from tests.web.test_console import club as club
 from tests.web.test_signin import sign_in
 from tests.web.test_simple_vote import FORM
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(club, console):

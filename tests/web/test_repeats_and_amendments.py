@@ -10,7 +10,7 @@ from tests.support.drafting import Committee, question
 from tests.web.console import signed_in
 from tests.web.test_chair import annul, look
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_a_phone_has_the_desks_numbers_and_tells_amendments_and_repeats_apart(pages, console):

@@ -11,7 +11,7 @@ from tests.voting.counting.test_conditions import HOUSES, NO, OWNERS, YES, motio
 from tests.web.test_chair import look
 from tests.web.test_record import vote
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ADA, BO, CY = [0], [1], [2]
 

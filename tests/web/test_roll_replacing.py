@@ -10,7 +10,7 @@ from tests.web.shots import flaws
 from tests.web.test_console import Club
 from tests.web.test_console_codes import choose_way, drafted, make_file
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 LAST_YEAR = ["Ada Berg", "Bo Lind", "Cy Roth", "Di Falk", "Eva Holm", "Finn Ek", "Gus Alm", "Hal Ny"]
 

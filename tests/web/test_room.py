@@ -14,7 +14,7 @@ from tests.web.test_desk_and_phones import LAPTOP, fits_the_laptop, ids_of
 from tests.web.test_meeting import arrive, called, look, motion, sign_in
 from tests.web.test_minutes import in_order
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 HOLDER = "ann@room.example"
 

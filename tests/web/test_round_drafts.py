@@ -12,7 +12,7 @@ from tests.support.drafting import Committee, Vote, contest
 from tests.web.test_chair import look
 from tests.web.test_contest_editor import saved
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_a_newcomer_is_asked_for_her_employer_and_only_she_can_be_removed(town, console):

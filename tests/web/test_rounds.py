@@ -14,7 +14,7 @@ from tests.web.test_record import vote
 from tests.world.election import Voter
 from tests.world.rounds import Rounds, office
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 QUORUM = "Announced: Quorum: at least 5 of the voters must take part. On the ballot: no special rule."
 

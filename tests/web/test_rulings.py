@@ -13,7 +13,7 @@ from tests.support.minutes import minutes_text
 from tests.support.nominating import NAMES, Society
 from tests.web.test_chair import look
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_the_editor_takes_counting_options_and_subtracts_sitting_members(town, console):

@@ -14,7 +14,7 @@ from tests.web.polls import Polls, cast
 from tests.web.shots import flaws
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 HALF = {"quorum": "1/2", "quorum_by": "weight"}
 QUESTIONS = [Question(text, "plurality", ["Ada", "Bo"], 1, HALF) for text in ("Delegate?", "Chair?")]

@@ -8,7 +8,7 @@ from tests.cluster.test_meetings import motion
 from tests.web.test_console import club as club
 from tests.web.test_console_codes import choose_way, go, make_file, send_list
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 LIST = "Number;Name;Street;City;Shares;Group\n" + "".join(
     f"{70 + at};Zofia Quist{at};Quay {at};Oxbridge;1;{group}\n" for at, group in enumerate(("North", "South", "East"))

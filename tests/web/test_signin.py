@@ -16,7 +16,7 @@ from tests.web.console import NEVER_MS
 from tests.web.shots import SIZES, SMALL, Pages, flaws
 from tests.web.test_public import fits_in_both_colour_schemes
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ARABIC = str.maketrans("0123456789", "٠١٢٣٤٥٦٧٨٩")
 

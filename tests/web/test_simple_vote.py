@@ -19,7 +19,7 @@ from tests.web.test_console import Club
 from tests.web.test_console import club as club
 from tests.web.test_signin import sign_in
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 FORM = "new/start"
 REMEMBER_ANOTHER_FINGERPRINT = """async () => {

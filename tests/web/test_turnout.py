@@ -7,7 +7,7 @@ from ballot.ledger.format.base64url import b64
 from tests.web.test_record import vote
 from tests.world.rounds import office
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 async def test_the_turnout_after_the_close_has_votes_that_the_stream_missed(town, console):

@@ -14,7 +14,7 @@ from tests.support.nominating import NAMES, Society
 from tests.web.console import signed_in
 from tests.web.test_console import club as club
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ADA, BO, CY, _ = NAMES
 

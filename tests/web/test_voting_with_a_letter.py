@@ -11,7 +11,7 @@ from tests.web.shots import SMALL, flaws
 from tests.web.test_booth import COUNT_TAPS
 from tests.web.test_single_file import made
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 IN_ARABIC = "localStorage.setItem('language', 'ar')"
 ABOUT = {"organised_by": "Harbour Club", "contact": "chair@example.org"}

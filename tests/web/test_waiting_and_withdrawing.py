@@ -17,7 +17,7 @@ from tests.web.polls import Polls, cast
 from tests.web.shots import flaws
 from tests.web.test_console import CHAIR, club  # noqa: F401
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 OPENING = {"TrusteeKeyReleased", "TallySeeds", "CountAttested", "TallyPublished"}
 PATIENT = """

@@ -9,7 +9,7 @@ from tests.stories.people import look, press, says, vote
 from tests.support.drafting import EMPLOYER, Committee, Vote, contest, employee, winners
 from tests.support.links import mailed_link
 
-pytestmark = [pytest.mark.cluster, pytest.mark.one_node]
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 
 @pytest.fixture(scope="module")
