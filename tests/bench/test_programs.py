@@ -55,6 +55,7 @@ def test_no_program_is_left_out() -> None:
     assert {path.parent.name for path in BENCH.glob("*/__main__.py")} == QUICK.keys() | WITH_SERVERS.keys()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", QUICK)
 def test_it_runs_on_files(name: str) -> None:
     run(name, QUICK[name])

@@ -26,6 +26,7 @@ def second_verifier() -> Iterator[Callable]:
         yield verify
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ATTACKS, ids=slug)
 def test_both_verifiers_catch_an_attack_at_its_level_by_its_name_and_at_its_place(
     name: str, log: ElectionLog, second_verifier: Callable

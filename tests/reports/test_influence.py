@@ -4,6 +4,8 @@ import random
 from collections import Counter
 from itertools import combinations_with_replacement, product
 
+import pytest
+
 from ballot.reports.decisions import listed_reserves
 from ballot.reports.influence import Doubt, across_offices, paper_influence, unfinished_influence
 from ballot.voting.counting import count_election
@@ -114,6 +116,7 @@ def holders(questions, ballots):
     return [(decision.verdict, [seat.name for seat in decision.seats]) for decision in offices(questions, ballots)]
 
 
+@pytest.mark.slow
 def test_with_one_office_each_every_seat_that_one_more_ballot_could_change_is_flagged():
     dice, claims, ways = random.Random(1), Counter(), [(), *marks(1, 1, 1, 1)]
     for _ in range(250):

@@ -76,6 +76,7 @@ for (const [data, only] of [[whole, ""], [whole, "00"], [whole.subarray(0, -900)
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["cluster", "mixnet", "named"])
 def test_a_log_that_is_read_in_batches_gets_the_same_report_and_others_ballots_are_forgotten(name, tmp_path):
     (tmp_path / "log").write_bytes(gzip.decompress((node.ROOT / f"tests/data/golden/{name}.ballots.gz").read_bytes()))

@@ -3,6 +3,8 @@
 import json
 from pathlib import Path
 
+import pytest
+
 from ballot.ledger.format.base64url import b64
 from ballot.schemes.mixnet.voting.ceremony import fingerprint, trustee_fingerprint
 from tests.support import node
@@ -20,6 +22,7 @@ def test_it_makes_every_valid_vector_and_names_the_fault_of_every_other() -> Non
     ]
 
 
+@pytest.mark.slow
 def test_batches_and_slices_find_what_single_checks_find() -> None:
     [found] = node.run("tests/web/mixnet/long_lists.mjs", VECTORS / "keys.json")
     assert found == {
