@@ -20,12 +20,12 @@ from ..mail.letter import NO_HEAD, Letterhead
 from ..mail.notices import letterhead
 from ..mail.outbox import Outbox
 from ..mail.provider import Provider
-from ..projections import queries
-from ..projections.ballot_sources import with_ballot
-from ..projections.branding import current_branding
-from ..projections.lease import Lease
-from ..projections.private import PrivateReader
-from ..projections.rows import Connection
+from ..projections.accounts.branding import current_branding
+from ..projections.db.lease import Lease
+from ..projections.db.private import PrivateReader
+from ..projections.db.rows import Connection
+from ..projections.elections import queries
+from ..projections.results.ballot_sources import with_ballot
 from ..voting.commands import Command, encode_command
 from ..voting.definitions.definition import Definition, decode_definition
 from ..voting.definitions.draft import ElectionDraft, decode_draft

@@ -1,5 +1,6 @@
-"""The tables that are made from the log, and all queries that read them.
+"""The tables that are derived from the log, and the queries that read them.
 
-In: committed entries. Out: rows for the HTTP API and for the leader's decisions, and `jobs/`, which act by
-themselves. The tables can be made again from the log at any time.
+The `@change` functions in `ballot/voting/election/` determine the rows. `engine/` runs them on each committed entry and
+writes the rows to PostgreSQL, so the tables can be rebuilt from the log at any time. `jobs/` act on the tables without
+a request. The other folders have the queries, sorted by topic.
 """

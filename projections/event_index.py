@@ -9,8 +9,8 @@ from ..ledger.format.entry import Entry, parse
 from ..ledger.store.lane import Lane, Statement, array
 from ..ledger.turns import in_turns
 from ..voting.readable import EventFilter, named_election
-from . import queries
-from .rows import Connection, column, select
+from .db.rows import Connection, column, select
+from .elections import queries
 
 WHOLE_LOG = b""
 """In the place of an election, it stands for all entries."""

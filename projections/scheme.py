@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, LiteralString, Protocol
 from ..voting.election.closing import CancelElection
 from ..voting.life_cycle import Status
 from ..voting.scheme import DEFAULT_SCHEME, SCHEME_NAMES, scheme_part
-from .rows import Connection, column
+from .db.rows import Connection, column
 
 if TYPE_CHECKING:
     from ..ledger.decision import Refusal
@@ -20,9 +20,9 @@ if TYPE_CHECKING:
     from ..voting.definitions.draft import ElectionDraft
     from ..voting.events import PrivateErased
     from ..voting.state import View
+    from .elections.queries import ElectionRow
     from .jobs.duty import DueElection, Duty
     from .jobs.mail_due import MailRound
-    from .queries import ElectionRow
 
 _SCHEME: LiteralString = "select scheme from elections where election = %b and scheme is not null"
 

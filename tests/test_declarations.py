@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from ballot.projections.committee import ACTS, NOMINATION_ACTS
+from ballot.projections.elections.committee import ACTS, NOMINATION_ACTS
 from ballot.replay.audit.report import FINDINGS as ALL_FINDINGS
 from ballot.voting.election.book import rule
 from ballot.voting.election.messages import OrderedEvent

@@ -21,7 +21,7 @@ MAY_KNOW_A_SCHEME = {
     # Every election's answers have had `opened`, `bucket_bits`, `board_attested` and `claims_until` since there was
     # only one scheme.
     *(f"http/views/{name}.py" for name in ("election_status", "elections", "results")),
-    "projections/queries.py",
+    "projections/elections/queries.py",
 }
 """Before you add a file here, see whether it can ask the scheme instead."""
 
@@ -87,7 +87,7 @@ def test_every_scheme_has_the_parts_that_are_imported_by_its_name():
 def test_an_import_an_event_and_a_table_of_a_scheme_are_all_noticed():
     assert known_to_python(ROOT / "http/views/results.py") == {"blind"}
     assert known_to_python(ROOT / "ballot/schemes/open/projections/ballots.py") == {"open"}
-    assert known_to_python(ROOT / "projections/queries.py") == {"blind"}
+    assert known_to_python(ROOT / "projections/elections/queries.py") == {"blind"}
 
 
 @pytest.mark.parametrize(

@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from psycopg import AsyncConnection
 
 from ..node.config import Settings
-from ..projections import queries
-from ..projections.private import PrivateReader, address_in
-from ..projections.rows import Connection, column
+from ..projections.db.private import PrivateReader, address_in
+from ..projections.db.rows import Connection, column
+from ..projections.elections import queries
 
 _HOLDERS = "select user_id from roles where role = %s and withdrawn_at is null"
 

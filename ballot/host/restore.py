@@ -25,10 +25,11 @@ from ..http.actions.roll_parsing import SALT_BYTES
 from ..node.config import Settings
 from ..node.operator import record
 from ..node.recover import end_api_keys, recover, without_duties
-from ..projections import committee, mail_views, queries, trustees
-from ..projections.copying import mixed_voters, voters_after
-from ..projections.private import PrivateReader, addresses_in
-from ..projections.rows import Connection, column, select
+from ..projections.db.private import PrivateReader, addresses_in
+from ..projections.db.rows import Connection, column, select
+from ..projections.elections import committee, queries, trustees
+from ..projections.mail import mail_views
+from ..projections.roll.copying import mixed_voters, voters_after
 from ..projections.scheme import node_scheme
 from ..voting import commands as c
 from ..voting.definitions.draft import decode_draft, encode_draft

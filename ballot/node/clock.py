@@ -12,7 +12,7 @@ from babel.dates import format_timedelta
 from ..ledger.client import LedgerClient
 from ..ledger.format.base64url import b64
 from ..ledger.machine_clock import LARGE_JUMP_US
-from ..projections.rows import column
+from ..projections.db.rows import column
 from .config import Settings
 from .operator import OperatorError
 

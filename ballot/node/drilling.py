@@ -10,7 +10,7 @@ from ..drills.runner import Drills, NotNow, Tell
 from ..http.deps import Pool, make_pool
 from ..http.plumbing.problems import Refused
 from ..ledger.client import LedgerClient
-from ..projections import queries
+from ..projections.elections import queries
 from ..redis_clients import make_redis
 from ..voting.definitions.draft import decode_draft
 from .config import Settings

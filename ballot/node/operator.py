@@ -15,7 +15,7 @@ from ..ledger.format.members import ANNOUNCED, NodeRecord
 from ..ledger.members import orders as members
 from ..mail.address import BadAddress, normal_address
 from ..mail.bounce import Bounce
-from ..projections.rows import Values, select
+from ..projections.db.rows import Values, select
 from ..voting import commands as c
 from .config import Settings
 

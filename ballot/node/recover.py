@@ -20,7 +20,7 @@ from ..ledger.node import Node
 from ..ledger.raft.quorum import has_majority
 from ..ledger.rpc import RpcServer
 from ..ledger.store.migrate import migrate
-from ..projections.api_keys import revocations
+from ..projections.accounts.api_keys import revocations
 from ..projections.engine.machine import ElectionMachine
 from .config import Settings
 from .operator import record

@@ -1,6 +1,6 @@
 """The record of a result: every fact that is stated about it, wherever it is shown.
 
-A node loads it in `projections/results.py`, a command reads it from the API, and the audit builds its own.
+A node loads it in `projections/results/results.py`, a command reads it from the API, and the audit builds its own.
 """
 
 from collections.abc import Callable, Iterable, Sequence

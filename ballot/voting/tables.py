@@ -408,7 +408,7 @@ class VoterTag(TableRow, frozen=True):
     address_at: int = 0  # The entry whose private part has them now.
     mailbox: bytes | None = None  # The tag of the address, which several voters may share.
     number_tag: bytes | None = None
-    name_tag: bytes | None = None  # Each node makes it: see `projections/member_index.py`.
+    name_tag: bytes | None = None  # Each node makes it: see `projections/roll/member_index.py`.
     unpadded_tag: bytes | None = None  # Likewise, if the number has leading zeros: of the number without them.
     likeness_tags: bytes | None = None
 

@@ -7,7 +7,7 @@ import psycopg
 
 from ballot.ledger.format import rsa
 from ballot.local.cluster import Cluster
-from ballot.projections.private import PrivateReader
+from ballot.projections.db.private import PrivateReader
 from bench.audit.keys import QuickKey
 from bench.audit.voters import QUESTIONS, Booth
 from bench.processes import cpu_s

@@ -10,8 +10,8 @@ from ballot.http.plumbing.parse import encode
 from ballot.http.views.ledger_events import Selection, page_before, page_from
 from ballot.ledger.format.entry import ZERO_HASH, Entry, encode_map, seal
 from ballot.ledger.store.lane import Lane
+from ballot.projections.db.rows import Connection
 from ballot.projections.event_index import fill_event_index, last_indexed
-from ballot.projections.rows import Connection
 from ballot.voting.readable import EventFilter
 from bench.report import Row, medians
 from tests.support.postgres import running_postgres

@@ -10,8 +10,8 @@ from typing import NamedTuple
 from psycopg import AsyncConnection
 
 from ballot.client.api import Public
+from ballot.projections.db.rows import Connection, column
 from ballot.projections.jobs import mail_due
-from ballot.projections.rows import Connection, column
 from bench.audit.voters import Booth, make_voters
 from bench.processes import cpu_s
 from bench.stalls.actions import Action

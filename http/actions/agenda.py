@@ -5,11 +5,12 @@ from collections.abc import Callable
 
 from msgspec.structs import replace
 
-from ...projections import meetings, queries
-from ...projections.agenda import agenda_at
-from ...projections.erased import notes_version
-from ...projections.meetings import MeetingRow
-from ...projections.rows import column
+from ...projections.db.rows import column
+from ...projections.elections import queries
+from ...projections.meetings import meetings
+from ...projections.meetings.agenda import agenda_at
+from ...projections.meetings.meetings import MeetingRow
+from ...projections.roll.erased import notes_version
 from ...voting import commands as c
 from ...voting.agenda import MAX_AGENDA_BYTES, MAX_ITEMS, Agenda, AgendaItem
 from ...voting.counting.traits import traits_of

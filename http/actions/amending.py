@@ -14,7 +14,7 @@ import msgspec
 from ...ledger.client import Answer
 from ...ledger.format.entry import parse, private_digest
 from ...lists.photo import check_photos
-from ...projections import queries
+from ...projections.elections import queries
 from ...voting.contests.sources import BallotSources
 from ...voting.definitions.draft import ElectionDraft, encode_draft, without_half_rule
 from ...voting.election.book import Denied

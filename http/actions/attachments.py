@@ -9,9 +9,9 @@ from functools import partial
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ...projections import queries
-from ...projections.attachments import is_on_record, part_entries, stored_parts, unerased_entries
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.elections.attachments import is_on_record, part_entries, stored_parts, unerased_entries
 from ...voting import commands as c
 from ...voting.definitions.attachment import PART_BYTES, Attachment, attachment_of, with_attachment
 from ...voting.definitions.draft import ElectionDraft

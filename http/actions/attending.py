@@ -5,8 +5,8 @@ import secrets
 
 from falcon.asgi import Request
 
-from ...projections import meetings
-from ...projections.electors import Elector
+from ...projections.meetings import meetings
+from ...projections.roll.electors import Elector
 from ...voting import commands as c
 from ...voting.codes import attendance_message
 from ...voting.cryptography.ed25519 import SIGNATURE_BYTES, is_signed

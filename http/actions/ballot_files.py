@@ -7,12 +7,13 @@ from typing import Literal
 import msgspec
 
 from ...ledger.format.base64url import b64, unb64
-from ...projections import corrections, franchises
-from ...projections.decisions import inputs_of
-from ...projections.lease import in_thread
-from ...projections.plain_ballots import answers_of, tally_of
-from ...projections.queries import ElectionRow
-from ...projections.rows import Connection
+from ...projections.db.lease import in_thread
+from ...projections.db.rows import Connection
+from ...projections.elections import corrections
+from ...projections.elections.queries import ElectionRow
+from ...projections.results.decisions import inputs_of
+from ...projections.results.plain_ballots import answers_of, tally_of
+from ...projections.roll import franchises
 from ...reports.ballot_files import as_blt, as_csv, fits_blt, lot_can_matter
 from ...voting.count_file import CountSource, encode_count_file
 from ...voting.counting.conditions import electorates

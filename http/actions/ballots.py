@@ -4,10 +4,10 @@ import asyncio
 import secrets
 
 from ...ledger.format.entry import SALT_BYTES
-from ...projections import queries
-from ...projections.ballot_sources import read_sources
-from ...projections.decisions import decided
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.results.ballot_sources import read_sources
+from ...projections.results.decisions import decided
 from ...voting.contests.ballot import check_people_at_opening
 from ...voting.contests.checks import require_confirmed
 from ...voting.contests.offices import require_no_office_holder, require_sole_offices

@@ -6,7 +6,7 @@ import secrets
 from base64 import b64decode
 
 from ...lists.logo import LogoError, small_logo
-from ...projections.branding import current_branding
+from ...projections.accounts.branding import current_branding
 from ...voting import commands as c
 from ...voting.definitions.looks import check_shown, trimmed
 from ...voting.definitions.question import DefinitionError

@@ -12,8 +12,8 @@ from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
 from ...ledger.cluster_version import UPGRADE_NEEDED
-from ...projections import nominations
-from ...projections.ballot_sources import read_sources
+from ...projections.elections import nominations
+from ...projections.results.ballot_sources import read_sources
 from ...voting import commands as c
 from ...voting.contests.checks import confirmed
 from ...voting.contests.model import MAX_DETAIL, MAX_SUPPORTERS, DraftContest, UnopposedRule

@@ -3,7 +3,8 @@
 from falcon.asgi import Request
 
 from ...ledger.client import Answer
-from ...projections import mail_views, meetings
+from ...projections.mail import mail_views
+from ...projections.meetings import meetings
 from ...voting import commands as c
 from ...voting.election.mail import CANCELLATION
 from ...voting.life_cycle import OPEN

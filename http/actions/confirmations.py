@@ -10,7 +10,7 @@ from ...ledger.errors import Unavailable
 from ...ledger.format.entry import decode_map
 from ...ledger.format.members import Membership, membership_of
 from ...ledger.raft.quorum import has_majority
-from ...projections import queries
+from ...projections.elections import queries
 from ...voting.attestation import OPENING, confirmers
 from ..plumbing.parse import B64
 from ..services import KEPT, OpenedElection, Services

@@ -5,8 +5,8 @@ from collections.abc import Set
 from functools import partial
 
 from ...ledger.cluster_version import UPGRADE_NEEDED
-from ...projections import queries
-from ...projections.redacting import drafts_of, replacement, stored_draft
+from ...projections.elections import queries
+from ...projections.erasure.redacting import drafts_of, replacement, stored_draft
 from ...voting.contests.copied_answers import without_unpublished_answers
 from ...voting.definitions.draft import decode_draft
 from ...voting.election.drafts import AmendElection

@@ -8,8 +8,9 @@ from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
-from ...projections import code_keys, queries
-from ...projections.trustees import sole_holder
+from ...projections.elections import queries
+from ...projections.elections.trustees import sole_holder
+from ...projections.roll import code_keys
 from ...voting import commands as c
 from ...voting.contests.copies import Original, as_stored, new_draft
 from ...voting.definitions.draft import (

@@ -8,8 +8,8 @@ from falcon.asgi import Request, Response
 from msgspec import Meta
 
 from ...ledger.format.entry import decode_map
-from ...projections.trustees import TrusteeRow
-from ...projections.trustees import of as trustees_of
+from ...projections.elections.trustees import TrusteeRow
+from ...projections.elections.trustees import of as trustees_of
 from ...voting import commands as c
 from ...voting.candidates import Candidate, UnknownCandidate, find_candidate
 from ...voting.contests.names import same_key

@@ -9,10 +9,12 @@ from msgspec.structs import replace
 
 from ...ledger.client import Answer
 from ...ledger.cluster_version import UPGRADE_NEEDED
-from ...projections import code_keys, mail_views, nominations, proxies, rolls
-from ...projections.ballot_sources import read_sources
-from ...projections.queries import ElectionRow
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import nominations
+from ...projections.elections.queries import ElectionRow
+from ...projections.mail import mail_views
+from ...projections.results.ballot_sources import read_sources
+from ...projections.roll import code_keys, proxies, rolls
 from ...voting import commands as c
 from ...voting.contests.across_votes import with_renamings_noted
 from ...voting.contests.checks import position_has_nominations

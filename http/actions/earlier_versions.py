@@ -2,8 +2,8 @@
 
 from contextlib import suppress
 
-from ...projections.erased import erased_since, has_erasures
-from ...projections.redacting import ElectionTexts, deletions, notes_of, superseded_drafts
+from ...projections.erasure.redacting import ElectionTexts, deletions, notes_of, superseded_drafts
+from ...projections.roll.erased import erased_since, has_erasures
 from ...voting.election.redaction import Redact
 from ...voting.life_cycle import FINISHED
 from ...voting.mentions import Mentions

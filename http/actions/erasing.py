@@ -8,13 +8,13 @@ from falcon.asgi import Request
 from ...ledger.clock import system_time_us
 from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...ledger.format.base64url import b64
-from ...projections import queries
-from ...projections.committee_mail import CommitteeMail
-from ...projections.erasing import needed_by
-from ...projections.erasure_plans import carry_out, person_with, plan_for_person, plan_for_voters
-from ...projections.personal import erasure_of, requests_to_renew
-from ...projections.related import related_to
-from ...projections.retention import kept_until_us
+from ...projections.elections import queries
+from ...projections.elections.related import related_to
+from ...projections.erasure.committee_mail import CommitteeMail
+from ...projections.erasure.erasing import needed_by
+from ...projections.erasure.erasure_plans import carry_out, person_with, plan_for_person, plan_for_voters
+from ...projections.erasure.personal import erasure_of, requests_to_renew
+from ...projections.erasure.retention import kept_until_us
 from ...voting import commands as c
 from ...voting.election.erasing_voters import EraseVoters
 from ...voting.scheme import SCHEME_NAMES

@@ -12,9 +12,10 @@ from redis.exceptions import RedisError
 
 from ...ledger.format.base64url import b64, unb64
 from ...ledger.store.vault import VaultError
-from ...projections import paper, queries
-from ...projections.agenda import agenda_at
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.meetings.agenda import agenda_at
+from ...projections.roll import paper
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.question import InvalidChoice
 from ...voting.life_cycle import OPEN

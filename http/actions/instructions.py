@@ -5,7 +5,7 @@ from typing import Annotated
 
 import msgspec
 
-from ...projections import proxies
+from ...projections.roll import proxies
 from ...voting import commands as c
 from ...voting.election.corrections import MOST_LETTERS
 from ..plumbing.parse import B64, Input

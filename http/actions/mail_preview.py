@@ -16,16 +16,17 @@ from ...mail.message import read_sender
 from ...mail.notices import Occasion
 from ...mail.provider import Trouble
 from ...mail.transport import Cause, State
-from ...projections import corrections, mail_views
-from ...projections.agenda import announced
-from ...projections.branding import current_branding
-from ...projections.call_mail import CALL_KINDS, with_call
-from ...projections.contacts import current_contact
-from ...projections.correction_notes import with_corrections
-from ...projections.corrections import CorrectionRow
-from ...projections.mail_budget import expected_invitations
-from ...projections.reissues import allowed_proxies
-from ...projections.results import with_result
+from ...projections.accounts.branding import current_branding
+from ...projections.elections import corrections
+from ...projections.elections.contacts import current_contact
+from ...projections.elections.corrections import CorrectionRow
+from ...projections.elections.reissues import allowed_proxies
+from ...projections.mail import mail_views
+from ...projections.mail.call_mail import CALL_KINDS, with_call
+from ...projections.mail.correction_notes import with_corrections
+from ...projections.mail.mail_budget import expected_invitations
+from ...projections.meetings.agenda import announced
+from ...projections.results.results import with_result
 from ...voting.candidates import UnknownCandidate, find_candidate
 from ...voting.definitions.draft import DraftBody, DraftChange, ElectionDraft, Time, draft_of
 from ...voting.election.corrections import MOST_LETTERS

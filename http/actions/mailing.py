@@ -9,11 +9,13 @@ from falcon.asgi import Request, Response
 from ...ledger.clock import system_time_us
 from ...ledger.format.base64url import b64
 from ...ledger.format.entry import decode_map
-from ...projections import corrections, mail_views, roll_views
-from ...projections.decisions import rulings_of
+from ...projections.db.rows import Connection
+from ...projections.elections import corrections
+from ...projections.elections.rounds import family_of
 from ...projections.event_index import newest_by_kind
-from ...projections.rounds import family_of
-from ...projections.rows import Connection
+from ...projections.mail import mail_views
+from ...projections.results.decisions import rulings_of
+from ...projections.roll import roll_views
 from ...voting import commands as c
 from ...voting.definitions.document import MAX_INTEGER
 from ...voting.definitions.moment import from_time

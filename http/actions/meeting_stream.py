@@ -19,11 +19,12 @@ from falcon.asgi import SSEvent
 
 from ...ledger.errors import Unavailable
 from ...ledger.rpc import size_of
-from ...projections import corrections, meetings, queries
-from ...projections.agenda import agenda_at
-from ...projections.meetings import MeetingRow
-from ...projections.results import load_result
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import corrections, queries
+from ...projections.meetings import meetings
+from ...projections.meetings.agenda import agenda_at
+from ...projections.meetings.meetings import MeetingRow
+from ...projections.results.results import load_result
 from ...reports.basis import Basis
 from ...reports.record import BallotNotice, PollFacts, RulingView
 from ...voting.counting.at_opening import OtherVerdict

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ...projections import queries, trustees
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries, trustees
 from ...voting import commands as c
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.draft import BALLOT_FIELDS, ElectionDraft, encode_draft, without_half_rule

@@ -5,7 +5,7 @@ import secrets
 from falcon.asgi import Request
 
 from ...ledger.format.frame import frame_hash
-from ...projections import queries
+from ...projections.elections import queries
 from ...voting import commands as c
 from ...voting.definitions.calling import MeetingBody, QuorumBody
 from ...voting.definitions.draft import ElectionDraft

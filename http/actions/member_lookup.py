@@ -10,9 +10,9 @@ from ...lists.likeness import are_alike, name_key
 from ...lists.members import RollMember, searchable
 from ...lists.naming import called, words_of
 from ...mail.address import BadAddress, normal_address
-from ...projections import roll_views, rolls
-from ...projections.electors import Elector, electors, own_electors
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.roll import roll_views, rolls
+from ...projections.roll.electors import Elector, electors, own_electors
 from ...voting.election.addresses import ListedAddress, Tags
 from ...voting.identity import folded
 from ..plumbing.parse import VOTER_BYTES

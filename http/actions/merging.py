@@ -1,6 +1,7 @@
 """The first steps of an opening: voters without a question leave, and classes that no question tells apart merge."""
 
-from ...projections import franchises, queries
+from ...projections.elections import queries
+from ...projections.roll import franchises
 from ...voting import commands as c
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.election.left_out import LeaveOut

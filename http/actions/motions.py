@@ -8,8 +8,11 @@ from falcon.asgi import Request
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from ...projections import agenda, corrections, decisions, queries, replacements
-from ...projections.results import load_result
+from ...projections.elections import corrections, queries
+from ...projections.meetings import agenda
+from ...projections.results import decisions
+from ...projections.results.results import load_result
+from ...projections.roll import replacements
 from ...voting import commands as c
 from ...voting.contests.across_votes import with_renamings_noted
 from ...voting.contests.copies import new_draft

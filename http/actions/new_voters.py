@@ -8,7 +8,8 @@ from msgspec.structs import replace
 from ...ledger.client import Answer
 from ...ledger.store.vault import Vault
 from ...lists.members import RollMember
-from ...projections import code_keys, franchises, queries
+from ...projections.elections import queries
+from ...projections.roll import code_keys, franchises
 from ...voting import commands as c
 from ...voting.definitions.definition import Definition, decode_definition
 from ...voting.definitions.draft import ElectionDraft

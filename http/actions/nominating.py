@@ -13,8 +13,8 @@ from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...ledger.format.base64url import b64, unb64
 from ...lists.photo import check_photos
 from ...mail.address import address_within
-from ...projections import nominations
-from ...projections.ballot_sources import read_sources
+from ...projections.elections import nominations
+from ...projections.results.ballot_sources import read_sources
 from ...voting import nomination_tables as n
 from ...voting.contests.entering import stored_contests, without_nominees
 from ...voting.contests.model import MAX_DETAIL, TICKED

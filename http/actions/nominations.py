@@ -7,7 +7,7 @@ from falcon.asgi import Request
 from msgspec import Meta, field
 
 from ...ledger.format.base64url import b64
-from ...projections import nominations
+from ...projections.elections import nominations
 from ...voting.contests.model import MAX_SUPPORTERS
 from ...voting.election.nominations import EraseNominations
 from ...voting.life_cycle import DRAFT

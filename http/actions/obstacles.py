@@ -5,7 +5,9 @@ from typing import Annotated
 import msgspec
 
 from ...ledger.causes import CauseValues
-from ...projections import corrections, franchises, meetings, queries
+from ...projections.elections import corrections, queries
+from ...projections.meetings import meetings
+from ...projections.roll import franchises
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.definitions.question import DefinitionError
 from ...voting.election.roll_call import drops_weights

@@ -11,7 +11,7 @@ from ...ledger.format import receipt as receipts
 from ...ledger.format.base64url import b64
 from ...ledger.rpc import size_of
 from ...mail.letter import preferred_language
-from ...projections.electors import Elector
+from ...projections.roll.electors import Elector
 from ...voting.commands import Command
 from ...voting.cryptography.ed25519 import SIGNATURE_BYTES
 from ..plumbing.parse import B64, Input, Text, doc

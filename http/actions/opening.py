@@ -14,10 +14,12 @@ from redis.exceptions import RedisError
 from ...ledger.format.entry import parse
 from ...ledger.format.proof import CompactRange
 from ...ledger.turns import take_turn
-from ...projections import franchises, meetings, proxies, queries, rolls
-from ...projections.private import PrivateReader
-from ...projections.rows import Connection
-from ...projections.trustees import of as trustees_of
+from ...projections.db.private import PrivateReader
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.elections.trustees import of as trustees_of
+from ...projections.meetings import meetings
+from ...projections.roll import franchises, proxies, rolls
 from ...voting import commands as c
 from ...voting.definitions.definition import Roll, check_questions, encode_definition
 from ...voting.definitions.draft import ElectionDraft, decode_draft

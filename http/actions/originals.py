@@ -7,11 +7,11 @@ from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
 from ...ledger.cluster_version import UPGRADE_NEEDED
-from ...projections import corrections
-from ...projections.ballot_sources import read_sources
-from ...projections.contacts import current_contact
-from ...projections.queries import ElectionRow
-from ...projections.statements import late_statements, with_statements
+from ...projections.elections import corrections
+from ...projections.elections.contacts import current_contact
+from ...projections.elections.queries import ElectionRow
+from ...projections.elections.statements import late_statements, with_statements
+from ...projections.results.ballot_sources import read_sources
 from ...voting.contests.copies import Original
 from ...voting.definitions.draft import ElectionDraft, without_contests
 from ...voting.vote_links import links_among

@@ -10,11 +10,12 @@ from collections.abc import Iterable
 import msgspec
 
 from ...ledger.turns import in_turns
-from ...projections import member_changes, proxies
-from ...projections.electors import own_electors
-from ...projections.meetings import MeetingRow
-from ...projections.member_changes import Mark, MemberChange
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.meetings import member_changes
+from ...projections.meetings.meetings import MeetingRow
+from ...projections.meetings.member_changes import Mark, MemberChange
+from ...projections.roll import proxies
+from ...projections.roll.electors import own_electors
 from ..plumbing.parse import B64
 from ..services import Services
 from .proxy_offers import Offer, Offers

@@ -13,9 +13,10 @@ from msgspec import UNSET
 from ...ledger.format.base64url import unb64
 from ...ledger.format.entry import Entry
 from ...lists.cells import one_line
-from ...projections import proxies, queries, roll_views
-from ...projections.electors import Elector, own_electors
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.roll import proxies, roll_views
+from ...projections.roll.electors import Elector, own_electors
 from ...voting import commands as c
 from ...voting.events import HolderInstructed, read_private
 from ...voting.life_cycle import PROXIES_OPEN

@@ -6,7 +6,7 @@ from falcon.asgi import Request
 from msgspec.structs import replace
 
 from ...ledger.format.entry import decode_map
-from ...projections import franchises
+from ...projections.roll import franchises
 from ...voting import commands as c
 from ...voting.definitions.definition import Definition, decode_definition
 from ...voting.franchise import Franchise

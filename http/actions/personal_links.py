@@ -1,13 +1,14 @@
-"""Checks the secret of a personal link. `projections/personal_links.py` says how it is made."""
+"""Checks the secret of a personal link. `projections/roll/personal_links.py` says how it is made."""
 
 import hmac
 from typing import NamedTuple
 
 from ...ledger.format.base64url import unb64
-from ...projections import personal_links, queries
+from ...projections.elections import queries
+from ...projections.elections.reissues import same_members
 from ...projections.jobs.mail_due import sharing
-from ...projections.personal_links import ID_BYTES, SECRET_BYTES, link_secret, link_user
-from ...projections.reissues import same_members
+from ...projections.roll import personal_links
+from ...projections.roll.personal_links import ID_BYTES, SECRET_BYTES, link_secret, link_user
 from ...voting.election.addresses import ListedAddress
 from ..plumbing.problems import Refused
 from ..services import Services

@@ -8,8 +8,9 @@ from typing import cast
 
 from redis.exceptions import RedisError
 
-from ...projections import meetings, paper
-from ...projections.electors import electors
+from ...projections.meetings import meetings
+from ...projections.roll import paper
+from ...projections.roll.electors import electors
 from ..services import Services
 from ..signin.permissions import counted_election, known_election, meeting_row
 from ..views.meetings import MeetingView

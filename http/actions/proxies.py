@@ -8,7 +8,8 @@ from typing import Annotated, Literal
 from msgspec import UNSET, UnsetType
 
 from ...ledger.format.base64url import unb64
-from ...projections import proxies, queries, roll_views
+from ...projections.elections import queries
+from ...projections.roll import proxies, roll_views
 from ...voting import commands as c
 from ...voting.cryptography.ed25519 import SIGNATURE_BYTES
 from ...voting.definitions.draft import ElectionDraft

@@ -6,8 +6,8 @@ A mail names nobody whom its reader's page does not name. Like an offer, it is n
 from ...ledger.format.base64url import b64
 from ...mail.letter import Addressee, Kind
 from ...mail.notices import letterhead
-from ...projections.contacts import current_contact
-from ...projections.queries import ElectionRow
+from ...projections.elections.contacts import current_contact
+from ...projections.elections.queries import ElectionRow
 from ...voting.definitions.draft import ElectionDraft
 from ..services import Services
 from ..views.members import member_views

@@ -13,8 +13,11 @@ from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
 from ...ledger.cluster_version import UPGRADE_NEEDED
-from ...projections import corrections, decisions, franchises, mail_views, nominations, queries, rolls, trustees
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import corrections, nominations, queries, trustees
+from ...projections.mail import mail_views
+from ...projections.results import decisions
+from ...projections.roll import franchises, rolls
 from ...voting import commands as c
 from ...voting.contests.copies import Original, as_stored, new_draft
 from ...voting.contests.model import DraftContest

@@ -5,8 +5,8 @@ import secrets
 from msgspec.structs import replace
 
 from ...ledger.format.base64url import b64
-from ...projections import queries
-from ...projections.remarks import newest_remarks
+from ...projections.elections import queries
+from ...projections.elections.remarks import newest_remarks
 from ...voting.election.remarks import WriteRemarks
 from ...voting.remarks import MAX_REMARKS_BYTES, Remarks, Signatory
 from ..plumbing.problems import Refused

@@ -6,7 +6,7 @@ from falcon.asgi import Request
 from msgspec import UNSET, UnsetType
 
 from ...ledger.format.base64url import b64
-from ...projections.ballot_sources import read_sources
+from ...projections.results.ballot_sources import read_sources
 from ...voting.contests.copies import new_draft
 from ...voting.contests.model import NO_NOMINATIONS, Contests
 from ...voting.contests.review import Review, review_of

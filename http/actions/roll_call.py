@@ -12,9 +12,11 @@ from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
 from ...ledger.turns import in_turns
-from ...projections import meetings, proxies, queries, roll_views
-from ...projections.copying import START, voters_after
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.meetings import meetings
+from ...projections.roll import proxies, roll_views
+from ...projections.roll.copying import START, voters_after
 from ...voting import commands as c
 from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.definitions.meeting import InMeeting

@@ -8,9 +8,9 @@ from hashlib import sha256
 from msgspec.structs import replace
 
 from ...ledger.turns import in_turns
-from ...projections import roll_views
-from ...projections.copying import Page, Place, mixed_voters, voters_after
-from ...projections.erased import erased_since, roll_erased_us
+from ...projections.roll import roll_views
+from ...projections.roll.copying import Page, Place, mixed_voters, voters_after
+from ...projections.roll.erased import erased_since, roll_erased_us
 from ...voting import commands as c
 from ...voting.definitions.question import Question
 from ...voting.definitions.way import Way

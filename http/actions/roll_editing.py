@@ -15,9 +15,10 @@ from ...lists.members import RollMember
 from ...lists.mixing import mixed_parts, packed, related_members
 from ...lists.upload import tidy
 from ...mail.address import normal_address
-from ...projections import queries, roll_views, rolls
-from ...projections.proxies import is_recorded
-from ...projections.roll_views import RollRow
+from ...projections.elections import queries
+from ...projections.roll import roll_views, rolls
+from ...projections.roll.proxies import is_recorded
+from ...projections.roll.roll_views import RollRow
 from ...voting import commands as c
 from ...voting.election.addresses import NOBODY, ListedAddress, Tags
 from ...voting.election.mail import INVITATION

@@ -17,7 +17,8 @@ from ...lists.columns import Chosen, Column
 from ...lists.members import RollMember
 from ...lists.upload import RefusedLine, Weights
 from ...lists.workbook import MARK
-from ...projections import franchises, queries
+from ...projections.elections import queries
+from ...projections.roll import franchises
 from ...voting.counting.conditions import groups_named
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.election.roll import MOST_MEMBERS, MOST_VOTERS

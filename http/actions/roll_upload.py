@@ -9,9 +9,10 @@ from msgspec.structs import replace
 from ...ledger.format.entry import decode_map
 from ...lists.members import RollMember
 from ...lists.upload import RefusedLine
-from ...projections import queries, rolls
-from ...projections.member_index import MemberIndex
-from ...projections.rolls import KnownVoter
+from ...projections.elections import queries
+from ...projections.roll import rolls
+from ...projections.roll.member_index import MemberIndex
+from ...projections.roll.rolls import KnownVoter
 from ...voting import commands as c
 from ...voting.election.addresses import NOBODY
 from ...voting.identity import are_different

@@ -9,9 +9,10 @@ from msgspec.structs import replace
 
 from ...ledger.cluster_version import UPGRADE_NEEDED
 from ...ledger.format.base64url import b64, unb64
-from ...projections import decisions, queries
-from ...projections.ballot_sources import read_sealed_caps
-from ...projections.rounds import later_rounds
+from ...projections.elections import queries
+from ...projections.elections.rounds import later_rounds
+from ...projections.results import decisions
+from ...projections.results.ballot_sources import read_sealed_caps
 from ...voting.contests.entering import stored_contests
 from ...voting.contests.model import NO_NOMINATIONS
 from ...voting.contests.round_limits import Affiliation, SealedCaps, with_inherited_caps

@@ -8,10 +8,11 @@ from falcon.asgi import Request
 
 from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.entry import decode_map
-from ...projections import decisions, queries
-from ...projections.ballot_sources import read_sources
-from ...projections.rounds import family_of
-from ...projections.rows import Connection, column
+from ...projections.db.rows import Connection, column
+from ...projections.elections import queries
+from ...projections.elections.rounds import family_of
+from ...projections.results import decisions
+from ...projections.results.ballot_sources import read_sources
 from ...voting import commands as c
 from ...voting.contests.offices import require_free_to_return
 from ...voting.definitions.definition import MAX_OPTIONS, MAX_QUESTIONS, decode_definition

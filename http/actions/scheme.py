@@ -8,8 +8,8 @@ from typing import ClassVar, NamedTuple
 from msgspec import UnsetType
 
 from ...mail.letter import Kind
-from ...projections.queries import ElectionRow
-from ...projections.trustees import TrusteeRow
+from ...projections.elections.queries import ElectionRow
+from ...projections.elections.trustees import TrusteeRow
 from ...reports.document import MemberCell
 from ...voting.definitions.definition import CommonDefinition, Definition
 from ...voting.definitions.draft import ElectionDraft

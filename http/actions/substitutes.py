@@ -4,7 +4,8 @@ from falcon.asgi import Request
 from msgspec.structs import replace
 
 from ...lists.members import RollMember
-from ...projections import meetings, rolls
+from ...projections.meetings import meetings
+from ...projections.roll import rolls
 from ...voting.agenda import Agenda, Substitution
 from ...voting.definitions.moment import from_time
 from ..plumbing.problems import Refused

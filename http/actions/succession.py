@@ -4,7 +4,8 @@ from falcon.asgi import Request, Response
 
 from ...ledger.format.base64url import b64
 from ...mail.letter import choose_language
-from ...projections import committee, people
+from ...projections.accounts import people
+from ...projections.elections import committee
 from ...voting.election.succession import PassOn
 from ..services import Services, derive_id
 from ..signin.accounts import Accounts

@@ -10,9 +10,9 @@ from ...ledger.format.entry import decode_map
 from ...mail.address import normal_address
 from ...mail.letter import Kind
 from ...mail.notices import Occasion, letterhead
-from ...projections import queries
-from ...projections import trustees as rows
-from ...projections.trustee_links import trustee_links
+from ...projections.elections import queries
+from ...projections.elections import trustees as rows
+from ...projections.elections.trustee_links import trustee_links
 from ...voting import commands as c
 from ...voting.definitions.definition import check_trustee_name
 from ...voting.definitions.draft import ElectionDraft

@@ -4,8 +4,8 @@ import secrets
 
 from msgspec.structs import replace
 
-from ...projections.ballot_sources import read_sources
-from ...projections.queries import ElectionRow
+from ...projections.elections.queries import ElectionRow
+from ...projections.results.ballot_sources import read_sources
 from ...voting import commands as c
 from ...voting.contests.checks import require_fitting_without_vote
 from ...voting.contests.sources import BallotSources

@@ -8,7 +8,8 @@ from falcon.asgi import Request
 from ...ledger.client import Answer
 from ...ledger.format.entry import decode_map
 from ...ledger.turns import in_turns
-from ...projections import code_keys, queries
+from ...projections.elections import queries
+from ...projections.roll import code_keys
 from ...voting import commands as c
 from ...voting.codes import login_of_key
 from ...voting.cryptography.ed25519 import is_sound

@@ -5,7 +5,7 @@ import logging
 import msgspec
 
 from ...ledger.format.witness import Unknown, WitnessError, read_cosignatures
-from ...projections import queries
+from ...projections.elections import queries
 from ..plumbing.problems import Refused
 from ..services import Services
 

@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ...projections import nominations
-from ...projections.ballot_sources import read_positions
-from ...projections.private import PrivateReader
-from ...projections.rows import Connection
+from ...projections.db.private import PrivateReader
+from ...projections.db.rows import Connection
+from ...projections.elections import nominations
+from ...projections.results.ballot_sources import read_positions
 from ...reports.catalogue import Catalogue
 from ...reports.document import Cell, TableBlock, TableColumn
 from ...voting.nominations import Profile

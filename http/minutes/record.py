@@ -8,11 +8,14 @@ from falcon.asgi import Request
 
 from ...ledger.format.base64url import b64, unb64
 from ...mail.letter import word
-from ...projections import agenda, decisions, franchises, meetings, paper, queries
-from ...projections.branding import current_branding
-from ...projections.erased import has_erasures
-from ...projections.remarks import newest_remarks
-from ...projections.replacements import newest_ids
+from ...projections.accounts.branding import current_branding
+from ...projections.elections import queries
+from ...projections.elections.remarks import newest_remarks
+from ...projections.meetings import agenda, meetings
+from ...projections.results import decisions
+from ...projections.roll import franchises, paper
+from ...projections.roll.erased import has_erasures
+from ...projections.roll.replacements import newest_ids
 from ...reports.decisions import departed
 from ...reports.document import MemberCell
 from ...voting.agenda import NO_AGENDA, Agenda, AgendaItem

@@ -18,7 +18,7 @@ from psycopg import Error as DatabaseError
 from redis.exceptions import RedisError
 
 from ...ledger.errors import Unavailable
-from ...projections.queries import DISPUTED
+from ...projections.elections.queries import DISPUTED
 from ..services import Routes
 from ..views.host import METRICS_CLOSED, read_status
 from .describe import Media, route

@@ -11,7 +11,7 @@ import psycopg
 
 from ...ledger.errors import Unavailable
 from ...ledger.rpc import TABLES_FOLLOW_S
-from ...projections import queries
+from ...projections.elections import queries
 from .parse import B64
 from .problems import Refused
 

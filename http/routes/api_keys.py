@@ -6,7 +6,7 @@ from typing import Annotated
 import msgspec
 from falcon.asgi import Request
 
-from ...projections import api_keys
+from ...projections.accounts import api_keys
 from ...voting.definitions.moment import from_time, to_time
 from ...voting.election.api_keys import ApiKeyScope, CreateApiKey, RevokeApiKey
 from ..actions.texts import tidy_text

@@ -1,6 +1,6 @@
 """/api/branding: the organisation's name, colour and logo."""
 
-from ...projections.branding import current_branding
+from ...projections.accounts.branding import current_branding
 from ..actions.branding import set_branding
 from ..plumbing.describe import route
 from ..plumbing.parse import Input

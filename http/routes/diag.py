@@ -14,7 +14,7 @@ from redis.exceptions import RedisError
 from ...drills.report import DrillResult
 from ...ledger.errors import Unavailable
 from ...ledger.members.status import PeerStatus
-from ...projections import queries
+from ...projections.elections import queries
 from ..plumbing.describe import Media, Operation, Who, route
 from ..plumbing.limits import hold
 from ..plumbing.parse import Input

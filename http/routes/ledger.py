@@ -17,8 +17,8 @@ from typing import Annotated, Literal
 import msgspec
 from falcon.asgi import Request, Response
 
-from ...projections import queries
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
 from ...replay.export.records import export_bytes, exportable, stream_export
 from ..actions.witnessing import Witnessed, take_cosignatures
 from ..plumbing.describe import Media, route

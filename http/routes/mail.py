@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 from falcon.asgi import Request, Response
 from msgspec import UNSET, Meta, UnsetType
 
-from ...projections.mail_views import result_mail_choice
+from ...projections.mail.mail_views import result_mail_choice
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.mail import ScheduleResultMail
 from ..actions.mailing import is_mailed_result_outdated, mail_voter, order_mail, retry_failed_mail

@@ -2,7 +2,7 @@
 
 import msgspec
 
-from ...projections import queries
+from ...projections.elections import queries
 from ..plumbing.describe import route
 from ..services import Routes
 

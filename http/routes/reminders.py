@@ -6,7 +6,7 @@ import msgspec
 from falcon.asgi import Request
 
 from ...ledger.clock import system_time_us
-from ...projections.corrections import planned_reminders
+from ...projections.elections.corrections import planned_reminders
 from ...voting.definitions.draft import Time
 from ...voting.definitions.moment import to_time
 from ..actions.mailing import plan_reminders

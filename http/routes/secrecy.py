@@ -4,7 +4,7 @@ from typing import Annotated
 
 from msgspec import Meta
 
-from ...projections.anonymity import Action
+from ...projections.results.anonymity import Action
 from ..plumbing.describe import ELECTION, route
 from ..services import Routes
 from ..views.secrecy import SecrecyView, secrecy_view

@@ -2,7 +2,7 @@
 
 import secrets
 
-from ...projections.related import related_to
+from ...projections.elections.related import related_to
 from ...voting.election.archiving import Archive
 from ...voting.life_cycle import FINISHED
 from ..actions.amending import Version

@@ -9,7 +9,7 @@ from msgspec import UNSET, UnsetType
 from ...ledger.turns import in_turns
 from ...lists.members import RollMember
 from ...lists.upload import tidy
-from ...projections.roll_views import Wanted
+from ...projections.roll.roll_views import Wanted
 from ..actions.roll_editing import RowChange, roll_editor
 from ..actions.roll_parsing import RollVoter, exact
 from ..actions.substitutes import seat_substitute

@@ -7,11 +7,13 @@ from typing import TYPE_CHECKING
 from falcon.asgi import Request
 
 from ...ledger.format.frame import read_u64
-from ...projections import api_keys, code_keys, people, personal_links, queries, trustee_links
-from ...projections.api_keys import ApiKeyRow
-from ...projections.committee import COMMITTEE
-from ...projections.private import PrivateReader
-from ...projections.rows import Connection
+from ...projections.accounts import api_keys, people
+from ...projections.accounts.api_keys import ApiKeyRow
+from ...projections.db.private import PrivateReader
+from ...projections.db.rows import Connection
+from ...projections.elections import queries, trustee_links
+from ...projections.elections.committee import COMMITTEE
+from ...projections.roll import code_keys, personal_links
 from ...voting.commands import Command
 from ...voting.key_scope import RollCommand
 from ..plumbing.describe import MEETING, NOMINATIONS, Operation

@@ -16,9 +16,10 @@ from falcon.asgi import Request, Response
 from ...ledger.format.base64url import b64
 from ...ledger.format.entry import decode_map
 from ...mail.letter import Language
-from ...projections import api_keys, people, queries
-from ...projections.committee import COMMITTEE
-from ...projections.private import address_in
+from ...projections.accounts import api_keys, people
+from ...projections.db.private import address_in
+from ...projections.elections import queries
+from ...projections.elections.committee import COMMITTEE
 from ...voting import commands as c
 from ...voting.election.accounts import ROLES
 from ...voting.events import PasswordChanged

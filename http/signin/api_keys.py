@@ -7,7 +7,7 @@ from hashlib import sha256
 from time import time
 
 from ...ledger.format.base64url import b64, unb64
-from ...projections.api_keys import ApiKeyRow
+from ...projections.accounts.api_keys import ApiKeyRow
 from ...voting.commands import Command, encode_command
 from ...voting.election.api_keys import WithApiKey
 from ..plumbing.describe import Operation

@@ -6,10 +6,11 @@ from dataclasses import replace
 
 from msgspec import UnsetType
 
-from ...projections import meetings, queries
-from ...projections.committee import COMMITTEE
-from ...projections.meetings import MeetingRow
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.elections.committee import COMMITTEE
+from ...projections.meetings import meetings
+from ...projections.meetings.meetings import MeetingRow
 from ...voting.definitions.draft import Audience
 from ...voting.definitions.way import Way
 from ..plumbing.problems import Refused

@@ -10,7 +10,8 @@ from redis.exceptions import RedisError
 
 from ...mail.address import normal_address
 from ...mail.letter import Kind, choose_language
-from ...projections import people, queries
+from ...projections.accounts import people
+from ...projections.elections import queries
 from ...voting import commands as c
 from ...voting.election.accounts import ROLES
 from ..plumbing.describe import route

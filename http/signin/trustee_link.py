@@ -5,7 +5,7 @@ import hmac
 import msgspec
 from falcon.asgi import Request
 
-from ...projections.trustee_links import TrusteeLink, trustee_links
+from ...projections.elections.trustee_links import TrusteeLink, trustee_links
 from ..plumbing.describe import route
 from ..plumbing.parse import B64
 from ..plumbing.problems import Refused

@@ -6,7 +6,7 @@ import msgspec
 from falcon.asgi import Request, Response
 
 from ...mail.address import normal_address
-from ...projections import queries
+from ...projections.elections import queries
 from ...voting.definitions.moment import to_time
 from ..actions.erasing import erase_person
 from ..plumbing.describe import route

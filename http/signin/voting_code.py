@@ -13,7 +13,8 @@ from falcon.asgi import Request
 
 from ...ledger.format.base64url import b64
 from ...ledger.format.frame import frame, read_u64, u64
-from ...projections import code_keys, queries
+from ...projections.elections import queries
+from ...projections.roll import code_keys
 from ...voting.codes import login_of_key, sign_in_message
 from ...voting.cryptography.ed25519 import is_signed
 from ...voting.definitions.draft import decode_draft

@@ -6,11 +6,11 @@ from typing import Annotated
 import msgspec
 
 from ...ledger.format.base64url import b64
-from ...projections import queries
-from ...projections.agenda import agenda_at, exclusions
-from ...projections.electors import own_electors
-from ...projections.meetings import MeetingRow, headcount_for
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.meetings.agenda import agenda_at, exclusions
+from ...projections.meetings.meetings import MeetingRow, headcount_for
+from ...projections.roll.electors import own_electors
 from ...voting.agenda import Agenda
 from ...voting.definitions.question import Question
 from ...voting.life_cycle import DRAFT

@@ -7,7 +7,7 @@ from itertools import filterfalse
 import msgspec
 
 from ...ledger.turns import in_turns
-from ...projections import agenda, attendance, meetings
+from ...projections.meetings import agenda, attendance, meetings
 from ...voting.attendance import Period, periods
 from ...voting.definitions.moment import to_time
 from ...voting.election.addresses import NOBODY

@@ -4,7 +4,8 @@ from datetime import datetime
 
 import msgspec
 
-from ...projections import api_keys, committee, queries
+from ...projections.accounts import api_keys
+from ...projections.elections import committee, queries
 from ...voting.definitions.draft import decode_draft
 from ...voting.definitions.moment import to_time
 from ...voting.events import PrivateAddress

@@ -4,8 +4,8 @@ from typing import Annotated
 
 import msgspec
 
-from ...projections.ballot_sources import read_sources
-from ...projections.queries import ElectionRow
+from ...projections.elections.queries import ElectionRow
+from ...projections.results.ballot_sources import read_sources
 from ...voting.contests.entering import as_listed
 from ...voting.contests.model import DraftContest
 from ..plumbing.parse import doc

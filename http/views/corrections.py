@@ -6,9 +6,9 @@ from typing import Annotated
 
 import msgspec
 
-from ...projections.corrections import CorrectionRow
-from ...projections.queries import ElectionRow
-from ...projections.trustees import TrusteeRow
+from ...projections.elections.corrections import CorrectionRow
+from ...projections.elections.queries import ElectionRow
+from ...projections.elections.trustees import TrusteeRow
 from ...voting.definitions.moment import to_time
 from ...voting.election.giving_up import PATIENCE_US, closing_time_us
 from ...voting.events import CORRECTIONS

@@ -12,7 +12,7 @@ from time import time
 import msgspec
 from falcon.asgi import Request, SSEvent
 
-from ...projections import corrections
+from ...projections.elections import corrections
 from ...schemes.blind.projections.boards import opened_ballots
 from ...voting.codes import fingerprint_in
 from ...voting.definitions.moment import to_time

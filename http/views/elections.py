@@ -13,16 +13,18 @@ from falcon.asgi import Request
 from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.frame import read_u64, u64
 from ...mail.letter import Language
-from ...projections import code_keys, corrections, decisions, nominations, proxies, queries
-from ...projections.anonymity import sets_of
-from ...projections.ballot_sources import with_ballot
-from ...projections.contacts import current_contact
-from ...projections.corrections import CorrectionRow
-from ...projections.rounds import later_rounds
-from ...projections.rows import Connection
-from ...projections.statements import LateStatement, late_statements
-from ...projections.trustees import TrusteeRow
-from ...projections.trustees import of as trustees_of
+from ...projections.db.rows import Connection
+from ...projections.elections import corrections, nominations, queries
+from ...projections.elections.contacts import current_contact
+from ...projections.elections.corrections import CorrectionRow
+from ...projections.elections.rounds import later_rounds
+from ...projections.elections.statements import LateStatement, late_statements
+from ...projections.elections.trustees import TrusteeRow
+from ...projections.elections.trustees import of as trustees_of
+from ...projections.results import decisions
+from ...projections.results.anonymity import sets_of
+from ...projections.results.ballot_sources import with_ballot
+from ...projections.roll import code_keys, proxies
 from ...schemes.blind.projections.boards import bucket_bits, opened_ballots
 from ...voting.anonymity import AnonymitySet
 from ...voting.codes import fingerprint_in

@@ -6,10 +6,10 @@ from typing import Annotated
 import msgspec
 from msgspec.structs import replace
 
-from ...projections import franchises
-from ...projections.electors import electors
-from ...projections.private import PrivateReader
-from ...projections.rows import Connection
+from ...projections.db.private import PrivateReader
+from ...projections.db.rows import Connection
+from ...projections.roll import franchises
+from ...projections.roll.electors import electors
 from ...voting.anonymity import AnonymitySet, Ballots, Cause, anonymity_sets
 from ...voting.election.addresses import NOBODY
 from ...voting.franchise import CROWD, Franchise

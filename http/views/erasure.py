@@ -7,15 +7,24 @@ from typing import Annotated
 import msgspec
 
 from ...ledger.clock import system_time_us
-from ...projections import decisions, people, queries
-from ...projections.erased import roll_erased_us
-from ...projections.erasing import needed_by
-from ...projections.erasure_plans import Effect, PersonalData, members_of, person_with, plan_for_person, public_mentions
-from ...projections.personal import is_waiting, people_at, tags_to_erase
-from ...projections.redacting import stored_draft
-from ...projections.related import related_to
-from ...projections.retention import kept_until_us
-from ...projections.rows import Connection
+from ...projections.accounts import people
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.elections.related import related_to
+from ...projections.erasure.erasing import needed_by
+from ...projections.erasure.erasure_plans import (
+    Effect,
+    PersonalData,
+    members_of,
+    person_with,
+    plan_for_person,
+    public_mentions,
+)
+from ...projections.erasure.personal import is_waiting, people_at, tags_to_erase
+from ...projections.erasure.redacting import stored_draft
+from ...projections.erasure.retention import kept_until_us
+from ...projections.results import decisions
+from ...projections.roll.erased import roll_erased_us
 from ...voting.definitions.moment import to_time
 from ...voting.election.book import Denied
 from ...voting.election.erasing_voters import VotersErased

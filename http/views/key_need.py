@@ -6,9 +6,9 @@ from typing import Annotated
 import msgspec
 
 from ...ledger.clock import system_time_us
-from ...projections import queries
-from ...projections.key_uses import may_share_code_file, uses_of
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.results.key_uses import may_share_code_file, uses_of
 from ...voting.definitions.moment import to_time
 from ...voting.key_need import Kind, Purpose, still_needed
 from ..plumbing.parse import doc

@@ -13,8 +13,8 @@ from ...ledger.format.entry import parse
 from ...ledger.format.members import ANNOUNCED, CONF_KINDS
 from ...ledger.format.witness import with_lines
 from ...ledger.rpc import size_of
-from ...projections import queries
 from ...projections.digest import public_digest
+from ...projections.elections import queries
 from ...voting.scheme import schemes
 from ..plumbing.parse import B64
 from ..plumbing.problems import Refused

@@ -8,7 +8,7 @@ from ...ledger.format.base64url import b64
 from ...ledger.rpc import size_of
 from ...ledger.turns import in_turns
 from ...projections import event_index
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
 from ...voting.events import KINDS
 from ...voting.readable import EventFilter, LedgerEvent, describe, require_known_kinds
 from ..plumbing.parse import B64

@@ -11,8 +11,9 @@ import msgspec
 from falcon.asgi import Request
 
 from ...ledger.format.base64url import unb64
-from ...projections import franchises, queries
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.roll import franchises
 from ...voting.definitions.definition import decode_definition
 from ...voting.tally import valid_ballots
 from ..plumbing.describe import ELECTION

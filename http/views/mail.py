@@ -5,8 +5,8 @@ from typing import Literal, cast, get_args
 import msgspec
 
 from ...ledger.format.base64url import b64, unb64
-from ...projections import mail_views
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.mail import mail_views
 from ...voting.election.addresses import NOBODY, ListedAddress
 from ..plumbing.parse import B64, VOTER_BYTES
 from ..services import Services

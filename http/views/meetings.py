@@ -8,12 +8,14 @@ from falcon.asgi import Request
 from msgspec.structs import asdict, replace
 
 from ...ledger.format.base64url import b64
-from ...projections import meetings, proxies, queries
-from ...projections.agenda import agenda_at, invited_ids
-from ...projections.contacts import current_contact
-from ...projections.meetings import MeetingRow, State
-from ...projections.rounds import awaited_vote
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.elections.contacts import current_contact
+from ...projections.elections.rounds import awaited_vote
+from ...projections.meetings import meetings
+from ...projections.meetings.agenda import agenda_at, invited_ids
+from ...projections.meetings.meetings import MeetingRow, State
+from ...projections.roll import proxies
 from ...voting.codes import fingerprint_in
 from ...voting.definitions.calling import QuorumBy
 from ...voting.definitions.draft import ElectionDraft

@@ -3,9 +3,9 @@
 import msgspec
 
 from ...ledger.format.base64url import b64
-from ...projections import proxies
-from ...projections.erased import erased_among
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.roll import proxies
+from ...projections.roll.erased import erased_among
 from ...reports.document import MemberCell, member_label
 from ...voting.election.addresses import NOBODY
 from ..plumbing.parse import B64

@@ -6,12 +6,14 @@ import msgspec
 from falcon.asgi import Request
 
 from ...ledger.format.base64url import unb64
-from ...projections import attendance, meetings, proxies, queries
-from ...projections.agenda import as_invited
-from ...projections.decisions import decisions_of
-from ...projections.meetings import MeetingRow
-from ...projections.remarks import newest_remarks
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.elections.remarks import newest_remarks
+from ...projections.meetings import attendance, meetings
+from ...projections.meetings.agenda import as_invited
+from ...projections.meetings.meetings import MeetingRow
+from ...projections.results.decisions import decisions_of
+from ...projections.roll import proxies
 from ...voting.attendance import periods
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import from_time

@@ -9,13 +9,14 @@ from msgspec.structs import replace
 
 from ...ledger.clock import system_time_us
 from ...ledger.format.base64url import b64
-from ...projections import nominations, queries, replacements
-from ...projections.ballot_sources import read_sources
-from ...projections.contacts import current_contact
-from ...projections.decisions import unopposed_of
-from ...projections.electors import own_electors
-from ...projections.nominations import Texts
-from ...projections.queries import ElectionRow
+from ...projections.elections import nominations, queries
+from ...projections.elections.contacts import current_contact
+from ...projections.elections.nominations import Texts
+from ...projections.elections.queries import ElectionRow
+from ...projections.results.ballot_sources import read_sources
+from ...projections.results.decisions import unopposed_of
+from ...projections.roll import replacements
+from ...projections.roll.electors import own_electors
 from ...voting import nomination_tables as n
 from ...voting.codes import fingerprint_in
 from ...voting.contests.model import UnopposedRule

@@ -5,7 +5,7 @@ from typing import Annotated
 
 import msgspec
 
-from ...projections.meetings import State
+from ...projections.meetings.meetings import State
 from ...voting.definitions.way import Way
 from ...voting.election.count_gate import WaitReason
 from ..plumbing.parse import B64, doc

@@ -5,9 +5,10 @@ from typing import Annotated
 
 import msgspec
 
-from ...projections import paper, queries
-from ...projections.paper import EnteredRow, TickedRow
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.roll import paper
+from ...projections.roll.paper import EnteredRow, TickedRow
 from ...voting.definitions.definition import decode_definition
 from ...voting.definitions.moment import to_time
 from ...voting.election.addresses import NOBODY

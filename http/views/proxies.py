@@ -5,7 +5,7 @@ from typing import Literal
 
 import msgspec
 
-from ...projections import proxies
+from ...projections.roll import proxies
 from ...voting.definitions.moment import to_time
 from ..plumbing.parse import B64
 from .members import MemberView

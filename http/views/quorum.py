@@ -5,7 +5,7 @@ from typing import Literal
 
 import msgspec
 
-from ...projections import franchises
+from ...projections.roll import franchises
 from ...voting.counting.conditions import (
     electorates,
     entitled,

@@ -8,12 +8,13 @@ import msgspec
 from msgspec.structs import asdict
 
 from ...ledger.format.frame import parse_frame, read_u64
-from ...projections import franchises, paper, queries
-from ...projections.anonymity import sets_of
-from ...projections.ballot_sources import read_sealed_caps
-from ...projections.result_notes import silent_voters
-from ...projections.results import load_result
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.results.anonymity import sets_of
+from ...projections.results.ballot_sources import read_sealed_caps
+from ...projections.results.result_notes import silent_voters
+from ...projections.results.results import load_result
+from ...projections.roll import franchises, paper
 from ...replay.audit.report import CAVEAT
 from ...reports.basis import Basis
 from ...reports.catalogue import Catalogue, catalogue

@@ -5,9 +5,11 @@ from typing import Annotated
 
 import msgspec
 
-from ...projections import franchises, meetings, queries
-from ...projections.anonymity import Action, sets_of
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.meetings import meetings
+from ...projections.results.anonymity import Action, sets_of
+from ...projections.roll import franchises
 from ...voting.anonymity import WARNINGS, AnonymitySet, Cause, exposure, small
 from ...voting.definitions.draft import ElectionDraft
 from ...voting.life_cycle import Status

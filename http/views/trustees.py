@@ -5,10 +5,10 @@ from typing import Annotated, Literal, Self
 
 import msgspec
 
-from ...projections import queries
-from ...projections.rows import Connection
-from ...projections.trustees import TrusteeRow
-from ...projections.trustees import of as trustees_of
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.elections.trustees import TrusteeRow
+from ...projections.elections.trustees import of as trustees_of
 from ...voting.definitions.draft import ElectionDraft, decode_draft
 from ...voting.known_keys import key_hash
 from ...voting.life_cycle import PUBLISHED

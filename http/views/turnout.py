@@ -6,7 +6,7 @@ from time import monotonic
 
 import msgspec
 
-from ...projections import queries
+from ...projections.elections import queries
 from ..services import Services
 from .results import time_in_header
 

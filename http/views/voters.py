@@ -7,9 +7,9 @@ import msgspec
 
 from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.frame import read_u64, u64
-from ...projections import franchises, roll_views, rolls
-from ...projections.erased import erased_among
-from ...projections.roll_views import START, Former, RollRow, Wanted
+from ...projections.roll import franchises, roll_views, rolls
+from ...projections.roll.erased import erased_among
+from ...projections.roll.roll_views import START, Former, RollRow, Wanted
 from ...voting.election.addresses import NOBODY, ListedAddress
 from ...voting.weight import as_number, joined
 from ..plumbing.parse import B64

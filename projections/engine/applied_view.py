@@ -13,8 +13,8 @@ from ...voting.election.ownership import AddressTag, Claim, claims, rows_for_res
 from ...voting.fold import fold
 from ...voting.rules import asks, check
 from ...voting.state import Change, Place, Put
-from ..member_index import search_tags
-from ..rows import BytesArray, Connection, select
+from ..db.rows import BytesArray, Connection, select
+from ..roll.member_index import search_tags
 from ..scheme import node_schemes
 from .row_cache import RowCache, query
 

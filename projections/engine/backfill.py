@@ -13,7 +13,7 @@ from ...voting import events as e
 from ...voting.election.book import Violation
 from ...voting.election.history import Noted, noted
 from ...voting.state import Change
-from ..rows import Connection, column, select
+from ..db.rows import Connection, column, select
 from .projector import statements
 
 PAGE = 100

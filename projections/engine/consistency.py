@@ -15,8 +15,8 @@ from ...ledger.turns import take_turn
 from ...voting.fold import fold
 from ...voting.state import Key, Put, Scope, TableRow, merge
 from ...voting.tables import TABLES
-from ..private import PrivateReader
-from ..rows import Connection, column, select
+from ..db.private import PrivateReader
+from ..db.rows import Connection, column, select
 from .row_cache import query
 
 QUICK, THOROUGH = 2, 100

@@ -24,11 +24,11 @@ from ...voting.election.rounds import RulesFixed
 from ...voting.key_scope import decide_with_key
 from ...voting.leading_rounds import Family, decide_in_family, family_rows
 from ...voting.state import Change, Place
-from ..ballot_sources import LeaderCheck, leader_check
-from ..erasing import Erasures
-from ..member_index import LeaderIndex
-from ..private import PrivateReader
-from ..rows import Connection
+from ..db.private import PrivateReader
+from ..db.rows import Connection
+from ..erasure.erasing import Erasures
+from ..results.ballot_sources import LeaderCheck, leader_check
+from ..roll.member_index import LeaderIndex
 from .leader_rounds import AboutRounds, LeaderRounds
 from .leader_view import LeaderView
 

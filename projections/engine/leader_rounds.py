@@ -15,8 +15,12 @@ from ...voting.contests.checks import draft_in
 from ...voting.election.book import Violation, definition_of
 from ...voting.election.erasing_voters import EraseVoters
 from ...voting.leading_rounds import DraftLinks, Family, PlannedRound
-from .. import queries
-from ..decisions import (
+from ..db.private import PrivateReader
+from ..db.rows import Connection
+from ..elections import queries
+from ..elections.related import related_to
+from ..elections.rounds import bare_election, family_of, later_rounds
+from ..results.decisions import (
     DERIVED,
     REHEARSED,
     decided,
@@ -26,10 +30,6 @@ from ..decisions import (
     unopposed_of,
     with_running_ballots,
 )
-from ..private import PrivateReader
-from ..related import related_to
-from ..rounds import bare_election, family_of, later_rounds
-from ..rows import Connection
 
 log = logging.getLogger("ballot.projections")
 

@@ -17,10 +17,10 @@ from ...voting.commands import CommandError, decode_command
 from ...voting.decide import is_leaders_duty
 from ...voting.election.book import Happening
 from ...voting.versions import version_needed
+from ..db.private import PrivateReader
+from ..db.rows import Connection
 from ..event_index import fill_event_index
-from ..member_index import fill_name_tags
-from ..private import PrivateReader
-from ..rows import Connection
+from ..roll.member_index import fill_name_tags
 from .backfill import backfill_history
 from .decider import CommandDecider
 from .runner import ProjectionRunner

@@ -7,7 +7,7 @@ from typing import Any
 from ...ledger.store.lane import Statement, array
 from ...voting.state import Change, Clear, Key, Put
 from ...voting.tables import TABLES
-from ..rows import quoted
+from ..db.rows import quoted
 
 Shape = tuple[str, tuple[str, ...], tuple[str, ...], bool]
 """Table, columns to set, counters to add to, and `once`. Changes of the same shape go into one statement."""

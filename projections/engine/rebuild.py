@@ -25,7 +25,7 @@ from ...ledger.store.table import LogTable
 from ...ledger.store.takeover import APPLIER_LOCK, take_over
 from ...ledger.store.vault import Vault
 from ...voting.tables import TABLES
-from ..rows import Connection, column, select
+from ..db.rows import Connection, column, select
 from .machine import ElectionMachine
 
 FOLDED = (

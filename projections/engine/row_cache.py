@@ -8,7 +8,7 @@ from typing import Any, cast
 
 from ...voting.state import Change, Clear, Key, Place, Put, R, TableRow, merge
 from ...voting.tables import TABLES
-from ..rows import quoted
+from ..db.rows import quoted
 
 LOADED_AT_ONCE = 2000
 """Reading more rows in one step, as for the roll call of a large meeting, would hold up the heartbeats."""

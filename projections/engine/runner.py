@@ -9,9 +9,9 @@ from ...ledger.store.lane import Statement
 from ...ledger.store.vault import Vault
 from ...ledger.turns import in_turns, take_turn
 from ...voting.state import Change, Clear, Put
-from ..erasing import Erasures
+from ..db.rows import Connection
+from ..erasure.erasing import Erasures
 from ..event_index import index_entries
-from ..rows import Connection
 from .applied_view import AppliedView
 from .projector import statements
 

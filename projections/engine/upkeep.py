@@ -13,7 +13,7 @@ from ...ledger.machine import StateMachine
 from ...ledger.store.lane import with_options
 from ...ledger.store.vault import Vault
 from ...voting.events import KINDS
-from ..rows import Connection, column, select
+from ..db.rows import Connection, column, select
 from .applied_view import UNKNOWN_KIND
 from .consistency import QUICK, THOROUGH, Sampler
 from .machine import BY_KEY

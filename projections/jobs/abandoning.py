@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any, LiteralString
 
 from ...voting.election.annulment import AbandonCount
-from ..rows import Connection
+from ..db.rows import Connection
 from ..scheme import node_scheme_of
 from .duty import DueElection, Duty
 

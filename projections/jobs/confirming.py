@@ -16,7 +16,7 @@ from ...ledger.node import Node
 from ...voting.attestation import OPENING, opening_message
 from ...voting.events import Count, Id
 from ...voting.scheme import DEFAULT_SCHEME
-from ..rows import Connection, select
+from ..db.rows import Connection, select
 from ..scheme import node_scheme
 
 BEHIND_S = 1.5

@@ -8,7 +8,7 @@ from ...ledger.node import Node
 from ...ledger.raft.core import LEADER
 from ...voting import commands as c
 from ...voting.life_cycle import OPEN, SCHEDULED, Status
-from ..rows import Connection
+from ..db.rows import Connection
 from .duty import POLL_S, DueElection, Duty
 
 OVERDUE_S = 10.0

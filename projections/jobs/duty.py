@@ -27,7 +27,7 @@ from ...mail.transport import MailDown
 from ...voting import commands as c
 from ...voting.life_cycle import Status
 from ...voting.scheme import vote_kinds
-from ..rows import Connection
+from ..db.rows import Connection
 
 log = logging.getLogger("ballot.duties")
 

@@ -6,9 +6,9 @@ from typing import NamedTuple
 from ...mail.letter import Kind
 from ...voting.election.addresses import ListedAddress
 from ...voting.life_cycle import Status
-from ..count_gate import COUNT_MAY_START
-from ..mail_views import EACH_ROUND, IS_DUE, IS_NEWS, NOTES_DUE, is_recipient
-from ..rows import Connection, Values, column, fetch, select
+from ..db.rows import Connection, Values, column, fetch, select
+from ..elections.count_gate import COUNT_MAY_START
+from ..mail.mail_views import EACH_ROUND, IS_DUE, IS_NEWS, NOTES_DUE, is_recipient
 
 RELEASE = "release"
 """The mail that asks trustees for their keys."""

@@ -23,18 +23,19 @@ from ...voting.definitions.draft import decode_draft
 from ...voting.election.addresses import NOBODY, ListedAddress
 from ...voting.election.mail import CANCELLATION, INVITATION, MailOrdered
 from ...voting.life_cycle import OPEN
-from .. import corrections, personal_links, queries
-from ..agenda import announced
-from ..branding import current_branding
-from ..call_mail import CALL_KINDS, with_call
-from ..contacts import current_contact
-from ..correction_notes import with_corrections
-from ..private import ROLLS_AT_ONCE, PrivateReader, addresses_in
-from ..reissues import allowed_proxies, had_voted
-from ..results import with_result
-from ..rows import Connection, column
-from ..trustee_links import trustee_links
-from ..trustees import sole_holder
+from ..accounts.branding import current_branding
+from ..db.private import ROLLS_AT_ONCE, PrivateReader, addresses_in
+from ..db.rows import Connection, column
+from ..elections import corrections, queries
+from ..elections.contacts import current_contact
+from ..elections.reissues import allowed_proxies, had_voted
+from ..elections.trustee_links import trustee_links
+from ..elections.trustees import sole_holder
+from ..mail.call_mail import CALL_KINDS, with_call
+from ..mail.correction_notes import with_corrections
+from ..meetings.agenda import announced
+from ..results.results import with_result
+from ..roll import personal_links
 from . import mail_due
 from .mail_due import MailRound
 

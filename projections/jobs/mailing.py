@@ -25,9 +25,9 @@ from ...mail.message import MailMessage
 from ...mail.transport import Delivery, MailDown
 from ...voting import commands as c
 from ...voting.election.mail import ISSUED, NOMINATION_NEWS, ORDERED
-from ..mail_budget import expected_invitations
-from ..mail_views import RESULTS
-from ..rows import Connection
+from ..db.rows import Connection
+from ..mail.mail_budget import expected_invitations
+from ..mail.mail_views import RESULTS
 from ..scheme import node_schemes
 from . import mail_due
 from .duty import Bulkhead, ask

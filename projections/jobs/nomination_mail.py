@@ -27,12 +27,13 @@ from ...voting.election.nominations import lacks_support
 from ...voting.life_cycle import CANCELLED
 from ...voting.nominations import OpenPosition, Profile, Reason
 from ...voting.tables import ids_in
-from .. import nominations, personal_links, queries, replacements
-from ..ballot_sources import read_positions
-from ..branding import current_branding
-from ..contacts import address_of, current_contact
-from ..private import PrivateReader
-from ..rows import Connection
+from ..accounts.branding import current_branding
+from ..db.private import PrivateReader
+from ..db.rows import Connection
+from ..elections import nominations, queries
+from ..elections.contacts import address_of, current_contact
+from ..results.ballot_sources import read_positions
+from ..roll import personal_links, replacements
 from . import mail_due
 from .mail_writing import MailSender, Messages
 

@@ -20,13 +20,13 @@ from ...mail.outbox import Outbox
 from ...voting.definitions.draft import decode_draft
 from ...voting.life_cycle import DRAFT, OPEN
 from ...voting.tables import ids_in
-from .. import queries
-from ..branding import current_branding
-from ..private import PrivateReader, address_in, named_in
-from ..results import with_result
-from ..rows import Connection, column
+from ..accounts.branding import current_branding
+from ..db.private import PrivateReader, address_in, named_in
+from ..db.rows import Connection, column
+from ..elections import queries
+from ..elections.trustees import sole_holder
+from ..results.results import with_result
 from ..scheme import node_schemes
-from ..trustees import sole_holder
 from .mail_writing import MailSender
 
 log = logging.getLogger("ballot.mail")

@@ -6,7 +6,7 @@ from typing import Any, LiteralString
 
 from ...voting.commands import SendPlannedReminder
 from ...voting.election.mail import REMIND_EVERY_US
-from ..rows import Connection
+from ..db.rows import Connection
 from .duty import DueElection, Duty
 
 # A time that passed before the opening or the invitations is left out. One that comes too soon after another reminder

@@ -16,10 +16,11 @@ from ...voting.definitions.definition import decode_definition
 from ...voting.life_cycle import PUBLISHED, TALLIED
 from ...voting.scheme import DEFAULT_SCHEME, SchemeName
 from ...voting.tally import is_counted_with_roll
-from .. import corrections, franchises, paper
-from ..count_gate import COUNT_MAY_START
-from ..rounds import awaited_vote
-from ..rows import Connection, column
+from ..db.rows import Connection, column
+from ..elections import corrections
+from ..elections.count_gate import COUNT_MAY_START
+from ..elections.rounds import awaited_vote
+from ..roll import franchises, paper
 from .counting import CountPool
 from .duty import DueElection, Duty
 

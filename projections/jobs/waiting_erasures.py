@@ -10,13 +10,13 @@ from ...ledger.raft.core import LEADER
 from ...mail.outbox import Outbox
 from ...voting import commands as c
 from ...voting.voters_erasure import DAY_US
-from ..committee_mail import CommitteeMail
-from ..erasing import needed_by
-from ..erasure_plans import carry_out, person_with, plan_for_person
-from ..personal import erasure_of, tags_to_erase
-from ..private import PrivateReader
-from ..retention import kept_until_us
-from ..rows import Connection
+from ..db.private import PrivateReader
+from ..db.rows import Connection
+from ..erasure.committee_mail import CommitteeMail
+from ..erasure.erasing import needed_by
+from ..erasure.erasure_plans import carry_out, person_with, plan_for_person
+from ..erasure.personal import erasure_of, tags_to_erase
+from ..erasure.retention import kept_until_us
 from .duty import DueWork, Duty, ask
 from .mail_writing import MailSender
 

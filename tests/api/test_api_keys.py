@@ -5,7 +5,7 @@ from dataclasses import replace
 from ballot.http.app import OPERATIONS
 from ballot.http.routes.api_keys import key_view
 from ballot.http.signin.api_keys import require_allowed
-from ballot.projections.api_keys import ApiKeyRow
+from ballot.projections.accounts.api_keys import ApiKeyRow
 from tests.support.guards import fails_without, never
 from tests.support.services import refuses
 

@@ -6,7 +6,7 @@ import pytest
 
 from ballot.http.actions.voting_codes import check_keys
 from ballot.http.plumbing.problems import Refused
-from ballot.projections import code_keys
+from ballot.projections.roll import code_keys
 from tests.world.coded import KEY
 
 

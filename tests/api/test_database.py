@@ -12,8 +12,8 @@ import pytest
 from psycopg_pool import PoolTimeout
 
 from ballot.http.plumbing.database import Database, SharedQueries
-from ballot.projections import plain_ballots
-from ballot.projections.lease import Lease, in_thread
+from ballot.projections.db.lease import Lease, in_thread
+from ballot.projections.results import plain_ballots
 from tests.world.cluster import MemoryCluster, make_definition
 
 

@@ -9,7 +9,7 @@ import pytest
 from ballot.http.actions.opening import refuse_early
 from ballot.http.views.elections import readable
 from ballot.ledger.format.frame import frame_hash
-from ballot.projections.queries import ElectionRow, UserElection
+from ballot.projections.elections.queries import ElectionRow, UserElection
 from ballot.reports.unverified import most_votes
 from ballot.schemes.blind.projections.boards import bucket_bits
 from ballot.schemes.blind.views import names_with

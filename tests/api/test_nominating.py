@@ -7,7 +7,7 @@ from ballot.http.actions import nominating
 from ballot.http.actions.member_lookup import members_named
 from ballot.http.plumbing.problems import Refused
 from ballot.http.signin.tokens import Bearer
-from ballot.projections import roll_views
+from ballot.projections.roll import roll_views
 from ballot.voting.election.addresses import ListedAddress
 from tests.support.guards import fails_without, without
 

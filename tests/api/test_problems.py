@@ -11,7 +11,7 @@ from redis.exceptions import ConnectionError as RedisConnectionError
 from ballot.http.plumbing.lock import LockHeld
 from ballot.http.plumbing.problems import REFUSALS, Refused, problem_of, refusal_of
 from ballot.ledger.errors import Unavailable
-from ballot.projections.ballot_sources import LeaderCheck
+from ballot.projections.results.ballot_sources import LeaderCheck
 from ballot.voting.events import KINDS
 from ballot.voting.life_cycle import Status
 

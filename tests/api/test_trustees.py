@@ -14,7 +14,7 @@ from ballot.ledger.format import rsa
 from ballot.ledger.format.checkpoint import Checkpoint, assemble, cosign
 from ballot.ledger.format.merkle import Tree
 from ballot.ledger.format.proof import leaf_hash
-from ballot.projections.trustees import TrusteeRow
+from ballot.projections.elections.trustees import TrusteeRow
 from ballot.schemes.blind.actions.trustee_keys import ReleaseBody, _check_key, _check_point
 from ballot.schemes.blind.projections.trustees import KeyProgress, with_key
 from ballot.schemes.blind.voting.definition import ListedTrustee, Registrar, with_keys

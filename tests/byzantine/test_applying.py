@@ -15,11 +15,11 @@ import pytest
 from ballot.ledger.decision import NewEvent
 from ballot.ledger.format.entry import Entry, encode_map
 from ballot.ledger.store.applier import Applier
+from ballot.projections.db.private import PrivateReader
+from ballot.projections.db.rows import column
 from ballot.projections.engine.machine import ElectionMachine
+from ballot.projections.erasure.personal import erasure_of
 from ballot.projections.jobs.tallying import ToCount
-from ballot.projections.personal import erasure_of
-from ballot.projections.private import PrivateReader
-from ballot.projections.rows import column
 from ballot.schemes.blind.projections.tallying import BlindTallying
 from ballot.schemes.blind.voting.opener import SEEDS_A_CHUNK
 from ballot.voting import events as e

@@ -21,7 +21,7 @@ from ballot.client.vote import TrustedElection
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.local.cluster import Cluster, ClusterNode
-from ballot.projections.private import PrivateReader
+from ballot.projections.db.private import PrivateReader
 from ballot.schemes.blind.voting.signatures import BlindSigner
 from ballot.schemes.blind.voting.trustee import enrolment_message
 from ballot.voting import codes, orders

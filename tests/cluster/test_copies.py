@@ -9,7 +9,7 @@ import pytest
 
 from ballot.client.organiser import Organiser
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.projections.rolls import READ_AT_ONCE
+from ballot.projections.roll.rolls import READ_AT_ONCE
 from ballot.voting.definitions.definition import Question, decode_definition
 from tests.support.coded import Coded
 from tests.support.town import FRUIT, Town, refusal

@@ -11,7 +11,7 @@ import pytest
 from msgspec import convert, msgpack
 
 from ballot.ledger.format.base64url import unb64
-from ballot.projections.erasing import ROLLS
+from ballot.projections.erasure.erasing import ROLLS
 from ballot.voting.election.addresses import ListedAddress
 from tests.cluster.test_erasure import private_parts
 from tests.cluster.test_erasure_keeps_the_record import ask

@@ -4,7 +4,7 @@ import pytest
 
 from ballot.ledger.clock import system_time_us
 from ballot.ledger.format.base64url import b64, unb64
-from ballot.projections.mail_budget import DAY_US, NEXT_ROUND_US, expected_invitations
+from ballot.projections.mail.mail_budget import DAY_US, NEXT_ROUND_US, expected_invitations
 from ballot.voting.definitions.question import Question
 from tests.support.in_process import InProcessCluster
 from tests.support.town import running_town

@@ -6,9 +6,9 @@ import pytest
 from psycopg import AsyncConnection
 from psycopg_pool import AsyncConnectionPool
 
-from ballot.projections.derived import Derived
-from ballot.projections.lease import Lease, released
-from ballot.projections.rows import column
+from ballot.projections.db.derived import Derived
+from ballot.projections.db.lease import Lease, released
+from ballot.projections.db.rows import column
 
 pytestmark = pytest.mark.cluster
 

@@ -10,25 +10,15 @@ import psycopg
 import pytest
 from msgspec.structs import replace
 
-from ballot.projections import (
-    erasing,
-    franchises,
-    identities,
-    listings,
-    mail_views,
-    paper,
-    personal,
-    queries,
-    retention,
-    roll_views,
-    rolls,
-    trustees,
-)
-from ballot.projections.electors import electors
+from ballot.projections.db.private import PrivateReader
+from ballot.projections.elections import queries, trustees
+from ballot.projections.erasure import erasing, identities, listings, personal, retention
 from ballot.projections.jobs import duties, mail_due, tallying
 from ballot.projections.jobs.mail_due import START, MailRound
-from ballot.projections.private import PrivateReader
-from ballot.projections.roll_views import Wanted
+from ballot.projections.mail import mail_views
+from ballot.projections.roll import franchises, paper, roll_views, rolls
+from ballot.projections.roll.electors import electors
+from ballot.projections.roll.roll_views import Wanted
 from ballot.schemes.blind.projections import attesting, boards, publishing
 from ballot.schemes.blind.projections.tallying import _CHUNKS, _SEEDS, BlindTallying
 from ballot.voting.election.addresses import NOBODY, ListedAddress, Tags

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ballot.projections import mail_views
-from ballot.projections.rows import select
+from ballot.projections.db.rows import select
+from ballot.projections.mail import mail_views
 from tests.support.views import connect, project
 from tests.world.life import Life
 

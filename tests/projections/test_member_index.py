@@ -6,7 +6,7 @@ from psycopg import AsyncConnection
 from ballot.http.actions.new_voters import new_voter
 from ballot.lists.members import RollMember
 from ballot.projections.engine.machine import BY_KEY
-from ballot.projections.member_index import _NAMESAKES, MemberIndex
+from ballot.projections.roll.member_index import _NAMESAKES, MemberIndex
 from ballot.voting import commands as c
 from tests.byzantine.test_applying import apply
 from tests.support.plans import rows_touched

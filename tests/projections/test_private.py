@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from typing import Any, cast
 
 from ballot.ledger.format.entry import Entry
-from ballot.projections.private import ROLLS_AT_ONCE, PrivateReader
-from ballot.projections.rows import Connection
+from ballot.projections.db.private import ROLLS_AT_ONCE, PrivateReader
+from ballot.projections.db.rows import Connection
 from ballot.voting.election.book import happens
 from ballot.voting.events import ListedAddress, PrivateAddresses, VotersAdded
 from tests.support.stores import VAULT

@@ -14,10 +14,11 @@ from ballot.ledger.decision import NewEvent
 from ballot.ledger.format.entry import EntryError, encode_map
 from ballot.ledger.format.frame import u64
 from ballot.ledger.store.vault import Vault, VaultError
-from ballot.projections import franchises, queries, rolls, trustees
-from ballot.projections.electors import Elector, electors
+from ballot.projections.db.private import PrivateReader, address_in
+from ballot.projections.elections import queries, trustees
 from ballot.projections.jobs import mail_due
-from ballot.projections.private import PrivateReader, address_in
+from ballot.projections.roll import franchises, rolls
+from ballot.projections.roll.electors import Elector, electors
 from ballot.schemes.blind.projections import boards
 from ballot.schemes.blind.projections.boards import Place
 from ballot.schemes.blind.projections.tallying import released_keys

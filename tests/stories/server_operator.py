@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from psycopg import AsyncConnection
 
 from ballot.ledger.format.entry import Entry, decode_map
-from ballot.projections.private import PrivateReader
+from ballot.projections.db.private import PrivateReader
 from ballot.schemes.mixnet.voting.definition import MixnetElection
 from ballot.schemes.mixnet.voting.embedding import extract, unpack_choice
 from ballot.schemes.mixnet.voting.group import multiply, subtract, word

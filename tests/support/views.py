@@ -8,8 +8,8 @@ from psycopg import AsyncConnection
 from ballot.ledger.format.entry import Entry
 from ballot.ledger.store.lane import Lane, Statement
 from ballot.ledger.store.table import LogTable
+from ballot.projections.db.rows import quoted
 from ballot.projections.engine.projector import statements
-from ballot.projections.rows import quoted
 from ballot.voting.fold import fold
 from ballot.voting.state import Key
 from ballot.voting.tables import TABLES

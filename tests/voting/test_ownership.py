@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from ballot.ledger.decision import NewEvent
 from ballot.ledger.format.entry import Entry, encode_map
-from ballot.projections.erasing import Erasures
+from ballot.projections.erasure.erasing import Erasures
 from ballot.voting import commands as c
 from ballot.voting import events as e
 from ballot.voting.election.addresses import Tags

@@ -13,8 +13,8 @@ from ...http.services import Services
 from ...http.signin.permissions import shown_election
 from ...ledger.format.base64url import b64, unb64
 from ...ledger.format.entry import decode_map
-from ...projections import queries
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
 from .projections import boards
 from .projections.boards import Place, bucket_bits
 from .voting.board import BallotsPublished

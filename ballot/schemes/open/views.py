@@ -14,8 +14,9 @@ from ...http.services import Services
 from ...http.signin.permissions import known_election, seen_election
 from ...http.views.members import MemberView, member_views
 from ...ledger.turns import in_turns
-from ...projections import paper, queries
-from ...projections.rows import Connection
+from ...projections.db.rows import Connection
+from ...projections.elections import queries
+from ...projections.roll import paper
 from ...voting.definitions.definition import Definition, decode_definition
 from ...voting.franchise import Franchise
 from ...voting.life_cycle import FINISHED, TALLIED

@@ -1,6 +1,6 @@
 """Erasing private parts: those of an election's casts once the board stands, and those about a person on request.
 
-`projections/erasing.py` deletes them, and keeps a part that was named wrongly.
+`projections/erasure/erasing.py` deletes them, and keeps a part that was named wrongly.
 """
 
 import msgspec
@@ -75,7 +75,7 @@ def person_erased(event: PrivateErased, entry: Entry) -> PrivateErased.Private |
 
 
 def attachments_erased(command: bytes, parts: list[int]) -> list[Happening]:
-    """The entries in `parts` lose their content. Each node keeps a file that is needed (`projections/erasing.py`)."""
+    """Erases the entries in `parts`. Each node keeps a file that is still needed (`projections/erasure/erasing.py`)."""
     private = PrivateErased.Private([], [], [(index, "AttachmentStored") for index in parts])
     return happens(PrivateErased(command=command, reason="attachment", kind="", first=0, last=0), private)
 

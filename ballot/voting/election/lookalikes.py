@@ -14,8 +14,8 @@ class Matches(NamedTuple):
     `corrected`; and the `spellings` that corrections gave the voter itself. Those who are `alike` are probably the same
     person. Those `sharing` a number, an address or a name are looked for only once voting has begun.
 
-    No row is found by a name, so the leader looks these up (`projections/member_index.py`) and writes them into the
-    command at the moment of its decision, in place of whatever the command had.
+    No row is found by a name, so the leader looks these up (`projections/roll/member_index.py`) and writes them into
+    the command at the moment of its decision, in place of whatever the command had.
     """
 
     same: frozenset[bytes] = frozenset()

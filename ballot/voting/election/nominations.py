@@ -420,7 +420,7 @@ def _news(
 
 
 def _texts_erased(command: bytes, parts: tuple[int, ...], kind: str = TEXT_KIND) -> list[Happening]:
-    """Each node keeps whatever is still in use (`projections/erasing.py`)."""
+    """Each node keeps whatever is still in use (`projections/erasure/erasing.py`)."""
     private = PrivateErased.Private([], [], [(index, kind) for index in parts])
     event = PrivateErased(command=command, reason="nomination", kind="", first=0, last=0)
     return happens(event, private) if parts else []

@@ -1,7 +1,7 @@
 """Takes people out of a private text, and keeps the rest of it.
 
 An entry never changes. So a redacted copy goes into a new entry, the original is erased, and readers get the copy in
-its place (`projections/private.py`). In public these two entries look like those of any erasure: they name no
+its place (`projections/db/private.py`). In public these two entries look like those of any erasure: they name no
 election, and the programs of earlier versions know their kinds.
 """
 

@@ -1,6 +1,6 @@
 """An election can keep its records until a date, as the law asks of unions. A request for erasure waits until then.
 
-Only nodes know whose records these are, so they hold the erasure back: see `projections/retention.py`.
+Only nodes know whose records these are, so they hold the erasure back: see `projections/erasure/retention.py`.
 """
 
 from ...ledger.decision import Known

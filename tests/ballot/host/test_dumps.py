@@ -12,8 +12,8 @@ import pytest
 from ballot.host.dumps import LEFT_OUT, dump_command, load_dump
 from ballot.ledger.store import rewrite
 from ballot.ledger.store.maintenance import REBUILD_SCHEMA
+from ballot.projections.db.rows import column
 from ballot.projections.engine.rebuild import Rebuild, is_under_way
-from ballot.projections.rows import column
 from tests.support.postgres import running_postgres
 from tests.support.stores import VAULT
 from tests.support.views import connect

@@ -26,8 +26,8 @@ from ballot.ledger.store.notes import Notes
 from ballot.ledger.store.statefile import Amnesia
 from ballot.ledger.store.table import LogTable, open_held
 from ballot.local.embedded import EmbeddedPostgres
+from ballot.projections.db.rows import quoted
 from ballot.projections.engine.machine import ElectionMachine
-from ballot.projections.rows import quoted
 from ballot.voting.tables import TABLES
 from tests.support.guards import fails_without, instead, never, without
 from tests.support.peers import FakeLine

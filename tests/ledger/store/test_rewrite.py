@@ -13,7 +13,7 @@ from ballot.ledger.store.maintenance import MAINTENANCE_LOCK
 from ballot.ledger.store.purge import PurgeError, Purger, purge
 from ballot.ledger.store.rewrite import rewrite
 from ballot.local import embedded
-from ballot.projections.rows import column, select
+from ballot.projections.db.rows import column, select
 from ballot.voting.state import Scope
 from ballot.voting.tables import TABLES
 from tests.support.postgres import files_with, postgres_tool, running_postgres

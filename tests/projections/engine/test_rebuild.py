@@ -8,12 +8,12 @@ import pytest
 from ballot.ledger.format.entry import EntryError
 from ballot.ledger.format.newer import VERSION
 from ballot.ledger.store.applier import Applier
+from ballot.projections.db.rows import column, select
 from ballot.projections.engine import rebuild as rebuilding
 from ballot.projections.engine.consistency import THOROUGH
 from ballot.projections.engine.machine import ElectionMachine
 from ballot.projections.engine.rebuild import FOLDED, SUMS, Rebuild, is_under_way, rebuild
 from ballot.projections.engine.upkeep import TableWatch, prepare_tables
-from ballot.projections.rows import column, select
 from ballot.voting import events as e
 from ballot.voting.election.book import happens
 from tests.support.stores import VAULT

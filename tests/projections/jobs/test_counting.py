@@ -19,9 +19,9 @@ from prometheus_client import Counter
 from ballot.ledger.format import rsa
 from ballot.ledger.format.frame import frame, u32
 from ballot.ledger.node import Node
+from ballot.projections.db.rows import Connection
 from ballot.projections.jobs import counting
 from ballot.projections.jobs.tallying import ToCount
-from ballot.projections.rows import Connection
 from ballot.schemes.blind.projections import tallying
 from ballot.schemes.blind.projections.counting import BoardCounter, OpenedPart, Part, Primes
 from ballot.schemes.blind.projections.tallying import BlindTallying

@@ -19,10 +19,10 @@ from ballot.ledger.errors import Unavailable
 from ballot.ledger.format import rsa
 from ballot.ledger.format.entry import encode_map
 from ballot.ledger.node import Node
+from ballot.projections.db.rows import Connection
 from ballot.projections.jobs import duty
 from ballot.projections.jobs.duty import DueWork, Duty
 from ballot.projections.jobs.tallying import ToCount
-from ballot.projections.rows import Connection
 from ballot.schemes.blind.projections import publishing, trustee_keys
 from ballot.schemes.blind.projections.tallying import BlindTallying
 from ballot.schemes.blind.voting.trustee import product

@@ -22,11 +22,12 @@ from ballot.mail.message import MailMessage
 from ballot.mail.outbox import Outbox
 from ballot.mail.provider import Provider
 from ballot.mail.transport import Delivery, MailDown, MailSession
-from ballot.projections import mail_views, roll_views
+from ballot.projections.db.rows import column
 from ballot.projections.jobs import mail_due, mailing
 from ballot.projections.jobs.mail_writing import MailSender, Writer
 from ballot.projections.jobs.mailing import Mailing
-from ballot.projections.rows import column
+from ballot.projections.mail import mail_views
+from ballot.projections.roll import roll_views
 from ballot.voting import commands as c
 from ballot.voting.election.book import happens
 from ballot.voting.events import MailClaimed

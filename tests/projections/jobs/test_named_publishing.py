@@ -2,7 +2,7 @@
 
 import pytest
 
-from ballot.projections.rows import column, select
+from ballot.projections.db.rows import column, select
 from ballot.schemes.open.projections import jobs
 from tests.support.views import connect, project
 from tests.world.named import NamedLife

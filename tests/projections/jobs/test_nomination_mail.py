@@ -5,7 +5,7 @@ from contextlib import asynccontextmanager
 import pytest
 
 from ballot.mail.transport import Delivery
-from ballot.projections import nominations
+from ballot.projections.elections import nominations
 from ballot.projections.jobs import mail_due, mailing
 from ballot.voting import commands as c
 from tests.projections.jobs.test_mailing import LIFE, Duty

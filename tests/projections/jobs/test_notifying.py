@@ -4,8 +4,8 @@ from dataclasses import MISSING, fields
 
 import pytest
 
+from ballot.projections.elections.queries import ElectionRow
 from ballot.projections.jobs import notifying
-from ballot.projections.queries import ElectionRow
 
 CLOSED_AT, ALLOWED_AT = 10, 20
 

@@ -12,9 +12,9 @@ from ....http.plumbing.problems import Refused
 from ....http.plumbing.room import room_of
 from ....http.services import Services
 from ....ledger.format.base64url import b64, unb64
-from ....projections import queries
-from ....projections.electors import Elector
-from ....projections.personal_links import link_user
+from ....projections.elections import queries
+from ....projections.roll.electors import Elector
+from ....projections.roll.personal_links import link_user
 from ....voting.definitions.draft import decode_draft
 
 MOST_BYTES = 16 * 1024

@@ -8,8 +8,8 @@ from typing import NamedTuple
 from ....http.actions.scheme import AddKeys
 from ....http.plumbing.problems import Refused
 from ....http.services import Services
-from ....projections.trustees import TrusteeRow
-from ....projections.trustees import of as trustees_of
+from ....projections.elections.trustees import TrusteeRow
+from ....projections.elections.trustees import of as trustees_of
 from ....voting.definitions.definition import CommonDefinition, Definition
 from ....voting.definitions.draft import ElectionDraft
 from ....voting.definitions.looks import check_looks

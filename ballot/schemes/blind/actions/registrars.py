@@ -7,8 +7,8 @@ import msgspec
 from ....http.services import Services
 from ....http.signin.permissions import own_election
 from ....http.views.secrecy import SecrecyWarning, planned_moves, warning_views
-from ....projections import franchises
-from ....projections.anonymity import sets_of
+from ....projections.results.anonymity import sets_of
+from ....projections.roll import franchises
 from ....voting.anonymity import exposure
 from ....voting.election.preparing import unknown_groups
 from ....voting.election.roll_call import drops_weights

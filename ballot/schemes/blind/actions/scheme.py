@@ -3,9 +3,9 @@
 from ....http.actions.scheme import AwaitedTrustees, SchemeActions
 from ....http.plumbing.problems import Refused
 from ....http.services import Services
-from ....projections.queries import ElectionRow
-from ....projections.trustees import TrusteeRow
-from ....projections.trustees import of as trustees_of
+from ....projections.elections.queries import ElectionRow
+from ....projections.elections.trustees import TrusteeRow
+from ....projections.elections.trustees import of as trustees_of
 from ....voting.definitions.draft import ElectionDraft
 from ....voting.definitions.looks import check_looks
 from ....voting.life_cycle import PUBLISHED

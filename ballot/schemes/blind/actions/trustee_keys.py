@@ -15,8 +15,8 @@ from ....ledger.format import rsa
 from ....ledger.format.checkpoint import read_note
 from ....ledger.format.entry import decode_map
 from ....ledger.format.proof import ProofError, verify_consistency
-from ....projections import queries
-from ....projections import trustees as rows
+from ....projections.elections import queries
+from ....projections.elections import trustees as rows
 from ....voting.cryptography.keycheck import WeakKey, check_long_lived_key
 from ....voting.definitions.draft import decode_draft
 from ....voting.known_keys import key_hash

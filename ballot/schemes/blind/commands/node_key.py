@@ -9,7 +9,7 @@ from ....ledger.format import rsa
 from ....ledger.format.checkpoint import read_note
 from ....node.config import Settings
 from ....node.operator import OperatorError, record
-from ....projections.private import PrivateReader
+from ....projections.db.private import PrivateReader
 from ....voting.known_keys import key_hash
 from ..projections.node_keys import make_release, open_offered
 from ..voting.trustee_keys import TrusteeKeyOffered

@@ -8,8 +8,8 @@ from ....ledger.format import rsa
 from ....ledger.format.entry import ZERO_HASH, seal
 from ....ledger.raft.core import LEADER
 from ....ledger.raft.quorum import majority
+from ....projections.db.rows import Connection, column, select
 from ....projections.jobs.duty import DueElection, Duty
-from ....projections.rows import Connection, column, select
 from ....voting.attestation import board_message
 from ..voting.board import AttestBoard, RejectBoard
 

@@ -2,8 +2,8 @@
 
 from typing import NamedTuple
 
-from ....projections.queries import ElectionRow
-from ....projections.rows import Connection, column, fetch, first, select
+from ....projections.db.rows import Connection, column, fetch, first, select
+from ....projections.elections.queries import ElectionRow
 from ..voting.opener import SEEDS_A_CHUNK
 
 LEAST_BUCKET = 256

@@ -14,8 +14,8 @@ from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 from ....ledger.format import rsa
 from ....ledger.format.checkpoint import Checkpoint
 from ....ledger.store.vault import KEY_BYTES, Vault, VaultError
-from ....projections.queries import voting_nodes
-from ....projections.rows import Connection, select
+from ....projections.db.rows import Connection, select
+from ....projections.elections.queries import voting_nodes
 from ....voting.known_keys import key_hash
 from ..voting.release import ReleaseTrusteeKey
 from ..voting.trustee import PRIME_BYTES, factors, offer_message, release_message

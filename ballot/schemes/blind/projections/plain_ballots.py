@@ -6,8 +6,8 @@ from itertools import chain, repeat
 
 from ....ledger.format import rsa
 from ....ledger.format.entry import decode_map
-from ....projections.queries import ElectionRow
-from ....projections.rows import Connection, column
+from ....projections.db.rows import Connection, column
+from ....projections.elections.queries import ElectionRow
 from ....voting.definitions.definition import decode_definition
 from ....voting.tally import OpenedBallot
 from ..voting.opener import SEEDS_A_CHUNK, BadSeed, Opener

@@ -13,8 +13,8 @@ from psycopg.rows import scalar_row
 from ....ledger.node import Node
 from ....ledger.raft.quorum import majority
 from ....ledger.store.table import LogTable
+from ....projections.db.rows import Connection, column
 from ....projections.jobs.duty import DueElection, Duty
-from ....projections.rows import Connection, column
 from ....voting import commands as c
 from ....voting.election.book import definition_of
 from ....voting.life_cycle import OPEN, PUBLISHED

@@ -8,7 +8,7 @@ from typing import LiteralString, NamedTuple
 
 from ....ledger.format import rsa
 from ....ledger.store.vault import Vault
-from ....projections.rows import Connection, column, select
+from ....projections.db.rows import Connection, column, select
 from ....voting.known_keys import key_hash
 
 BITS = 3072

@@ -6,9 +6,9 @@ from msgspec import UNSET
 
 from ....ledger.machine import Erased
 from ....ledger.node import Node
-from ....projections import trustees
+from ....projections.db.rows import Connection, column
+from ....projections.elections import trustees
 from ....projections.jobs.duty import DueElection, Duty
-from ....projections.rows import Connection, column
 from ....projections.scheme import NodeScheme, SignatureCheck
 from ....voting.definitions.definition import decode_definition
 from ....voting.events import PrivateErased

@@ -8,8 +8,8 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any, LiteralString
 
 from ....ledger.node import Node
+from ....projections.db.rows import Connection
 from ....projections.jobs.duty import DueWork, Duty
-from ....projections.rows import Connection
 from ....voting.franchise import MAX_WEIGHT_CLASSES
 from . import registrar_keys
 

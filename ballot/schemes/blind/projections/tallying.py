@@ -6,8 +6,8 @@ from contextlib import aclosing
 
 from ....ledger.format.entry import Entry
 from ....ledger.node import Node
+from ....projections.db.rows import Connection, column, select
 from ....projections.jobs.tallying import Tallying, ToCount
-from ....projections.rows import Connection, column, select
 from ....voting.definitions.definition import decode_definition
 from ....voting.fold import fold
 from ....voting.life_cycle import PUBLISHED

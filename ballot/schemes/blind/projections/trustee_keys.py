@@ -15,9 +15,9 @@ from ....ledger.errors import Unavailable
 from ....ledger.format import rsa
 from ....ledger.format.checkpoint import Checkpoint, read_note
 from ....ledger.node import Node
-from ....projections.count_gate import COUNT_MAY_START
+from ....projections.db.rows import Connection, select
+from ....projections.elections.count_gate import COUNT_MAY_START
 from ....projections.jobs.duty import SUBMIT_TIMEOUT_S, DueElection, DueWork, Duty, ask
-from ....projections.rows import Connection, select
 from ....voting.events import ElectionOpened, read_private
 from ....voting.known_keys import key_hash
 from ..voting.erasing import EraseNodeKeys

@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from ....projections.rows import Connection, select
-from ....projections.trustees import TrusteeRow
+from ....projections.db.rows import Connection, select
+from ....projections.elections.trustees import TrusteeRow
 from ..voting.trustee import key_problem
 
 AWAITED_SINCE = "null"

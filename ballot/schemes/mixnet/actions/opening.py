@@ -8,7 +8,7 @@ from ....http.actions.scheme import AddKeys
 from ....http.plumbing.problems import Refused
 from ....http.services import Services
 from ....http.signin.permissions import known_election
-from ....projections.trustees import of as trustees_of
+from ....projections.elections.trustees import of as trustees_of
 from ....voting.definitions.definition import CommonDefinition, Definition
 from ....voting.definitions.draft import ElectionDraft
 from ....voting.definitions.looks import check_looks

@@ -2,10 +2,10 @@
 
 from ....http.actions.scheme import AwaitedTrustees, SchemeActions
 from ....http.services import Services
-from ....projections import queries
-from ....projections.queries import ElectionRow
-from ....projections.rows import Connection
-from ....projections.trustees import TrusteeRow
+from ....projections.db.rows import Connection
+from ....projections.elections import queries
+from ....projections.elections.queries import ElectionRow
+from ....projections.elections.trustees import TrusteeRow
 from ....voting.definitions.draft import ElectionDraft
 from ..projections.calls import LETTERS
 from ..projections.progress import progress_of, scope_for

@@ -8,8 +8,8 @@ from ....http.plumbing.problems import Refused
 from ....http.services import Services
 from ....http.signin.permissions import seen_election
 from ....ledger.client import Answer
-from ....projections.trustees import TrusteeRow
-from ....projections.trustees import of as trustees_of
+from ....projections.elections.trustees import TrusteeRow
+from ....projections.elections.trustees import of as trustees_of
 from ....voting import tables as t
 from ....voting.cryptography.ed25519 import KEY_BYTES, SIGNATURE_BYTES
 from ....voting.election.trustees import invitation_of

@@ -4,10 +4,10 @@ from collections.abc import AsyncIterator, Collection, Mapping
 from typing import NamedTuple
 
 from ....mail.letter import Kind
+from ....projections.db.rows import Connection, column, fetch
+from ....projections.elections.queries import election as read_election
 from ....projections.jobs.mail_due import RELEASE, REMIND_TRUSTEES_US, MailRound
-from ....projections.key_uses import uses_of
-from ....projections.queries import election as read_election
-from ....projections.rows import Connection, column, fetch
+from ....projections.results.key_uses import uses_of
 from ....voting.key_need import still_needed
 from .progress import attempt_of
 from .state import turns_of

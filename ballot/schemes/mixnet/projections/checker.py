@@ -5,9 +5,9 @@ import logging
 from collections.abc import Sequence
 from weakref import WeakValueDictionary
 
+from ....projections.db.rows import Connection, select
 from ....projections.jobs.counting import CountPool
 from ....projections.jobs.duty import DueElection
-from ....projections.rows import Connection, select
 from ..voting import tables as own
 from ..voting.group import generator
 from .work import CountSoFar, find_fault

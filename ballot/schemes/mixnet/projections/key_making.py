@@ -5,8 +5,8 @@ from typing import Any, LiteralString
 
 from ....ledger.node import Node
 from ....ledger.raft.core import LEADER
+from ....projections.db.rows import Connection, column
 from ....projections.jobs.duty import DueWork, Duty
-from ....projections.rows import Connection, column
 from ....voting.trustee import asked_threshold, threshold
 from ..voting.ceremony import ENROLMENT_BYTES, is_threshold
 from ..voting.key_making import StartCeremony

@@ -9,9 +9,9 @@ from typing import Any, LiteralString
 from ....ledger.format import rsa
 from ....ledger.format.entry import Entry
 from ....ledger.node import Node
+from ....projections.db.rows import Connection
 from ....projections.jobs.duty import DueElection, Duty
 from ....projections.jobs.tallying import Tallying, ToCount
-from ....projections.rows import Connection
 from ....voting import tables as t
 from ....voting.election.book import election_of
 from ....voting.election.count_gate import count_waits_for

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from ....projections.lease import in_thread
-from ....projections.queries import ElectionRow
-from ....projections.rows import Connection, column
+from ....projections.db.lease import in_thread
+from ....projections.db.rows import Connection, column
+from ....projections.elections.queries import ElectionRow
 from ....voting.tally import OpenedBallot
 from ..voting.definition import mixnet_election
 from ..voting.record import plain_ballots

@@ -3,9 +3,9 @@
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
-from ....projections import queries
-from ....projections.queries import ElectionRow
-from ....projections.rows import Connection, select
+from ....projections.db.rows import Connection, select
+from ....projections.elections import queries
+from ....projections.elections.queries import ElectionRow
 from ....voting.definitions.draft import ElectionDraft
 from ....voting.life_cycle import CANCELLED, CLOSED, PUBLISHED, RUNNING, TALLIED
 from ..voting.ceremony import ENROLMENT_BYTES

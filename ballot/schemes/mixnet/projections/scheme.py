@@ -4,9 +4,9 @@ from typing import Any
 
 from ....ledger.machine import Erased
 from ....ledger.node import Node
+from ....projections.db.rows import Connection, column, select
+from ....projections.elections.queries import ElectionRow
 from ....projections.jobs.duty import DueElection, Duty
-from ....projections.queries import ElectionRow
-from ....projections.rows import Connection, column, select
 from ....projections.scheme import CallsToTrustees, NodeScheme
 from ....voting.definitions.draft import ElectionDraft
 from ....voting.events import ElectionOpened, PrivateErased

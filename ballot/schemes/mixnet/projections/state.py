@@ -6,8 +6,8 @@ from typing import cast
 from psycopg import AsyncRawCursor
 from psycopg.rows import tuple_row
 
+from ....projections.db.rows import Connection, quoted, select
 from ....projections.engine.row_cache import RowCache, query
-from ....projections.rows import Connection, quoted, select
 from ....voting import tables as t
 from ....voting.election.book import election_of
 from ....voting.state import Place, View

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ....projections.rows import Connection, select
-from ....projections.trustees import TrusteeRow
+from ....projections.db.rows import Connection, select
+from ....projections.elections.trustees import TrusteeRow
 
 AWAITED_SINCE = """coalesce(
     (select started_us from mix_counts as counts where counts.election = elections.election),

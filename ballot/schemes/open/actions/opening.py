@@ -3,7 +3,7 @@
 from ....http.actions.scheme import AddKeys
 from ....http.plumbing.problems import Refused
 from ....http.services import Services
-from ....projections.trustees import of as trustees_of
+from ....projections.elections.trustees import of as trustees_of
 from ....voting.definitions.definition import CommonDefinition, Definition
 from ....voting.definitions.draft import ElectionDraft
 from ....voting.franchise import Franchise

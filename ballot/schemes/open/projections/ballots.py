@@ -3,7 +3,7 @@
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 
-from ....projections.rows import Connection, fetch
+from ....projections.db.rows import Connection, fetch
 from ....voting.franchise import Franchise
 from ....voting.weight import joined
 

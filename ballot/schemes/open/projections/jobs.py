@@ -5,11 +5,11 @@ from contextlib import aclosing
 from typing import Any, LiteralString
 
 from ....ledger.format.entry import Entry
-from ....projections.count_gate import COUNT_MAY_START
+from ....projections.db.rows import Connection, column, select
+from ....projections.elections.count_gate import COUNT_MAY_START
 from ....projections.jobs.counting import count_part
 from ....projections.jobs.duty import DueElection, Duty
 from ....projections.jobs.tallying import Tallying, ToCount
-from ....projections.rows import Connection, column, select
 from ....voting.definitions.definition import decode_definition
 from ..voting.ballot import plain_ballot
 from ..voting.publishing import MAX_PUBLISHED, EraseNamedBallots, PublishNamedBallots

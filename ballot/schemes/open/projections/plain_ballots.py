@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
-from ....projections.queries import ElectionRow
-from ....projections.rows import Connection
+from ....projections.db.rows import Connection
+from ....projections.elections.queries import ElectionRow
 from ....voting.definitions.definition import decode_definition
 from ....voting.tally import OpenedBallot
 from ..voting.ballot import plain_ballot

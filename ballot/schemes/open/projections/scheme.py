@@ -4,10 +4,10 @@ from typing import Any
 
 from ....ledger.machine import Erased
 from ....ledger.node import Node
+from ....projections.db.private import named_in
+from ....projections.db.rows import Connection, select
 from ....projections.jobs.counting import CountPool
 from ....projections.jobs.duty import Duty
-from ....projections.private import named_in
-from ....projections.rows import Connection, select
 from ....projections.scheme import NodeScheme
 from ....voting.events import PrivateErased
 from ..voting.casting import NamedBallotCast

@@ -1,0 +1,1 @@
+"""Queries about the organisation: its users, their API keys, and its branding."""

@@ -1,0 +1,97 @@
+"""What a person may do: their roles, and whether an election knows them."""
+
+from dataclasses import dataclass
+
+from ..db.rows import BytesArray, Connection, column, first
+from ..elections.committee import ROLES, SEATED, roles_of
+from ..elections.queries import CONCLUDED
+
+
+@dataclass(frozen=True, slots=True)
+class Person:
+    """`roles` are held now. `has_drafts`: the person organises or observes an election that has not opened."""
+
+    erased: bool
+    roles: list[str]
+    has_drafts: bool
+
+
+# A user whom this node does not know yet is not erased: the node may be a moment behind.
+_PERSON = f"""
+select exists (select from users where user_id = %(user)b)
+           and not exists (select from accounts where user_id = %(user)b) as erased,
+       {ROLES} as roles,
+       exists (select from roles where user_id = %(user)b and role = 'organiser')
+           and exists (select from elections where organiser = %(user)b and eid is null)
+       or exists (select from elections where {SEATED} and eid is null) as has_drafts"""
+
+_USER = "(select user_id from accounts where tag = %(tag)b)"
+_HAS_ROLE = f"cardinality({roles_of(_USER)}) > 0"
+
+NOT_DELETED = f"""(elections.status <> 'cancelled' or elections.eid is not null or {CONCLUDED}
+                  or exists (select from meetings where election = elections.election and began_us > 0))"""
+"""A condition: the roll and the trustees of this election are members. A meeting's list is cancelled when it ends."""
+
+# No joins: without statistics PostgreSQL would read every roll. This looks into each one by its key.
+_IS_MEMBER = f"""
+select {_HAS_ROLE}
+    or exists (
+        select from elections
+        where {NOT_DELETED} and (
+            (select max((select weight from roll where election = listed.election and voter = listed.voter))
+             from roll_tags as listed where election = elections.election and mailbox = %(tag)b
+               and not address_is_outdated(election, voter, tag)) is not null
+            or (select invited_at from invited_trustees where election = elections.election and user_id =
+                  (select user_id from trustee_tags where election = elections.election and tag = %(tag)b)) is not null)
+    )"""
+
+_MAILBOXES_ROLLS = f"""from roll_tags as listed where mailbox = asked.tag
+    and (select weight from roll where election = listed.election and voter = listed.voter) is not null
+    and not address_is_outdated(election, voter, tag)
+    and (select {NOT_DELETED} from elections where election = listed.election)"""
+_MEMBERS_ONLY_BY = f"""
+select tag from unnest(%(tags)b::bytea[]) as asked (tag)
+left join lateral (select user_id as account from accounts where tag = asked.tag offset 0) as known on true
+where (select true {_MAILBOXES_ROLLS} and election <> all(%(elections)b::bytea[]) limit 1) is null
+  and (select true {_MAILBOXES_ROLLS} limit 1)
+  and (account is null or cardinality({roles_of("account")}) = 0)
+  and tag not in (select tag from trustee_tags join invited_trustees using (election, user_id)
+                  join elections using (election) where invited_at is not null and {NOT_DELETED})"""
+
+_HAS_OFFICE = f"""
+select {_HAS_ROLE}
+    or exists (select from trustee_tags join invited_trustees using (election, user_id)
+               where tag = %(tag)b and invited_at is not null)"""
+
+
+async def person(connection: Connection, user: bytes) -> Person:
+    found = await first(connection, Person, _PERSON, {"user": user})
+    assert found is not None
+    return found
+
+
+async def is_member(connection: Connection, tag: bytes) -> bool:
+    """Whether the address with this tag has a role, is on a roll, or is a trustee. Deleted drafts do not count."""
+    return bool((await column(connection, _IS_MEMBER, {"tag": tag}))[0])
+
+
+async def members_only_by(connection: Connection, tags: list[bytes], elections: list[bytes]) -> list[bytes]:
+    """Those of the addresses that are members by the rolls of these elections, and by nothing else."""
+    return await column(connection, _MEMBERS_ONLY_BY, {"tags": BytesArray(tags), "elections": BytesArray(elections)})
+
+
+async def have_members(connection: Connection, elections: list[bytes]) -> bool:
+    """Whether any of these elections is more than a deleted draft."""
+    query = f"select 1 from elections where election = any(%b::bytea[]) and {NOT_DELETED} limit 1"
+    return bool(await column(connection, query, (elections,)))
+
+
+async def has_office(connection: Connection, tag: bytes) -> bool:
+    """Whether the address with this tag has a role, or is invited as a trustee."""
+    return bool((await column(connection, _HAS_OFFICE, {"tag": tag}))[0])
+
+
+async def role_holders(connection: Connection) -> list[bytes]:
+    """Every user who has a role now."""
+    query = "select distinct user_id from roles join accounts using (user_id) where withdrawn_at is null"
+    return await column(connection, query)

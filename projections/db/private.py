@@ -1,0 +1,126 @@
+"""Reads private parts of entries from this node's database."""
+
+from collections.abc import AsyncIterator, Iterable, Sequence, Set
+
+import msgspec
+
+from ...ledger.format.entry import SALT_BYTES, Entry, EntryError, decode_map, parse
+from ...ledger.format.frame import u64
+from ...ledger.store.vault import Vault
+from ...ledger.turns import take_turn
+from ...voting.election.redaction import COPIED, CopiedPart
+from ...voting.events import ListedAddress, P, PrivateAddress, PrivateAddresses, read_private
+from .rows import Connection, select
+
+_AT_ONCE = 500
+ROLLS_AT_ONCE = 5
+"""Each entry may have the addresses of some hundred voters, and reading it takes most of a millisecond."""
+_SEALED = """
+select index, header, public, sealed from ledger_entry join ledger_private using (index) where index = any(%s)"""
+# A copy counts once everything older is erased, so the oldest one that is left is in force.
+_COPIES = """
+select distinct on (source) original.header, original.public, stored_at, copy.header, copy.public, sealed
+from redacted_copies
+cross join lateral (select * from ledger_private where index = stored_at offset 0) as kept
+cross join lateral (select * from ledger_entry where index = stored_at offset 0) as copy
+cross join lateral (select * from ledger_entry where index = source offset 0) as original
+where source = any(%s) and original.kind = any(%s) order by source, stored_at"""
+IS_READABLE = """coalesce(
+    (select true from ledger_private as kept where kept.index = ledger_entry.index),
+    (select true from redacted_copies where source = ledger_entry.index
+        and (select true from ledger_private as kept where kept.index = stored_at) limit 1), false)"""
+"""In SQL: the `ledger_entry` still has its private part, or a redacted copy of it."""
+_roll_decoder = msgspec.msgpack.Decoder(PrivateAddresses)
+
+
+class PrivateReader:
+    """Decrypts private parts, and compares them with the digest in the entry's header."""
+
+    def __init__(self, vault: Vault) -> None:
+        self._vault = vault
+
+    async def read(self, connection: Connection, index: int, shape: type[P]) -> P | None:
+        """The private part of entry `index`, if there is one. Raises EntryError, VaultError."""
+        entry = (await self.entries(connection, [index])).get(index)
+        return None if entry is None else read_private(entry, shape)
+
+    async def members(
+        self, connection: Connection, wanted: Set[tuple[int | None, bytes]]
+    ) -> dict[bytes, ListedAddress]:
+        """What is private about each (entry, voter), by voter, as far as the entries still have it."""
+        found: dict[bytes, ListedAddress] = {}
+        async for index, listed in self.rolls(connection, sorted({index for index, _ in wanted if index})):
+            found |= {one.voter: one for one in listed if (index, one.voter) in wanted}
+        return found
+
+    async def rolls(
+        self, connection: Connection, indexes: Sequence[int]
+    ) -> AsyncIterator[tuple[int, list[ListedAddress]]]:
+        """Each of these entries that still has its private part, with all whom it lists."""
+        for start in range(0, len(indexes), ROLLS_AT_ONCE):
+            for index, entry in (await self.entries(connection, indexes[start : start + ROLLS_AT_ONCE])).items():
+                await take_turn()
+                yield index, _listed_in(entry)
+
+    async def entries(self, connection: Connection, indexes: Iterable[int]) -> dict[int, Entry]:
+        """The entries that have a private part, or a redacted copy of it. Raises EntryError, VaultError."""
+        wanted = sorted(set(indexes))
+        found: dict[int, Entry] = {}
+        for start in range(0, len(wanted), _AT_ONCE):
+            for row in await select(connection, _SEALED, (wanted[start : start + _AT_ONCE],)):
+                found[row[0]] = self._open(*row)
+        if erased := [index for index in wanted if index and index not in found]:
+            found |= await self._redacted(connection, erased)
+        return found
+
+    async def _redacted(self, connection: Connection, indexes: list[int]) -> dict[int, Entry]:
+        found = {}
+        for header, public, *sealed in await select(connection, _COPIES, (indexes, list(COPIED))):
+            original = parse(header, public)
+            copy = self._open(*sealed)
+            if (part := read_private(copy, CopiedPart)) and part.source == original.index:
+                found[original.index] = msgspec.structs.replace(original, private=part.content, salt=copy.salt)
+        return found
+
+    def _open(self, index: int, header: bytes, public: bytes, sealed: bytes) -> Entry:
+        bare = parse(header, public)
+        if bare.index != index:
+            raise EntryError(f"entry {bare.index} is stored as entry {index}")
+        opened = self._vault.open(sealed, u64(index) + bare.private_digest)
+        return parse(header, public, opened[SALT_BYTES:], opened[:SALT_BYTES])
+
+
+def named_in(payload: bytes, field: str) -> bytes | None:
+    """The id in this field of a payload, if there is one. A dishonest leader may have recorded any bytes."""
+    try:
+        value = decode_map(payload).get(field)
+    except EntryError:
+        return None
+    return value if isinstance(value, bytes) else None
+
+
+def addresses_in(entry: Entry) -> list[ListedAddress]:
+    """All whom the entry put on a roll, or invited, if its private part still exists."""
+    if entry.kind == "TrusteeInvited":
+        invited = read_private(entry, PrivateAddress)
+        return [] if invited is None else [ListedAddress(entry.fields["user"], invited.tag, invited.address, b"")]
+    hidden = read_private(entry, PrivateAddresses)
+    return [] if hidden is None else hidden.addresses
+
+
+def _listed_in(entry: Entry) -> list[ListedAddress]:
+    """As `addresses_in`, in one step: the strict reader has had the entry before any table pointed to it."""
+    try:
+        return _roll_decoder.decode(entry.private or b"").addresses
+    except msgspec.DecodeError:
+        return addresses_in(entry)
+
+
+def address_in(entry: Entry | None, tag: bytes) -> str | None:
+    """The address with this tag in the private part of an entry."""
+    if entry is None:
+        return None
+    hidden = read_private(entry, PrivateAddress)
+    if hidden is not None:
+        return hidden.address if hidden.tag == tag else None
+    return next((listed.address for listed in addresses_in(entry) if listed.tag == tag), None)

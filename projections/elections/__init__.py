@@ -1,0 +1,1 @@
+"""Queries about elections: drafts, committees, nominations, trustees, corrections and further rounds."""

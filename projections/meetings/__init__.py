@@ -1,0 +1,1 @@
+"""Queries about meetings: agendas, attendance and changes to the membership."""

@@ -1,0 +1,1 @@
+"""Queries about results: tallies, decisions, decrypted ballots and how anonymous they are."""

@@ -1,0 +1,124 @@
+"""Loads the record of a result, for the API, a meeting's stream, mails and minutes alike."""
+
+import msgspec
+
+from ...ledger.format.base64url import b64, unb64
+from ...mail.notices import Occasion
+from ...mail.results import OtherOffice
+from ...reports.basis import judged
+from ...reports.decisions import carried_motion
+from ...reports.record import PollFacts, ResultRecord, RulingView, has_shares, ruling_view, rulings_on, vacant_seats_of
+from ...voting.counting.outcome import outcomes_of
+from ...voting.counting.result_types import CountDocument
+from ...voting.definitions.definition import decode_definition
+from ...voting.definitions.draft import ElectionDraft
+from ...voting.leading_rounds import Family
+from ...voting.life_cycle import CANCELLED, TALLIED
+from ...voting.presence import is_quorate
+from ...voting.rulings import in_force
+from ...voting.seating.decision_types import Decision, RoundLink
+from ...voting.seating.unopposed import decide_unopposed
+from ...voting.vote_links import amendments_before
+from ..db.rows import Connection, select
+from ..elections import corrections, history, queries
+from ..elections.queries import ElectionRow
+from ..meetings import meetings
+from .decisions import decided, rulings_of
+from .result_notes import bases_of, silent_voters, standing_notices
+
+
+async def load_result(connection: Connection, row: ElectionRow, draft: ElectionDraft) -> tuple[ResultRecord, Family]:
+    """The record, and the family of rounds from which its decisions were derived."""
+    tally: CountDocument | None = msgspec.json.decode(row.tally) if row.tally else None
+    family = await decided(connection, row.election) if tally else Family()
+    standings = family.questions(row.election)
+    decisions = [standing.decision for standing in standings]
+    rulings = await rulings_of(connection, row.election) if draft.unopposed and row.rulings else []
+    unopposed = decide_unopposed(
+        b64(row.election),
+        len(draft.questions),
+        draft.unopposed or (),
+        [ruling for _, ruling in in_force(rulings)],
+        draft.vacancies or (),
+    )
+    if row.eid and row.status is CANCELLED:
+        unopposed = []  # Its definition names them for good, but it elects nobody.
+    bases = await bases_of(connection, row, decisions)
+    corrected = (await corrections.of(connection, [row.election]))[row.election]
+    record = ResultRecord(
+        questions=draft.questions,
+        tally=tally,
+        outcome=judged(outcomes_of(draft.questions, tally), bases) if tally else None,
+        poll=await _poll(connection, row, draft, tally) if tally else PollFacts(),
+        at_opening=await history.other_verdicts(connection, row),
+        annulled=next((correction.text for correction in corrected if correction.kind == "annulled"), None),
+        decision=decisions or None,
+        rulings=await _rulings(connection, row, [*decisions, *(position.decision for position in unopposed)]),
+        notices=standing_notices(corrected),
+        in_meeting=bool(row.meeting),
+        unopposed=unopposed,
+        vacant_seats=[await _vacant_seats(connection, row, decision.rounds[0]) for decision in decisions],
+        basis=bases,
+        rounds=[standing.rounds for standing in standings],
+        amended=await _is_amended(connection, row, decisions),
+    )
+    return record, family
+
+
+async def _vacant_seats(connection: Connection, row: ElectionRow, first: RoundLink) -> int:
+    election = unb64(first.election)
+    first_round = row if election == row.election else await queries.election(connection, election)
+    return vacant_seats_of(first_round.draft, first_round.definition, first.question) if first_round else 0
+
+
+async def _is_amended(connection: Connection, row: ElectionRow, decisions: list[Decision]) -> bool:
+    if not (row.meeting and (motion := carried_motion(decisions))):
+        return False
+    query = "select election, coalesce(opened_at, 0) from elections where meeting = %b"
+    for amendment in amendments_before(dict(await select(connection, query, (row.meeting,))), unb64(motion)):
+        standings = (await decided(connection, amendment)).questions(amendment)
+        is_carried = carried_motion(standing.decision for standing in standings)
+        if is_carried and not await corrections.annulment(connection, amendment):
+            return True
+    return False
+
+
+async def _poll(connection: Connection, row: ElectionRow, draft: ElectionDraft, tally: CountDocument) -> PollFacts:
+    voted = row.cast_count + row.voted_offline
+    has_quorum = None
+    if row.meeting and (meeting := await meetings.meeting(connection, row.meeting)) and meeting.quorum:
+        _, roll = await meetings.headcount(connection, row.election)
+        has_quorum = is_quorate(decode_definition(row.definition or b""), roll, meeting.quorum, meeting.quorum_by)
+    return PollFacts(row.roll_size, voted, silent_voters(row), has_shares(tally), draft.is_named, has_quorum)
+
+
+async def with_result(connection: Connection, row: ElectionRow, occasion: Occasion) -> Occasion:
+    """The occasion of a mail, with the election's result once it is counted or annulled, or if it needed no vote."""
+    is_settled = row.status == TALLIED or not occasion.draft.questions
+    if not (is_settled or (row.meeting and await corrections.annulment(connection, row.election))):
+        return occasion
+    record, family = await load_result(connection, row, occasion.draft)
+    return occasion._replace(result=record, other_offices=await _other_offices(connection, family, row.election))
+
+
+async def _other_offices(connection: Connection, family: Family, election: bytes) -> list[OtherOffice]:
+    """The offices that this round has settled or changed without being about them."""
+    own, offices = family.questions(election), []
+    asked = {link for standing in own for link in standing.decision.rounds}
+    for link in dict.fromkeys(link for standing in own for link in standing.related if link not in asked):
+        other = family.questions(unb64(link.election))[link.question]
+        is_news = b64(election) in other.changed_since and link == other.decision.rounds[0]
+        if is_news and (row := await queries.election(connection, unb64(link.election))):
+            question = decode_definition(row.definition or b"").questions[link.question]
+            vacant = vacant_seats_of(row.draft, row.definition, link.question)
+            offices.append(OtherOffice(question, other.decision, vacant))
+    return offices
+
+
+async def _rulings(connection: Connection, row: ElectionRow, decisions: list[Decision]) -> list[RulingView]:
+    """Those about this election's questions, in the order in which they were made."""
+    rounds = {link.election for decision in decisions for link in decision.rounds}
+    if len(rounds) == 1 and not row.rulings:
+        return []
+    rows = [ruling for election in rounds for ruling in await rulings_of(connection, unb64(election))]
+    return rulings_on(decisions, (ruling_view(ruling, b64) for ruling in sorted(rows, key=lambda own: own.made_at)))
