@@ -19,6 +19,4 @@
 export const when = (during, level, finding) => ({ during, level, finding });
 
 /** @type {Status[]} */
-export const RUNNING = ["scheduled", "open"];
-/** @type {Status[]} */
 export const FINISHED = ["tallied", "cancelled"];

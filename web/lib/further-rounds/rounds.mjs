@@ -72,16 +72,6 @@ export function chained(rounds) {
   return [...chains.values()];
 }
 
-/**
- * For each round, the decisions of its questions.
- * @param {CountedRound[]} rounds In the order of their counts. @returns {Map<string, Decision[]>}
- */
-export function decideRounds(rounds) {
-  const chain = new Chain(rounds);
-  const decisions = chain.decide();
-  return new Map(rounds.map(({ election }) => [election, chain.places[election].map((place) => decisions[place])]));
-}
-
 /** The input of one decision. It numbers the contests of all its elections. */
 export class Chain {
   /** A meeting's later votes bring theirs as steps. @type {Contest[]} */
