@@ -48,10 +48,7 @@ class Society:
     async def vote(self, election, address, answers):
         store = MemoryStore()
         voter = Voter(await self.account(address), self.club.log(store), store)
-        trusted = await voter.fetch_election(election)
-        await voter.ask_credential(trusted)
-        voter.fill_in(trusted, answers)
-        await voter.accept(trusted, (await self.club.line.persist(lambda node: voter.cast(trusted, node), 0)).json())
+        await self.club.cast(voter, election, answers)
 
     async def hold(self, title, questions, weights, ballots=None, **fields):
         """Without `ballots`, the first member chooses the first option, the second the second, and so on."""

@@ -1,9 +1,9 @@
 """Keeps the folder of a real `ballot host`, for later versions to upgrade: `python -m tests.promises.stored_host FILE`.
 
 The host has counted one election. In a second, which is still open, Ada has voted. Since 0.4.0 it also has the
-elections of `stored_contests.py` and an export, and since 0.5.0 those of `stored_corrections.py`. PostgreSQL's own
-files would fit only one of its versions and one kind of processor, so a dump takes their place. Of the backups, only
-the newest is kept. Nothing in the file is a secret of anybody.
+elections of `stored_contests.py` and an export, since 0.5.0 those of `stored_corrections.py`, and since 0.6.0 those of
+`stored_session.py`. PostgreSQL's own files would fit only one of its versions and one kind of processor, so a dump
+takes their place. Of the backups, only the newest is kept. Nothing in the file is a secret of anybody.
 """
 
 import asyncio
@@ -19,6 +19,7 @@ from ballot.ledger.format.base64url import b64
 from ballot.local.embedded import EmbeddedPostgres
 from tests.promises.stored_contests import hold_contests
 from tests.promises.stored_corrections import hold_corrections
+from tests.promises.stored_session import hold_session_and_tidy
 from tests.support.club import sitting
 from tests.support.hosting import backup_key, outside_world
 
@@ -30,6 +31,7 @@ async def hold(outside, machine, kept):
         await club.vote("ada@example.org", still_open := await club.open("open"))
         (kept / "contests.json").write_text(json.dumps(await hold_contests(club)))
         (kept / "corrections.json").write_text(json.dumps(await hold_corrections(club)))
+        (kept / "session.json").write_text(json.dumps(await hold_session_and_tidy(club)))
         (kept / "export").write_bytes((await club.admin.ask("GET", "/api/ledger/export")).body)
     return {"counted": b64(counted), "open": b64(still_open)}
 

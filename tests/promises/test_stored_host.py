@@ -16,6 +16,7 @@ from ballot.host.servers import host_servers
 from ballot.ledger.format.base64url import unb64
 from tests.promises.upgraded_contests import CORRECTED, end_contests
 from tests.promises.upgraded_corrections import end_corrections
+from tests.promises.upgraded_session import end_session
 from tests.support.club import VOTERS, sitting
 from tests.support.hosting import needs_partners, outside_world, wait_until
 from tests.support.town import refusal
@@ -80,5 +81,7 @@ async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
             await end_contests(club, json.loads(contests.read_text()), corrected, tmp_path)
         if (corrections := outside.folder / "corrections.json").exists():
             await end_corrections(club, json.loads(corrections.read_text()))
+        if (session := outside.folder / "session.json").exists():
+            await end_session(club, json.loads(session.read_text()))
         assert not (await club.audit()).recoveries
     wait_until(lambda: not (folder.own_backups / old_backup.name).exists())  # It could link Ada's vote to her.

@@ -42,11 +42,14 @@ class Club:
 
     async def vote(self, address: str, election: bytes, node: int = 0) -> Voter:
         voter = await self.crowd.voter(address, node)
+        await self.cast(voter, election, [[0]], node)
+        return voter
+
+    async def cast(self, voter: Voter, election: bytes, answers: list[list[int]], node: int = 0) -> None:
         trusted = await voter.fetch_election(election)
         await voter.ask_credential(trusted)
-        voter.fill_in(trusted, [[0]])
+        voter.fill_in(trusted, answers)
         await voter.accept(trusted, (await self.line.persist(lambda at: voter.cast(trusted, at), node)).json())
-        return voter
 
     async def count(self, election: bytes) -> int:
         await self.organiser.close(election)
