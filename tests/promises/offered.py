@@ -1,6 +1,7 @@
 """What this version offers to programs, one promise a line.
 
-`python -m tests.promises.offered` prints the lines; at a release they are kept in tests/data/offered/.
+`python -m tests.promises.offered` prints the lines that no release has promised yet. At a release, they are kept in
+tests/data/offered/.
 """
 
 import ast
@@ -49,6 +50,20 @@ FOR_PROGRAMS = {
 }
 """The modules that programs outside the servers use, by folder. A new module is private until it is listed here."""
 METHODS = ("get", "put", "post", "patch", "delete")
+RECORDS = Path(__file__).parents[1] / "data" / "offered"
+
+
+def recorded(release=None):
+    """Returns what was promised up to and including that release, or by all releases."""
+    files = sorted(RECORDS.glob("*.txt"), key=_version)
+    if release:
+        files = files[: files.index(RECORDS / f"{release}.txt") + 1]
+    return {line for file in files for line in file.read_text().splitlines()}
+
+
+def _version(file):
+    """Returns the numbers of a record's version. The oldest record is named after a commit, and has none."""
+    return [int(number) for number in file.stem.split(".") if number.isdigit()]
 
 
 def commands(command=main, path="ballot"):
@@ -155,4 +170,4 @@ def _parameters(thing):
 
 if __name__ == "__main__":
     lines = {*commands(), *routes(), *settings(), *javascript(), *python()}
-    sys.stdout.write("".join(f"{line}\n" for line in sorted(lines)))
+    sys.stdout.write("".join(f"{line}\n" for line in sorted(lines - recorded())))

@@ -5,7 +5,6 @@ import re
 from enum import EnumType
 from functools import reduce
 from importlib import import_module
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -15,19 +14,27 @@ from ballot.cli import main
 from tests.promises import offered
 from tests.support.services import ask, refusal
 
-RECORDED = sorted((Path(__file__).parents[1] / "data" / "offered").glob("*.txt"))
 TODAY = {"command": offered.commands, "route": offered.routes, "setting": offered.settings}
 TODAY["javascript"] = offered.javascript
 
 
 def promised(kind):
-    return {line for file in RECORDED for line in file.read_text().splitlines() if line.startswith(f"{kind} ")}
+    return {line for line in offered.recorded() if line.startswith(f"{kind} ")}
 
 
 @pytest.mark.parametrize("kind", TODAY)
 def test_nothing_is_gone(kind):
     assert len(promised(kind)) > 20
     assert sorted(promised(kind) - set(TODAY[kind]())) == []
+
+
+def test_each_promise_is_recorded_once():
+    assert sum(len(file.read_text().splitlines()) for file in offered.RECORDS.glob("*.txt")) == len(offered.recorded())
+
+
+def test_a_release_offers_what_came_before_it_and_nothing_later():
+    assert offered.recorded("90d8f7e") < offered.recorded("0.1.0") < offered.recorded("0.5.0")
+    assert "route POST /api/elections/{}/conclude" in offered.recorded("0.6.0") - offered.recorded("0.5.0")
 
 
 def test_the_list_of_public_modules_can_be_recorded():

@@ -13,15 +13,16 @@ import tempfile
 from collections import Counter
 from pathlib import Path
 
+from tests.promises.offered import recorded
 from tests.support.releases import RELEASE, EarlierCluster, unpack
 from tests.support.shortcuts import shortcuts
 
 from .corrections import correction_for
 from .differences import differences
-from .machine import ROOT, conclude, say
+from .machine import conclude, say
 from .minutes import losses
 
-RELEASES = {"0.3.0": "ee95055f", "0.4.0": "d1fd908d", "0.5.0": "db69a8ea"}
+RELEASES = {"0.3.0": "ee95055f", "0.4.0": "d1fd908d", "0.5.0": "db69a8ea", "0.6.0": "5dea2768"}
 ELECTIONS = Path(__file__).with_name("elections.py")
 UNFINISHED = Path(__file__).with_name("unfinished.py")
 
@@ -29,8 +30,9 @@ UNFINISHED = Path(__file__).with_name("unfinished.py")
 def record(release, client, server, file):
     """Writes the answers into the file. `client` and `server` are the environments that select their code."""
     cluster = EarlierCluster.temporary(nodes=1, settings=server)
-    offered = ROOT / "tests" / "data" / "offered" / f"{release}.txt"
+    offered = cluster.folder / "offered.txt"
     try:
+        offered.write_text("\n".join(recorded(release)))
         cluster.start()
         subprocess.run([sys.executable, ELECTIONS, cluster.folder, offered, file], env=os.environ | client, check=True)
     finally:
