@@ -1,4 +1,4 @@
-"""Organisers and voters with the programs of 0.5.0: `test_rolling_upgrade.py` runs this file with that release's code.
+"""Organisers and voters with an earlier release's programs: `test_rolling_upgrade.py` runs this file with its code.
 
 It reads one task a line, with the nodes to ask, and prints `done` after each. Any refusal ends it.
 """

@@ -21,11 +21,9 @@ from ballot.voting.definitions.draft import DraftChange, amended, decode_draft, 
 from ballot.voting.definitions.question import DefinitionError
 from tests.promises import confirmed_ballots
 from tests.promises.confirmed_ballots import HOST, Case, unopposed_in
-from tests.support.releases import unpack
+from tests.support.releases import RELEASE_0_5, unpack
 
 pytestmark = pytest.mark.slow
-
-RELEASE_0_5 = "db69a8ea"
 
 
 def written_back(sources):

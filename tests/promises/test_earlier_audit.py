@@ -8,7 +8,7 @@ import pytest
 from ballot.voting.contests.model import DraftCandidate, DraftContest
 from ballot.voting.definitions.draft import DraftChange, ElectionDraft, amended
 from tests.support.exporting import as_bytes
-from tests.support.releases import RELEASE, unpack
+from tests.support.releases import RELEASE, RELEASE_0_5, unpack
 from tests.world.rounds import Rounds, members, motion
 
 pytestmark = pytest.mark.slow
@@ -32,7 +32,7 @@ def test_a_yes_no_nominee_needs_a_newer_audit_only_after_a_ruling(tmp_path):
     assert findings(log, release) == ["UnknownKind"]
 
 
-@pytest.mark.parametrize("release", [RELEASE_0_4, RELEASE])
+@pytest.mark.parametrize("release", [RELEASE_0_4, RELEASE_0_5, RELEASE])
 def test_an_election_that_was_drafted_as_contests_needs_no_newer_audit(release, tmp_path):
     log, chair = Rounds(), DraftContest("Chair", "plurality", [DraftCandidate("Ada"), DraftCandidate("Bo")])
     draft = amended(ElectionDraft("Annual vote", [], 0, 0, scheme="open"), DraftChange(contests=[chair]))

@@ -1,4 +1,4 @@
-"""A cluster of 0.5.0, with that release's own code, is upgraded node by node while people vote and organise."""
+"""A cluster with an earlier release's own code is upgraded node by node while people vote and organise."""
 
 import asyncio
 import json
@@ -16,7 +16,7 @@ from ballot.ledger.format.newer import VERSION
 from ballot.voting import commands as c
 from ballot.voting.versions import Since
 from tests.support.ledgers import ballot_at, leader_of, status, submitted
-from tests.support.releases import RELEASE, EarlierCluster, unpack
+from tests.support.releases import RELEASE, RELEASE_0_5, EarlierCluster, unpack
 from tests.support.shortcuts import shortcuts
 from tests.support.town import CROWDED
 from tests.support.waiting import until
@@ -26,9 +26,9 @@ pytestmark = pytest.mark.cluster
 USERS = Path(__file__).with_name("earlier_users.py")
 
 
-@pytest.fixture(scope="module")
-def release(tmp_path_factory):
-    return shortcuts() | unpack(RELEASE, tmp_path_factory.mktemp("release"))
+@pytest.fixture(scope="module", params=[RELEASE_0_5, RELEASE])
+def release(request, tmp_path_factory):
+    return shortcuts() | unpack(request.param, tmp_path_factory.mktemp("release"))
 
 
 @pytest.fixture
@@ -90,7 +90,35 @@ async def erase_voters(node):
     return answer.refusal and f"{answer.refusal}: {answer.detail}"
 
 
-def test_voters_and_organisers_keep_working(cluster, users):
+@pytest.mark.parametrize("release", [RELEASE], indirect=True)
+def test_nodes_of_the_last_release_and_of_today_work_together(cluster, users):
+    async def scene():
+        first = await leader_of(cluster)
+        second, third = (node for node in cluster.nodes if node is not first)
+        await users("begin", *cluster.nodes)
+
+        await upgrade(cluster, second, users)
+        await lead_with(cluster, first)
+        await users("meet", second)
+        await users("decide", second)
+
+        await upgrade(cluster, first, users)
+        await lead_with(cluster, first)
+        await users("elect", third)
+        await users("decide", third)
+        await users("nominate", third)
+
+        await upgrade(cluster, third, users)
+        await users("elect", *cluster.nodes)
+        await users("tidy", *cluster.nodes)
+        await users("end", *cluster.nodes)  # With the audit of that release.
+        await users("agree", *cluster.nodes)
+
+    asyncio.run(scene())
+
+
+@pytest.mark.parametrize("release", [RELEASE_0_5], indirect=True)
+def test_a_new_format_waits_for_the_last_node_while_people_keep_working(cluster, users):
     async def scene():
         first = await leader_of(cluster)
         second, third = (node for node in cluster.nodes if node is not first)
@@ -169,6 +197,7 @@ async def damaged_leader_hands_over_and_is_rebuilt(cluster, users):
 
 _SHAPES = """
 import json, msgspec
+from ballot.ledger.format.newer import VERSION
 from ballot.voting.commands import Command
 
 def shape(kind):
@@ -177,7 +206,8 @@ def shape(kind):
     inner = [getattr(kind, "item_type", None), *getattr(kind, "item_types", ()), *getattr(kind, "types", ())]
     return next(filter(None, map(shape, filter(None, inner))), None)
 
-print(json.dumps({kind.__name__: shape(msgspec.inspect.type_info(kind)) for kind in Command.__subclasses__()}))
+commands = {kind.__name__: shape(msgspec.inspect.type_info(kind)) for kind in Command.__subclasses__()}
+print(json.dumps([VERSION, commands]))
 """
 
 
@@ -188,13 +218,15 @@ def test_each_side_can_read_the_commands_of_the_other(release):
         command = [sys.executable, "-c", _SHAPES]
         return json.loads(subprocess.run(command, env=os.environ | environment, capture_output=True, check=True).stdout)
 
-    current = shapes({})
-    for name, earlier in shapes(release).items():
+    _, current = shapes({})
+    version, commands = shapes(release)
+    for name, earlier in commands.items():
         fields = msgspec.structs.fields(getattr(c, name))
-        later = [field.name for field in fields if any(map(is_since, getattr(field.type, "__metadata__", ())))]
+        later = [field.name for field in fields if since(field) > version]
         kept = [(field, shape) for field, shape in current[name].items() if field not in later]
         assert kept == list(earlier.items()), f"{name}: add only fields that are marked with Since, and none inside"
 
 
-def is_since(mark):
-    return isinstance(mark, Since) and mark.version == VERSION
+def since(field):
+    """Returns the version that added this field of a command."""
+    return next((mark.version for mark in getattr(field.type, "__metadata__", ()) if isinstance(mark, Since)), 1)

@@ -7,7 +7,7 @@ import time
 
 from .machine import NOT_RUN, ROOT
 
-PREVIOUS_RELEASE = "db69a8ea"
+PREVIOUS_RELEASE = "5dea2768"
 PARTS = {
     "answers": ["tests.release.answers"],
     "webkit": ["tests.release.webkit"],
