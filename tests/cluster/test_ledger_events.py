@@ -1,9 +1,8 @@
-"""The log's events through the routes, the Python client, the commands and the manual's projection."""
+"""The log's events through the routes, the Python client, the commands and the example projection."""
 
 import asyncio
 import json
 import os
-import re
 import sqlite3
 import sys
 from contextlib import AsyncExitStack, asynccontextmanager, closing, suppress
@@ -183,9 +182,8 @@ async def running(*arguments, **options):
         await process.wait()
 
 
-async def test_the_manuals_projection_resumes_and_agrees_with_the_api(town, counted, tmp_path):
-    manual = (Path(__file__).parents[2] / "docs/reference/ledger.md").read_text()
-    [example] = re.findall(r"```python\n(.*?)```", manual, re.DOTALL)
+async def test_the_example_projection_resumes_and_agrees_with_the_api(town, counted, tmp_path):
+    example = Path(__file__).parents[2] / "examples/projection.py"
     key = (await create(town.organiser_account, "read"))["key"]
     settings = os.environ | {"SERVER_URL": town.cluster.nodes[0].url, "BALLOT_API_KEY": key}
     voters = [await town.voter() for _ in range(2)]
@@ -198,7 +196,7 @@ async def test_the_manuals_projection_resumes_and_agrees_with_the_api(town, coun
             return wanted <= set(database.execute("select id, ballots, counted from elections"))
 
     for number, voter in enumerate(voters, 1):
-        async with running("-c", example, env=settings, cwd=tmp_path):
+        async with running(example, env=settings, cwd=tmp_path):
             await town.vote(voter, await voter.fetch_election(election))
             assert await town.cast_count(election) == number
             await until(agrees)
