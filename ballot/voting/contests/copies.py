@@ -166,7 +166,7 @@ def new_draft(original: Original, purpose: Purpose, change: DraftChange | None =
         return amended(with_contests(settings, contests), change)
     if change.contests is not UNSET:
         _require_no_nominations(change.contests)
-        listed = _without(with_ids(change.contests), still_listed(change.contests, contests, gone))
+        listed = _without(with_ids(change.contests, before=contests), still_listed(change.contests, contests, gone))
         return amended(with_contests(settings, contests), replace(change, contests=listed))
     if change.questions and change.one_office:
         change = replace(change, one_office=among(change.one_office, change.questions))

@@ -34,6 +34,7 @@ from .model import (
     Nominations,
     as_question,
     completed_ids,
+    references_in,
     translated,
     with_terms,
 )
@@ -50,16 +51,46 @@ def stored_contests(contests: Sequence[DraftContest], nominations: Nominations) 
     return [_without_profiles(contest, nominations) for contest in _with_people(whole, nominations)]
 
 
-def with_ids(contests: Sequence[DraftContest], taken: Iterable[str] = ()) -> list[DraftContest]:
-    """Every contest and candidate gets an id. No contest gets one that is `taken`. Raises DefinitionError."""
+def with_ids(
+    contests: Sequence[DraftContest], taken: Iterable[str] = (), before: Sequence[DraftContest] = ()
+) -> list[DraftContest]:
+    """Gives every contest and candidate an id. No contest gets one that is `taken`. Raises DefinitionError.
+
+    `before` has the contests that these replace.
+    """
     contest_ids = completed_ids("c", [contest.id for contest in contests], taken)
+    earlier = {contest.id: contest.candidates for contest in before}
     completed = []
-    for number, contest in enumerate(contests):
+    for number, (contest, contest_id) in enumerate(zip(contests, contest_ids, strict=True)):
         with checking(f"/contests/{number}", repr(contest.title[:MAX_NAME])):
-            ids = completed_ids("k", [candidate.id for candidate in contest.candidates])
+            ids = _candidate_ids(contest, earlier.get(contest_id, ()))
         candidates = [replace(candidate, id=key) for candidate, key in zip(contest.candidates, ids, strict=True)]
-        completed.append(replace(contest, id=contest_ids[number], candidates=candidates))
+        completed.append(replace(contest, id=contest_id, candidates=candidates))
     return completed
+
+
+def _candidate_ids(contest: DraftContest, earlier: Sequence[DraftCandidate]) -> list[str]:
+    """Fills in ids that no rule uses, and that were nobody else's among the `earlier` candidates.
+
+    Somebody with an earlier candidate's name gets that id again, so a request that is sent twice gives one draft.
+    """
+    references = references_in(as_defined(as_question(contest.rules)).rules)
+    _refuse_names_as_ids(contest, references)
+    used = {candidate.id for candidate in contest.candidates} | {key for _, key in references}
+    free = {candidate.name: candidate.id for candidate in earlier if not (candidate.id in used or candidate.nominated)}
+    ids = [candidate.id or free.pop(candidate.name, "") for candidate in contest.candidates]
+    return completed_ids("k", ids, used | {candidate.id for candidate in earlier})
+
+
+def _refuse_names_as_ids(contest: DraftContest, references: Sequence[tuple[str, str]]) -> None:
+    ids = {candidate.id for candidate in contest.candidates if candidate.id}
+    unknown = [(rule, key) for rule, key in references if key not in ids]
+    names = {same_key(candidate.name): candidate for candidate in contest.candidates} if unknown else {}
+    for rule, key in unknown:
+        if candidate := names.get(same_key(key)):
+            advice = f"write {candidate.id!r}" if candidate.id else "give the candidate one, and write that"
+            detail = f"rule {rule!r} lists the name {key!r}, but needs that candidate's id: {advice}"
+            raise DefinitionError(detail, cause="unknown_candidate_id", field=f"/rules/{rule}")
 
 
 def _checked(contest: DraftContest, nominations: Nominations) -> DraftContest:

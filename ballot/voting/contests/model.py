@@ -277,6 +277,14 @@ def with_terms(contest: DraftContest, **changes: object) -> DraftContest:
     return replace(contest, nominations=replace(contest.terms, **changes))
 
 
+def references_in(rules: Rules) -> list[tuple[str, str]]:
+    """Returns each reference to a candidate, after the name of its rule. Raises DefinitionError."""
+    question = as_question(rules)
+    answers = [(rule, key) for rule in ANSWER_RULES if isinstance(key := rules.get(rule), str)]
+    members = [("limits", key) for limit in limits_of(question) for key in limit.candidates]
+    return [*answers, *members, *(("ratios", key) for key in read_rule(question, "ratios", dict[str, Any], {}))]
+
+
 def translated(rules: Rules, references: Mapping[str, str], *, drop_unknown: bool = False) -> Rules:
     """The rules with each reference to a candidate replaced. Raises DefinitionError."""
 

@@ -74,7 +74,7 @@ def still_listed(
         may_replace=lambda *_: True,
     )
     found = set()
-    for contest, completed, place in zip(sent, with_ids(sent), places, strict=True):
+    for contest, completed, place in zip(sent, with_ids(sent, before=held), places, strict=True):
         if place is not None:
             for candidate, numbered in zip(contest.candidates, completed.candidates, strict=True):
                 if _has_withdrawn(candidate, contest, held[place], gone):
@@ -87,7 +87,7 @@ def _names(contest: DraftContest) -> set[str]:
 
 
 def _has_withdrawn(candidate: DraftCandidate, sent: DraftContest, held: DraftContest, gone: Set[CandidateId]) -> bool:
-    """A replacement may have been given the free id of somebody who withdrew, so the name must fit too."""
+    """A request may give a replacement the id of somebody who withdrew, so the name must fit too."""
     withdrawn = [old for old in held.candidates if (held.id, old.id) in gone and may_be_same(old, candidate)]
     if candidate.id:
         return any(old.id == candidate.id for old in withdrawn)

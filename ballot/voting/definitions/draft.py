@@ -9,7 +9,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from ..contests.ballot import check_people, derive_ballot, one_office_of
-from ..contests.entering import stored_contests, without_evident_people
+from ..contests.entering import stored_contests, with_ids, without_evident_people
 from ..contests.from_questions import Revision, contest_of, unopposed_contests, with_one_office, with_unopposed
 from ..contests.model import (
     MAX_SUPPORTERS,
@@ -361,7 +361,9 @@ def changes_contests(change: DraftChange) -> bool:
 def _amended_contests(draft: ElectionDraft, change: DraftChange, nominations: Nominations) -> list[DraftContest]:
     if change.contests is not UNSET and (change.questions or change.unopposed):
         raise DefinitionError("give either contests or questions, but not both", field="/contests")
-    contests = contests_of(draft) if change.contests is UNSET else change.contests
+    contests = contests_of(draft)
+    if change.contests is not UNSET:
+        contests = with_ids(change.contests, nominations.nominees, before=contests)
     if change.contests is UNSET and change.questions is not UNSET:
         if questions := list(map(as_defined, change.questions)):
             check_questions(questions)

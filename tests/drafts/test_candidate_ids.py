@@ -1,0 +1,82 @@
+"""A candidate who comes without an id takes over nothing from anybody else."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from tests.support.drafting import contest, question, refused
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+FILE = Path(__file__).with_name("new-candidate.json")
+"""Zoe King, whom the limit lists as `k3`, was deleted from this saved file, and Pia Lund was added."""
+NAMES = ["Lea Moor", "Noe Hart", "Zoe King"]
+YOUTH = {"name": "Youth", "candidates": ["Zoe King"], "at_least": 1}
+COMMITTEE = question("Committee", *NAMES, seats=2, limits=[YOUTH])
+
+
+def ids_in(contests):
+    return {candidate["name"]: candidate["id"] for candidate in contests[0]["candidates"]}
+
+
+async def send(committee, route, contests):
+    """Returns the draft that has these contests in place of `COMMITTEE`."""
+    if route == "file":
+        return await committee.draft(contests=contests)
+    vote = await committee.draft(questions=[COMMITTEE])
+    if route == "patch":
+        await vote.patch(contests=contests)
+        return vote
+    if route == "reissue":
+        await vote.open()
+    return await vote.make(f"/{route}", contests=contests)
+
+
+@pytest.mark.parametrize("route", ["file", "patch", "reissue", "copy"])
+async def test_a_new_candidate_does_not_get_the_reserved_seat_of_a_deleted_one(committee, route):
+    refusal = await refused(send(committee, route, json.loads(FILE.read_text())["contests"]))
+    assert (refusal.cause, refusal.field) == ("unknown_candidate_id", "/contests/0/rules/limits")
+    assert "'k3'" in refusal.detail
+
+
+@pytest.mark.parametrize(
+    ("method", "rules"),
+    [
+        ("approval", {"none_of_these": "k3"}),
+        ("irv", {"drop_in_round_1": "k3"}),
+        ("schulze", {"default_option": "k3"}),
+        ("schulze", {"default_option": "k1", "ratios": {"k3": 2}}),
+    ],
+)
+async def test_no_rule_passes_to_a_new_candidate(committee, method, rules):
+    [edited] = json.loads(FILE.read_text())["contests"]
+    refusal = await refused(committee.draft(contests=[edited | {"method": method, "rules": rules}]))
+    assert refusal.cause == "unknown_candidate_id"
+
+
+@pytest.mark.parametrize("route", ["patch", "reissue", "copy"])
+async def test_a_new_candidate_does_not_get_an_id_of_the_version_before(committee, route):
+    [edited] = json.loads(FILE.read_text())["contests"]
+    vote = await send(committee, route, [edited | {"rules": {"seats": 2}}])
+    assert ids_in(await vote.contests()) == {"Lea Moor": "k1", "Noe Hart": "k2", "Pia Lund": "k4"}
+
+
+async def test_candidates_who_are_sent_again_without_ids_keep_them(committee):
+    vote = await committee.draft(contests=[contest("Chair", "Ada", "Bo")])
+    for _ in range(2):
+        await vote.patch(contests=[contest("Chair", "Cy", "Bo")])
+        assert ids_in(await vote.contests()) == {"Cy": "k3", "Bo": "k2"}
+
+
+@pytest.mark.parametrize("route", ["file", "patch", "reissue"])
+async def test_a_rule_that_lists_a_name_is_asked_for_the_id(committee, route):
+    listed = [{"name": name, "id": f"k{number}"} for number, name in enumerate(NAMES, 1)]
+    refusal = await refused(send(committee, route, [contest("Committee", *listed, rules=COMMITTEE["rules"])]))
+    assert (refusal.cause, refusal.field) == ("unknown_candidate_id", "/contests/0/rules/limits")
+    assert refusal.detail.endswith("lists the name 'Zoe King', but needs that candidate's id: write 'k3'")
+
+
+async def test_a_candidate_whom_a_rule_lists_by_name_is_asked_to_get_an_id(committee):
+    refusal = await refused(committee.draft(contests=[contest("Committee", *NAMES, rules=COMMITTEE["rules"])]))
+    assert refusal.detail.endswith("needs that candidate's id: give the candidate one, and write that")
