@@ -1,13 +1,14 @@
 """A further round opens only if its ballot states the rules that will decide it.
 
 The decision takes seats, terms, limits and "one office each" from the earlier rounds, whatever a later one says
-(docs/protocol/seating.md). All other rules are the round's own.
+(docs/protocol/seating.md). All other rules are the round's own. `omitted_rules` finds those that a draft must be given.
 """
 
+import dataclasses
 from collections.abc import Iterator, Sequence
 from itertools import combinations
 
-from msgspec import UNSET
+from msgspec import UNSET, to_builtins
 from msgspec.structs import replace
 
 from .contests.model import as_question
@@ -15,7 +16,7 @@ from .counting.seat_rules import SeatLimit, is_about_things, label_rule, limits_
 from .counting.traits import traits_of
 from .definitions.definition import Definition
 from .definitions.one_office import OneOffice, person_of
-from .definitions.question import Question
+from .definitions.question import Question, Rules
 from .election.book import Denied
 from .further_rounds.next_round import open_terms, seats_at_stake
 from .further_rounds.rounds import FixedRules
@@ -41,6 +42,27 @@ def require_inherited_rules(
         _require_same_order(contest, later)
     if isinstance(definition.one_office, list) and not fixed.across_meeting:  # There, each vote may say who is who.
         _require_same_people(bound, definition.one_office)
+
+
+def omitted_rules(contest: ContinuedContest, drafted_limits: Sequence[SeatLimit]) -> Rules:
+    """Returns the inherited rules on which its question is silent. One that it contradicts is left for the opening.
+
+    `drafted_limits` say to which limits the new candidates belong.
+    """
+    question = contest.question
+    first = as_question(contest.standing.first_rules)
+    rules: Rules = {}
+    if is_about_things(first) and "things" not in question.rules:
+        rules["things"] = True
+    seats = min(seats_at_stake(contest.standing.decision), len(contest.former_names))
+    if seats > 1 and "seats" not in question.rules:
+        rules["seats"] = seats
+    contest = dataclasses.replace(contest, question=replace(question, rules=question.rules | rules))
+    if not terms_of(question) and (terms := _open_terms(contest)):
+        rules[label_rule(first)] = terms
+    if seats and (limits := _omitted_limits(_with_members(contest, drafted_limits))):
+        rules["limits"] = to_builtins(limits)
+    return rules
 
 
 def _refusal(contest: ContinuedContest, cause: str, reason: str, **values: int | str | list[str]) -> Denied:
@@ -71,12 +93,18 @@ def _require_open_seats(contest: ContinuedContest) -> None:
         raise _refusal(contest, "round_seats", f"this round would fill {seats} of the seats", count=seats)
 
 
+def _open_terms(contest: ContinuedContest) -> list[str]:
+    """Returns the term or the name of each seat on its ballot."""
+    unheld = open_terms(as_question(contest.standing.first_rules), contest.standing.decision)
+    return unheld[: contest.question.seats] if len(unheld) >= contest.question.seats else []
+
+
 def _require_open_terms(contest: ContinuedContest) -> None:
+    """Lets a ballot without terms pass: an earlier version may have stored it, and the winners get them anyway."""
     question = contest.question
     first = as_question(contest.standing.first_rules)
-    unheld = open_terms(first, contest.standing.decision)
-    terms = unheld[: question.seats] if len(unheld) >= question.seats else []
-    if terms_of(question) != terms or (terms and label_rule(question) != label_rule(first)):
+    terms = _open_terms(contest)
+    if terms_of(question) and (terms_of(question), label_rule(question)) != (terms, label_rule(first)):
         reason = f"the terms or names of these seats are those of the first round ({', '.join(terms) or 'none'})"
         raise _refusal(contest, "round_terms", reason)
 
@@ -93,6 +121,26 @@ def _require_same_limits(contest: ContinuedContest) -> None:
         if not _is_stated(contest, limit, stated.get(limit.name)):
             reason = f"the limit {limit.name!r} keeps its numbers and its members from the earlier rounds"
             raise _refusal(contest, "round_limit", reason, limit=limit.name)
+
+
+def _omitted_limits(contest: ContinuedContest) -> list[SeatLimit]:
+    stated = {limit.name for limit in limits_of(contest.question)}
+    remaining = list(_remaining_limits(contest))
+    omitted = {limit.name for limit in remaining if limit.name not in stated and not _is_stated(contest, limit, None)}
+    announced = limits_among(remaining, set(contest.former_names), set(), contest.question.seats)
+    return [limit for limit in announced if limit.name in omitted]
+
+
+def _with_members(contest: ContinuedContest, drafted_limits: Sequence[SeatLimit]) -> ContinuedContest:
+    """Adds the members of the `drafted_limits` to the earlier limits of the same names."""
+    members = {
+        limit.name: [former for name, former in contest.former_names.items() if name in limit.candidates]
+        for limit in drafted_limits
+    }
+    limits = [
+        replace(limit, candidates=limit.candidates + members.get(limit.name, [])) for limit in contest.standing.limits
+    ]
+    return dataclasses.replace(contest, standing=replace(contest.standing, limits=limits))
 
 
 def _remaining_limits(contest: ContinuedContest) -> Iterator[SeatLimit]:

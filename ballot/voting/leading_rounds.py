@@ -42,6 +42,7 @@ from .rounds import (
     require_due,
     require_electable,
     require_known_spellings,
+    require_named_nominee,
     require_out_of_line,
     require_recognisable,
     require_same_nominee,
@@ -344,6 +345,7 @@ def require_round_can_open(family: Family, planned: PlannedRound, earlier: Defin
         related = family.all_questions if one_office else [contest.standing]
         require_due(contest.standing, family.voted_on())
         require_same_nominee(contest.standing, nominee)
+        require_named_nominee(contest, earlier)
         require_electable(contest)
         require_known_spellings(contest, related)
         require_out_of_line(one_office, contest, related)

@@ -8,7 +8,7 @@ from typing import Self
 import msgspec
 
 from . import tables as t
-from .contests.names import same_key
+from .contests.names import is_named_in, may_be_respelled, same_key
 from .counting.seat_rules import candidates_of, is_about_things, limits_of
 from .definitions.definition import Definition
 from .definitions.one_office import OneOffice, person_of
@@ -141,9 +141,31 @@ def require_due(standing: ContestStanding, voted_on: set[RoundLink]) -> None:
 
 def require_same_nominee(standing: ContestStanding, nominee: str) -> None:
     """Raises Denied if a repeated Yes/No vote names somebody whom it would not elect."""
-    if nominee not in ("", standing.nominee):
-        detail = f"a further round cannot change whom a Yes/No vote is about: give {nominee} a separate vote"
-        raise Denied("BadDefinition", detail, cause="round_other_nominee", values={"name": nominee})
+    if nominee in ("", standing.nominee):
+        return
+    if standing.nominee and may_be_respelled(nominee, standing.nominee):
+        detail = f"a further round cannot rename its nominee: keep the earlier spelling, {standing.nominee!r}"
+        raise Denied("BadDefinition", detail, cause="round_nominee_respelled", values={"name": standing.nominee})
+    detail = f"a further round cannot change whom a Yes/No vote is about: give {nominee} a separate vote"
+    raise Denied("BadDefinition", detail, cause="round_other_nominee", values={"name": nominee})
+
+
+def require_named_nominee(contest: ContinuedContest, earlier: Definition) -> None:
+    """Raises Denied if a repeated Yes/No vote has a new wording that does not name whom it elects."""
+    standing = contest.standing
+    text = contest.question.text
+    number = standing.decision.rounds[0].question
+    first_text = standing.rounds[0].text if standing.rounds else earlier.questions[number].text
+    if standing.nominee and text != first_text and not is_named_in(text, standing.nominee):
+        raise nominee_not_named(text, standing.nominee)
+
+
+def nominee_not_named(text: str, nominee: str) -> Denied:
+    detail = (
+        f"a Yes to {text!r} would elect {nominee!r}, so the question must contain that name, in that spelling: give "
+        "anybody else a separate vote"
+    )
+    return Denied("BadDefinition", detail, cause="nominee_not_named", values={"name": nominee})
 
 
 def require_recognisable(one_office: OneOffice, contests: Sequence[ContinuedContest]) -> None:

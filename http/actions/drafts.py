@@ -47,6 +47,13 @@ from .new_voters import refuse_names
 from .nominating import erase_copies, limited
 from .nominations import erase_nominations
 from .opening import refuse_past
+from .originals import with_inherited_rules
+
+_OPEN_IN_A_ROUND = (
+    *("title", "description", "organised_by", "contact", "language"),
+    *("opens_us", "closes_us", "counts_us", "claims_s", "time_zone"),
+)
+"""The texts and dates of a further round, which a limited key may change."""
 
 
 class AmendBody(DraftChange, frozen=True, forbid_unknown_fields=True):
@@ -137,6 +144,8 @@ async def _amend(
             if not contest.nominations and nominated.accepted(contest):
                 raise position_has_nominations(contest.title)
     after = await _changed(services, row, before, body, nominated)
+    if changes_contests(body):
+        after = await with_inherited_rules(services, after, before)
     if sources:
         after = with_renamings_noted(sources, election, before, after, body)
     if _has_limited_key():
@@ -163,8 +172,8 @@ def _require_in_scope(row: ElectionRow, before: ElectionDraft, after: ElectionDr
     changes_ballot = any(getattr(before, name) != getattr(after, name) for name in BALLOT_FIELDS)
     old, new = ([contest for contest in draft.contests or () if contest.nominations] for draft in (before, after))
     changes_positions = old != new or bool(before.one_office) != bool(after.one_office)
-    if before.first_round:
-        subject = "a further round"
+    if before.first_round and replace(after, **{name: getattr(before, name) for name in _OPEN_IN_A_ROUND}) != before:
+        subject = "the ballot or the settings of a further round, but only its texts and dates"
     elif row.replaces and changes_ballot:
         subject = "the ballot of an election that replaces another"
     elif has_call and (changes_positions if old or new else changes_ballot):

@@ -161,7 +161,7 @@ async def _letter(services: Services, election: bytes, user: bytes, body: TrialB
         corrected = (await corrections.of(connection, [election]))[election]
         ends_proxies = await allowed_proxies(connection, election if body.reissue else row.replaces)
     if body.reissue:
-        draft, corrected = await corrected_draft(await read_original(services, row), body.reissue), []
+        draft, corrected = await corrected_draft(services, await read_original(services, row), body.reissue), []
         await encoded(draft, unfinished=True)
     kind: Kind = body.kind
     if kind == "result" and await is_mailed_result_outdated(services, user, election):

@@ -130,7 +130,7 @@ async def _words_of_repeat(
             change = replace(change, questions=wording.questions)
         if new.own_scheme is not UNSET:
             held = replace(held, scheme=new.scheme, own_scheme=new.own_scheme)
-    words = await corrected_draft(dataclasses.replace(original, held=held), change)
+    words = await corrected_draft(services, dataclasses.replace(original, held=held), change)
     if not (words.questions or words.unopposed):
         raise Refused("BadDefinition", "no candidate is left: let them stand again, or add a new vote instead")
     if not wording:

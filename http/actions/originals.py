@@ -11,8 +11,10 @@ from ...projections.elections import corrections
 from ...projections.elections.contacts import current_contact
 from ...projections.elections.queries import ElectionRow
 from ...projections.elections.statements import late_statements, with_statements
+from ...projections.results import decisions
 from ...projections.results.ballot_sources import read_sources
 from ...voting.contests.copies import Original
+from ...voting.contests.omitted_rules import with_omitted_rules
 from ...voting.definitions.draft import ElectionDraft, without_contests
 from ...voting.vote_links import links_among
 from ..plumbing.problems import Refused
@@ -46,6 +48,15 @@ async def source_draft(services: Services, row: ElectionRow) -> ElectionDraft:
     corrected = (await services.ask(corrections.of, [row.election]))[row.election]
     draft = replace(draft, questions=with_statements(draft.questions, await services.ask(late_statements, corrected)))
     return replace(draft, contact=contact, opens_us=opens_us, closes_us=closes_us, counts_us=counts_us)
+
+
+async def with_inherited_rules(services: Services, draft: ElectionDraft, before: ElectionDraft) -> ElectionDraft:
+    """Gives a further round the rules that a change of `before` has left out. The leader checks them at the opening."""
+    if not draft.first_round:
+        return draft
+    follows = bytes.fromhex(draft.first_round)
+    family = await services.ask(decisions.decided, follows)
+    return with_omitted_rules(draft, before, family.questions(follows))
 
 
 async def in_readable_form(draft: ElectionDraft, record: Callable[[ElectionDraft], Awaitable[T]]) -> T:

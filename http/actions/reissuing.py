@@ -21,7 +21,7 @@ from ...projections.roll import franchises, rolls
 from ...voting import commands as c
 from ...voting.contests.copies import Original, as_stored, new_draft
 from ...voting.contests.model import DraftContest
-from ...voting.definitions.draft import DraftChange, ElectionDraft, contests_of
+from ...voting.definitions.draft import DraftChange, ElectionDraft, changes_contests, contests_of
 from ...voting.election.book import definition_of
 from ...voting.election.corrections import MOST_LETTERS
 from ...voting.election.mail import CANCELLATION, INVITATION, ScheduleResultMail
@@ -38,7 +38,7 @@ from .attachments import removal_of_all
 from .copying import draft_copy
 from .mailing import allow_news, notify_voters
 from .opening import open_election
-from .originals import in_readable_form, read_original
+from .originals import in_readable_form, read_original, with_inherited_rules
 from .texts import tidy_text
 
 
@@ -117,7 +117,7 @@ async def reissue_election(
         if body.basis not in ("", _basis(original, roll_version)):
             raise Refused("OriginalChanged", "its voters or candidates have changed: read the correction again")
         await _require_round_still_due(services, original)
-        draft = await corrected_draft(original, body)
+        draft = await corrected_draft(services, original, body)
         await encoded(draft)  # Unlike a copy, it must be complete.
         if body.send:
             await _require_worth_sending(services, election, draft)
@@ -181,8 +181,11 @@ async def _require_round_could_open(connection: Connection, election: bytes, dra
         require_round_can_open(family, planned, definitions[planned.follows], definitions[family.first_round(election)])
 
 
-async def corrected_draft(original: Original, change: DraftChange) -> ElectionDraft:
-    return as_stored(await asyncio.to_thread(new_draft, original, "correction", change), original, change)
+async def corrected_draft(services: Services, original: Original, change: DraftChange) -> ElectionDraft:
+    draft = await asyncio.to_thread(new_draft, original, "correction", change)
+    if changes_contests(change):
+        draft = await with_inherited_rules(services, draft, original.held)
+    return as_stored(draft, original, change)
 
 
 async def _replace(services: Services, req: Request, command: ReissueElection, *, is_reviewed: bool) -> None:

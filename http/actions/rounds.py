@@ -24,6 +24,7 @@ from ...voting.definitions.draft import (
     ElectionDraft,
     amended,
     amended_vote,
+    changes_contests,
     contests_of,
     with_contests,
     without_contests,
@@ -47,7 +48,7 @@ from .amending import as_the_leader_would
 from .copying import draft_copy
 from .meetings import add_to_agenda
 from .motions import copy_exclusions
-from .originals import source_draft
+from .originals import source_draft, with_inherited_rules
 
 MOST_DRAFTS = 20
 
@@ -180,7 +181,8 @@ async def _drafted(
     with as_the_leader_would():
         for number, question in zip(free, draft.questions, strict=True):
             require_electable(ContinuedContest.of(standings[number], question))
-    return amended_vote(draft, body) if row.meeting else amended(draft, body)
+    changed = amended_vote(draft, body) if row.meeting else amended(draft, body)
+    return await with_inherited_rules(services, changed, draft) if changes_contests(body) else changed
 
 
 async def _announced(

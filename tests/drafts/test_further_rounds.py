@@ -133,13 +133,33 @@ async def test_a_round_that_version_0_4_drafted_reports_a_respelling(committee, 
     assert await reported_changes(second, tmp_path) == [("respelled", ["Müller"])]
 
 
-async def test_a_limited_key_changes_neither_a_round_nor_a_nominee(committee):
+async def limited_script(committee):
     script = Api(committee.town.line)
-    script.bearer = (
-        await committee.ask(
-            "POST", "/api-keys", {"name": "Script", "scope": "limited", "expires_at": in_days(1).isoformat()}
-        )
-    )["key"]
+    body = {"name": "Script", "scope": "limited", "expires_at": in_days(1).isoformat()}
+    script.bearer = (await committee.ask("POST", "/api-keys", body))["key"]
+    return script
+
+
+async def test_a_limited_key_sets_the_dates_and_texts_of_a_round(committee):
+    script = await limited_script(committee)
+    runoff = await (await tied(committee, "Ada", "Bo")).make("/second-round")
+    path = f"/api/elections/{runoff.id}"
+    for change in (
+        {"closes_at": "2099-01-02T00:00:00+02:00"},
+        {"opens_at": "2099-01-01T00:00:00Z", "counts_at": "2099-01-03T00:00:00Z", "time_zone": "Europe/Berlin"},
+        {"title": "Runoff", "description": "Vote again.", "organised_by": "Ida", "contact": "Ida", "language": "de"},
+        {"questions": (await runoff.get())["questions"]},
+    ):
+        await script.ask("PATCH", path, change)
+    shown = await runoff.get()
+    assert (shown["closes_at"], shown["description"]) == ("2099-01-01T22:00:00Z", "Vote again.")
+    for change in ({"late_voters": True}, {"proxies": 1}, {"paper": True}, {"named": False}, {"audience": "listed"}):
+        refusal = await refused(script.ask("PATCH", path, change | {"description": "And more."}))
+        assert refusal.refusal == "OutOfScope", change
+
+
+async def test_a_limited_key_changes_neither_the_ballot_of_a_round_nor_a_nominee(committee):
+    script = await limited_script(committee)
     runoff = await (await tied(committee, "Ada", "Bo")).make("/second-round")
     nominated = await committee.draft(
         ["Ada", "Bo", "Cy"], contests=[contest(title, nominations={}) for title in ("Chair", "Clerk")]

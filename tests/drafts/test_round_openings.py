@@ -162,6 +162,41 @@ async def test_a_repeated_yes_no_vote_keeps_its_nominee(committee):
     assert winners(await held(second, 7)) == [["Bo"]]
 
 
+async def repeated_yes_no(committee, **fields):
+    first = await committee.opened(contests=[yes_no("Ilka Moor") | fields])
+    await first.count(4)
+    return await first.make("/second-round")
+
+
+@pytest.mark.parametrize("form", ["questions", "contests"])
+async def test_a_repeated_yes_no_vote_names_whom_it_elects(committee, form):
+    second = await repeated_yes_no(committee)
+    [drafted] = (await second.get())[form]
+    for name in ("Otto Reed", "Ilka Moorhouse"):
+        await second.patch(**{form: [drafted | {"text": drafted["text"].replace("Ilka Moor", name)}]})
+        refusal = await refused(second.open())
+        assert refusal.cause == "nominee_not_named" and "Ilka Moor" in refusal.detail
+    await second.patch(**{form: [drafted | {"text": "Once more: do you elect ILKA  MOOR?"}]})
+    await second.open()
+    refusal = await refused(second.post("/reissue", **{form: [drafted | {"text": "Do you elect Otto Reed?"}]}))
+    assert refusal.cause == "nominee_not_named"
+    assert winners(await second.count(7)) == [["Ilka Moor"]]
+
+
+async def test_a_yes_no_vote_can_be_repeated_in_its_own_words(committee):
+    second = await repeated_yes_no(committee, yes_no={"text": "Do you confirm our auditor?"})
+    assert winners(await held(second, 7)) == [["Ilka Moor"]]
+
+
+async def test_a_repeated_yes_no_vote_asks_for_the_earlier_spelling(committee):
+    second = await repeated_yes_no(committee)
+    [auditor] = await second.contests()
+    await second.patch(contests=[auditor | {"nominee": "Ilka Moore", "text": auditor["text"].replace("Moor", "Moore")}])
+    refusal = await refused(second.open())
+    assert refusal.cause == "round_nominee_respelled"
+    assert refusal.detail.endswith("keep the earlier spelling, 'Ilka Moor'")
+
+
 @pytest.mark.parametrize("has_declined", [False, True])
 async def test_no_yes_no_vote_is_repeated_for_somebody_who_could_not_be_seated(committee, has_declined):
     first = await committee.opened(contests=[contest("Clerk", "Bo", "Cy"), yes_no("Bo")], one_office=True)

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.support.drafting import EMPLOYER, Vote, contest, employee, refused, winners
+from tests.support.drafting import EMPLOYER, Vote, contest, employee, question, refused, winners
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -48,14 +48,11 @@ async def test_seats_terms_and_limits_stay_those_of_the_first_round(committee):
     _, second, board = await board_runoff(committee)
     acme, students = board["rules"]["limits"]
     changes = [
-        ("round_seats", {"seats": None, "terms": ["2 years"]}),
+        ("round_seats", {"seats": 1, "terms": ["2 years"]}),
         ("round_seats", {"seats": 3, "terms": ["2 years", "1 year", "1 year"]}),
         ("round_terms", {"terms": ["1 year", "2 years"]}),
-        ("round_terms", {"terms": None}),
         ("round_terms", {"terms": None, "seat_names": ["2 years", "1 year"]}),
         ("round_kind", {"things": True}),
-        ("round_limit", {"limits": [students]}),
-        ("round_limit", {"limits": [acme]}),
         ("round_limit", {"limits": [acme | {"at_most": 2}, students]}),
         ("round_limit", {"limits": [acme | {"candidates": acme["candidates"][:1]}, students]}),
         ("round_limit", {"limits": [acme | {"at_least": 1}, students]}),
@@ -66,8 +63,66 @@ async def test_seats_terms_and_limits_stay_those_of_the_first_round(committee):
         assert await cause_with(second, contests=[with_rules(board, **change)]) == cause, change
     await second.patch(contests=[board])
     await second.open()
-    assert (await refused(second.post("/reissue", contests=[with_rules(board, terms=None)]))).cause == "round_terms"
+    corrected = with_rules(board, terms=["1 year", "1 year"])
+    assert (await refused(second.post("/reissue", contests=[corrected]))).cause == "round_terms"
     assert winners(await second.count({"Ada": 7, "Bo": 6, "Di": 1})) == [["Cy", "Ada", "Di"]]
+
+
+async def test_a_round_inherits_the_rules_that_a_request_leaves_out(committee):
+    _, second, board = await board_runoff(committee)
+    acme, students = board["rules"]["limits"]
+    [announced] = (await second.get())["questions"]
+    plain = question("Board", *announced["options"]) | {"max_choices": announced["max_choices"]}
+    for change in (
+        {"contests": [with_rules(board, terms=None)]},
+        {"contests": [with_rules(board, limits=[acme])]},
+        {"contests": [with_rules(board, limits=[students])]},
+        {"contests": [board | {"rules": {}}]},
+        {"questions": [plain]},
+    ):
+        shown = await second.patch(**change)
+        rules = shown["questions"][0]["rules"]
+        assert rules | {"limits": sorted(rules["limits"], key=lambda limit: limit["name"])} == announced["rules"]
+    await second.open()
+    correction = await second.make("/reissue", questions=[plain])
+    assert winners(await correction.count({"Ada": 7, "Bo": 6, "Di": 1})) == [["Cy", "Ada", "Di"]]
+
+
+@pytest.mark.parametrize("rules", [{"terms": ["3 years"]}, {"seat_names": ["Chair"]}, {"things": True}])
+@pytest.mark.parametrize("is_amended", [False, True])
+async def test_a_runoff_may_be_a_plain_question(committee, rules, is_amended):
+    first = await committee.opened(contests=[with_rules(CHAIR, **rules)])
+    await first.count(TIE)
+    plain = {"questions": [question("Chair", "Ada", "Bo")]}
+    second = await first.make("/second-round", **({} if is_amended else plain))
+    if is_amended:
+        await second.patch(**plain)
+    assert (await second.open())["questions"][0]["rules"] == rules
+    [seat] = (await second.count({"Bo": 7}))["decision"][0]["seats"]
+    assert [seat["name"], seat["term"]] == ["Bo", *rules.get("terms", rules.get("seat_names", [None]))]
+
+
+async def test_a_repeat_of_a_round_inherits_its_term(committee):
+    first = await committee.add_vote(await committee.meeting(), contests=[with_rules(CHAIR, terms=["3 years"])])
+    await held(first, TIE)
+    second = await first.make("/second-round")
+    await second.open()
+    repeat = await second.post("/annul", reason="Noise.", repeat={"questions": [question("Chair", "Ada", "Bo")]})
+    assert repeat["questions"][0]["rules"] == {"terms": ["3 years"]}
+
+
+async def test_a_newcomer_stays_under_a_limit_that_a_request_leaves_out(committee):
+    first, second, _ = await board_runoff(committee)
+    await second.post("/cancel")
+    second = await first.make("/second-round", nominated=[{"name": "Zed", "limits": ["Acme"]}])
+    await second.patch(questions=[question("Board", "Ada", "Di", "Zed")])
+    [acme, _] = (await second.open())["questions"][0]["rules"]["limits"]
+    assert acme == ACME | {"candidates": ["Ada", "Zed"]}
+
+
+async def test_a_ballot_that_cannot_state_its_seats_is_refused_for_that(committee):
+    _, second, board = await board_runoff(committee)
+    assert await cause_with(second, contests=[board | {"method": "irv", "rules": {}}]) == "round_seats"
 
 
 async def test_a_round_may_change_whatever_takes_effect(committee):

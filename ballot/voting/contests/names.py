@@ -8,6 +8,7 @@ import unicodedata
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from difflib import SequenceMatcher
+from itertools import pairwise
 
 from ..definitions.looks import look
 
@@ -22,6 +23,17 @@ def same_key(text: str) -> str:
     (True, False)
     """
     return look(_APOSTROPHES.sub("'", text).upper()).replace("i\N{COMBINING DOT ABOVE}", "i")
+
+
+def is_named_in(text: str, name: str) -> bool:
+    """Whether the text has this name, and not just a longer word that contains it. The console has a port.
+
+    >>> is_named_in("Elect ILKA  MOOR?", "Ilka Moor"), is_named_in("Elect Ilka Moorhouse?", "Ilka Moor")
+    (True, False)
+    """
+    parts = re.split(re.escape(same_key(name)), same_key(text))
+    neighbours = (before[-1:] + after[:1] for before, after in pairwise(parts))
+    return any(letters.lower() == letters.upper() for letters in neighbours)
 
 
 class Spellings:
