@@ -56,7 +56,7 @@ class DrillMailbox:
         self._redis = redis
 
     async def code(self, address: str) -> str:
-        """Waits for the next code to this address. Raises TimeoutError."""
+        """Waits for the next code to this address. Raises TimeoutError, RedisError."""
         async with asyncio.timeout(WAIT_S):
             while True:
                 mail = await self._redis.lpop(_key(address))

@@ -4,6 +4,8 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
+from redis.exceptions import RedisError
+
 from ..client.api import NoAnswer, Refused
 from ..client.trust import Untrusted
 from ..ledger.errors import Unavailable
@@ -32,6 +34,10 @@ class Recorder:
             yield step
         except (Failed, NoAnswer, Refused, Untrusted, Unavailable, TimeoutError) as error:
             step.ok, step.saw = False, str(error) or type(error).__name__
+            raise Failed(step.saw) from error
+        except RedisError as error:
+            step.ok = False
+            step.saw = f"Redis failed: {error}"
             raise Failed(step.saw) from error
         finally:
             step.ms = round(1000 * (time.monotonic() - begun), 1)

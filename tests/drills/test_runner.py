@@ -5,9 +5,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any, cast
 
 import pytest
+import redis
 
 from ballot.drills import runner
 from ballot.drills.cluster import DrillCluster, Parts
+from ballot.drills.mailbox import DrillMailbox
 from ballot.drills.record import Failed, Recorder, expect
 from ballot.drills.report import DrillResult
 from ballot.drills.runner import Drills, NotNow
@@ -62,3 +64,16 @@ def test_a_drill_that_meets_a_wrong_answer_fails_and_says_so() -> None:
         expect(False, "answered yes")
     report = record.report()
     assert (report.passed, [(step.ok, step.saw) for step in report.steps]) == (False, [(False, "answered yes")])
+
+
+@pytest.mark.parametrize("error", [redis.TimeoutError("Timeout reading from socket"), redis.ConnectionError("Closed")])
+def test_a_redis_that_is_slow_or_away_fails_the_step(error: redis.RedisError) -> None:
+    class BrokenRedis:
+        async def lpop(self, key: str) -> None:
+            raise error
+
+    record = Recorder("vote")
+    with pytest.raises(Failed), record.step("confirm the code that was mailed"):
+        asyncio.run(DrillMailbox(cast(Any, BrokenRedis())).code("voter@drill.invalid"))
+    report = record.report()
+    assert (report.passed, report.steps[0].saw) == (False, f"Redis failed: {error}")

@@ -30,3 +30,11 @@ def test_behind_a_gateway_a_node_that_was_not_asked_is_neither_away_nor_missed_a
           print(membersOf(answers, {{ node: 2, leader, connected, voters: [1, 2, 3], learners: [] }}));
         }}
     """) == [[], [["away", 3]], [["leaderless", 0], ["away", 1], ["away", 3]]]
+
+
+def test_a_clock_that_is_nearly_right_is_not_off_by_minus_zero():
+    assert evaluate("""
+        import { offsetText } from "./web/ops/alarms.mjs";
+        for (const correction of [-20, 0, -1260, 340])
+          console.log(JSON.stringify(offsetText({ ledger: { clock: { correction_us: correction } } }, "en")));
+    """) == [f"{figure}\N{NO-BREAK SPACE}ms" for figure in ("0", "0", "-1.3", "0.3")]

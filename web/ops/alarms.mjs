@@ -80,7 +80,13 @@ const lastJobFailure = (node) => figure(node, "ballot_ledger_duty_last_failure_t
 const newest = (nodes) => Math.max(...nodes.map(({ ledger }) => ledger.commit));
 
 /** How far the time that the nodes agreed on is ahead of this node's own clock, in microseconds. */
-export const offset = ({ ledger }) => ledger.clock.correction_us;
+const offset = ({ ledger }) => ledger.clock.correction_us;
+
+/** Writes a node's offset in milliseconds, with one decimal. */
+export function offsetText(node, locale) {
+  const milliseconds = Math.round(offset(node) / 100) / 10 || 0; // Rounding can give -0, which is written with its sign.
+  return `${milliseconds.toLocaleString(locale)}\u00a0ms`;
+}
 
 /** Figures of the Prometheus text format by name, labels and all. */
 export function readFigures(text) {

@@ -8,7 +8,7 @@ import { locale, t } from "../ui/i18n.mjs";
 import { joinOtherTabs } from "../ui/other-tabs.mjs";
 import { html, nothing, openPage } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
-import { alarmsOf, membersOf, offset, readFigures } from "./alarms.mjs";
+import { alarmsOf, membersOf, offsetText, readFigures } from "./alarms.mjs";
 import { Drills } from "./drills.mjs";
 import { Host } from "./host.mjs";
 import { Roles } from "./roles.mjs";
@@ -126,7 +126,7 @@ function servers() {
     const tag = html`<span class="tag ${node.role === "leader" ? "good" : ""}">${t(`role.${node.role}`)}</span>`;
     if (!node.ledger) return [name, tag, "–", "–", "–"];
     const { applied } = node.ledger;
-    const clock = `${(offset(node) / 1000).toLocaleString(locale(), { maximumFractionDigits: 1 })} ms`;
+    const clock = offsetText(node, locale());
     return [name, tag, applied.toLocaleString(locale()), Math.max(0, newest - applied).toLocaleString(locale()), clock];
   };
   return table({ caption: t("ops.servers"), columns, rows: state.nodes.map(row) });
