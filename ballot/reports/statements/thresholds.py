@@ -3,9 +3,14 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from ...voting.counting.condition_counts import counts_in
-from ...voting.counting.conditions import blank_means_abstain, read_share, rule_of
+from ...voting.counting.conditions import Condition, blank_means_abstain, conditions_of, read_share, rule_of
+from ...voting.counting.outcome import ConditionOutcome
+from ...voting.counting.result_types import ConditionCount
 from ...voting.counting.traits import traits_of
+from ...voting.definitions.exact_half import even_split_fails
 from ...voting.seating.finishing_order import VOID
 from ..basis import DecidingCount
 from ..catalogue import HALF, fraction, rounded_percent
@@ -43,9 +48,8 @@ def threshold_statements(
 
 def _conditions(count: DecidingCount, in_meeting: bool, has_shares: bool) -> Iterator[_Test]:
     question = count.question
-    conditions = count.outcome.conditions or []
-    has_heads = any(condition.by == "heads" for condition in conditions)
-    for condition in conditions:
+    has_heads = any(condition.by == "heads" for condition in conditions_of(question))
+    for condition, explanation in _as_in_the_rules(count):
         scope: list[Value] = [condition.group] if condition.group else []
         if has_heads or has_shares:
             scope.append(phrase(f"condition.by.{condition.by}"))
@@ -60,13 +64,35 @@ def _conditions(count: DecidingCount, in_meeting: bool, has_shares: bool) -> Ite
             whole=condition.whole,
         )
         if not condition.met_by:
-            yield _Test(False, [figures, phrase("charts.condition.unmet")])
+            yield _Test(False, [figures, *explanation, phrase("charts.condition.unmet")])
         elif traits_of(question.method).is_motion:
-            yield _Test(True, [figures, phrase("charts.condition.met")])
+            yield _Test(True, [figures, *explanation, phrase("charts.condition.met")])
         else:
             yield _Test(
                 True, [figures, phrase("charts.condition.met_by", names=option_list(question, condition.met_by))]
             )
+
+
+def _as_in_the_rules(count: DecidingCount) -> Iterator[tuple[ConditionOutcome, list[Phrase]]]:
+    """Yields each condition, with the sentence that it needs if the count asked for one vote more than its share.
+
+    Where another condition fails an even split anyway, that vote decides nothing, and the figure is exactly half.
+    """
+    outcomes = count.outcome.conditions or []
+    for (condition, figures), outcome in zip(counts_in(count.question, count.result), outcomes, strict=True):
+        if not _is_raised(condition, figures):
+            yield outcome, []
+        elif even_split_fails(condition, conditions_of(count.question)):
+            half = figures["needed"] - 1
+            needed = votes_of(half, 0 if condition.by == "heads" else count.outcome.decimals)
+            yield replace(outcome, needed=needed, met_by=[0] if figures["votes"]["0"] >= half else []), []
+        else:
+            yield outcome, [phrase("charts.yes.tie")]
+
+
+def _is_raised(condition: Condition, figures: ConditionCount) -> bool:
+    """Tells whether the count asked for one vote more than the share, so that a tie fails."""
+    return condition.share is not None and figures["needed"] > max(1, condition.share.of(figures["whole"]))
 
 
 def _motion_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) -> Iterator[_Test]:
@@ -78,7 +104,7 @@ def _motion_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) -
     of = rule_of(count.question, "of")
     limit = read_share("needs", needs.rule).fraction
     # The outcome's `needed` is the highest of all thresholds, so it may be that of `min_yes`.
-    _, figures = counts_in(count.question, count.result)[0]
+    condition, figures = counts_in(count.question, count.result)[0]
     needed = votes_of(figures["needed"], count.outcome.decimals)
     is_at_limit = fraction(yes, whole) == limit
     is_endless = is_at_limit and (1000 * limit).denominator > 1  # No percentage says "exactly two thirds".
@@ -88,6 +114,8 @@ def _motion_majority(count: DecidingCount, in_meeting: bool, has_shares: bool) -
     by_shares = has_shares or bool(count.outcome.heads)
     if of == "roll" and in_meeting:
         phrases = [phrase(for_unit("charts.yes.present", by_shares), yes=yes, whole=whole, needed=needed, needs=needs)]
+        if _is_raised(condition, figures):
+            phrases.append(phrase("charts.yes.tie"))
     elif of in ("roll", "members"):
         phrases = [phrase(for_unit(f"charts.yes.{of}", by_shares), share=share), rule]
     else:

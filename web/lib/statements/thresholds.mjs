@@ -2,7 +2,7 @@
 // The majorities, quorums and other conditions of a count, each with its own figures.
 
 import { countsIn } from "../counting/condition-counts.mjs";
-import { blankMeansAbstain, readShare } from "../counting/conditions.mjs";
+import { blankMeansAbstain, fewest, readShare } from "../counting/conditions.mjs";
 import { traitsOf } from "../counting/traits.mjs";
 import { VOID } from "./decision.mjs";
 import { listed, percentage, phrase, requiredShare, state } from "./model.mjs";
@@ -21,6 +21,7 @@ import {
 /**
  * @import { Phrase, Value } from "./model.mjs"
  * @import { Count } from "./record.mjs"
+ * @typedef {import("#api").Schemas["ConditionOutcome"]} ConditionOutcome
  * @typedef {{inMeeting: boolean, hasShares: boolean, lacksQuorum: boolean}} Setting
  */
 
@@ -54,9 +55,11 @@ function majorities(count, setting) {
 }
 
 /** @param {Count} count @param {Setting} setting */
-function* conditions({ question, outcome: { conditions: all = [] } }, { inMeeting, hasShares }) {
+function* conditions(count, { inMeeting, hasShares }) {
+  const { question } = count;
+  const all = asInTheRules(count);
   const hasHeads = all.some(({ by }) => by === "heads");
-  for (const { needs, of, by, group, votes, whole, needed, met_by: metBy } of all) {
+  for (const { needs, of, by, group, votes, whole, needed, met_by: metBy, explanation } of all) {
     /** @type {Value[]} */
     const scope = group ? [group] : [];
     if (hasHeads || hasShares) scope.push(phrase(`condition.by.${by}`));
@@ -65,10 +68,46 @@ function* conditions({ question, outcome: { conditions: all = [] } }, { inMeetin
       listed([optionName(question, Number(option)), figure], " "),
     );
     const figures = phrase("charts.condition", { condition, votes: listed(lines, " · "), needed, whole });
-    if (!metBy.length) yield test(false, figures, phrase("charts.condition.unmet"));
-    else if (traitsOf(question.method).isMotion) yield test(true, figures, phrase("charts.condition.met"));
+    if (!metBy.length) yield test(false, figures, ...explanation, phrase("charts.condition.unmet"));
+    else if (traitsOf(question.method).isMotion)
+      yield test(true, figures, ...explanation, phrase("charts.condition.met"));
     else yield test(true, figures, phrase("charts.condition.met_by", { names: optionList(question, metBy) }));
   }
+}
+
+/**
+ * Returns each condition, with the sentence that it needs if the count asked for one vote more than its share.
+ * Where another condition fails an even split anyway, that vote decides nothing, and the figure is exactly half.
+ * @param {Count} count
+ */
+function asInTheRules({ question, result, outcome: { conditions: all = [], decimals } }) {
+  const counts = countsIn(question, result);
+  return all.map((condition, at) => {
+    const figures = counts[at];
+    if (!isRaised(figures)) return { ...condition, explanation: [] };
+    if (!evenSplitFails(condition, all)) return { ...condition, explanation: [phrase("charts.yes.tie")] };
+    const half = figures.needed - 1;
+    const needed = votesOf(half, condition.by === "heads" ? 0 : decimals);
+    return { ...condition, needed, met_by: figures.votes[0] >= half ? [0] : [], explanation: [] };
+  });
+}
+
+/**
+ * Tells whether the count asked for one vote more than the share, so that a tie fails.
+ * @param {{needs: string | number, whole: number, needed: number}} figures
+ */
+function isRaised({ needs, whole, needed }) {
+  const share = readShare(needs);
+  return share !== null && needed > Math.max(1, fewest(share, whole));
+}
+
+/**
+ * Tells whether one of `all` fails every even split of the votes that this condition counts.
+ * @param {ConditionOutcome} condition @param {ConditionOutcome[]} all
+ */
+function evenSplitFails({ by, group }, all) {
+  const shares = all.filter((other) => other.by === by && other.group === group).map(({ needs }) => readShare(needs));
+  return shares.some((share) => share && fewest(share, 2) > 1); // One vote of two is not enough.
 }
 
 /** @param {Count} count @param {Setting} setting */
@@ -83,7 +122,8 @@ function* motionMajority(count, { inMeeting, hasShares }) {
   const needs = requiredShare(written);
   const of = question.rules?.of ?? "yes_no";
   // The outcome's `needed` is the highest of all thresholds, so it may be that of `min_yes`.
-  const needed = votesOf(countsIn(question, result)[0].needed, outcome.decimals);
+  const [figures] = countsIn(question, result);
+  const needed = votesOf(figures.needed, outcome.decimals);
   const fraction = [limit.part, limit.whole];
   const isAtLimit = isSameShare([yes, whole], fraction);
   const isEndless = isAtLimit && (1000 * limit.part) % limit.whole; // No percentage says "exactly two thirds".
@@ -92,7 +132,9 @@ function* motionMajority(count, { inMeeting, hasShares }) {
   const rule = isTie ? phrase("charts.yes.tie") : phrase("charts.yes.needed", { needs });
   const byShares = hasShares || Boolean(outcome.heads);
   if (of === "roll" && inMeeting) {
-    yield test(yes >= needed, phrase(forUnit("charts.yes.present", byShares), { yes, whole, needed, needs }));
+    const present = phrase(forUnit("charts.yes.present", byShares), { yes, whole, needed, needs });
+    const explanation = isRaised(figures) ? [phrase("charts.yes.tie")] : [];
+    yield test(yes >= needed, present, ...explanation);
   } else if (of === "roll" || of === "members") {
     yield test(yes >= needed, phrase(forUnit(`charts.yes.${of}`, byShares), { share }), rule);
   } else {
