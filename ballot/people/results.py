@@ -13,7 +13,7 @@ from ..reports.record import PollFacts, ResultRecord, has_shares
 from ..reports.statements import statements_of, subjects_of
 from ..reports.statements.count import count_title, counts_shares
 from ..reports.statements.doubts import unconfirmed_statement
-from ..reports.statements.model import ResultStatement, headline, only, without
+from ..reports.statements.model import ResultStatement, headline, only, with_inline_headings, without
 from ..reports.statements.names import shortened
 from ..reports.statements.rounds import turnout_statement
 from ..reports.wording import lines_of
@@ -88,7 +88,8 @@ def result_sheet(results: Results, *, all_counts: bool = False) -> bytes:
     record = record_in(results)
     rows: list[dict[str, object]] = []
     for number, (subject, statements) in enumerate(subjects_of(record)):
-        note = " ".join(_lines([headline(statements), *without(_details(statements), "caption")]))
+        details = with_inline_headings(without(_details(statements), "caption"))
+        note = " ".join(_lines([headline(statements), *details]))
         if number < len(record.questions):
             further = _further_rows(record, number) if all_counts else ()
             own: list[dict[str, object]] = [*_rows(record, number), *further, {"note": note}]

@@ -19,6 +19,7 @@ class DecidingCount(msgspec.Struct, frozen=True):
 
     `is_recount`: candidates were left out of it, unlike a count that merely went on after a ruling on a tie.
     `is_own`: that round is the election whose result this is.
+    `invalid`: so many online ballots of that round were not counted.
     """
 
     round: int
@@ -27,6 +28,7 @@ class DecidingCount(msgspec.Struct, frozen=True):
     outcome: QuestionOutcome
     is_recount: bool = False
     is_own: bool = True
+    invalid: int = 0
 
     @property
     def winners(self) -> list[str]:

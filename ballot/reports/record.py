@@ -105,9 +105,9 @@ class ResultRecord(msgspec.Struct, frozen=True, kw_only=True):
         """This election's own count of a question."""
         assert self.tally is not None and self.outcome is not None, "it is not counted"
         ordinal = len(self.decision[number].rounds) if self.decision else 1
-        return DecidingCount(
-            ordinal or 1, self.questions[number], self.tally["questions"][number], self.outcome[number]
-        )
+        result = self.tally["questions"][number]
+        invalid = self.tally["ballots"]["invalid"] if "ballots" in self.tally else 0
+        return DecidingCount(ordinal or 1, self.questions[number], result, self.outcome[number], invalid=invalid)
 
     def basis_of(self, number: int) -> Basis:
         """Without a stated basis, nothing is known about the influence of unverified votes."""

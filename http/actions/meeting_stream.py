@@ -29,6 +29,7 @@ from ...reports.basis import Basis
 from ...reports.record import BallotNotice, PollFacts, RulingView
 from ...voting.counting.at_opening import OtherVerdict
 from ...voting.counting.outcome import QuestionOutcome
+from ...voting.counting.result_types import BallotTotals
 from ...voting.definitions.calling import QuorumBy
 from ...voting.definitions.draft import Audience, ElectionDraft
 from ...voting.definitions.moment import to_time
@@ -86,7 +87,7 @@ class OpeningEvent(msgspec.Struct, frozen=True):
 class VoteEvent(msgspec.Struct, frozen=True):
     """The vote that was opened last. `began` and `ended` are the times of its opening and its close.
 
-    `counts` are the `questions` of the results' `tally`: with them, no phone has to ask for the results.
+    `counts` and `ballots` are the `questions` and `ballots` of the results' `tally`, so no phone has to ask for those.
     `decision`, `basis`, `rounds`, `rulings`, `notices`, `poll`, `at_opening`, `amended`, `annulled`, `unopposed` and
     `vacant_seats` are as in those.
     `corrected_at` is the entry of its newest notice or withdrawal, or 0. `withdrawn` has the question's and the
@@ -122,6 +123,7 @@ class VoteEvent(msgspec.Struct, frozen=True):
     motion: str = ""
     unopposed: list[UnopposedResult] = []
     vacant_seats: list[int] = []
+    ballots: BallotTotals | None = None
 
 
 class PresenceEvent(Presence, frozen=True):
@@ -228,7 +230,7 @@ async def _vote(services: Services, connection: Connection, row: queries.Electio
     record, _ = await load_result(connection, row, draft)
     assert record.tally is not None
     shared = {name: value for name, value in msgspec.structs.asdict(record).items() if name in vote.__struct_fields__}
-    return msgspec.structs.replace(vote, **shared, counts=record.tally["questions"])
+    return msgspec.structs.replace(vote, **shared, counts=record.tally["questions"], ballots=record.tally["ballots"])
 
 
 async def _proven(services: Services, index: int) -> ProvenEntry:

@@ -77,7 +77,7 @@ class VoteWriter:
         if vote.by_proxy:
             yield words("minutes.by_proxy", count=vote.by_proxy)
         if results.accounting.invalid:
-            yield words("minutes.invalid", count=results.accounting.invalid)
+            yield words("charts.invalid", count=results.accounting.invalid)
         if results.accounting.silent:
             yield words("minutes.unfinished", count=results.accounting.silent)
 

@@ -43,7 +43,7 @@ def silent_voters(row: ElectionRow) -> int:
 def _signed_counts(row: ElectionRow) -> list[DecidingCount]:
     questions, tally = decode_definition(row.definition or b"").questions, msgspec.json.decode(row.tally or b"")
     return [
-        DecidingCount(1, *count)
+        DecidingCount(1, *count, invalid=tally["ballots"]["invalid"])
         for count in zip(questions, tally["questions"], outcomes_of(questions, tally), strict=True)
     ]
 

@@ -84,6 +84,7 @@ def random_record(seed) -> ResultRecord:
         "could_change": True,
     }
     tally = {"questions": [held[0].result], "paper": {"ballots": papers, "votes": papers, "questions": [paper]}}
+    tally["ballots"] = {"published": 20, "valid": 20 - seed % 4, "invalid": seed % 4}
     record = record_of_count([held[0].question], tally)
     signed = {
         at: DecidingCount(at, own.question, own.result, outcome_of(own.question, own.result))
@@ -379,3 +380,18 @@ def test_after_a_resignation_the_chart_shows_the_count_that_gave_the_seats_and_t
     first, again = (row for row in rows if (row["round"], row["option"]) == ("1", "C"))
     assert (float(first["votes"]), float(again["votes"])) == (1, 6)
     assert again["question"].endswith("The ballots were counted again without A.")
+
+
+def test_every_layout_says_how_many_ballots_were_invalid(generated):
+    for record, _, port in generated:
+        if record.deciding_counts(0)[0].is_own and record.tally.get("ballots", {}).get("invalid") == 1:
+            answer = msgspec.to_builtins(record) | {"final": True, "disputed": False}
+            sheets = result_sheet(answer).decode(), port["sheet"]
+            for text in (mail_of(record), plain(port["card"]), result_text(answer), *sheets):
+                assert "1 online ballot was invalid." in text
+
+
+def test_a_spreadsheet_sets_the_heading_of_a_round_apart_from_the_next_sentence(generated):
+    sheets = [port["sheet"] for _, _, port in generated]
+    sheets += [result_sheet(msgspec.to_builtins(record)).decode() for record, _, _ in generated]
+    assert {mark for sheet in sheets for mark in re.findall(r"Result of round \d+ (.)", sheet)} == {"\N{EN DASH}"}

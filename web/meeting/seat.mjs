@@ -290,7 +290,8 @@ export class Seat extends Work {
     const { scheme, repeats } = /** @type {Required<Vote>} */ (this.held.get(id));
     await this.try(async () => {
       const results = await api.get(`/api/elections/${id}/results`);
-      this.held.set(id, { ...results, id, scheme, repeats, counts: results.tally?.questions });
+      const { questions: counts, ballots } = results.tally ?? {};
+      this.held.set(id, { ...results, id, scheme, repeats, counts, ballots });
     });
   }
 

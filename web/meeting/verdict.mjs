@@ -5,12 +5,12 @@ import { verdictsView } from "../ui/charts/verdicts.mjs";
 /**
  * The record of a result, from the event of its vote.
  * @param {any[]} questions
- * @param {{counts: any[], outcome: any[]}} vote With whatever else of a result `storiesOf` takes.
+ * @param {{counts: any[], ballots?: any, outcome: any[]}} vote With whatever else of a result `storiesOf` takes.
  */
 export const recordOf = (questions, vote) => ({
   ...vote,
   questions,
-  tally: { questions: vote.counts },
+  tally: { questions: vote.counts, ballots: vote.ballots },
   in_meeting: true,
 });
 

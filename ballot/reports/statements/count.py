@@ -151,6 +151,8 @@ def _totals(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
         yield phrase(for_unit("charts.blank", has_shares), count=votes_of(blank))
     if spoilt:
         yield phrase("charts.spoilt" if is_separable else "charts.paper.spoilt", count=spoilt)
+    if count.invalid:
+        yield phrase("charts.invalid", count=count.invalid)
 
 
 def _paper(record: ResultRecord, number: int, count: DecidingCount) -> Iterator[ResultStatement]:

@@ -24,7 +24,7 @@ StatementTopic = Literal[
     "caption",  # That the figures favour somebody who has no seat.
     "lead",  # The verdict again, with the winner's lead.
     "votes",  # The votes of each option, for where there is no chart or table.
-    "total",  # The votes counted, blank and spoilt.
+    "total",  # The votes counted, blank and spoilt, and the invalid ballots.
     "paper",  # The votes on paper or by hand.
     "trust",  # Which votes nobody can verify, and whether they matter.
 ]
@@ -108,3 +108,17 @@ def without(statements: Iterable[ResultStatement], *kinds: StatementRole | State
 def headline(statements: list[ResultStatement]) -> ResultStatement:
     """The verdict, in the form that gives the winner's lead if there is one."""
     return (only(statements, "lead") or only(statements, "verdict"))[0]
+
+
+def with_inline_headings(statements: Iterable[ResultStatement]) -> list[ResultStatement]:
+    """Joins each heading to the next statement with a dash, for a text that has no lines."""
+    joined: list[ResultStatement] = []
+    for statement in statements:
+        if joined and joined[-1].topic == "heading":
+            heading = joined.pop()
+            label = Phrase(heading.key, heading.values)
+            figures = Phrase(statement.key, statement.values)
+            joined.append(replace(statement, key="charts.standing", values={"label": label, "figures": figures}))
+        else:
+            joined.append(statement)
+    return joined

@@ -154,6 +154,7 @@ function* totals(count, hasShares) {
     yield phrase(forUnit("charts.abstained", hasShares), { votes: blank });
   else if (blank) yield phrase(forUnit("charts.blank", hasShares), { count: blank });
   if (spoilt) yield phrase(isSeparable ? "charts.spoilt" : "charts.paper.spoilt", { count: spoilt });
+  if (count.invalid) yield phrase("charts.invalid", { count: count.invalid });
 }
 
 /** @param {ResultRecord} record @param {number} number @param {Count} count */

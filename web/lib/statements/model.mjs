@@ -40,3 +40,14 @@ export const without = (statements, ...kinds) =>
 
 /** The verdict, in the form that gives the winner's lead if there is one. @param {Statement[]} statements */
 export const headline = (statements) => only(statements, "lead")[0] ?? only(statements, "verdict")[0];
+
+/** Joins each heading to the next statement with a dash, for a text that has no lines. @param {Statement[]} statements */
+export function withInlineHeadings(statements) {
+  return statements.flatMap((statement, at) => {
+    const heading = statements[at - 1];
+    if (statement.topic === "heading") return [];
+    if (heading?.topic !== "heading") return [statement];
+    const values = { label: phrase(heading.key, heading.values), figures: phrase(statement.key, statement.values) };
+    return [{ ...statement, key: "charts.standing", values }];
+  });
+}

@@ -22,6 +22,7 @@ export function signedCount({ questions, tally, outcome, decision }, number) {
     result: tally.questions[number],
     outcome: outcome[number],
     is_own: true,
+    invalid: tally.ballots?.invalid ?? 0,
   };
 }
 

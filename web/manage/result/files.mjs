@@ -4,7 +4,7 @@ import { blankMeansAbstain } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { leftBlank } from "../../lib/statements/count.mjs";
 import { positionsOf } from "../../lib/statements/index.mjs";
-import { headline, without } from "../../lib/statements/model.mjs";
+import { headline, withInlineHeadings, without } from "../../lib/statements/model.mjs";
 import { decisionOf } from "../../lib/statements/record.mjs";
 import { storiesOf } from "../../ui/charts/card.mjs";
 import { idle } from "../../ui/charts/story.mjs";
@@ -44,7 +44,7 @@ export function resultSheet(results) {
 /** The result in words. */
 function noteOf(statements) {
   const details = without(statements, "verdict", "lead", "votes", "paper", "turnout", "caption");
-  return withoutMarks(textOf(headline(statements), ...details));
+  return withoutMarks(textOf(headline(statements), ...withInlineHeadings(details)));
 }
 
 /** Removes the marks that isolate a name from the direction of its sentence. */
