@@ -1,6 +1,6 @@
 """Follows the ledger, and keeps each election's turnout in the SQLite file turnout.db.
 
-    SERVER_URL=https://vote.example.org BALLOT_API_KEY=... python examples/projection.py
+    SERVER_URL=http://127.0.0.1:PORT BALLOT_API_KEY=... python examples/projection.py
 
 A row is written together with the index of its event. So the program can be stopped at any moment, and resumes without
 missing an event or counting one twice. It takes the events on the server's word.

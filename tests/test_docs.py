@@ -14,7 +14,8 @@ from ballot.voting.definitions.draft import DraftBody, draft_of
 from tests.test_layout import module_name, product_code
 
 ROOT = Path(__file__).parents[1]
-PAGES = [page for pattern in ("*.md", "web/*.md", "docs/**/*.md", "tests/*.md") for page in sorted(ROOT.glob(pattern))]
+PATTERNS = ("*.md", "web/*.md", "docs/**/*.md", "examples/*.md", "tests/*.md")
+PAGES = [page for pattern in PATTERNS for page in sorted(ROOT.glob(pattern))]
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 
 

@@ -1,4 +1,4 @@
-"""Pages at another origin than the nodes, such as the one in the manual, cast ballots (web/protocol/client.mjs)."""
+"""Pages at another origin than the nodes, such as the example frontend, cast ballots (web/protocol/client.mjs)."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -14,6 +14,7 @@ from tests.web.shots import Pages
 
 pytestmark = pytest.mark.cluster
 
+FRONTEND = Path(__file__).parents[2] / "examples/frontend"
 EMAIL = "frontend@example.org"
 RECEIPTS = """async () => {
   const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
@@ -58,28 +59,27 @@ async def test_a_page_of_twenty_lines_casts_a_verified_ballot_and_says_nothing_o
 
 
 @asynccontextmanager
-async def manuals_page(pages: Pages, email: str):
-    """The page in docs/reference/api.md, for the address that `ballot up` prints. Its user types every code that is
-    mailed."""
-    manual = (Path(__file__).parents[2] / "docs/reference/api.md").read_text()
-    html = manual.partition("```html\n")[2].partition("```")[0].replace("https://vote.example.org", pages.url)
+async def example_page(pages: Pages, email: str):
+    """Opens examples/frontend/, for the address that `ballot up` prints. Its user types every code that is mailed."""
 
     async def answer(request):
-        return web.Response(text=html, content_type="text/html")
+        if request.path == "/server.txt":
+            return web.Response(text=f"{pages.url}/api\n")
+        return web.FileResponse(FRONTEND / (request.path.removeprefix("/") or "index.html"))
 
     async def type_code(dialog):
         await dialog.accept(await pages.town.postbox.code(email))
 
     async with listening(answer) as url, pages.at(url) as page:
         page.on("dialog", type_code)
-        await page.wait_for_function("Boolean(document.forms[0].onsubmit)")
+        await page.wait_for_selector("form:visible")
         yield page
 
 
-async def test_the_page_in_the_manual_casts_a_vote_that_is_counted(pages: Pages) -> None:
+async def test_the_example_frontend_casts_a_vote_that_is_counted(pages: Pages) -> None:
     town, email = pages.town, "manual@example.org"
     election = await town.open_for([email], title="Lunch <b>")
-    async with manuals_page(pages, email) as page:
+    async with example_page(pages, email) as page:
 
         async def submit(button):
             await page.get_by_label("Email").fill(email)
@@ -108,7 +108,7 @@ async def test_a_duplicated_tab_follows_the_renewals_and_the_end_of_its_login(pa
       const { Ballot } = await import(`${url}/protocol/client.mjs`);
       window.ballot = new Ballot(url, { keepLogin: true });
     }"""
-    async with manuals_page(pages, email) as page:
+    async with example_page(pages, email) as page:
         await page.evaluate(start, pages.url)
         await page.evaluate("(email) => ballot.signIn(email, async () => prompt())", email)
         async with page.expect_popup() as opened:
