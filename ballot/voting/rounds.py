@@ -157,15 +157,11 @@ def require_named_nominee(contest: ContinuedContest, earlier: Definition) -> Non
     number = standing.decision.rounds[0].question
     first_text = standing.rounds[0].text if standing.rounds else earlier.questions[number].text
     if standing.nominee and text != first_text and not is_named_in(text, standing.nominee):
-        raise nominee_not_named(text, standing.nominee)
-
-
-def nominee_not_named(text: str, nominee: str) -> Denied:
-    detail = (
-        f"a Yes to {text!r} would elect {nominee!r}, so the question must contain that name, in that spelling: give "
-        "anybody else a separate vote"
-    )
-    return Denied("BadDefinition", detail, cause="nominee_not_named", values={"name": nominee})
+        detail = (
+            f"a Yes to {text!r} would elect {standing.nominee!r}, so the question must contain that name, in that "
+            "spelling: give anybody else a separate vote"
+        )
+        raise Denied("BadDefinition", detail, cause="nominee_not_named", values={"name": standing.nominee})
 
 
 def require_recognisable(one_office: OneOffice, contests: Sequence[ContinuedContest]) -> None:

@@ -19,6 +19,7 @@ from ...projections.mail import mail_views
 from ...projections.results import decisions
 from ...projections.roll import franchises, rolls
 from ...voting import commands as c
+from ...voting.contests.clear_winners import check_clear_winners
 from ...voting.contests.copies import Original, as_stored, new_draft
 from ...voting.contests.model import DraftContest
 from ...voting.definitions.draft import DraftChange, ElectionDraft, changes_contests, contests_of
@@ -164,6 +165,7 @@ async def _require_worth_sending(services: Services, election: bytes, draft: Ele
     if not (draft.questions or draft.unopposed):
         raise Refused("BadDefinition", "all candidates have withdrawn: add one, or cancel the election")
     check_workable(draft.questions)
+    check_clear_winners(draft)
     check_voters(draft.questions, await services.ask(franchises.listed, election))
     if draft.first_round:
         await services.ask(_require_round_could_open, election, draft)

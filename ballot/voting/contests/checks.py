@@ -28,6 +28,7 @@ from ..seating.decision_types import Ruling
 from ..state import Place, View
 from .across_votes import as_in_meeting, require_same_spellings
 from .ballot import check_people, check_people_at_opening
+from .clear_winners import check_clear_winners, check_unopposed_once
 from .offices import require_free_to_return, require_no_office_holder, require_sole_offices
 from .positions import announced
 from .sources import BallotSources, on_ballot
@@ -128,6 +129,7 @@ def _require_ready_to_end(sources: BallotSources) -> None:
             except Denied as denied:
                 raise _unconfirmed(sources.unopposed(vote)[0].position) from denied
             require_sole_offices(sources, vote)
+            check_unopposed_once(sources.current(vote))
 
 
 def _require_declared_kept(sources: BallotSources, elections: Sequence[bytes]) -> None:
@@ -258,6 +260,8 @@ def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDr
         raise Denied("DraftChanged", "the ballot does not follow from the contests: look at it and open again")
     if opened.questions and opened.one_office and stored.status is DRAFT:
         check_people_at_opening(sources.ballot(election).candidacies)
+    if stored.status is DRAFT:
+        check_clear_winners(derived)
 
 
 def require_fitting_without_vote(

@@ -93,6 +93,16 @@ def is_part_of_name(name: str, other: str) -> bool:
     return bool(fewer) and fewer <= more
 
 
+def has_part_of_name(text: str, name: str) -> bool:
+    """Whether the text has this name, or one of its words with any ending.
+
+    >>> has_part_of_name("Dr Moor's election", "Ilka Moor"), has_part_of_name("Otto de Reed", "Ilka de Moor")
+    (True, False)
+    """
+    stems = tuple(word[:4] for word in _words(name) if len(word) > 2)
+    return is_named_in(text, name) or any(word.startswith(stems) for word in _words(text))
+
+
 def may_be_respelled(name: str, other: str) -> bool:
     """Whether each word of one name has its like in the other.
 
