@@ -1,11 +1,9 @@
 """The `ballot` command. Each part is loaded only when it is used, so a voter's command loads no server."""
 
-from importlib import import_module
-
 import click
 
 from . import __version__
-from .loading import collector_paused
+from .replay.lazy_commands import LazyCommands
 from .replay.terminal import PlainErrors
 
 COMMANDS = {
@@ -27,20 +25,11 @@ COMMANDS = {
     "voter": (".people.voter_cli", "Vote, and check that your vote was published."),
 }
 """Where each command is, and its line in `ballot --help`."""
+LOCATIONS = {name: f"{module}:{name}" for name, (module, _) in COMMANDS.items()}
 
 
 class Commands(PlainErrors):
-    """Loads a command when it is used."""
-
-    def list_commands(self, context: click.Context) -> list[str]:
-        return list(COMMANDS)
-
-    def get_command(self, context: click.Context, name: str) -> click.Command | None:
-        if name not in COMMANDS:
-            return None
-        with collector_paused():
-            command: click.Command = getattr(import_module(COMMANDS[name][0], __package__), name)
-        return command
+    """The top-level group, whose help loads no command."""
 
     def invoke(self, context: click.Context) -> object:
         """Says what to install if a package is missing, whether the command imports it at once or while it runs."""
@@ -58,7 +47,11 @@ class Commands(PlainErrors):
             formatter.write_dl([(name, line) for name, (_, line) in COMMANDS.items()])
 
 
-@click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100})
+@click.group(
+    cls=Commands,
+    commands=LazyCommands(LOCATIONS),
+    context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100},
+)
 @click.version_option(__version__, prog_name="ballot")
 def main() -> None:
     """Ballot Ledger: online elections that everybody can check.

@@ -1,0 +1,84 @@
+"""`ballot replay audit`: checks the elections in a public log."""
+
+import click
+
+from ..export.source import open_source
+from ..options import Bar, Pin, as_json, genesis_option, organiser_key_option, read_election
+from ..reading import email_option, failures, login
+from .report import Level
+from .run import audit as run_audit
+from .show import json_parts, show_report
+
+
+@click.command("audit")
+@click.argument("source")
+@genesis_option
+@organiser_key_option
+@click.option(
+    "--election",
+    metavar="ID",
+    callback=read_election,
+    help="Count only this election or meeting and its related votes. Skip others that a newer version wrote.",
+)
+@click.option("--workers", type=click.IntRange(min=1), help="Number of processes. Default: one for each core.")
+@click.option(
+    "--level",
+    type=click.Choice([level.value for level in Level]),
+    default=Level.COUNT.value,
+    show_default=True,
+    help="Stop after this level. An audit without signatures is much faster.",
+)
+@click.option(
+    "--reopen",
+    is_flag=True,
+    help="Open every ballot again with the released keys, even if a published seed proves what is in it.",
+)
+@email_option
+@as_json
+def audit_command(
+    source: str,
+    email: str | None,
+    genesis: str | None,
+    workers: int | None,
+    organisers: frozenset[bytes],
+    election: bytes,
+    level: str,
+    reopen: bool,
+    as_json: bool,
+) -> None:
+    """Check that the elections in a public log are right.
+
+    SOURCE is a file, a folder with its parts, or a server's address. There are five levels:
+
+    \b
+      structure    the file and all entries can be read
+      chain        no entry was removed, added or changed
+      signatures   all signatures are valid
+      ballots      nobody voted twice, and all votes cast are published
+      count        the ballots are opened again, and the result is the same
+
+    What is wrong is printed with the number of its entry, the first one first.
+
+    Give --genesis, the hash that the organiser published. Without it the audit cannot say whose log this is. For an
+    election with voting codes also give --organiser-key: without it, a server may have put its own key there.
+    """
+    pin = Pin(genesis)
+    with failures(), login(email, source), Bar(quiet=as_json) as bar:
+        records = open_source(source, bar.reading)
+        report = run_audit(
+            records,
+            genesis_hash=pin.hash,
+            on_progress=bar.step,
+            workers=workers,
+            level=Level(level),
+            reopen=reopen,
+            organisers=organisers,
+            election=election,
+        )
+    if as_json:
+        for part in json_parts(report):
+            click.echo(part, nl=False)
+        click.echo()
+    else:
+        show_report(report, pinned=pin.hash is not None)
+    raise SystemExit(0 if report.passed else 3 if report.newer else 1)

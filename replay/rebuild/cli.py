@@ -1,0 +1,66 @@
+"""`ballot replay rebuild`: rebuilds the tables from a public log, and compares them with a server's."""
+
+import json
+from dataclasses import asdict
+
+import click
+
+from ..export.source import open_source
+from ..options import Bar, as_json
+from ..reading import email_option, failures, login
+from ..terminal import say
+from .memory import SAME, Compared, PublicState, compare_at, compare_nodes
+
+
+@click.command("rebuild")
+@click.argument("source")
+@click.option("--at", type=click.IntRange(min=1), metavar="N", help="Use only the first N entries.")
+@click.option("--dsn", help="An empty PostgreSQL database to build the tables in. Default: in memory.")
+@click.option(
+    "--node", "nodes", multiple=True, metavar="URL", help="A running server to compare with. Repeat for more."
+)
+@email_option
+@as_json
+def rebuild_command(
+    source: str, email: str | None, at: int | None, dsn: str | None, nodes: tuple[str, ...], as_json: bool
+) -> None:
+    """Compare a server's tables with the public log.
+
+    Makes the tables again from SOURCE (a file, a folder with its parts, or a server's address), and prints their
+    digest. With --node, compares it with the digest of a running server. If the server has newer entries than SOURCE,
+    they are fetched and checked first.
+    """
+    if nodes and at is not None:
+        raise click.UsageError("a node gives its digest only for where it stands: --at and --node exclude each other")
+    with failures(), login(email, source, *nodes), Bar(quiet=as_json) as bar:
+        index, digest, compared = _rebuild(source, at, dsn, nodes, bar)
+    if as_json:
+        click.echo(json.dumps({"index": index, "digest": digest, "nodes": [asdict(node) for node in compared]}))
+    else:
+        click.echo(f"{digest}  public state at entry {index}")
+        for node in compared:
+            ahead = f", which is {node.index - index} past the export" if node.index > index else ""
+            say(f"{node.digest}  {node.node} at entry {node.index}{ahead}: {node.verdict}")
+    raise SystemExit(0 if all(node.verdict == SAME for node in compared) else 1)
+
+
+def _rebuild(
+    source: str, at: int | None, dsn: str | None, nodes: tuple[str, ...], bar: Bar
+) -> tuple[int, str, list[Compared]]:
+    records = open_source(source, bar.reading)
+    if dsn is None:
+        state = PublicState()
+        state.take(records, at)
+        return state.index, state.digest(), compare_nodes(state, nodes)
+    # Only this needs a database driver.
+    import asyncio
+
+    import psycopg
+
+    from .database import NotFresh, rebuild
+
+    try:
+        index, digest = asyncio.run(rebuild(records, dsn, at))
+    except (NotFresh, psycopg.Error) as error:
+        raise click.ClickException(str(error)) from error
+    return index, digest, [compare_at(node, index, digest) for node in nodes]
