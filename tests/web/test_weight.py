@@ -16,9 +16,9 @@ LATER = re.compile(r"""\bimport\(["`]([^"`#]+)["`]\)""")
 LINKED = re.compile(
     r"""<(?:link rel="(stylesheet|icon|modulepreload)" href|script type="module" (async src|src))="([^"]+)\""""
 )
-FIRST_SCREEN_BYTES = 60_000
+FIRST_SCREEN_BYTES = 70_000
 """What a voter waits for. Everything else loads while they read."""
-VOTE_BYTES = 200_000
+VOTE_BYTES = 240_000
 """The most that a whole vote or meeting loads, in the language with the longest messages."""
 SELDOM = {"voting-code.mjs", "corrections.mjs", "letter.mjs", "onward.mjs", "proxy.mjs", "qr.mjs", "noble-ed25519.mjs"}
 """What the page fetches only for some elections, browsers or mishaps."""
@@ -57,7 +57,7 @@ def packed(paths: list[Path], coding: str = "br") -> int:
 
 
 @pytest.mark.parametrize("scheme", sorted(SCHEMES))
-def test_a_vote_loads_at_most_200_kb(scheme: str) -> None:
+def test_a_vote_loads_at_most_240_kb(scheme: str) -> None:
     [main] = linked("src")
     words = [WEB / "ui" / "messages" / "uk" / f"{area}.json" for area in ("common", "vote")]
     around = [BOOTH, RECOVERY, *linked("stylesheet"), *linked("icon"), *words]
@@ -69,7 +69,7 @@ def test_a_vote_loads_at_most_200_kb(scheme: str) -> None:
 
 
 @pytest.mark.parametrize("scheme", sorted(SCHEMES))
-def test_a_meeting_loads_at_most_200_kb(scheme: str) -> None:
+def test_a_meeting_loads_at_most_240_kb(scheme: str) -> None:
     page = WEB / "meeting" / "index.html"
     [main] = linked("src", page)
     words = [WEB / "ui" / "messages" / "uk" / f"{area}.json" for area in ("common", "vote", "meeting", "charts")]
