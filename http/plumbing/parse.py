@@ -13,6 +13,7 @@ from falcon.asgi import Request
 from falcon.routing import BaseConverter
 
 from ...ledger.format.base64url import b64, unb64
+from .patterns import in_words
 from .problems import Refused
 
 VOTER_BYTES = 16
@@ -59,21 +60,9 @@ def b64_pattern(length: int | None = None) -> str:
     return f"^[A-Za-z0-9_-]{{{length // 3 * 4}}}{tails[length % 3]}$"
 
 
-_IN_WORDS: dict[str, str] = {}
-
-
 def matching(pattern: str, words: str) -> msgspec.Meta:
-    """A text that fits this pattern. `words` describe the pattern for people."""
-    _IN_WORDS[f"`str` matching regex {pattern!r}"] = words
-    return msgspec.Meta(pattern=pattern, description=words)
-
-
-def in_words(error: Exception) -> str:
-    """The decoder's message, without its regular expression."""
-    text = str(error)
-    for quoted, words in _IN_WORDS.items():
-        text = text.replace(quoted, words)
-    return text
+    """Declares a text that fits this pattern. `words` describe the pattern for people."""
+    return msgspec.Meta(pattern=pattern, description=words, extra={"words": words})
 
 
 Cursor = Annotated[str, matching(b64_pattern(8), "what `next` said on the page before")]
@@ -134,7 +123,7 @@ def decode(shape: type[S], data: bytes) -> S:
         json.loads(data, object_pairs_hook=_refuse_twins, parse_int=len, parse_float=len)
         return body
     except msgspec.MsgspecError as error:
-        raise Refused("MalformedBody", in_words(error)) from error
+        raise Refused("MalformedBody", in_words(error, shape)) from error
     except (ValueError, RecursionError) as error:
         raise Refused("MalformedBody", "not JSON in UTF-8") from error
 
@@ -199,7 +188,7 @@ def read_query(req: Request, shape: type[S]) -> S:
     try:
         return msgspec.convert(given, shape, strict=False, dec_hook=_decode_hook)
     except msgspec.ValidationError as error:
-        raise Refused("BadParameter", in_words(error)) from error
+        raise Refused("BadParameter", in_words(error, shape)) from error
 
 
 def one_of(names: Iterable[str]) -> msgspec.Meta:

@@ -18,7 +18,7 @@ from ..views import ledger_events as views
 from ..views.ledger_stream import Feed
 
 Kinds = Annotated[str, matching("^[A-Za-z0-9_]{1,64}(,[A-Za-z0-9_]{1,64})*$", "kinds of events, separated by commas")]
-ElectionId = Annotated[str, matching(b64_pattern(ELECTION_ID_BYTES), "16 bytes in base64url, without padding")]
+ElectionId = Annotated[str, matching(b64_pattern(ELECTION_ID_BYTES), "the id of an election")]
 
 
 class Events(Routes):

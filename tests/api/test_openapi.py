@@ -191,6 +191,7 @@ def test_a_query_that_is_not_described_is_refused(query: str) -> None:
     [
         ("/api/elections?cursor=x", "what `next` said on the page before - at `$.cursor`"),
         (f"{ELECTION}/mail?cursor=x", "what `next` said on the page before - at `$.cursor`"),
+        ("/api/ledger/events?election=abc", "the id of an election - at `$.election`"),
         (f"{ELECTION}/ballots?after=x", "32 bytes in base64url, without padding - at `$.after`"),
     ],
 )

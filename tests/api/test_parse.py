@@ -10,7 +10,8 @@ import pytest
 from falcon.asgi import Request
 from falcon.testing import ASGIRequestEventEmitter, create_scope
 
-from ballot.http.plumbing.parse import B64, GONE, B64Converter, b64_pattern, decode, encode, read_body
+from ballot.http.plumbing.parse import B64, GONE, B64Converter, b64_pattern, decode, doc, encode, matching, read_body
+from ballot.http.plumbing.problems import Refused
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.voting.definitions.moment import from_time, to_time
 from tests.support.services import ask, refusal, refuses
@@ -130,3 +131,34 @@ async def test_a_body_that_trickles_is_given_up(monkeypatch: pytest.MonkeyPatch)
 
     with refuses("RequestTimeout"):
         await read_body(Request(create_scope(method="POST"), drip), 10**6)
+
+
+Floor = Annotated[str, matching("^[0-9]$", "a floor")]
+Door = Annotated[str, matching("^[0-9]$", "a door")]
+
+
+class Flat(msgspec.Struct, rename="camel"):
+    floor: Floor = "0"
+    front_door: Annotated[Door, doc("Where to ring.")] | None = None
+
+
+class House(msgspec.Struct):
+    flats: list[Flat] = []
+    doors: dict[Floor, Door] = {}
+    entrance: tuple[Floor, Door] | None = None
+
+
+@pytest.mark.parametrize(
+    ("body", "expected"),
+    [
+        ({"flats": [{}, {"floor": "x"}]}, "a floor - at `$.flats[1].floor`"),
+        ({"flats": [{"frontDoor": "x"}]}, "a door - at `$.flats[0].frontDoor`"),
+        ({"doors": {"x": "1"}}, "a floor - at `key` in `$.doors`"),
+        ({"doors": {"1": "x"}}, "a door - at `$.doors[...]`"),
+        ({"entrance": ["1", "x"]}, "a door - at `$.entrance[1]`"),
+    ],
+)
+def test_fields_with_the_same_pattern_keep_their_own_words(body: object, expected: str) -> None:
+    with pytest.raises(Refused) as refused:
+        decode(House, encode(body))
+    assert refused.value.detail == f"Expected {expected}"
