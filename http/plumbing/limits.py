@@ -133,10 +133,10 @@ def _headers(limit: int, left: int, reset_s: int) -> dict[str, str]:
     return dict(zip(RATE_HEADERS, map(str, (limit, left, reset_s)), strict=True))
 
 
-def too_many(limit: int, retry_after_s: int) -> Refused:
-    """The refusal when more than `limit` requests came."""
+def too_many(limit: int, retry_after_s: int, detail: str = "") -> Refused:
+    """Makes the refusal for more than `limit` requests. Give a `detail` if waiting is not all that helps."""
     headers = {"Retry-After": str(retry_after_s), **_headers(limit, 0, retry_after_s)}
-    return Refused("TooManyRequests", f"too many requests: try again in {retry_after_s} s", headers=headers)
+    return Refused("TooManyRequests", detail or f"too many requests: try again in {retry_after_s} s", headers=headers)
 
 
 class Bucket:
@@ -180,6 +180,7 @@ class Gate:
 LISTENERS, LISTENERS_A_USER, STRANGERS = 200, 5, 100
 """How many streams one worker serves: together, for one user, and for all clients without a token."""
 STRANGER = b""
+LISTEN_AGAIN_S = 30
 
 
 class Listeners:
@@ -192,11 +193,7 @@ class Listeners:
     @contextmanager
     def place(self, user: bytes) -> Iterator[None]:
         """Counts one more listener. Raises Refused(TooManyRequests)."""
-        most = self._strangers if user == STRANGER else self._of_a_user
-        if self._listening[user] >= most:
-            raise too_many(most, 30)
-        if self._listening.total() >= self._most:
-            raise too_many(self._most, 30)
+        self._require_room(user)
         self._listening[user] += 1
         try:
             yield
@@ -204,6 +201,18 @@ class Listeners:
             self._listening[user] -= 1
             if not self._listening[user]:
                 del self._listening[user]
+
+    def _require_room(self, user: bytes) -> None:
+        count = self._listening[user]
+        if user == STRANGER and count >= self._strangers:
+            detail = f"{count} streams are open without a login, which is the limit: sign in, or try again later"
+            raise too_many(self._strangers, LISTEN_AGAIN_S, detail)
+        if user != STRANGER and count >= self._of_a_user:
+            detail = f"you have {count} streams open, which is the limit: close one first"
+            raise too_many(self._of_a_user, LISTEN_AGAIN_S, detail)
+        if self._listening.total() >= self._most:
+            detail = f"{self._most} streams are open, which is this server's limit: try again later"
+            raise too_many(self._most, LISTEN_AGAIN_S, detail)
 
 
 HELD = "ballot.held"

@@ -74,6 +74,25 @@ def test_a_worker_has_only_so_many_listeners_who_may_come_back(others: list[byte
             pass
 
 
+@pytest.mark.parametrize(
+    ("others", "user", "detail"),
+    [
+        ([b"ada"] * 2, b"ada", "you have 2 streams open, which is the limit: close one first"),
+        ([limits.STRANGER] * 3, limits.STRANGER, "3 streams are open without a login"),
+        ([b"ada", b"bo", b"cy", b"di"], b"ed", "4 streams are open, which is this server's limit"),
+    ],
+)
+def test_a_refused_listener_is_told_which_limit_is_reached(others: list[bytes], user: bytes, detail: str) -> None:
+    listeners = Listeners(most=4, of_a_user=2, strangers=3)
+    with ExitStack() as stack:
+        for other in others:
+            stack.enter_context(listeners.place(other))
+        with pytest.raises(Refused) as refused, listeners.place(user):
+            pass
+    assert refused.value.detail.startswith(detail)
+    assert refused.value.headers["Retry-After"] == "30"
+
+
 # -- places that requests hold
 
 
