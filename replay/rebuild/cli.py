@@ -2,14 +2,25 @@
 
 import json
 from dataclasses import asdict
+from typing import NamedTuple
 
 import click
 
+from ...ledger.format.newer import NEWER
 from ..export.source import open_source
 from ..options import Bar, as_json
 from ..reading import email_option, failures, login
 from ..terminal import say
 from .memory import SAME, Compared, PublicState, compare_at, compare_nodes
+
+
+class Rebuilt(NamedTuple):
+    """The `digest` is that of the tables at entry `last`. `too_new` has the entries that could not be applied."""
+
+    last: int
+    digest: str
+    nodes: list[Compared]
+    too_new: list[int]
 
 
 @click.command("rebuild")
@@ -29,11 +40,13 @@ def rebuild_command(
     Makes the tables again from SOURCE (a file, a folder with its parts, or a server's address), and prints their
     digest. With --node, compares it with the digest of a running server. If the server has newer entries than SOURCE,
     they are fetched and checked first.
+
+    Exit status: 0 the same, 1 different, 3 unknown, as when a newer version wrote the log.
     """
     if nodes and at is not None:
         raise click.UsageError("a node gives its digest only for where it stands: --at and --node exclude each other")
     with failures(), login(email, source, *nodes), Bar(quiet=as_json) as bar:
-        index, digest, compared = _rebuild(source, at, dsn, nodes, bar)
+        index, digest, compared, too_new = _rebuild(source, at, dsn, nodes, bar)
     if as_json:
         click.echo(json.dumps({"index": index, "digest": digest, "nodes": [asdict(node) for node in compared]}))
     else:
@@ -41,17 +54,24 @@ def rebuild_command(
         for node in compared:
             ahead = f", which is {node.index - index} past the export" if node.index > index else ""
             say(f"{node.digest}  {node.node} at entry {node.index}{ahead}: {node.verdict}")
-    raise SystemExit(0 if all(node.verdict == SAME for node in compared) else 1)
+    if too_new:
+        say(f"A newer version wrote entry {too_new[0]}, so these tables may lack what it changed.", err=True)
+    raise SystemExit(_exit_status(compared))
 
 
-def _rebuild(
-    source: str, at: int | None, dsn: str | None, nodes: tuple[str, ...], bar: Bar
-) -> tuple[int, str, list[Compared]]:
+def _exit_status(compared: list[Compared]) -> int:
+    verdicts = {node.verdict for node in compared}
+    if verdicts - {SAME, NEWER}:
+        return 1
+    return 3 if NEWER in verdicts else 0
+
+
+def _rebuild(source: str, at: int | None, dsn: str | None, nodes: tuple[str, ...], bar: Bar) -> Rebuilt:
     records = open_source(source, bar.reading)
     if dsn is None:
         state = PublicState()
         state.take(records, at)
-        return state.index, state.digest(), compare_nodes(state, nodes)
+        return Rebuilt(state.index, state.digest(), compare_nodes(state, nodes), state.too_new)
     # Only this needs a database driver.
     import asyncio
 
@@ -59,8 +79,9 @@ def _rebuild(
 
     from .database import NotFresh, rebuild
 
+    too_new: list[int] = []
     try:
-        index, digest = asyncio.run(rebuild(records, dsn, at))
+        index, digest = asyncio.run(rebuild(records, dsn, at, too_new.append))
     except (NotFresh, psycopg.Error) as error:
         raise click.ClickException(str(error)) from error
-    return index, digest, [compare_at(node, index, digest) for node in nodes]
+    return Rebuilt(index, digest, [compare_at(node, index, digest, too_new) for node in nodes], too_new)

@@ -6,8 +6,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from ...ledger.format.entry import Entry, check_link, parse
+from ...ledger.format.newer import NEWER
 from ...projections.digest import PUBLIC_TABLES, RowValues, digest_rows, row_order
 from ...voting.election.book import Violation
+from ...voting.events import KINDS
 from ...voting.fold import fold
 from ...voting.rules import violation
 from ...voting.state import MemoryTables, Scope, Table
@@ -20,11 +22,17 @@ POLL_S = 0.2
 PAGE = 500
 
 
+def is_too_new(entry: Entry, broken: Violation | None) -> bool:
+    """Tells whether a newer version wrote the entry, so that its effect on the tables is not known here."""
+    return entry.kind not in KINDS or (broken is not None and broken.detail.startswith(NEWER))
+
+
 class PublicState:
-    """Give it every entry in its order. `index` is the last one."""
+    """Give it every entry in its order. `index` is the last one, and `too_new` has those that it could not apply."""
 
     def __init__(self) -> None:
         self.index = 0
+        self.too_new: list[int] = []
         self._last: Entry | None = None
         self.view = MemoryTables(Scope.PUBLIC, Scope.RULES)
 
@@ -33,7 +41,10 @@ class PublicState:
         broken = violation(self.view, entry)
         if broken is None:
             self.view.merge(entry.index, fold(entry))
-        self.index, self._last = entry.index, entry
+        if is_too_new(entry, broken):
+            self.too_new.append(entry.index)
+        self.index = entry.index
+        self._last = entry
         return broken
 
     def take(self, records: Iterable[Record], at: int | None = None) -> None:
@@ -69,7 +80,10 @@ class TooShort(SourceError):
 
 @dataclass(frozen=True)
 class Compared:
-    """A node's own digest at entry `index`. `verdict`: SAME as the log's, DIFFERENT, or ELSEWHERE."""
+    """A node's own digest at entry `index`. `verdict`: SAME as the log's, DIFFERENT, or ELSEWHERE.
+
+    It is NEWER instead of DIFFERENT if the log has an entry that only a newer version can apply.
+    """
 
     node: str
     index: int
@@ -102,14 +116,20 @@ def compare_nodes(state: PublicState, nodes: Sequence[str]) -> list[Compared]:
             compared.append(Compared(node, index, digest, ELSEWHERE))
             continue
         state.go_on(node, index)
-        compared.append(Compared(node, index, digest, SAME if state.digest() == digest else DIFFERENT))
+        compared.append(Compared(node, index, digest, _verdict(state.digest(), digest, state.too_new)))
     return compared
 
 
-def compare_at(node: str, index: int, digest: str) -> Compared:
+def compare_at(node: str, index: int, digest: str, too_new: Sequence[int] = ()) -> Compared:
     """Compares the node's digest with this one, if the node is at `index`. Raises SourceError."""
     at, theirs = _digest_from(node, index)
-    return Compared(node, at, theirs, (SAME if theirs == digest else DIFFERENT) if at == index else ELSEWHERE)
+    return Compared(node, at, theirs, _verdict(digest, theirs, too_new) if at == index else ELSEWHERE)
+
+
+def _verdict(ours: str, theirs: str, too_new: Sequence[int]) -> str:
+    if ours == theirs:
+        return SAME
+    return NEWER if too_new else DIFFERENT
 
 
 def _digest_from(node: str, index: int) -> tuple[int, str]:

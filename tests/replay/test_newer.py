@@ -1,5 +1,6 @@
 """What a later version wrote gets no verdict, and is not called a fraud."""
 
+import io
 import json
 
 import click
@@ -9,12 +10,13 @@ from ballot.client.trust import doubting
 from ballot.errors import in_one_line
 from ballot.ledger.format.newer import NEWER
 from ballot.people.prompts import explain
+from ballot.replay.export.records import read_export
 from ballot.voting.definitions import document
 from ballot.voting.definitions.definition import decode_definition, election_id
 from tests.support.attacks import ATTACKS
 from tests.support.attacks.voters import OPENED, amended, redefined, seal_drafts
-from tests.support.auditing import run
-from tests.support.exporting import as_bytes
+from tests.support.auditing import rebuilt, run
+from tests.support.exporting import Exporting, as_bytes, serving
 
 CHANGES = {
     "version": lambda fields: fields | {"version": 2},
@@ -44,6 +46,23 @@ def test_the_audit_says_to_update(log, tmp_path, what):
     assert told.output.splitlines()[-1] == f"audit: no verdict, {NEWER}"
     said = json.loads(run("audit", tmp_path / "log", "--workers", 1, "--json").stdout)
     assert (said["passed"], said["newer"]) == (False, True)
+
+
+@pytest.mark.parametrize("what", ["kind", *CHANGES])
+def test_a_rebuild_raises_no_alarm_about_a_newer_node(log, tmp_path, what):
+    export = export_with(log, what)
+    (tmp_path / "log").write_bytes(export)
+    index, digest = rebuilt(read_export(io.BytesIO(export)))
+    exporting = Exporting([])
+    with serving(exporting) as node:
+        exporting.digest = index, "00" * 32
+        told = run("rebuild", tmp_path / "log", "--node", node)
+        assert told.exit_code == 3 and told.stdout.endswith(f": {NEWER}\n"), told.output
+        assert "DIFFERENT" not in told.output
+        exporting.digest = index, digest
+        assert run("rebuild", tmp_path / "log", "--node", node).exit_code == 0
+    alone = run("rebuild", tmp_path / "log")
+    assert alone.exit_code == 0 and "A newer version wrote entry" in alone.stderr
 
 
 def test_a_changed_log_fails_although_it_has_an_unknown_kind(log, tmp_path):

@@ -3,21 +3,24 @@
 import asyncio
 from contextlib import nullcontext
 from itertools import pairwise
+from pathlib import Path
 
 import psycopg
 import pytest
 from psycopg import AsyncConnection
 from psycopg.conninfo import make_conninfo
 
+from ballot.ledger.format.newer import NEWER
 from ballot.ledger.store.migrate import migrate
 from ballot.local.embedded import EmbeddedPostgres
 from ballot.projections.digest import public_digest
 from ballot.replay.export.records import CheckpointRecord, EntryRecord, NoCheckpoint, stream_export
 from ballot.replay.rebuild.database import NotFresh, rebuild
-from tests.support.auditing import rebuilt
-from tests.support.exporting import as_bytes
+from tests.support.auditing import rebuilt, run
+from tests.support.exporting import Exporting, as_bytes, serving
 from tests.support.views import project
 from tests.world.election import ElectionLog
+from tests.world.log import Draft, seal_drafts
 
 pytestmark = pytest.mark.cluster
 
@@ -79,3 +82,16 @@ async def test_a_rebuild_in_memory_or_in_a_database_gives_the_digest_of_the_node
     assert await rebuild(log.records(), fresh) == await digest(node)
     with pytest.raises(NotFresh):
         await rebuild(log.records(), fresh)
+
+
+@pytest.mark.parametrize(("kind", "status", "verdict"), [("Later", 3, NEWER), ("ElectionClosed", 1, "DIFFERENT")])
+def test_in_a_database_an_unknown_kind_excuses_another_digest_and_a_void_entry_does_not(
+    postgres: EmbeddedPostgres, log: ElectionLog, tmp_path: Path, kind: str, status: int, verdict: str
+) -> None:
+    drafts = [*log.drafts[:5], Draft(kind, {})]
+    (tmp_path / "log").write_bytes(as_bytes(seal_drafts(drafts)))
+    exporting = Exporting([])
+    exporting.digest = len(drafts), "00" * 32
+    with serving(exporting) as node:
+        told = run("rebuild", tmp_path / "log", "--dsn", schema(postgres, f"with_{kind.lower()}"), "--node", node)
+    assert told.exit_code == status and told.stdout.endswith(f": {verdict}\n"), told.output
