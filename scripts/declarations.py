@@ -9,7 +9,9 @@ from msgspec import inspect
 from ballot.voting.election.acts import AttributedAct
 from ballot.voting.events import FINDINGS, KINDS, Cause, Event
 from ballot.voting.life_cycle import Status
+from ballot.voting.readable import MEANINGS
 from ballot.voting.scheme import scheme_casting
+from scripts.event_groups import grouped_events
 
 ROOT = Path(__file__).parents[1]
 SCRIPT, PROTOCOL = ROOT / "web/schemes/events.mjs", ROOT / "docs/protocol/log.md"
@@ -86,6 +88,7 @@ def script() -> str:
         if event.scheme:
             schemes.append(f'{kind}: "{event.scheme}"')
     attributed = [kind for kind, event in declared() if AttributedAct.covers(event)]
+    groups = [f"{group}: {json.dumps(names)}" for group, names in grouped_events().items()]
     checks = sorted({*re.findall(r"(?<=[ (])[a-z]\w+(?=[(,)]| })", " ".join(kinds))})
 
     def table(rows: list[str]) -> str:
@@ -116,6 +119,15 @@ export const SCHEME_OF = {table(schemes)};
 
 /** The organisers' events that say in `by` who caused them. */
 export const ATTRIBUTED_ACTS = {json.dumps(attributed)};
+
+/**
+ * What an entry of these kinds records if it has a private part.
+ * @type {{Map<string, import("#api").Schemas["LedgerEvent"]["meaning"]>}}
+ */
+export const MEANINGS = new Map({json.dumps(list(MEANINGS.items()))});
+
+/** The kinds and meanings in each group that readers can choose. */
+export const GROUPS = {table(groups)};
 """
 
 

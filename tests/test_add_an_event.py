@@ -9,7 +9,7 @@ TRIED = """
 from pathlib import Path
 
 from ballot.http.plumbing.problems import REFUSALS
-from ballot.projections.committee import ACTS
+from ballot.projections.elections.committee import ACTS
 from ballot.replay.corrections import correction_words
 from ballot.voting import commands as c
 from tests import test_declarations as declarations
@@ -21,6 +21,8 @@ from tests.world.log import seal_drafts
 # The generated files are current, and the pages have words for the event.
 declarations.test_the_generated_files_are_current()
 declarations.test_the_pages_have_words_for_every_act_and_correction()
+declarations.test_every_kind_and_meaning_has_a_caption("en")
+declarations.test_every_kind_and_meaning_is_in_one_group_that_has_a_name()
 
 # The leader records it once, for an organiser, and only while the vote runs.
 life = Life()

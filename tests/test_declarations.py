@@ -12,7 +12,8 @@ from ballot.voting.election.messages import OrderedEvent
 from ballot.voting.election.topic import Topic
 from ballot.voting.events import CORRECTIONS, FINDINGS, KINDS, Cause, Event
 from ballot.voting.life_cycle import IN_DRAFT
-from scripts import declarations, method_traits
+from ballot.voting.readable import MEANINGS
+from scripts import declarations, event_groups, method_traits
 
 ROOT = declarations.ROOT
 
@@ -30,6 +31,27 @@ def test_the_pages_have_words_for_every_act_and_correction():
     acts |= {f"act.{kind}" for kind in NOMINATION_ACTS.values()}
     assert acts - keys("committee") == set()
     assert {f"corrected.{kind}" for kind in CORRECTIONS} - keys("corrections") == set()
+
+
+@pytest.mark.parametrize("language", ["en", "de", "fr"])
+def test_every_kind_and_meaning_has_a_caption(language):
+    captions = json.loads((ROOT / f"web/ui/messages/{language}/events.json").read_text())
+    assert captions.keys() == {f"log.kind.{name}" for name in [*KINDS, *MEANINGS.values()]}
+    assert all(captions.values())
+
+
+def test_every_kind_and_meaning_is_in_one_group_that_has_a_name():
+    groups = event_groups.grouped_events()
+    assert sorted(name for names in groups.values() for name in names) == sorted([*KINDS, *MEANINGS.values()])
+    words = json.loads((ROOT / "web/ui/messages/en/public.json").read_text())
+    assert {f"log.filter.{group}" for group in groups} <= words.keys()
+
+
+def test_the_groups_name_only_what_exists_and_nothing_twice():
+    names = " ".join(event_groups.GROUPS.values()).split()
+    topics = set(map(event_groups.topic_of, KINDS))
+    assert len(names) == len(set(names))
+    assert set(names) <= {*topics, *KINDS, *MEANINGS.values()}
 
 
 def test_who_did_what_lists_every_act_that_an_organiser_signs():

@@ -15,6 +15,8 @@ async def events(
 ) -> AsyncGenerator[dict[str, Any], None]:
     """Every matching event from the index `first` on, once and in order, as `/api/ledger/events` lists it.
 
+    An event's `meaning`, if it has one, says what happened better than its `kind`, by which `kinds` selects.
+
     It waits for new events, and reconnects by itself. `renew` is called if the access token has expired by then. The
     events are not proven: `Log.entry` proves one. Raises Refused.
     """

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import timedelta
 from difflib import get_close_matches
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 import msgspec
 from msgspec import UNSET, UnsetType
@@ -17,9 +17,19 @@ LONG_BYTES = 256
 """Lists leave out a value that takes more than this in the log."""
 ELECTION_ID_BYTES = 16
 
+Meaning = Literal["ElectionConcluded", "ArchiveChanged", "BrandingSet"]
+MEANINGS: dict[str, Meaning] = {
+    "ElectionCancelled": "ElectionConcluded",
+    "RecordsKept": "ArchiveChanged",
+    "RoleGranted": "BrandingSet",
+}
+"""What an entry of these kinds records if it has a private part. Do not add to it: a new fact gets its own kind."""
+
 
 class LedgerEvent(msgspec.Struct, frozen=True, kw_only=True):
     """An entry of the log. `hash` and `prev_hash` are in hex. A `void` entry broke a rule, and changed nothing.
+
+    `meaning` names what happened, and is there only if the entry is recorded under the `kind` of another event.
 
     `fields` is missing without a login, and if the entry is malformed or of an unknown kind. `omitted` names the fields
     that a list leaves out because they are long.
@@ -29,6 +39,7 @@ class LedgerEvent(msgspec.Struct, frozen=True, kw_only=True):
     term: int
     time: Annotated[str, msgspec.Meta(extra_json_schema={"format": "date-time"})]
     kind: str
+    meaning: Meaning | UnsetType = UNSET
     hash: str
     prev_hash: str
     void: bool
@@ -56,6 +67,7 @@ def describe(entry: Entry, *, void: bool, with_fields: bool = True, whole: bool 
         term=entry.term,
         time=f"{time:%Y-%m-%dT%H:%M:%S.%fZ}",
         kind=entry.kind,
+        meaning=meaning_of(entry) or UNSET,
         hash=entry.hash.hex(),
         prev_hash=entry.prev_hash.hex(),
         void=void,
@@ -66,6 +78,14 @@ def describe(entry: Entry, *, void: bool, with_fields: bool = True, whole: bool 
     omitted = [name for name, value in values.items() if not whole and len(msgspec.msgpack.encode(value)) > LONG_BYTES]
     fields = {name: _as_json(value) for name, value in values.items() if name not in omitted}
     return msgspec.structs.replace(event, fields=fields, omitted=omitted or UNSET)
+
+
+def meaning_of(entry: Entry) -> Meaning | None:
+    """Names what the entry records, if that is not what its kind says.
+
+    It reads only the signed header, so it holds in an export, and after the private part is erased.
+    """
+    return MEANINGS.get(entry.kind) if entry.private_digest else None
 
 
 def named_election(entry: Entry) -> bytes:
@@ -82,7 +102,10 @@ def named_election(entry: Entry) -> bytes:
 
 def require_known_kinds(kinds: Iterable[str]) -> None:
     """Raises ValueError, which names a kind that no event has, and suggests a similar one."""
+    kind_of = {str(meaning): kind for kind, meaning in MEANINGS.items()}
     for kind in sorted(kinds):
+        if kind in kind_of:
+            raise ValueError(f"{kind} is a meaning, and its events have the kind {kind_of[kind]}")
         if kind not in KINDS:
             advice = "".join(f" (did you mean {similar}?)" for similar in get_close_matches(kind, KINDS, n=1))
             raise ValueError(f"no event has the kind {kind!r}{advice}")

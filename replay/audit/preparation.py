@@ -13,6 +13,7 @@ from ...voting.election.book import Violation, definition_of
 from ...voting.election.listing import is_leaf_of
 from ...voting.election.proxies import require_within_cap
 from ...voting.election.rounds import RulesFixed
+from ...voting.readable import meaning_of
 from ...voting.roll_leaf import voter_in
 from ...voting.scheme import SCHEME_NAMES, scheme_part
 from .rounds import note_round
@@ -44,7 +45,9 @@ def drafted(state: AuditState, event: e.ElectionDrafted, entry: Entry) -> None:
 
 @checks
 def cancelled(state: AuditState, event: e.ElectionCancelled, entry: Entry) -> None:
-    state.elections[event.election].spill()
+    election = state.elections[event.election]
+    election.is_concluded = meaning_of(entry) == "ElectionConcluded"
+    election.spill()
 
 
 # -- the roll

@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
 from operator import itemgetter
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from msgspec import to_builtins
 
@@ -231,6 +231,14 @@ class RejectedStep:
     fault: str
 
 
+Ending = Literal["concluded", "unopened"]
+"""How an election that was never opened came to the status `cancelled`, although its result may stand.
+
+It was `concluded` without a vote, or it is an `unopened` vote of a meeting, of which the log does not say whether it
+was unopposed or dropped.
+"""
+
+
 @dataclass(frozen=True, slots=True)
 class ElectionReport:
     """Everything about one election.
@@ -288,6 +296,7 @@ class ElectionReport:
     rounds: Sequence[Sequence[RoundSummary]] = ()
     corrected_decision: Sequence[Decision] | None = None
     result: ResultRecord | None = None  # What the statements are made from. It is not part of the JSON.
+    ending: Ending | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -368,8 +377,9 @@ class Report:
             for name in ("unopposed", "rounds", "corrected_decision"):
                 if any((value := election.pop(name)) or ()):
                     election[name] = to_builtins(value)
-            if not election["rejected_steps"]:
-                del election["rejected_steps"]
+            for name in ("rejected_steps", "ending"):
+                if not election[name]:
+                    del election[name]
         return {
             "passed": self.passed,
             "newer": self.newer,

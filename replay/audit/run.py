@@ -25,6 +25,7 @@ from ...ledger.format.newer import NEWER
 from ...voting import events as e
 from ...voting.election.book import Violation, enforce, objections
 from ...voting.fold import fold
+from ...voting.life_cycle import Status
 from ..export.records import CheckpointRecord, EndRecord, ExportError, Record
 from . import earlier, preparation  # noqa: F401 Importing them registers their checks.
 from .accounting import account, note_checkpoint
@@ -35,7 +36,7 @@ from .count import Recount, check_attestations
 from .decisions import ruling_reports, standings_in, unopposed_in, with_decision
 from .meetings import meetings_in
 from .pool import Pool
-from .report import ElectionReport, Findings, Level, Report, SkippedElection, reaches
+from .report import ElectionReport, Ending, Findings, Level, Report, SkippedElection, reaches
 from .results import with_results
 from .state import HANDLERS, AuditedElection, AuditState, Progress
 
@@ -239,5 +240,16 @@ def _report(state: AuditState, election: AuditedElection, recount: Recount) -> E
         at_opening=other_verdicts(state, row.election, recount.document),
         rulings=ruling_reports(state, election),
         unopposed=unopposed_in(state, election),
+        ending=_ending(election),
     )
     return election.scheme.complete(report)
+
+
+def _ending(election: AuditedElection) -> Ending | None:
+    """Says how an election ended without a vote. One that was opened is cancelled, whatever its entry means."""
+    row = election.row
+    if row.status is not Status.CANCELLED or row.eid:
+        return None
+    if row.meeting:
+        return "unopened"
+    return "concluded" if election.is_concluded else None

@@ -21,6 +21,8 @@ from ..terminal import say
 from .report import CAVEAT, LEVELS, CorrectionReport, ElectionReport, Level, Minting, RejectedStep, Report, RulingReport
 from .series import COLUMNS
 
+ENDINGS = {"concluded": "concluded without a vote", "unopened": "ended without being opened"}
+
 
 def show_report(report: Report, *, pinned: bool) -> None:
     """Prints the numbers of every election, all findings, and the final verdict on the last line."""
@@ -89,7 +91,8 @@ def _ruling_line(ruling: RulingReport, record: ResultRecord | None) -> str:
 def election_lines(election: ElectionReport, *, counted: bool = True) -> list[str]:
     """Title, numbers and winners of one election. Not `counted`: nobody tried to count it."""
     numbers = asdict(election.accounting)
-    lines = [f"{election.title or election.election} ({election.status}{', DISPUTED' if election.disputed else ''})"]
+    status = ENDINGS[election.ending] if election.ending else election.status
+    lines = [f"{election.title or election.election} ({status}{', DISPUTED' if election.disputed else ''})"]
     lines[0] += _changed_rounds(election)
     shown = ((name, "-" if number is None else number) for name, number in numbers.items())
     lines.append("  " + "  ".join(f"{name} {number}" for name, number in shown))

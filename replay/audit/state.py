@@ -106,6 +106,7 @@ class AuditedElection:
         self.stated = (0, 0)  # The valid and the invalid ballots, by the published count.
         self.attesting: set[int] = set()  # The nodes that attested a count.
         self.judges: tuple[int, ...] = ()  # The voting members when the count was published.
+        self.is_concluded = False  # Whether its `ElectionCancelled` means that it needed no vote.
         self.series = Series()
         self.acts: list[NotedAct] = []
         self.scheme = SchemeAudit()  # The opening puts that of its ballot scheme here.

@@ -19,7 +19,9 @@ _BINARY = re.compile(r"[A-Za-z0-9_-]{22,}")
 
 def one_line(event: LedgerEvent) -> str:
     """The event with its election, numbers and short texts. Other ids, hashes and lists are left to `in_full`."""
-    words = [f"{event.index:>5}", event.hash[:SHORT_HASH], f"{event.time[:19]}Z", event.kind]
+    words = [f"{event.index:>5}", event.hash[:SHORT_HASH], f"{event.time[:19]}Z", event.meaning or event.kind]
+    if event.meaning:
+        words.append(f"(recorded as {event.kind})")
     if event.void:
         words.append("(void)")
     if event.fields is UNSET:
@@ -38,6 +40,8 @@ def in_full(signed: SignedEvent) -> Iterator[str]:
     event = signed.event
     yield f"entry       {event.index}, in term {event.term}"
     yield f"kind        {event.kind}" + (" (void: it broke a rule, and changed nothing)" if event.void else "")
+    if event.meaning:
+        yield f"meaning     {event.meaning}"
     yield f"time        {event.time}"
     yield f"hash        {event.hash}"
     yield f"previous    {event.prev_hash}"

@@ -74,7 +74,7 @@ def election_of(election: dict[str, Any]) -> dict[str, Any]:
     made = {
         "accounting": accounting,
         "corrections": list(election["corrections"]),
-        **{name: election.get(name) for name in ("unopposed", "rounds", "corrected_decision")},
+        **{name: election.get(name) for name in ("unopposed", "rounds", "corrected_decision", "ending")},
         "rulings": list(election["rulings"]),
         "at_opening": list(election["at_opening"]),
         "rejected_steps": list(election.get("rejected_steps", ())),

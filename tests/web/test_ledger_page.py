@@ -9,6 +9,8 @@ from ballot.ledger.format.base64url import b64
 from ballot.ledger.format.entry import encode_map, seal
 from ballot.replay.rebuild.memory import entries_of
 from tests.support import golden, node
+from tests.support.drafting import Committee, contest
+from tests.web.console import signed_in
 from tests.web.shots import flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -36,6 +38,70 @@ async def test_a_vote_appears_verified_on_its_elections_timeline(pages):
         await expect(page.locator(".chain > li").first).to_contain_text("ElectionOpened")
 
 
+@pytest.fixture(scope="module")
+def concluded(town):
+    """The id of an election that was won unopposed, and is archived."""
+
+    async def conclude():
+        committee = await Committee.of(town)
+        vote = await committee.draft(title="Chair", contests=[contest("Chair", "Ada", unopposed=True)])
+        await vote.post("/conclude")
+        await committee.ask("PUT", f"/elections/{vote.id}/archive", {})
+        await town.export()
+        return vote.id
+
+    return town.run(conclude())
+
+
+async def test_the_timeline_of_an_unopposed_election_reads_truly_and_keeps_its_filter(pages, concluded):
+    async with pages.at(f"/e/#{concluded}", "phone", script=signed_in(pages.town.organiser_account)) as page:
+        await expect(page.get_by_text("Elected unopposed")).to_be_visible()
+        await expect(page.get_by_role("heading", name="Turnout")).to_have_count(0)
+        await page.get_by_role("link", name="Timeline").click()
+        captions = page.locator(".title strong")
+        conclusion = "The election needed no vote, and was concluded"
+        await expect(captions).to_have_text(
+            [
+                "Moved to the archive, or brought back from it",
+                conclusion,
+                "A new version of the draft was saved",
+                "Voters were added to the roll",
+                "An organiser began a draft",
+            ]
+        )
+        groups = page.get_by_role("combobox", name="Kind of event")
+        await groups.select_option(label="Voting")  # This group has the real cancellations.
+        await expect(page.get_by_text("There is no such event yet")).to_be_visible()
+        await groups.select_option(label="Count and result")
+        await page.reload()
+        await expect(groups).to_have_value("result")
+        await expect(captions).to_have_text([conclusion])
+
+        await captions.click()
+        await expect(page.locator(".proof")).to_contain_text("It is recorded as ElectionCancelled")
+        assert await flaws(page) == []
+        await page.get_by_role("link", name="ElectionConcluded").click()
+        await expect(groups).to_have_value("ElectionConcluded")
+        await expect(captions).to_have_text([conclusion])
+
+
+async def test_the_page_derives_a_meaning_that_the_server_leaves_out(pages, concluded):
+    listed = (await pages.town.ask("GET", f"/api/ledger/events?kind=ElectionCancelled&election={concluded}")).json
+    del listed["events"][0]["meaning"]
+    async with pages.at("") as page:
+        await page.route("**/api/ledger/events?before=*", lambda route: route.fulfill(json=listed | {"next": None}))
+        await page.goto(f"{pages.url}/log/#{concluded}/no-such-group")
+        await expect(page.locator(".event")).to_contain_text("Verified")
+        await expect(page.locator(".event")).to_contain_text("ElectionConcluded")
+
+
+async def test_the_check_page_claims_no_count_for_an_election_without_a_vote(pages, concluded):
+    async with pages.at(f"/check/#{concluded}") as page:
+        await page.get_by_role("button", name="Check everything").click()
+        await expect(page.locator(".notice")).to_contain_text("This election ended without a vote")
+        await expect(page.get_by_text("The count is right")).to_have_count(0)
+
+
 async def test_the_page_rejects_an_altered_entry(pages):
     entry = (await pages.town.entries())[1]
     honest = (await pages.town.ask("GET", "/api/ledger/events/2")).json
@@ -50,6 +116,7 @@ async def test_the_page_rejects_an_altered_entry(pages):
             "hash": forged.hash.hex(),
         },
         "listed kind": {"kind": "ElectionClosed"},
+        "listed meaning": {"meaning": "BrandingSet"},
         "listed time": {"time": "2020-01-01T00:00:00.000000Z"},
         "does not verify": {"checkpoint": "\n".join([origin, size, "A" * 43 + "=", signatures])},
     }
@@ -61,8 +128,9 @@ async def test_the_page_rejects_an_altered_entry(pages):
         await page.goto(f"{pages.url}/log/")
         await expect(page.locator(".event").last).to_contain_text("Verified")
         for reason, alteration in alterations.items():
+            shown.clear()
             shown.update(honest | alteration)
-            await page.get_by_role("combobox", name="Kind of event").select_option("TermOpened")  # It loads anew.
+            await page.get_by_role("combobox", name="Kind of event").select_option("all")  # It loads anew.
             await page.locator(".row[aria-expanded=false] .tag.bad").click()
             await expect(page.locator(".inside")).to_contain_text(reason)
             await expect(page.locator(".fields")).to_have_count(0)

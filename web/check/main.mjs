@@ -8,7 +8,16 @@ import { html, nothing, openPage } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { Auditor } from "./auditor.mjs";
 import { limits } from "./limits.mjs";
-import { electionResults, explained, levelList, meant, passedNotice } from "./report.mjs";
+import {
+  electionResults,
+  endingOf,
+  explained,
+  levelList,
+  meant,
+  passedNotice,
+  RECORD_LEVELS,
+  withoutVoteNotice,
+} from "./report.mjs";
 import { trusted } from "./trust.mjs";
 
 /** @type {import("../ui/code-signin.mjs").CodeSignIn | undefined} */
@@ -100,6 +109,14 @@ const scope = (report, checked = []) => html`
   <div class="scope"><section><h2>${t("check.shows")}</h2>${levelList(report)}</section>${limits(t("check.cannot"), checked)}</div>
 `;
 
+/** The same for an election without ballots, of which only the record can be checked. */
+const recordScope = (report) => html`
+  <div class="scope">
+    <section><h2>${t("check.shows")}</h2>${levelList(report, "", RECORD_LEVELS)}</section>
+    <section class="limits"><h2>${t("check.cannot")}</h2><ul><li>${t("check.cannot.page")}</li></ul></section>
+  </div>
+`;
+
 function running() {
   const { step = "download", done = 0, total = 0 } = state.progress ?? {};
   const known = Number.isFinite(total) && total > 0;
@@ -118,16 +135,18 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
     return html`${notice({ kind: "bad", title, text: problem ? "" : detail })}${retry}`;
   }
   const opened = report.passed ? elections.filter(({ eid }) => eid.length > 0) : [];
+  const ending = report.passed && state.only && endingOf(elections, wanted);
+  const headline = ending ? withoutVoteNotice(ending) : passedNotice(meant(opened, wanted));
   const took = t("check.took", {
     entries: report.entries,
     count: Math.ceil(seconds),
     source: state.fromFile || location.host,
   });
   return html`
-    ${report.passed ? passedNotice(meant(opened, wanted)) : explained(report)}
+    ${report.passed ? headline : explained(report)}
     ${report.recoveries.map(({ index }) => notice({ kind: "warn", text: t("check.recovered", { index }) }))}
     ${state.ballot ? ballotNotice(state.ballot) : nothing}
-    ${scope(report, meant(opened, wanted))}
+    ${ending ? recordScope(report) : scope(report, meant(opened, wanted))}
     ${report.passed ? electionResults(elections, meetings, wanted) : nothing}
     ${trusted(meant(opened, wanted), state.fingerprint, (fingerprint) => change({ fingerprint }))}
     ${report.skipped ? html`<p class="soft">${t("check.skipped.newer")}</p>` : nothing}

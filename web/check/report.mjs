@@ -11,7 +11,8 @@ import { html, nothing } from "../ui/page.mjs";
 import { unopposedView } from "../ui/unopposed.mjs";
 import { recordOf } from "./record.mjs";
 
-const LEVELS = ["structure", "chain", "signatures", "ballots", "count"];
+export const RECORD_LEVELS = ["structure", "chain", "signatures"];
+const LEVELS = [...RECORD_LEVELS, "ballots", "count"];
 /** Which levels a step of the audit is about. */
 const UNDER_WAY = { read: ["structure", "chain"], check: ["signatures", "ballots"], count: ["count"] };
 const MOST_SHOWN = 5;
@@ -20,7 +21,7 @@ const MOST_SHOWN = 5;
 const named = (wanted) => hex(unbase64url(wanted) ?? new Uint8Array());
 
 /** The five things that are checked, with their state: before the report, those that `step` is about are under way. */
-export function levelList(report, step = "") {
+export function levelList(report, step = "", levels = LEVELS) {
   const active = UNDER_WAY[step] ?? [];
   const reached = active.length ? LEVELS.indexOf(active[0]) : 0;
   // If entries are missing or changed, the rest proves nothing about ballots and counts.
@@ -35,7 +36,7 @@ export function levelList(report, step = "") {
     const state = stateOf(level, at);
     return html`<li class=${state}><strong>${t(`level.${level}`)}</strong> <span class="unseen">${t(`level.is.${state}`)}</span></li>`;
   };
-  return html`<ol class="levels">${LEVELS.map(one)}</ol>`;
+  return html`<ol class="levels">${levels.map(one)}</ol>`;
 }
 
 /** Where a finding is. In a damaged record, nobody can say whose entry it was. */
@@ -66,6 +67,13 @@ export function passedNotice(elections) {
   const title = [...new Set(changed)].join(" · ");
   return notice({ kind: title ? "warn" : "good", title: title || t("check.passed"), text: t("check.passed.about") });
 }
+
+/** How the election `wanted` ended without a vote, if it did. Then there were no ballots, and nothing was counted. */
+export const endingOf = (elections, wanted) =>
+  elections.find(({ election }) => hex(election) === named(wanted))?.audited.ending;
+
+export const withoutVoteNotice = (ending) =>
+  notice({ title: t("check.without_vote"), text: ending === "concluded" ? t("check.unopposed") : "" });
 
 /** The election `wanted` (as in its address) alone where it is among these, else all of them. */
 export function meant(elections, wanted) {

@@ -96,7 +96,7 @@ function electionView(election) {
       ${election.organised_by ? html`<p class="soft">${election.organised_by}</p>` : nothing}
       <h1>${asWritten(election.title)}</h1>
       ${lead(election)}
-      ${isNamed(election) ? html`<p>${t("e.named")}</p>` : nothing}
+      ${isNamed(election) && !needsNoVote(election) ? html`<p>${t("e.named")}</p>` : nothing}
       ${warnings(election)} ${roundChangeNotices(election)}
       ${election.first_round ? html`<p><a href="/e/#${election.first_round}">${t("e.first")}</a></p>` : nothing}
       ${election.second_round && election.second_round_status !== "draft" ? html`<p><a href="/e/#${election.second_round}">${t("e.second")}</a></p>` : nothing}
@@ -105,21 +105,31 @@ function electionView(election) {
     </header>
     ${state.results.tally ? resultView(state.results, { servers: state.servers }) : unopposedView(state.results)}
     ${isNamed(election) && election.status === "tallied" ? namedVotes.view(id, election.questions, namedHeading(id, state.results)) : nothing}
-    <div class="sides">
-      <section><h2>${t("e.turnout")}</h2>${turnout(election)}</section>
-      <section><h2>${t("e.dates")}</h2>${dates(election)}${plannedCount(election)}<p><a href="/log/#${id}">${t("e.timeline")}</a></p></section>
-      ${trustees(election)}
-    </div>
+    ${needsNoVote(election) ? timelineLink() : sides(election)}
     ${correctionList(election.corrections)}
-    ${election.status === "tallied" ? [accounting(state.results.accounting), ballotFiles.view(id, election.questions)] : nothing} ${questions(election)}
+    ${election.status === "tallied" ? [accounting(state.results.accounting), ballotFiles.view(id, election.questions)] : nothing}
+    ${needsNoVote(election) ? nothing : questions(election)}
   `;
 }
+
+/** Every position is unopposed or vacant, so there is no ballot, no turnout and no time for voting. */
+const needsNoVote = (election) => !election.questions.length && state.results.unopposed?.length > 0;
+
+const timelineLink = () => html`<p><a href="/log/#${id}">${t("e.timeline")}</a></p>`;
+
+const sides = (election) => html`
+  <div class="sides">
+    <section><h2>${t("e.turnout")}</h2>${turnout(election)}</section>
+    <section><h2>${t("e.dates")}</h2>${dates(election)}${plannedCount(election)}${timelineLink()}</section>
+    ${trustees(election)}
+  </div>
+`;
 
 /** Where the election stands. During the count, a bar shows how many ballots are opened. */
 function lead(election) {
   const { status, opened, published } = election;
   // Where no vote is needed, the result says it all. The status ends as "cancelled", although that result stands.
-  if (!election.questions.length && state.results.unopposed?.length) return nothing;
+  if (needsNoVote(election)) return nothing;
   if (annulment(election)) return html`<p class="lead">${t("charts.annulled")}</p>`;
   if (status !== "published" || !opened) return html`<p class="lead">${stateSentence(election)}</p>`;
   return progress({ label: t("state.counting"), value: opened / published });

@@ -1,11 +1,12 @@
 // @ts-check
 // Draws events as a chain. Each row opens to its fields, and to what this browser has verified.
 
-import { BALLOT_KINDS } from "../schemes/events.mjs";
+import { BALLOT_KINDS, GROUPS } from "../schemes/events.mjs";
 import { api, explain } from "../ui/api.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
 import { has, locale, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
+import { nameOf } from "./choice.mjs";
 
 /** @import { LedgerEvent } from "../lib/client/events.mjs" */
 /** @import { Proof, Verdict, Verifier } from "./verifier.mjs" */
@@ -50,12 +51,6 @@ export class Chain {
   #event(event) {
     const isOpen = this.#opened.has(event);
     const verdict = this.#verifier.verdicts.get(event);
-    const caption = `log.kind.${event.kind}`;
-    const title = html`
-      <strong translate="no">${event.kind}</strong>
-      ${event.void ? html`<span class="tag warn">${t("log.void")}</span>` : nothing}
-      ${has(caption) && !event.void ? html`<span class="caption">${t(caption, { term: event.term })}</span>` : nothing}
-    `;
     const toggle = () => {
       if (!this.#opened.delete(event)) this.#opened.add(event);
       this.verify(event);
@@ -63,8 +58,8 @@ export class Chain {
     };
     return html`
       <li class="event" data-kind=${event.kind}>
-        ${this.#summary([event], title, isOpen, toggle)}
-        ${isOpen ? html`<div class="inside">${verdictView(event, verdict)}</div>` : nothing}
+        ${this.#summary([event], titleView(event), isOpen, toggle)}
+        ${isOpen ? html`<div class="inside">${verdictView(event, verdict, this.timeline.filter.election)}</div>` : nothing}
       </li>
     `;
   }
@@ -74,8 +69,9 @@ export class Chain {
     const listed = this.#unfolded.get(events[0]) ?? 0;
     const ballots = events.filter(({ kind }) => BALLOT_KINDS.includes(kind)).length;
     const others = events.length - ballots;
+    const subject = events.every(({ kind }) => GROUPS.mail.includes(kind)) ? "log.mail" : "log.personal";
     const title = html`
-      <strong>${ballots ? t("log.ballots", { count: ballots }) : t("log.personal", { count: others })}</strong>
+      <strong>${ballots ? t("log.ballots", { count: ballots }) : t(subject, { count: others })}</strong>
       ${ballots && others ? html`<span class="caption">${t("log.personal.more", { count: others })}</span>` : nothing}
     `;
     const unfold = () => {
@@ -120,6 +116,15 @@ export class Chain {
   }
 }
 
+/** Says what happened, above the event's name. A void event gets no caption, as it did nothing. @param {LedgerEvent} event */
+function titleView(event) {
+  const name = nameOf(event);
+  const caption = `log.kind.${name}`;
+  if (event.void) return html`<strong translate="no">${name}</strong> <span class="tag warn">${t("log.void")}</span>`;
+  if (!has(caption)) return html`<strong translate="no">${name}</strong>`;
+  return html`<strong>${t(caption, { term: event.term })}</strong> <span class="caption" translate="no">${name}</span>`;
+}
+
 /** @param {string} time */
 function shortTime(time) {
   const date = new Date(time);
@@ -139,14 +144,17 @@ function stateView(states) {
   return html`<span class="due">${count ? t("log.verified.some", { count }) : t("log.verify")}</span>`;
 }
 
-/** @param {LedgerEvent} event @param {Verdict | undefined} verdict */
-function verdictView(event, verdict) {
+/** @param {LedgerEvent} event @param {Verdict | undefined} verdict @param {string} [election] That of the timeline. */
+function verdictView(event, verdict, election = "") {
+  const nameLink = html`<a href="#${election}/${nameOf(event)}">${nameOf(event)}</a>`;
   switch (verdict?.state) {
     case "verified":
       return html`
         ${event.void ? notice({ kind: "warn", text: t("log.void.about") }) : nothing}
         <div>
           <dl class="fields">
+            <dt>kind</dt><dd>${event.meaning ? event.kind : nameLink}</dd>
+            ${event.meaning ? html`<dt>meaning</dt><dd>${nameLink}</dd>` : nothing}
             <dt>term</dt><dd>${event.term}</dd>
             <dt>time</dt><dd>${event.time}</dd>
             <dt>hash</dt><dd>${event.hash}</dd>
@@ -155,7 +163,7 @@ function verdictView(event, verdict) {
           </dl>
           ${verdict.fields ? nothing : html`<p class="soft">${t("log.unreadable")}</p>`}
         </div>
-        ${proofView(verdict.proof)}
+        ${proofView(verdict.proof, event)}
       `;
     case "rejected":
       return notice({
@@ -177,8 +185,8 @@ function fieldView({ type, value }) {
   return html`<i>${t(`log.field.${type}`, { count: Number(value) })}</i>`;
 }
 
-/** @param {Proof} proof */
-const proofView = ({ size, steps, signers, servers }) => html`
+/** @param {Proof} proof @param {LedgerEvent} event */
+const proofView = ({ size, steps, signers, servers }, { kind, meaning }) => html`
   <ul class="proof">
     <li><strong>${t("log.proof.hash")}</strong> ${t("log.proof.hash.about")}</li>
     <li><strong>${t("log.proof.inclusion")}</strong> ${t("log.proof.inclusion.about", { count: steps, size })}</li>
@@ -186,5 +194,6 @@ const proofView = ({ size, steps, signers, servers }) => html`
       <strong>${t("log.proof.signatures")}</strong> ${t("log.proof.signatures.about", { count: signers.length, all: servers })}
       ${signers.map((name) => html`<code>${name}</code>`)}
     </li>
+    ${meaning ? html`<li><strong>${t("log.proof.meaning")}</strong> ${t("log.proof.meaning.about", { kind })}</li>` : nothing}
   </ul>
 `;

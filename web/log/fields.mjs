@@ -20,6 +20,7 @@ export const PERSONAL_KINDS = new Set([
   "MailClaimed",
   "MailReported",
   "MailBounced",
+  "NominationMailUpdated",
   "UserRegistered",
   ...VOTERS_KINDS,
   ...Object.entries(KINDS).flatMap(([kind, fields]) => ("voter" in fields ? [kind] : [])),

@@ -1,17 +1,17 @@
 // @ts-check
-// The ledger as it grows, and the servers that keep it. /log/#ID is the timeline of one election.
+// The ledger as it grows, and the servers that keep it. /log/#ID is the timeline of one election, and
+// #ID/CHOICE or #/CHOICE shows only some of the events.
 
-import { KINDS } from "../schemes/events.mjs";
 import { api, explain, isSignedOut, Refused } from "../ui/api.mjs";
 import { CodeSignIn, WORDS } from "../ui/code-signin.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
-import { html, nothing, openPage } from "../ui/page.mjs";
+import { html, nothing, openPage, replaceHash } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { Chain } from "./chain.mjs";
+import { ALL, GROUP_CHOICES, readChoice, selectionOf } from "./choice.mjs";
 import { askServers, clusterView } from "./cluster.mjs";
 import { compare, comparisonView } from "./comparison.mjs";
-import { PERSONAL_KINDS } from "./fields.mjs";
 import { Timeline } from "./timeline.mjs";
 import { Verifier } from "./verifier.mjs";
 
@@ -19,16 +19,12 @@ const LOOK_MS = 1000;
 /** How many of the newest events are verified automatically. Only a few go at a time, to spare a busy server. */
 const UNASKED = 20;
 const UNASKED_AT_ONCE = 5;
-const ALL_KINDS = Object.keys(KINDS).sort();
-/** @type {Record<string, string[]>} */
-const GROUPS = { all: [], milestones: ALL_KINDS.filter((kind) => !PERSONAL_KINDS.has(kind)) };
 
-const election = location.hash.slice(1);
+const [election, choiceInAddress = ALL] = location.hash.slice(1).split("/");
 const verifier = new Verifier(api);
 const state = {
   title: "",
-  /** The name of a group of kinds, or one kind. */
-  choice: "all",
+  choice: readChoice(choiceInAddress),
   wantsSignIn: false,
   chain: /** @type {Chain | null} */ (null),
   nodes: [{ number: 1, url: location.origin }],
@@ -47,7 +43,8 @@ function updateSoon() {
 
 async function showEvents() {
   state.chain?.timeline.stop();
-  const timeline = new Timeline(api, { election, kinds: GROUPS[state.choice] ?? [state.choice] }, updateSoon);
+  const { kinds, isShown } = selectionOf(state.choice);
+  const timeline = new Timeline(api, { election, kinds }, isShown, updateSoon);
   state.chain = new Chain(timeline, verifier, updateSoon);
   state.wantsSignIn = false;
   await timeline.loadEarlier();
@@ -59,7 +56,7 @@ async function showEvents() {
 
 async function verifyNewest() {
   const { chain } = state;
-  const due = chain?.timeline.events.slice(0, UNASKED).filter((event) => verifier.isDue(event)) ?? [];
+  const due = chain?.timeline.chosenEvents.slice(0, UNASKED).filter((event) => verifier.isDue(event)) ?? [];
   for (const event of due.slice(0, UNASKED_AT_ONCE)) await chain?.verify(event);
 }
 
@@ -152,14 +149,16 @@ function eventsSection(chain) {
 function kindChooser() {
   const choose = (/** @type {{target: HTMLSelectElement}} */ { target }) => {
     state.choice = target.value;
+    const address = state.choice === ALL ? election : `${election}/${state.choice}`;
+    replaceHash(address && `#${address}`);
     showEvents();
   };
   /** @param {string} value @param {string} label */
   const option = (value, label) => html`<option value=${value} ?selected=${value === state.choice}>${label}</option>`;
   return html`
     <select class="input" aria-label=${t("log.filter")} @change=${choose}>
-      ${Object.keys(GROUPS).map((group) => option(group, t(`log.filter.${group}`)))}
-      <optgroup label=${t("log.filter")}>${ALL_KINDS.map((kind) => option(kind, kind))}</optgroup>
+      ${GROUP_CHOICES.map((group) => option(group, t(`log.filter.${group}`)))}
+      ${GROUP_CHOICES.includes(state.choice) ? nothing : option(state.choice, state.choice)}
     </select>
   `;
 }
@@ -183,7 +182,7 @@ const comparisonSection = () => html`
 `;
 
 const page = await openPage({
-  areas: ["public", WORDS],
+  areas: ["public", "events", WORDS],
   guide: "/help/reference/ledger#in-a-browser",
   languages: ["en", "de", "fr"],
   wide: true,

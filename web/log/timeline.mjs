@@ -32,6 +32,7 @@ export class Timeline {
   /** @type {unknown} */
   error = null;
   #account;
+  #isShown;
   #onChange;
   #rowCount = 0;
   /** @type {number | null} Where the earlier events continue. */
@@ -40,11 +41,21 @@ export class Timeline {
   #isFollowing = false;
   #stopping = new AbortController();
 
-  /** @param {import("../lib/client/account.mjs").Account} account @param {EventFilter} filter @param {() => void} onChange */
-  constructor(account, filter, onChange) {
+  /**
+   * @param {import("../lib/client/account.mjs").Account} account
+   * @param {EventFilter} filter What the nodes are asked for.
+   * @param {(event: LedgerEvent) => boolean} isShown Chooses among their events.
+   * @param {() => void} onChange
+   */
+  constructor(account, filter, isShown, onChange) {
     this.filter = filter;
     this.#account = account;
+    this.#isShown = isShown;
     this.#onChange = onChange;
+  }
+
+  get chosenEvents() {
+    return this.events.filter(this.#isShown);
   }
 
   get isPaused() {
@@ -58,11 +69,12 @@ export class Timeline {
 
   /** The rows to show, how many newer events are `waiting`, and whether there are earlier ones. */
   get shown() {
-    const events = this.events.filter(({ index }) => index <= this.#shownUpTo);
+    const { chosenEvents } = this;
+    const events = chosenEvents.filter(({ index }) => index <= this.#shownUpTo);
     const rows = fold(events);
     return {
       rows: rows.slice(0, this.#rowCount),
-      waiting: this.events.length - events.length,
+      waiting: chosenEvents.length - events.length,
       hasEarlier: this.#before !== null || rows.length > this.#rowCount,
     };
   }
@@ -73,7 +85,8 @@ export class Timeline {
     this.#rowCount += PAGE_ROWS;
     this.#onChange();
     try {
-      for (let pages = 0; this.#before && pages < MOST_PAGES && fold(this.events).length <= this.#rowCount; pages++) {
+      for (let pages = 0; this.#before && pages < MOST_PAGES; pages++) {
+        if (fold(this.chosenEvents).length > this.#rowCount) break;
         const page = await this.#account.get(eventsPath(this.filter, { before: this.#before, limit: PAGE_EVENTS }));
         this.events.push(...page.events);
         this.#before = page.next;

@@ -291,3 +291,20 @@ export const SCHEME_OF = {
 
 /** The organisers' events that say in `by` who caused them. */
 export const ATTRIBUTED_ACTS = ["MeetingAdjourned", "MeetingResumed", "VoteAnnulled", "WithdrawalsAnnulled", "ElectionCancelled", "ElectionClosed", "DeadlineMoved", "ElectionStartedEarly", "NoticeShown", "OpeningTakenBack", "CountAllowed", "VotersErased", "ElectionGivenUp", "HolderInstructed", "AttendanceChanged", "ProxyGiven", "ProxyTakenBack", "ElectionReissued", "NomineeRulingMade", "RulingMade", "RulingTakenBack", "TieConceded", "UnopposedRulingMade", "UnopposedRulingTakenBack", "StatementAdded", "ElectionPassedOn", "TellersChanged", "CandidateReinstated", "CandidateWithdrawn"];
+
+/**
+ * What an entry of these kinds records if it has a private part.
+ * @type {Map<string, import("#api").Schemas["LedgerEvent"]["meaning"]>}
+ */
+export const MEANINGS = new Map([["ElectionCancelled", "ElectionConcluded"], ["RecordsKept", "ArchiveChanged"], ["RoleGranted", "BrandingSet"]]);
+
+/** The kinds and meanings in each group that readers can choose. */
+export const GROUPS = {
+  preparation: ["AttachmentStored", "BallotFilled", "CeremonyStarted", "CodeFileLost", "CodesGiven", "CommitteeChanged", "DealDisputed", "ElectionAmended", "ElectionDrafted", "ElectionHandedOver", "ElectionPassedOn", "HolderInstructed", "KeyConfirmed", "KeyDealt", "MixKeyDropped", "MixTrusteeEnrolled", "NominationChanged", "NominationTextStored", "NominationsCalled", "ProxyGiven", "ProxyTakenBack", "TrusteeEnrolled", "TrusteeInvited", "TrusteeKeyDropped", "TrusteeWithdrawn", "VoterChanged", "VotersAdded"],
+  voting: ["BallotCast", "CandidateReinstated", "CandidateWithdrawn", "CredentialIssued", "CredentialUnused", "DeadlineMoved", "ElectionCancelled", "ElectionClosed", "ElectionOpened", "ElectionReissued", "ElectionStarted", "ElectionStartedEarly", "EpochEnded", "MixBallotCast", "NamedBallotCast", "NoticeShown", "OpeningTakenBack", "PaperBallotsConfirmed", "PaperBallotsEntered", "PaperSlipsIssued", "PaperVotersTicked", "PaperVotersUnticked", "RollFrozen", "RollListed", "RulesFixed", "StatementAdded"],
+  result: ["BallotsPublished", "BoardAttested", "BoardRejected", "CountAbandoned", "CountAllowed", "CountAttested", "ElectionConcluded", "ElectionGivenUp", "MixCancelled", "MixKeyLost", "MixPartSent", "MixStarted", "MixStepAttested", "NamedBallotsPublished", "NomineeRulingMade", "RemarksWritten", "RulingMade", "RulingTakenBack", "TallyAttested", "TallyPublished", "TallySeeds", "TieConceded", "TrusteeKeyLost", "TrusteeKeyReleased", "UnopposedRulingMade", "UnopposedRulingTakenBack", "VoteAnnulled", "WithdrawalsAnnulled"],
+  meetings: ["AgendaOrdered", "AgendaWritten", "AttendanceChanged", "AttendanceRetracted", "ExclusionChanged", "GuestMarked", "MeetingAdjourned", "MeetingBegan", "MeetingCalled", "MeetingEnded", "MeetingResumed", "RollCalled", "TellersChanged", "VoteAdded"],
+  mail: ["MailBounced", "MailClaimed", "MailOrdered", "MailReported", "NominationMailUpdated", "RemindersPlanned"],
+  records: ["AddressesKept", "ArchiveChanged", "ErasureAsked", "NominationsErased", "PrivateErased", "RecordsKept", "VotersErased", "VotersKept"],
+  servers: ["ApiKeyCreated", "ApiKeyRevoked", "ApiKeyUsed", "BrandingSet", "ClockSetBack", "ClusterRecovered", "Genesis", "IdentityKeyEnrolled", "LimitedApiKeyCreated", "MembersAnnounced", "NodeAdded", "NodeKeyRotated", "NodeRemoved", "PagesPublished", "PasswordChanged", "RoleGranted", "RoleWithdrawn", "TermOpened", "TrusteeKeyOffered", "UserRegistered"],
+};

@@ -1,7 +1,7 @@
 // @ts-check
 // How an event is read from an entry.
 
-import { KINDS } from "../../schemes/events.mjs";
+import { KINDS, MEANINGS } from "../../schemes/events.mjs";
 import { bytesUpTo, id, optional } from "../format/fields.mjs";
 import { UnpackError, unpack } from "../format/msgpack.mjs";
 import { NEWER } from "../format/newer.mjs";
@@ -25,6 +25,13 @@ const SHARED_FIELDS = { command: optional(bytesUpTo(64)), actor: optional(id) };
  * @template {Kind} K
  * @typedef {K extends Kind ? Values<(typeof KINDS)[K] & typeof SHARED_FIELDS> : never} Event
  */
+
+/**
+ * Names what the entry records, if that is not what its kind says. It reads only the signed header.
+ * @param {{kind: string, digest: Uint8Array}} entry `digest` commits to the private part, and is empty without one.
+ * @returns {import("#api").Schemas["LedgerEvent"]["meaning"]}
+ */
+export const meaningOf = ({ kind, digest }) => (digest.length ? MEANINGS.get(kind) : undefined);
 
 /**
  * Whether the lists have one item for each voter, each key is whole or empty, and no weight ends in a decimal 0.

@@ -30,10 +30,12 @@ export async function reportOn(state, election, run, tell) {
   const issued = voted.size - election.paper.voters.size;
   const way = definition?.way ?? "mail";
   const inForce = election.rulings.filter((ruling) => !ruling.taken_back);
+  const ending = endingOf(election);
   return {
     election: hex(election.id),
     eid: hex(election.eid),
     status: election.status,
+    ...(ending && { ending }),
     accounting: {
       roll: votersOn(election.roll),
       issued,
@@ -64,6 +66,17 @@ export async function reportOn(state, election, run, tell) {
       }),
     decision: /** @type {import("../seating/decision.mjs").Decision[] | null} */ (null),
   };
+}
+
+/**
+ * Says how an election ended without a vote. One that was opened is cancelled, whatever its entry means. The log does
+ * not say whether a meeting's unopened vote was unopposed or dropped.
+ * @param {Election} election
+ */
+function endingOf({ status, eid, meeting, isConcluded }) {
+  if (status !== "cancelled" || eid.length > 0) return null;
+  if (meeting) return "unopened";
+  return isConcluded ? "concluded" : null;
 }
 
 /** Each meeting, with all its votes that were opened, in that order. @param {AuditState} state */

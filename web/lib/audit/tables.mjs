@@ -63,6 +63,8 @@ export class Election {
   vacancies = [];
   /** For each question, on whom it is a Yes/No vote, or "". @type {string[]} */
   nominees = [];
+  /** Whether its `ElectionCancelled` means that it needed no vote. */
+  isConcluded = false;
   /** Whether a corrected election has taken its place. */
   isReplaced = false;
   /** Whether it has taken the place of another. */

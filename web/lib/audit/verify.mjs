@@ -18,6 +18,8 @@ const OPTIONS = {
   json: { type: "boolean", default: false },
 };
 
+const ENDINGS = { concluded: "concluded without a vote", unopened: "ended without being opened" };
+
 function read() {
   try {
     const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });
@@ -51,7 +53,8 @@ function show(file, report) {
   }
   for (const { election, status, accounting, recounted, disputed, ...more } of report.elections) {
     const numbers = Object.entries(accounting).map(([name, number]) => `${name} ${number}`);
-    const notes = [status, recounted ? "recounted" : "not recounted", ...(disputed ? ["disputed"] : [])];
+    const state = ENDINGS[more.ending] ?? status;
+    const notes = [state, recounted ? "recounted" : "not recounted", ...(disputed ? ["disputed"] : [])];
     console.log(`  election ${election}: ${[...notes, ...numbers].join(", ")}`);
     showCorrections(more.corrections.filter((one) => !one.on_list));
     for (const { question, verdict, of, voters } of more.at_opening) {

@@ -2,6 +2,7 @@
 // How voting ends: with the close, or with a cancellation.
 
 import { ensure } from "../book.mjs";
+import { meaningOf } from "../events.mjs";
 import { definitionOf } from "../tables.mjs";
 
 /** @import { Step, Topic } from "../book.mjs" */
@@ -31,8 +32,9 @@ function electionClosed({ election }) {
 }
 
 /** @param {Step<"ElectionCancelled">} step */
-function electionCancelled({ election }) {
+function electionCancelled({ election, kind, digest }) {
   election.status = "cancelled";
+  election.isConcluded = meaningOf({ kind, digest }) === "ElectionConcluded";
 }
 
 /** @type {Topic} */
