@@ -1,8 +1,9 @@
-"""One node of the ledger. It runs the Raft core and does what the core asks for.
+"""One node of the ledger. It drives the Raft core, which is pure, and does the I/O that the core asks for.
 
     messages, ticks, commands ──► RaftCore ──► Ready ──► send │ write to the log table │ apply
 
-The core is asked once in each turn of the event loop, so everything that came in that turn is written as one batch.
+Every input changes the core and calls `wake`. The core is asked once in each turn of the event loop, so everything that
+arrived in that turn is written as one batch. To follow an entry, read `_seal`, `_carry_out` and `_write`.
 """
 
 import asyncio
@@ -62,8 +63,11 @@ def die(reason: str) -> NoReturn:
 
 
 class Node:
+    """Connects Raft with the log table, the other nodes, the checkpoint signer and the state machine."""
+
     def __init__(self, settings: NodeSettings, machine: StateMachine) -> None:
-        self.settings, self.machine = settings, machine
+        self.settings = settings
+        self.machine = machine
         self.skew_us = settings.clock_offset_us
         self.table = LogTable(settings.dsn, settings.vault)
         self.state_file = StateFile(settings.state_file, settings.node)
@@ -95,7 +99,8 @@ class Node:
         self.signed_heads = SignedHeads()
         self.answers: dict[str, Callable[[Any], Awaitable[Any]]] = {}
         self._tasks: set[asyncio.Task[None]] = set()
-        self._awake, self._waits_for = False, 0
+        self._is_turn_scheduled = False
+        self._lagging_peer = 0  # The follower for which the leader has slowed down, or 0.
         self._announced_to: list[int] = []
         self._announced_at = 0.0
         self._role_changed = asyncio.Event()
@@ -109,10 +114,12 @@ class Node:
         await self._reread()
         await self._open_views()
         self.version.restore(await self.table.versions())
-        gate, too_old = VersionGate(self.machine, self.version), self.version.too_old_to_vote
+        gate = VersionGate(self.machine, self.version)
+        too_old = self.version.too_old_to_vote
         decider = MembershipDecider(self.core, self.members, gate, self.transport.connected, self.cosigner, too_old)
         self.reads = SafeReads(self.core, self.wake)
-        confirm, every_s = self.reads.confirm_leading, self.settings.batch_ms / 1000
+        confirm = self.reads.confirm_leading
+        every_s = self.settings.batch_ms / 1000
         self.queue = CommandQueue(self.core, decider, self.clock, self.wake, self.cosigner.want, confirm, every_s)
         self.queue.is_halted = bool(self.damage)
         alarm = self.metrics.disputes.labels("leader").inc
@@ -144,6 +151,7 @@ class Node:
         self.answers["private"] = self.parts.answer
 
     async def _open_views(self) -> None:
+        """Restores what is derived from the log: the tables, the Merkle tree, the members and the checkpoints."""
         await self.applier.open()  # From here on no older process changes the tables.
         await self.machine.open()
         await self.notes.open()
@@ -177,8 +185,9 @@ class Node:
         self.state_file.close()
 
     def distrust_tables(self, damage: str) -> None:
-        """From now on this node decides nothing, and lets another one lead."""
-        self.damage, self.queue.is_halted = damage, True
+        """Stops this node from deciding commands, so that it lets another one lead."""
+        self.damage = damage
+        self.queue.is_halted = True
 
     def spawn(self, work: Awaitable[None]) -> None:
         """Starts a task. If it fails, the node ends."""
@@ -202,12 +211,12 @@ class Node:
 
     def wake(self) -> None:
         """Asks the core what to do, at the end of this turn of the event loop."""
-        if not self._awake:
-            self._awake = True
+        if not self._is_turn_scheduled:
+            self._is_turn_scheduled = True
             asyncio.get_running_loop().call_soon(self._turn)
 
     def _turn(self) -> None:
-        self._awake = False
+        self._is_turn_scheduled = False
         try:
             self._carry_out(self.core.ready())
             self.members.follow(self.core.log, self.applier.applied)
@@ -215,6 +224,7 @@ class Node:
             die(str(error))
 
     def _carry_out(self, ready: Ready) -> None:
+        """Does what the core asks for: sends messages, stores new entries, and applies committed ones."""
         if ready.soft is not None:
             self._on_role()
         for message in ready.send:
@@ -231,6 +241,7 @@ class Node:
             self.cosigner.advance(self.core.commit, self.applier.tree)
 
     async def _write(self, write: Write) -> None:
+        """Stores entries in the log table, and only then tells the core that they are durable (rule R2)."""
         begun = time.monotonic()
         try:
             if write.truncate_from:
@@ -254,6 +265,7 @@ class Node:
         self.wake()
 
     async def _fetch(self, fetch: Fetch) -> None:
+        """Reads entries that the core no longer keeps in memory, for a follower that is behind."""
         # This must fit one message, even if the entries are large: peers refuse longer ones.
         most = self.core.config.max_append_bytes
         entries = await self.table.read(fetch.first, self.core.commit, limit=500, max_bytes=most)
@@ -261,8 +273,10 @@ class Node:
         self.wake()
 
     async def _tick(self) -> None:
+        """Drives Raft's timeouts, and the leader's periodic duties."""
         loop = asyncio.get_running_loop()
-        idle_since = due = loop.time()
+        due = loop.time()
+        idle_since = due
         while True:
             alone = len(self.core.log.conf.voters) == 1
             ticks = self.settings.ticks_at_once(alone=alone)
@@ -274,7 +288,7 @@ class Node:
             for _ in range(ticks):
                 self.core.tick()
             if self.core.leadership is not None:
-                self._tell_pace(self.core.leadership.pace.waits_for)
+                self._log_pace(self.core.leadership.pace.waits_for)
                 if reason := self.office.unfit:
                     self.office.leave(reason)
                 elif loop.time() - idle_since > IDLE_CHECKPOINT_S:
@@ -283,19 +297,21 @@ class Node:
             self.wake()
 
     def _announce_version(self, now: float) -> None:
-        """At once to a peer that has just connected, and now and then to all, because a message may get lost."""
+        """Tells the peers this node's version when one connects, and periodically in case a message was lost."""
         connected = self.transport.connected()
         if connected != self._announced_to or now > self._announced_at + ANNOUNCE_S:
-            self._announced_to, self._announced_at = connected, now
+            self._announced_to = connected
+            self._announced_at = now
             self._tell(VERSIONS, self.version.announcement(), 0)
 
-    def _tell_pace(self, waits_for: int) -> None:
-        if waits_for != self._waits_for:
-            self._waits_for = waits_for
+    def _log_pace(self, waits_for: int) -> None:
+        if waits_for != self._lagging_peer:
+            self._lagging_peer = waits_for
             what = "slower, for a follower that lags" if waits_for else "at full speed again"
             log.warning(what, extra={"peer": waits_for})
 
     def _on_role(self) -> None:
+        """Discards the work in progress when this node's role or its leader changes."""
         log.info("role", extra={"role": self.core.role, "term": self.core.term, "leader": self.core.leader})
         self.metrics.saw_leader(self.core.leader)
         self._role_changed.set()
@@ -309,30 +325,30 @@ class Node:
     # -- entries
 
     def _seal(self, last: Record, term: int, payload: object) -> Entry:
-        """Makes the next entry. Only the leader sets its time, which rises (rule R8 in
-        docs/develop/architecture.md)."""
+        """Makes the leader's next entry, with a later time than the last (rule R8 in docs/develop/architecture.md)."""
         before = cast(Entry, last)
         soonest = before.time_us + 1
         if payload is None:
             # A new leader writes this entry before it has compared clocks. A wrong clock must not get into the log.
             time_us = max(self.clock.now_us(), soonest) if self.clock.synchronised else soonest
-            draft = NewEvent("TermOpened", encode_map({"node": self.settings.node}))
+            event = NewEvent("TermOpened", encode_map({"node": self.settings.node}))
         else:
-            draft = cast(NewEvent, payload)
-            time_us = self.queue.now_us if draft.kind == CLOCK_SET_BACK else max(self.queue.now_us, soonest)
-        salt = b"" if draft.private is None else draft.salt or os.urandom(SALT_BYTES)
+            event = cast(NewEvent, payload)
+            time_us = self.queue.now_us if event.kind == CLOCK_SET_BACK else max(self.queue.now_us, soonest)
+        salt = b"" if event.private is None else event.salt or os.urandom(SALT_BYTES)
         return seal(
             prev_hash=before.hash,
             index=before.index + 1,
             term=term,
             time_us=time_us,
-            kind=draft.kind,
-            public=draft.public,
-            private=draft.private,
+            kind=event.kind,
+            public=event.public,
+            private=event.private,
             salt=salt,
         )
 
     def _check(self, before: Record, entry: Record) -> None:
+        """Raises EntryError unless an entry from the leader continues the chain, and has a plausible time."""
         # A node that is still joining must take the log as it is, also a part that a wrong clock once dated.
         is_voter = self.settings.node in self.core.log.conf.voters
         check_link(cast(Entry, before), cast(Entry, entry), self.clock.raw_us() + MAX_LEAD_US if is_voter else NEVER_US)
@@ -341,11 +357,11 @@ class Node:
         self.members.admit(cast(Entry, entry), self.core.log)
 
     async def read_committed(self, first: int, last: int) -> Sequence[Entry]:
-        held = self.core.log.slice(first, self.core.config.max_write_bytes, last)
-        return await self.parts.complete(cast(Sequence[Entry], held) or await self.table.read(first, last))
+        in_memory = self.core.log.slice(first, self.core.config.max_write_bytes, last)
+        return await self.parts.complete(cast(Sequence[Entry], in_memory) or await self.table.read(first, last))
 
     def _on_grown(self, entries: Sequence[Entry]) -> None:
-        """A signature is about the log alone, so it is made while the tables are written."""
+        """Signs the grown Merkle tree. That needs only the log, so it does not wait for the tables."""
         for entry in entries:
             if entry.kind in CONF_KINDS:
                 self.cosigner.follow(membership_of(entry.fields))
@@ -363,6 +379,7 @@ class Node:
         self.wake()
 
     def _compare_vouched(self) -> None:
+        """Ends the process if its tree contradicts a checkpoint that it or a majority has signed (rule R6)."""
         try:
             self.signed_heads.compare(self.applier.tree)
         except Halt as error:
@@ -413,6 +430,7 @@ class Node:
             self.members.told_removed(peer)
 
     def _tell(self, topic: str, body: Any, peer: int) -> None:
+        """Sends a message that needs no answer to one peer, or to all if `peer` is 0."""
         for to in [peer] if peer else self.transport.peers:
             self.transport.tell(to, topic, body)
 

@@ -1,7 +1,8 @@
-"""The leader's part: a command and the state give events, or a refusal.
+"""Turns a command into events or a refusal. This is the leader's decision, and a pure function of the state.
 
-The HTTP worker has checked signatures, keys and proofs before. The command's decision builds the events, and the leader
-holds them against the same rules as every other node.
+Each command has one `@decision` function, which builds its events (see `election/book.py`). Before they are appended,
+the events must pass the `@rule` functions that every other node and every auditor will apply to them. The HTTP worker
+has already checked signatures, keys and proofs.
 
 >>> from .commands import StartElection
 >>> from .state import MemoryTables, Scope
@@ -28,22 +29,22 @@ Completion = Callable[[Sequence[Happening]], Sequence[Happening]]
 
 
 def reads(command: Command) -> list[Place]:
-    """The rows that must be loaded before `decide`."""
-    known_by = natural_key(command)
-    return rows_for(command) if known_by is None else [t.Done.place(known_by), *rows_for(command)]
+    """Returns the rows that must be loaded before `decide`."""
+    idempotency_key = natural_key(command)
+    return rows_for(command) if idempotency_key is None else [t.Done.place(idempotency_key), *rows_for(command)]
 
 
 def is_leaders_duty(command: Command) -> bool:
-    """Whether the leader does this by itself, and refuses it from other nodes."""
+    """Tells whether only the leader may issue this command, so that it is refused from other nodes."""
     return command.leaders_duty or (isinstance(command, CloseElection | AllowCount) and not command.by)
 
 
 def decide(view: View, command: Command, now_us: int, complete: Completion = list) -> Decision:
-    """The events that follow from `command`, the entry that it made before, or a refusal."""
-    known_by = natural_key(command)
-    done = None if known_by is None else view.get(t.Done, known_by)
-    # Anybody can compute a key from the content. If such a command can still be carried out, a dishonest node gave its
-    # key to something else.
+    """Returns the events that follow from `command`, a refusal, or `Known` if it was carried out before."""
+    idempotency_key = natural_key(command)
+    done = None if idempotency_key is None else view.get(t.Done, idempotency_key)
+    # A known key normally means a retry. But anybody can compute a key that is derived from the content, so a dishonest
+    # node may have spent it on something else. Such a command is decided anyway, and is a retry only if that fails.
     if done is not None and (command.changes_no_row or not command.known_by_content):
         return Known(done.at)
     try:
@@ -58,24 +59,27 @@ def decide(view: View, command: Command, now_us: int, complete: Completion = lis
 
 
 def _require_valid(view: View, happenings: Sequence[Happening], now_us: int) -> None:
-    """The leader appends nothing void: every audit would blame it, and it would go on as if the entry counted."""
-    after = _After(view)
-    for index, new in enumerate(happenings, MOST // 2):  # After every real entry.
-        enforce(after, new.event, now_us)
-        for objection in objections(after, new.event, now_us):
+    """Raises Denied unless each event keeps the rules, in the state that the events before it leave.
+
+    The leader must not append a void entry: every audit would blame it, and it would go on as if the entry counted.
+    """
+    state = _Overlay(view)
+    for index, happening in enumerate(happenings, MOST // 2):  # These indexes lie after every real entry.
+        enforce(state, happening.event, now_us)
+        for objection in objections(state, happening.event, now_us):
             raise objection
-        digest = private_digest(new.private, new.salt) if new.salt else b""
-        entry = entry_of((index, 0, now_us), new.kind, b"", digest, b"", new.public)
+        digest = private_digest(happening.private, happening.salt) if happening.salt else b""
+        entry = entry_of((index, 0, now_us), happening.kind, b"", digest, b"", happening.public)
         try:
             read_event(entry)
         except EventError as error:
             raise Denied("MalformedCommand", "its entry would be void: MalformedEvent") from error
-        if new is not happenings[-1]:
-            after.add(entry)
+        if happening is not happenings[-1]:
+            state.add(entry)
 
 
-class _After:
-    """The state after some more entries, for a command that becomes several."""
+class _Overlay:
+    """A view with the changes of entries that are not appended yet, for a command that has several events."""
 
     def __init__(self, before: View) -> None:
         self._before = before
@@ -89,7 +93,7 @@ class _After:
 
     def get(self, row: type[R], /, *key: bytes | int | str) -> R | None:
         place = row.table, key
-        found = self._rows[place] if place in self._rows else self._before.get(row, *key)
+        current_row = self._rows[place] if place in self._rows else self._before.get(row, *key)
         for index, change in self._changes.pop(place, ()):
-            found = self._rows[place] = merge(found, change, index)
-        return cast("R | None", found)
+            current_row = self._rows[place] = merge(current_row, change, index)
+        return cast("R | None", current_row)

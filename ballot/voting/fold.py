@@ -1,7 +1,7 @@
-"""What an entry changes in the tables. It reads no tables, so everybody gets the same result.
+"""Computes what an entry changes in the tables. It reads no tables, so everybody gets the same result.
 
-Changes of public tables follow only from the header and the public part. Changes of the nodes' own tables also need the
-private part, if it still exists. They stand in the topics in `election/`.
+The changes come from the `@change` functions in `election/` and in the ballot schemes. Those of public tables follow
+from the header and the public part alone. Those of the nodes' own tables also use the private part, if there is one.
 """
 
 from msgspec import UNSET
@@ -15,7 +15,7 @@ from .state import Change, fits, put
 
 
 def fold(entry: Entry) -> list[Change]:
-    """The changes that follow from `entry`.
+    """Returns the changes that follow from `entry`.
 
     If the payload does not fit its kind, nothing changes. If the private part does not fit, only public tables do.
     """
@@ -30,11 +30,11 @@ def fold(entry: Entry) -> list[Change]:
 
 
 def _changes(event: Event, entry: Entry) -> list[Change] | None:
-    """The changes, or None if a value does not fit into the tables."""
+    """Returns the changes, or None if a value does not fit into the tables."""
     try:
-        changes = [one for changes_of in CHANGES.get(type(event), ()) for one in changes_of(event, entry)]
+        changes = [change for changes_of in CHANGES.get(type(event), ()) for change in changes_of(event, entry)]
     except (Violation, ValueError, LookupError, TypeError, AttributeError, OverflowError):
         return None
     if event.command is not UNSET:
-        changes.append(put(t.Done, event.command))
+        changes.append(put(t.Done, event.command))  # The idempotency key, by which `decide` recognises a retry.
     return changes if all(map(fits, changes)) else None

@@ -1,7 +1,7 @@
-"""Every node and every auditor checks an entry before it changes anything, whoever appended it.
+"""Checks an entry against the rules. Every node and every auditor does so before applying it, whoever appended it.
 
 An entry that breaks a rule is void: it stays in the log and changes nothing. Rules use only what is public, so it is
-void for everybody. They stand in the topics in `election/`.
+void for everybody. They are the `@rule` functions in `election/` and in the ballot schemes.
 """
 
 from ..ledger.format.entry import Entry
@@ -11,7 +11,7 @@ from .state import Place, View
 
 
 def asks(entry: Entry) -> list[Place]:
-    """The rows that must be loaded before `check`."""
+    """Returns the rows that must be loaded before `check`."""
     try:
         return rows_for(read_event(entry))
     except (EventError, UnknownKind):
@@ -19,17 +19,17 @@ def asks(entry: Entry) -> list[Place]:
 
 
 def check(view: View, entry: Entry) -> str:
-    """Why the entry is void, by the name of the finding. Empty if it counts."""
-    found = violation(view, entry)
-    return "" if found is None else found.finding
+    """Returns the name of the finding that makes the entry void, or an empty text if it counts."""
+    broken_rule = violation(view, entry)
+    return "" if broken_rule is None else broken_rule.finding
 
 
 def violation(view: View, entry: Entry) -> Violation | None:
-    """The first rule that the entry breaks. A kind that this version does not know breaks none."""
+    """Returns the first rule that the entry breaks. A kind that this version does not know breaks none."""
     try:
         enforce(view, read_event(entry), entry.time_us)
-    except Violation as found:
-        return found
+    except Violation as error:
+        return error
     except EventError as error:
         return Violation("MalformedEvent", str(error))
     except UnknownKind:

@@ -1,9 +1,10 @@
-"""Brings commands to the leader, on whatever node it is, and returns the result.
+"""Sends commands to the leader, on whichever node it is, and waits until their results are committed.
 
-The leader answers only with a place in the log. Whether the command is really there is then read from this node's own
-log. So the answer is true even if the leader fails meanwhile. If the same command is sent again, it is recorded once.
+The leader answers only with a position in the log: a term and an index. This node then checks in its own log that the
+entry at that index was committed with that term, so the answer is true even if the leader fails meanwhile. If it was
+not, the command is sent again. That is safe, because the leader recognises a command that it has carried out before.
 
-All commands that arrive in one turn of the event loop are sent together.
+Commands that arrive in one turn of the event loop are sent together. Start with `forward_all`, then read `_deliver`.
 """
 
 import asyncio
@@ -29,8 +30,8 @@ log = logging.getLogger("ballot.submit")
 
 ASK_TIMEOUT_S = 2.0
 RETRY_S = 0.02
-# How often those who wait look whether their entry was lost with the old leader.
 SETTLE_S = 0.05
+"""How often a waiting request checks whether its entry was lost with an old leader."""
 MAX_QUESTION_BYTES = 1 << 20
 
 
@@ -38,19 +39,21 @@ Result = Verdict | Exception
 
 
 @dataclass(slots=True)
-class _Waiting:
+class _Call:
+    """A request, and the future that its caller waits for."""
+
     request: Request
     verdict: asyncio.Future[Result]
 
 
-def _fail(waiting: Sequence[_Waiting], error: Exception) -> None:
-    for one in waiting:
-        if not one.verdict.done():
-            one.verdict.set_result(error)
+def _fail(calls: Sequence[_Call], error: Exception) -> None:
+    for call in calls:
+        if not call.verdict.done():
+            call.verdict.set_result(error)
 
 
 class LeaderGate(Protocol):
-    """For a leader of an older version: see `cluster_version.VersionGate`."""
+    """Keeps new commands from a leader of an older version: see `cluster_version.VersionGate`."""
 
     def before_sending(self, leader: int, command: bytes) -> Refusal | None: ...
     def explain(self, leader: int, refusal: Refusal) -> Refusal: ...
@@ -66,12 +69,15 @@ class Forwarder:
         gate: LeaderGate,
     ) -> None:
         self._gate = gate
-        self._core, self._queue, self._applier, self._transport = core, queue, applier, transport
-        self._waiting: list[_Waiting] = []
+        self._core = core
+        self._queue = queue
+        self._applier = applier
+        self._transport = transport
+        self._unsent: list[_Call] = []
         self._tasks: set[asyncio.Task[None]] = set()
 
     async def forward(self, command: bytes, *, receipt: bool, timeout_s: float) -> Verdict:
-        """Returns the final result, when this node has applied it. Raises Unavailable."""
+        """Sends one command, and returns its result once this node has applied it. Raises Unavailable."""
         [result] = await self.forward_all([command], receipt=receipt, timeout_s=timeout_s)
         if isinstance(result, Exception):
             raise result
@@ -80,70 +86,77 @@ class Forwarder:
     async def forward_all(
         self, commands: Sequence[bytes], *, receipt: bool, timeout_s: float, tables: bool = True
     ) -> list[Result]:
-        """The same for several commands. Errors are returned, so that one command does not spoil the others.
+        """Sends several commands. Their errors are returned, so that one command does not spoil the others.
 
         Without `tables` it returns as soon as the results are committed and on this node's disk.
         """
         loop = asyncio.get_running_loop()
-        waiting = [_Waiting(Request(command, receipt), loop.create_future()) for command in commands]
-        if not self._waiting:
+        calls = [_Call(Request(command, receipt), loop.create_future()) for command in commands]
+        if not self._unsent:
             loop.call_soon(self._send)
-        self._waiting += waiting
-        unknown = Unavailable(f"no majority of the nodes answered within {timeout_s:g} s")
-        ends = loop.time() + timeout_s
-        timer = loop.call_at(ends, _fail, waiting, unknown)
+        self._unsent += calls
+        timeout_error = Unavailable(f"no majority of the nodes answered within {timeout_s:g} s")
+        deadline = loop.time() + timeout_s
+        timer = loop.call_at(deadline, _fail, calls, timeout_error)
         try:
-            results = [await one.verdict for one in waiting]
+            results = [await call.verdict for call in calls]
             if tables:
-                async with asyncio.timeout_at(ends):
-                    await self._applier.reached(max([0, *(one.index for one in results if isinstance(one, Verdict))]))
+                indexes = [result.index for result in results if isinstance(result, Verdict)]
+                async with asyncio.timeout_at(deadline):
+                    await self._applier.reached(max(indexes, default=0))
             return results
         except TimeoutError:
             return [Unavailable(f"this node's tables did not follow within {timeout_s:g} s")] * len(commands)
         finally:
             timer.cancel()
-            _fail(waiting, unknown)
+            _fail(calls, timeout_error)
 
     def _send(self) -> None:
-        while self._waiting:
-            task = asyncio.ensure_future(self._carry(self._take()))
+        while self._unsent:
+            task = asyncio.ensure_future(self._deliver(self._take_message()))
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
 
-    def _take(self) -> list[_Waiting]:
-        """As many requests as one message may have."""
-        count = size = 0
-        for one in self._waiting:
-            size += len(one.request.command)
+    def _take_message(self) -> list[_Call]:
+        """Removes and returns as many unsent calls as fit into one message."""
+        count = 0
+        size = 0
+        for call in self._unsent:
+            size += len(call.request.command)
             if count and (size > MAX_QUESTION_BYTES or count == MAX_BATCH):
                 break
             count += 1
-        taken, self._waiting = self._waiting[:count], self._waiting[count:]
-        return taken
+        calls = self._unsent[:count]
+        self._unsent = self._unsent[count:]
+        return calls
 
-    async def _carry(self, waiting: list[_Waiting]) -> None:
+    async def _deliver(self, calls: list[_Call]) -> None:
         """Asks the leader again and again, until each request has a final result or nobody waits for it."""
         try:
-            while waiting := [one for one in waiting if not one.verdict.done() and not self._is_too_new(one)]:
-                outcomes = await self._ask_leader([one.request for one in waiting])
-                await self._settled([outcome for outcome in outcomes if isinstance(outcome, Verdict)], waiting)
-                for one, outcome in zip(waiting, outcomes, strict=True):
-                    self._conclude(one.verdict, outcome)
-                if not all(one.verdict.done() for one in waiting):
+            while calls := [call for call in calls if not call.verdict.done() and not self._refuse_if_too_new(call)]:
+                outcomes = await self._ask_leader([call.request for call in calls])
+                await self._wait_until_settled([outcome for outcome in outcomes if isinstance(outcome, Verdict)], calls)
+                for call, outcome in zip(calls, outcomes, strict=True):
+                    self._conclude(call.verdict, outcome)
+                if not all(call.verdict.done() for call in calls):
                     await asyncio.sleep(RETRY_S)
         except Exception as error:
-            _fail(waiting, error)
+            _fail(calls, error)
 
-    def _is_too_new(self, waiting: _Waiting) -> bool:
-        """Refuses a command that the leader's version would misunderstand."""
+    def _refuse_if_too_new(self, call: _Call) -> bool:
+        """Refuses a command that the leader's version would misunderstand, and returns whether it did."""
         leader = self._core.leader
-        if leader in (0, self._core.node) or not (no := self._gate.before_sending(leader, waiting.request.command)):
+        if leader in (0, self._core.node):
+            return False
+        refusal = self._gate.before_sending(leader, call.request.command)
+        if refusal is None:
             return False
         index = self._applier.applied
-        waiting.verdict.set_result(Verdict(self._core.log.term(index), index, False, no.name, no.detail))
+        call.verdict.set_result(Verdict(self._core.log.term(index), index, False, refusal.name, refusal.detail))
         return True
 
     def _conclude(self, verdict: asyncio.Future[Result], outcome: Outcome) -> None:
+        """Answers the caller if the outcome is final. Otherwise the command will be sent again."""
         if verdict.done():
             return
         if isinstance(outcome, Overloaded):
@@ -152,6 +165,7 @@ class Forwarder:
             verdict.set_result(outcome)
 
     async def _ask_leader(self, requests: Sequence[Request]) -> list[Outcome]:
+        """Submits the requests to this node's own queue if it leads, and else over the network."""
         leader = self._core.leader
         if leader == self._core.node:
             return await self._queue.decide_all(requests)
@@ -175,7 +189,7 @@ class Forwarder:
         return replace(outcome, refusal=refusal.name, detail=refusal.detail)
 
     async def receive(self, body: list[list[object]]) -> list[list[object]]:
-        """On the leader: decides on commands that another node forwarded. Raises ValueError if they cannot be read."""
+        """Decides the commands that another node forwarded to this one. Raises ValueError if they cannot be read."""
         requests = []
         for command, receipt in body:
             if not isinstance(command, bytes):
@@ -183,14 +197,14 @@ class Forwarder:
             requests.append(Request(command, bool(receipt), forwarded=True))
         return [_encode(outcome) for outcome in await self._queue.decide_all(requests)]
 
-    async def _settled(self, verdicts: Sequence[Verdict], asking: Sequence[_Waiting]) -> None:
-        """Waits until each of these places is committed and in this node's tree, or has another entry."""
-        while waiting := [verdict.index for verdict in verdicts if not self._is_settled(verdict)]:
-            if all(one.verdict.done() for one in asking):
+    async def _wait_until_settled(self, verdicts: Sequence[Verdict], calls: Sequence[_Call]) -> None:
+        """Waits until each verdict's position is committed and in this node's tree, or has another entry."""
+        while open_indexes := [verdict.index for verdict in verdicts if not self._is_settled(verdict)]:
+            if all(call.verdict.done() for call in calls):
                 return  # A dishonest leader may name a place that never comes.
             with suppress(TimeoutError):
                 async with asyncio.timeout(SETTLE_S):
-                    await self._applier.grown.reached(max(waiting))
+                    await self._applier.grown.reached(max(open_indexes))
 
     def _is_settled(self, verdict: Verdict) -> bool:
         if self._applier.grown.index >= verdict.index:
@@ -217,6 +231,7 @@ def _grounds_in(rest: Sequence[object]) -> Grounds:
 
 
 def _decode(answer: list[object]) -> Outcome:
+    """Reads the leader's answer. Anything unreadable counts as NotLeader, so that the command is sent again."""
     match answer:
         case ["verdict", int(term), int(index), bool(new), str(refusal), str(detail), *rest] if index > 0 and term >= 0:
             return Verdict(term, index, new, refusal, detail, _grounds_in(rest))

@@ -1,9 +1,11 @@
-"""The leader's queue: commands arrive, are decided in their order, and become entries.
+"""The leader's command queue: it decides commands in the order of their arrival, and appends their events to the log.
 
-Everything that has arrived since the last turn is one batch. A batch needs one query for facts, one append and one
-write to the disk.
+Commands that arrive while a batch is being decided form the next batch (group commit). A batch costs one query for the
+rows that it needs, one append, and one write to the disk.
 
     commands ──► prepare ──► decide ──► append ──► Verdict(term, index)
+
+Start with `CommandQueue.run`, and then read `_decide_one`.
 """
 
 import asyncio
@@ -30,16 +32,17 @@ log = logging.getLogger("ballot.queue")
 MAX_BATCH = 1000
 MAX_WAITING = 4 * MAX_BATCH
 PACE_S = 0.01
+"""How long the queue pauses while Raft has no room for more entries."""
 FULL_BYTES = 8 << 10
 """A command of this size is a batch by itself, like a part of a roll. To wait for others would save nothing."""
 
 
 class Verdict(msgspec.Struct, frozen=True):
-    """The leader's answer to one command. It is true if and only if the entry that is applied at `index` has the term
-    `term` (rule R5 in docs/develop/architecture.md).
+    """The leader's answer to one command: a position in the log, which is not committed yet.
 
-    `refusal` is empty if the command was accepted, or was known before. For a refusal, `index` is the newest entry that
-    the leader knew.
+    The answer holds if and only if the entry that gets committed at `index` has the term `term` (rule R5 in
+    docs/develop/architecture.md). `new` is false if nothing was appended, because the command was carried out before or
+    is refused. For a refusal, `index` is the newest entry that the leader knew.
     """
 
     term: int
@@ -63,8 +66,8 @@ Outcome = Verdict | NotLeader | Overloaded
 
 
 @dataclass(slots=True)
-class _Batch:
-    """Requests that came together are answered together: `answer` is ready when all `outcomes` are there."""
+class _Submission:
+    """The requests of one call to `decide_all`. `answer` is set once each of them has its outcome."""
 
     size: int
     answer: asyncio.Future[list[Outcome]]
@@ -86,12 +89,11 @@ class Decider(Protocol):
 
 
 class CommandQueue:
-    """`wake()` tells the node that there is something to do. `want(index)` asks for a checkpoint. `confirm()` returns
-    when a majority has confirmed that this node still leads, and raises NotLeader. A batch begins at least `every_s`
-    seconds after the one before, unless its first command is large.
+    """Decides commands one at a time, so that each decision sees the events of all earlier ones (rule R9).
 
-    `now_us` is the time of the last decision. Its entries get the same time: a second clock reading could fall after
-    the close of an election. While `is_halted`, nothing is decided.
+    The node provides three callbacks. `wake()` makes it send and store what was appended. `want(index)` asks for a
+    checkpoint that covers this entry. `confirm()` returns once a majority has confirmed that this node still leads, or
+    raises NotLeader. Batches begin at least `every_s` seconds apart, unless the first command is large.
     """
 
     def __init__(
@@ -104,26 +106,32 @@ class CommandQueue:
         confirm: Callable[[], Awaitable[None]],
         every_s: float = 0.0,
     ) -> None:
-        self._core, self._machine, self._clock = core, machine, clock
-        self._wake, self._want, self._confirm = wake, want, confirm
+        self._core = core
+        self._machine = machine
+        self._clock = clock
+        self._wake = wake
+        self._want = want
+        self._confirm = confirm
         self._every_s = every_s
+        # The time of the last decision, and of its entries: a second clock reading could fall after an election closes.
         self.now_us = 0
-        self.is_halted = False
+        self.is_halted = False  # Set if this node's tables are damaged. Nothing is decided then.
         self.refusals: Counter[str] = Counter()
-        self._waiting: list[tuple[_Batch, Request]] = []
-        self._batch: deque[tuple[_Batch, Request]] = deque()
-        self._since = self._next_at = 0.0
-        self._more = asyncio.Event()
+        self._waiting: list[tuple[_Submission, Request]] = []  # For later batches.
+        self._batch: deque[tuple[_Submission, Request]] = deque()  # What is left of the current batch.
+        self._last_progress_at = 0.0
+        self._next_batch_at = 0.0
+        self._has_work = asyncio.Event()
 
     async def decide_all(self, requests: Sequence[Request]) -> list[Outcome]:
-        """Decides on commands that came together, in their order."""
-        if no := self._cannot_take(len(requests)):
-            return [no] * len(requests)
-        batch = _Batch(len(requests), asyncio.get_running_loop().create_future())
-        self._waiting += [(batch, request) for request in requests]
-        self._more.set()
-        outcomes = await batch.answer
-        if any(map(_rests_on_the_past, outcomes)):
+        """Queues the commands, and returns their outcomes in the same order."""
+        if error := self._admission_error(len(requests)):
+            return [error] * len(requests)
+        submission = _Submission(len(requests), asyncio.get_running_loop().create_future())
+        self._waiting += [(submission, request) for request in requests]
+        self._has_work.set()
+        outcomes = await submission.answer
+        if any(map(_may_be_stale, outcomes)):
             return await self._confirmed(outcomes)
         return outcomes
 
@@ -137,7 +145,7 @@ class CommandQueue:
         self._wake()
         return index
 
-    def _cannot_take(self, count: int) -> NotLeader | Overloaded | None:
+    def _admission_error(self, count: int) -> NotLeader | Overloaded | None:
         if not self._may_decide():
             return self._not_leading()
         if len(self._waiting) + count > MAX_WAITING:
@@ -148,7 +156,7 @@ class CommandQueue:
         return NotLeader(0 if self._core.role == LEADER else self._core.leader)
 
     async def _confirmed(self, outcomes: list[Outcome]) -> list[Outcome]:
-        """Asks a majority whether this node still leads, before it answers with old knowledge.
+        """Asks a majority whether this node still leads. If not, replaces the answers that may be stale.
 
         An old leader that does not know about its successor could refuse something that is allowed now. Or it could
         tell the place of a ballot that was published meanwhile, which must stay secret.
@@ -156,53 +164,61 @@ class CommandQueue:
         try:
             await self._confirm()
         except NotLeader as error:
-            return [error if _rests_on_the_past(one) else one for one in outcomes]
+            return [error if _may_be_stale(outcome) else outcome for outcome in outcomes]
         return outcomes
 
     def _may_decide(self) -> bool:
-        """A leader may decide when the first entry of its term is applied, and a majority agrees with its clock."""
+        """Tells whether this node leads, has applied the first entry of its term, and has a synchronised clock."""
         core = self._core
         leading = core.leadership is not None and core.applied >= core.leadership.first_index
         return leading and self._clock.synchronised and not self.is_halted
 
     async def run(self) -> None:
+        """Takes batches from the queue and decides them, for as long as the node runs."""
         while True:
-            await self._more.wait()
-            self._more.clear()
+            await self._has_work.wait()
+            self._has_work.clear()
             while self._waiting:
-                left_s = self._next_at - time.monotonic()
+                left_s = self._next_batch_at - time.monotonic()
                 if left_s > 0 and len(self._waiting[0][1].command) < FULL_BYTES:
                     await asyncio.sleep(left_s)
-                most = min(MAX_BATCH, self._core.room)
-                batch, self._waiting = self._waiting[:most], self._waiting[most:]
-                await (self._decide(batch) if batch else asyncio.sleep(PACE_S))
+                size = min(MAX_BATCH, self._core.room)
+                batch = self._waiting[:size]
+                self._waiting = self._waiting[size:]
+                if batch:
+                    await self._decide_batch(batch)
+                else:
+                    await asyncio.sleep(PACE_S)
 
     @property
     def waits_s(self) -> float:
         """For how many seconds the present batch has waited for the database."""
-        return time.monotonic() - self._since if self._batch else 0.0
+        return time.monotonic() - self._last_progress_at if self._batch else 0.0
 
     def abandon(self) -> None:
-        """Leadership began or ended: everybody who waits must ask the new leader."""
-        waiting, self._waiting, self._batch = (*self._batch, *self._waiting), [], deque()
-        for together, _ in waiting:
-            together.add(self._not_leading())
+        """Tells all waiting callers to ask the new leader. The node calls this when its leadership begins or ends."""
+        abandoned = [*self._batch, *self._waiting]
+        self._batch = deque()
+        self._waiting = []
+        for submission, _ in abandoned:
+            submission.add(self._not_leading())
 
-    async def _decide(self, batch: Sequence[tuple[_Batch, Request]]) -> None:
-        # Leaves out requests that nobody waits for any more.
-        self._batch, self._since = deque(one for one in batch if not one[0].answer.done()), time.monotonic()
-        self._next_at = self._since + self._every_s
+    async def _decide_batch(self, batch: Sequence[tuple[_Submission, Request]]) -> None:
+        """Loads the rows that the batch needs, and decides every request that somebody still waits for."""
+        self._batch = deque((submission, request) for submission, request in batch if not submission.answer.done())
+        self._last_progress_at = time.monotonic()
+        self._next_batch_at = self._last_progress_at + self._every_s
         await self._machine.prepare([request.command for _, request in self._batch])
-        await in_turns(self._decide_next, range(len(self._batch)))
+        await in_turns(self._decide_next, range(len(self._batch)))  # It lets the event loop run in between.
         self._wake()
 
     def _decide_next(self, _: int) -> None:
         if not self._batch:
             return  # It was abandoned between two turns.
-        together, request = self._batch.popleft()
-        self._since = time.monotonic()
-        if not together.answer.done():
-            together.add(self._outcome(request) if self._may_decide() else self._not_leading())
+        submission, request = self._batch.popleft()
+        self._last_progress_at = time.monotonic()
+        if not submission.answer.done():
+            submission.add(self._outcome(request) if self._may_decide() else self._not_leading())
 
     def _outcome(self, request: Request) -> Outcome:
         try:
@@ -211,11 +227,12 @@ class CommandQueue:
             return error
 
     def _decide_one(self, request: Request) -> Verdict:
+        """Decides one command, and appends its events. Raises NotLeader, Overloaded."""
         last = cast(Entry, self._core.log.last)
         # Time never goes back: a slow clock must not open an election again (rule R8).
         self.now_us = max(self._clock.now_us(), last.time_us + 1)
-        decision = self._judge(request, self.now_us)
-        if not isinstance(decision, Refusal | Known) and any(_size(draft) > MAX_PAYLOAD_BYTES for draft in decision):
+        decision = self._ask_machine(request, self.now_us)
+        if not isinstance(decision, Refusal | Known) and any(_size(event) > MAX_PAYLOAD_BYTES for event in decision):
             # The entry would be too large to send to the other nodes, and would block everything behind it.
             decision = Refusal("TooLarge", f"an entry has at most {MAX_PAYLOAD_BYTES} bytes")
         verdict = self._carry_out(decision)
@@ -227,7 +244,7 @@ class CommandQueue:
             self._want(verdict.index)
         return verdict
 
-    def _judge(self, request: Request, now_us: int) -> Decision:
+    def _ask_machine(self, request: Request, now_us: int) -> Decision:
         try:
             decide = self._machine.decide_forwarded if request.forwarded else self._machine.decide
             return decide(request.command, now_us)
@@ -247,17 +264,18 @@ class CommandQueue:
         except (ConfRefused, Lie) as error:
             return Refusal("MembersRefused", str(error))
 
-    def _propose(self, drafts: Sequence[NewEvent]) -> Verdict:
-        tickets: list[Ticket] = self._core.propose(drafts)
+    def _propose(self, events: Sequence[NewEvent]) -> Verdict:
+        """Appends the events to Raft's log, and shows them to the state machine for its next decisions."""
+        tickets: list[Ticket] = self._core.propose(events)
         entries = [cast(Entry, self._core.log.entry(ticket.index)) for ticket in tickets]
         self._machine.proposed(entries)
         return Verdict(tickets[-1].term, tickets[-1].index)
 
 
-def _rests_on_the_past(outcome: Outcome) -> bool:
-    """Whether the answer depends on old knowledge: a refusal, or an entry that was known before."""
+def _may_be_stale(outcome: Outcome) -> bool:
+    """Tells whether the outcome appended nothing, so that no commit will show that this node was still the leader."""
     return isinstance(outcome, Verdict) and not outcome.new
 
 
-def _size(draft: NewEvent) -> int:
-    return len(draft.public) + len(draft.private or b"")
+def _size(event: NewEvent) -> int:
+    return len(event.public) + len(event.private or b"")

@@ -1,7 +1,12 @@
-"""The entry: one link of the chain.
+"""An entry of the log: one link of the hash chain.
 
-`header = F(entry, u64 index, u64 term, u64 time_us, kind, SHA-256(public), private_digest, prev_hash)`. The header is
-hashed, chained and put into the Merkle tree. Its exact bytes are stored, and never encoded again.
+An entry has a header, a public part, and optionally a private part. The header holds the hashes of both parts and of
+the previous header, so it commits to the whole history, and a private part can be erased without breaking the chain:
+
+    header = F(entry, u64 index, u64 term, u64 time_us, kind, SHA-256(public), private_digest, prev_hash)
+
+F joins its arguments with their lengths (`frame.py`). Headers are the leaves of the Merkle tree that the nodes sign.
+Their exact bytes are stored, and never encoded again. The leader calls `seal`; readers call `parse` and `check_link`.
 
 >>> first = seal(prev_hash=ZERO_HASH, index=1, term=0, time_us=1, kind="Genesis", public=b"\\x80")
 >>> second = seal(prev_hash=first.hash, index=2, term=1, time_us=2, kind="TermOpened", public=b"\\x80")
@@ -69,12 +74,12 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
         return decode_map(self.public)
 
     def said(self, kind: type[T]) -> T:
-        """The public payload as the type `kind`. Read only once. Raises EntryError, msgspec.ValidationError."""
-        held = self.__dict__.get("_said")
-        if type(held) is not kind:
-            held = _as_we_write(self.public, kind) or msgspec.convert(self.fields, kind, builtin_types=(bytes,))
-            self.__dict__["_said"] = held
-        return held
+        """Decodes the public payload as the type `kind`, and caches it. Raises EntryError, msgspec.ValidationError."""
+        value = self.__dict__.get("_said")
+        if type(value) is not kind:
+            value = _decode_canonical(self.public, kind) or msgspec.convert(self.fields, kind, builtin_types=(bytes,))
+            self.__dict__["_said"] = value
+        return value
 
     def forget_decoded(self) -> None:
         """Frees what was decoded. It needs several times the entry's own memory, and keeps the collector busy."""
@@ -96,9 +101,10 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
         return {} if self.private is None else decode_map(self.private)
 
 
-def _as_we_write(payload: bytes, kind: type[T]) -> T | None:
-    """Reads a short payload in one step, if it has exactly the bytes that this version writes. Other bytes could mean
-    something else to the strict reader, which decides.
+def _decode_canonical(payload: bytes, kind: type[T]) -> T | None:
+    """Decodes a short payload quickly, if it has exactly the bytes that this version writes, and else returns None.
+
+    Other bytes could mean something else to `decode_map`, whose reading is the binding one.
     """
     if len(payload) > SHORT_BYTES:
         return None
@@ -119,20 +125,20 @@ def entry_of(
     private: bytes | None = None,
     salt: bytes = b"",
 ) -> Entry:
-    """An entry from its parts, without checks. `place` is its index, term and time."""
+    """Builds an entry from its parts, without checks. `place` is its index, term and time."""
     size = len(header) + len(public) + len(private or b"") + len(salt)
-    made = hashlib.sha256(header).digest()
-    return Entry(*place, kind, prev_hash, digest, header, public, private, salt, made, size)
+    header_hash = hashlib.sha256(header).digest()
+    return Entry(*place, kind, prev_hash, digest, header, public, private, salt, header_hash, size)
 
 
 def encode_map(fields: dict[str, Any]) -> bytes:
-    """A payload as msgpack. The same data can be encoded in several ways, so only stored bytes are hashed."""
+    """Encodes a payload as msgpack. The same data can be encoded in several ways, so only stored bytes are hashed."""
     packed: bytes = msgpack.packb(fields, use_bin_type=True)
     return packed
 
 
 def decode_map(data: bytes) -> dict[str, Any]:
-    """Strict msgpack map with text keys. Raises EntryError."""
+    """Decodes a payload strictly, as a msgpack map with text keys. Raises EntryError."""
     try:
         value = unpack(data, text_keys=True)
     except UnpackError as error:
@@ -143,7 +149,7 @@ def decode_map(data: bytes) -> dict[str, Any]:
 
 
 def private_digest(private: bytes | None, salt: bytes) -> bytes:
-    """SHA-256(F(private, salt, bytes)). Empty if there is no private part."""
+    """Returns SHA-256(F(private, salt, bytes)), or no bytes without a private part. The salt prevents guessing it."""
     return b"" if private is None else frame_hash("private", salt, private)
 
 
@@ -220,7 +226,7 @@ def check_link(before: Entry | None, entry: Entry, latest_us: int = NEVER_US) ->
 
 
 def prev_hash_of(header: bytes) -> bytes:
-    """The hash of the entry before, as this header says. Raises EntryError."""
+    """Returns the hash of the previous entry, as this header states it. Raises EntryError."""
     try:
         return parse_frame("entry", header, 7)[-1]
     except FrameError as error:
@@ -228,5 +234,5 @@ def prev_hash_of(header: bytes) -> bytes:
 
 
 def to_wire(entry: Entry) -> tuple[bytes, bytes, bytes | None, bytes]:
-    """The parts that are sent to other nodes and stored. `parse(*to_wire(entry))` gives the entry back."""
+    """Returns the parts that are sent to other nodes and stored. `parse(*to_wire(entry))` gives the entry back."""
     return entry.header, entry.public, entry.private, entry.salt

@@ -1,9 +1,13 @@
 """Applies committed entries to the Merkle tree and the tables.
 
-An entry goes into the tree first: a receipt needs no more. The tables follow at once if somebody waits for that on this
-node. Otherwise the entries of a moment share one transaction. The tree goes on growing while the tables are written, so
-a receipt does not wait for a large action. Each transaction stores the tiles that its own entries completed, so the
-stored tree, the tables and the position always change together (rule R4 in docs/develop/architecture.md).
+Two tasks do this. `_grow_tree` adds each committed entry to the tree at once, because a receipt needs no more.
+`_write_tables` follows with one transaction for a batch of entries: at once if somebody on this node waits for them,
+and otherwise after a short rest. So a receipt never waits for a large action.
+
+    committed ──► _grow_tree ──► batch ──► backlog of transactions ──► _write_tables ──► applied
+
+The tree is stored in tiles of hashes. Each transaction stores the tiles that its own entries completed, so the stored
+tree, the tables and the position always change together (rule R4 in docs/develop/architecture.md).
 """
 
 import asyncio
@@ -29,16 +33,17 @@ log = logging.getLogger("ballot.apply")
 ERASURES = ("PrivateErased", "VotersErased")
 PRIVATE_TABLE = "ledger_private"
 URGENT = CONF_KINDS | {"TermOpened"}
-"""The node itself waits until these are applied."""
+"""The kinds that end a batch at once, because the node itself waits until they are applied."""
 REST_S = 0.05
-"""So long the tables rest after a transaction, unless somebody waits."""
+"""The pause between two transactions, unless somebody waits for the tables."""
 BUSY_BATCH = 10
 BUSY_REST_S = 0.2
 """After a transaction of `BUSY_BATCH` entries or more, the rest is longer: fewer transactions cost less in all."""
-MAX_BATCH, MAX_BATCH_BYTES = 200, 256 << 10
-"""A transaction is full with so many entries, or bytes. More would hold the event loop for too long."""
+MAX_BATCH = 200
+MAX_BATCH_BYTES = 256 << 10
+"""The limits of one transaction. A larger one would block the event loop for too long."""
 MAX_BACKLOG = 32
-"""The tree may be so many transactions ahead. Their tiles are not stored yet, so they must be among its recent ones."""
+"""How many transactions the tree may be ahead. Their tiles are not stored yet, so they must fit into its cache."""
 
 _KEEP_TILE = "insert into ledger_tile values ($1::bigint, $2, $3)"
 _NOTE_ERASED = """
@@ -58,7 +63,7 @@ delete from ledger_private where index = any(array(
                           and run.named in ('', public) offset 0) as entry))"""
 
 Read = Callable[[int, int], Awaitable[Sequence[Entry]]]
-Told = Callable[[Sequence[Entry]], None]
+Listener = Callable[[Sequence[Entry]], None]
 
 
 def note_cleared(tables: Mapping[str, int]) -> Statement:
@@ -73,24 +78,30 @@ class _Transaction(NamedTuple):
 
 
 class Applier:
-    """`read(first, last)` returns committed entries. Of each batch, `on_grown(entries)` is called when it is in the
-    tree, and `on_applied(entries)` when it is in the tables. `grown` is the last entry in the tree.
+    """Follows the commit index with the tree and the tables. Always `applied` <= `grown.index` <= the commit index.
+
+    `read(first, last)` returns committed entries. `on_grown(entries)` is called when they are in the tree, and
+    `on_applied(entries)` when they are in the tables.
     """
 
-    def __init__(self, dsn: str, machine: StateMachine, read: Read, on_grown: Told, on_applied: Told) -> None:
-        self._dsn, self._machine, self._read = dsn, machine, read
-        self._on_grown, self._on_applied = on_grown, on_applied
+    def __init__(self, dsn: str, machine: StateMachine, read: Read, on_grown: Listener, on_applied: Listener) -> None:
+        self._dsn = dsn
+        self._machine = machine
+        self._read = read
+        self._on_grown = on_grown
+        self._on_applied = on_applied
         self._lane: Lane | None = None
         self._reader: AsyncConnection[Any] | None = None
         self._committed = Watermark()
-        self._more = asyncio.Event()
-        self._batch: list[Entry] = []
+        self._has_work = asyncio.Event()
+        self._batch: list[Entry] = []  # In the tree, and in no transaction yet.
         self._batch_bytes = 0
-        self._backlog: deque[_Transaction] = deque()
+        self._backlog: deque[_Transaction] = deque()  # Not written yet.
         self._resting: asyncio.TimerHandle | None = None
-        self.grown, self._applied = Watermark(), Watermark()
+        self.grown = Watermark()  # The last entry in the tree.
+        self._applied = Watermark()
         self.tree = Tree()
-        self._head = ZERO_HASH
+        self._head = ZERO_HASH  # The hash of the last entry in the tree.
 
     @property
     def applied(self) -> int:
@@ -154,12 +165,12 @@ class Applier:
         return bytes(row[0])
 
     def advance(self, target: int) -> None:
-        """Entries up to `target` are committed and on the disk: apply them."""
+        """Takes note that the entries up to `target` are committed and on the disk, and may be applied."""
         if target > self._committed.index:
             self._committed.rise(target)
 
     async def run(self) -> None:
-        """Ends only with the first error of the tree or the tables."""
+        """Runs both tasks until one of them fails."""
         tasks = [asyncio.create_task(self._grow_tree()), asyncio.create_task(self._write_tables())]
         try:
             await asyncio.gather(*tasks)
@@ -168,7 +179,7 @@ class Applier:
                 task.cancel()
 
     async def catch_up(self, target: int) -> None:
-        """Instead of `run`: applies the entries up to `target`, and returns."""
+        """Applies the entries up to `target`, and returns. A rebuild calls this instead of `run`."""
         while self.tree.size < target:
             await self._grow(await self._read(self.tree.size + 1, target), self._apply_backlog)
         self._end_batch()
@@ -179,12 +190,12 @@ class Applier:
             await self._committed.reached(self.tree.size + 1)
             await self._grow(await self._read(self.tree.size + 1, self._committed.index), self._wait_for_room)
             if self._is_batch_due():
-                self._more.set()
+                self._has_work.set()
 
     async def _write_tables(self) -> None:
         while True:
-            await self._more.wait()
-            self._more.clear()
+            await self._has_work.wait()
+            self._has_work.clear()
             if self._is_batch_due():
                 self._end_batch()
             await self._apply_backlog()
@@ -194,7 +205,7 @@ class Applier:
 
     async def _wait_for_room(self) -> None:
         """Holds the tree back after an urgent entry, and while it is too far ahead of the tables."""
-        self._more.set()
+        self._has_work.set()
         if self._backlog[-1].entries[-1].kind in URGENT:
             await self._applied.reached(self.tree.size)
         while len(self._backlog) > MAX_BACKLOG:
@@ -202,6 +213,7 @@ class Applier:
         await take_turn()
 
     async def _grow(self, entries: Sequence[Entry], after_batch: Callable[[], Awaitable[None]]) -> None:
+        """Adds entries to the tree and to the batch, and awaits `after_batch` whenever that ends."""
         for entry in entries:
             if entry.kind in ERASURES and self._batch:
                 self._end_batch()  # An erasure begins a batch: it depends on everything before it.
@@ -218,8 +230,8 @@ class Applier:
         self._tell_grown()
 
     def _tell_grown(self) -> None:
-        if new := self.tree.size - self.grown.index:
-            self._on_grown(self._batch[-new:])
+        if count := self.tree.size - self.grown.index:
+            self._on_grown(self._batch[-count:])
             self.grown.rise(self.tree.size)
 
     def _end_batch(self) -> None:
@@ -236,6 +248,7 @@ class Applier:
             self._backlog.popleft()
 
     async def _apply(self, transaction: _Transaction) -> None:
+        """Writes the entries' rows, their tiles and the new position to PostgreSQL, all in one transaction."""
         assert self._lane is not None
         entries = transaction.entries
         await asyncio.sleep(0)  # A signature for the leader leaves first.
@@ -256,13 +269,13 @@ class Applier:
 
     def _end_rest(self) -> None:
         self._resting = None
-        self._more.set()
+        self._has_work.set()
 
     def _erasing(self, entries: Sequence[Entry]) -> Iterator[Statement]:
         """Deletes the private parts that a committed erasure names. A trigger in the database checks it again."""
         for entry in entries:
-            if entry.kind in ERASURES and (gone := self._machine.erased(entry)):
-                firsts, lasts, kinds, named = zip(*gone, strict=True)
+            if entry.kind in ERASURES and (erased_parts := self._machine.erased(entry)):
+                firsts, lasts, kinds, named = zip(*erased_parts, strict=True)
                 runs = array("bigint", firsts), array("bigint", lasts), array("text", kinds)
                 yield _NOTE_ERASED, (*runs, entry.index)
                 yield _ERASE, (*runs, array("bytea", named))
@@ -271,7 +284,7 @@ class Applier:
     async def reached(self, index: int) -> None:
         """Waits until everything up to `index` is applied here."""
         if self.applied < index:
-            self._more.set()
+            self._has_work.set()
             await self._applied.reached(index)
 
     async def close(self) -> None:

@@ -1,4 +1,8 @@
-"""Applies committed entries on every node: holds each against the rules, and turns its changes into SQL."""
+"""Turns committed entries into SQL statements, on every node.
+
+For each entry, the view checks the rules (`ballot/voting/rules.py`) and computes the changes (`ballot/voting/fold.py`).
+`projector.py` writes those as SQL, and the ledger's applier runs that in one transaction.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -27,10 +31,12 @@ class ProjectionRunner:
         self._erasures = Erasures(vault)
 
     def erased(self, entry: Entry) -> Sequence[Erased]:
+        """Returns the private parts that an erasure of the current batch deletes. A void one deletes none."""
         is_void = not next(changes for index, changes in self.folded if index == entry.index)
         return () if is_void else self._erasures.of(entry)
 
     async def apply(self, reader: Connection, entries: Sequence[Entry]) -> list[Statement]:
+        """Loads the rows that the entries' rules read, and returns the statements that apply the entries."""
         await self.view.load(reader, entries)
         await self._erasures.look(reader, entries)
         self.folded = await in_turns(lambda entry: (entry.index, self._fold(entry)), entries)
@@ -38,14 +44,17 @@ class ProjectionRunner:
         return [*statements(self.folded), index_entries(entries), *self._bookkeeping()]
 
     def _bookkeeping(self) -> Iterator[Statement]:
-        """Why a row that an entry wrote may be missing (`consistency.py`), and which tables need a purge."""
+        """Notes the skipped entries and the deletions. `consistency.py` reads them, and deletions call for a purge."""
         for skipped in self.view.skipped:
             yield _NOTE_SKIPPED, skipped
-        cleared = {change.table: at for at, changes in self.folded for change in changes if isinstance(change, Clear)}
+        cleared = {
+            change.table: index for index, changes in self.folded for change in changes if isinstance(change, Clear)
+        }
         if cleared:
             yield note_cleared(cleared)
 
     def _fold(self, entry: Entry) -> list[Change]:
+        """Returns the entry's changes. An erasure that would take what others need deletes no rows."""
         changes = self.view.fold(entry)
         if not self._erasures.is_refused(entry):
             return changes

@@ -97,7 +97,7 @@ class Process:
     def is_busy(self) -> bool:
         if self.writing is not None and not self.writing.done():
             return True
-        return not self.has_failed and (self.node._awake or bool(self.node._tasks - self.standing))
+        return not self.has_failed and (self.node._is_turn_scheduled or bool(self.node._tasks - self.standing))
 
     @property
     def has_failed(self) -> bool:

@@ -1,4 +1,8 @@
-"""Checks and records ballots, and claims of unused credentials."""
+"""Checks ballots and claims of unused credentials in the HTTP worker, and sends them to the leader as commands.
+
+The worker checks what depends only on the election's definition, such as signatures. Whatever can change meanwhile,
+such as whether the election is open or the credential is used, is decided by the leader (`../voting/casting.py`).
+"""
 
 from ....http.plumbing.problems import Refused
 from ....http.plumbing.proofs import ConsistencyProof
@@ -51,8 +55,12 @@ def check_claim(opened: BlindElection, bpk: bytes, prefix: bytes, credential: by
 
 
 async def record_ballot(services: Services, body: bytes) -> tuple[Answer, ConsistencyProof | None]:
-    """The answer has what a receipt is made of. In a meeting it comes with the proof that its sender needs next."""
-    with services.gate:
+    """Checks a ballot and has the leader record it. Raises as `check_ballot`, and Unavailable.
+
+    Returns the parts of the receipt, and in a meeting a proof that the log extends the one that the voter has seen. The
+    Redis mutex only spares the leader from concurrent duplicates: the leader's decision is what prevents a double vote.
+    """
+    with services.gate:  # Refuses the request if this worker has too many in progress.
         ballot = parse_ballot(body)
         opened = blind_election(await services.opened.by_eid(ballot.eid))
         await take_turn()
@@ -65,10 +73,12 @@ async def record_ballot(services: Services, body: bytes) -> tuple[Answer, Consis
 async def record_claim(
     services: Services, eid: bytes, bpk: bytes, prefix: bytes, credential: bytes, signature: bytes
 ) -> Answer:
+    """Checks a voter's claim that a credential was never used, and has the leader record it."""
     with services.gate:
         if tuple(map(len, (eid, bpk, prefix, credential, signature))) != CLAIM_LENGTHS:
             raise Refused("BadRequest", "a field has the wrong length")
-        opened, bid = blind_election(await services.opened.by_eid(eid)), ballot_id(bpk)
+        opened = blind_election(await services.opened.by_eid(eid))
+        bid = ballot_id(bpk)
         await take_turn()
         check_claim(opened, bpk, prefix, credential, signature)
         # The same lock as for casting: at the close, one credential may be used for a ballot and a claim at once.

@@ -1,4 +1,8 @@
-"""/api/votes: records ballots, without anything that shows who sends them, and says what became of one."""
+"""The routes under /api/votes, which take anonymous ballots and say what became of them.
+
+A route only parses the request, calls an action, and builds the response. `@route` names its path, who may call it, and
+its refusals. Here the caller is "nobody": a request that carries a login is refused, since it would identify the voter.
+"""
 
 from typing import Annotated, Literal
 
@@ -73,7 +77,7 @@ class Votes(Routes):
         The same ballot again gets the same receipt, until it is published. After that everybody gets
         `AlreadyPublished`, and finds the ballot on the board.
         """
-        self._services.casts.take()
+        self._services.casts.take()  # The rate limit.
         body = await self._body(req)
         cast, proof = await record_ballot(self._services, body)
         resp.status = 201 if cast.new else 200
@@ -82,7 +86,9 @@ class Votes(Routes):
         return CastView(cast.index, B64(cast.header), B64(cast.salt), receipts.encode(receipt).decode(), proof)
 
     async def _body(self, req: Request) -> bytes:
-        media, limit = media_type(req), self._settings.max_ballot
+        """Reads the ballot's bytes, which come raw or wrapped in JSON."""
+        media = media_type(req)
+        limit = self._settings.max_ballot
         if media == OCTETS:
             return await read_body(req, limit)
         if media == JSON:

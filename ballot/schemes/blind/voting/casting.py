@@ -1,4 +1,17 @@
-"""Credentials and ballots: who may vote, and that it happens only once."""
+"""The rules of credentials and ballots, which ensure that each voter votes at most once.
+
+A signed-in voter gets one credential: a blind signature on a one-time ballot key. The ballot then comes without a
+login, signed with that key, and each key can be used once. Every step has the same parts as any other topic:
+
+    Command     the request to the leader
+    Event       what the log records
+    @decision   on the leader: turns the command into events, or refuses it
+    @rule       on every node and in every audit: checks an event
+    @change     the rows that an event writes
+
+The arguments of `@decision` and `@rule` name the rows to load beforehand. To follow one ballot, read `CastBallot`,
+`BallotCast`, and the section "casting a ballot".
+"""
 
 from functools import cached_property
 from hashlib import sha256
@@ -78,7 +91,7 @@ class CredentialIssued(BlindEvent, frozen=True, kw_only=True):
 
 
 class CastBallot(Command, frozen=True, dict=True):
-    """`body` is F(ballot, cast, sig). The HTTP worker has checked its signatures."""
+    """Asks the leader to record a ballot. `body` is the signed ballot, which the HTTP worker has checked."""
 
     election: bytes
     body: bytes
@@ -91,7 +104,7 @@ class CastBallot(Command, frozen=True, dict=True):
 
 @TOPIC.event(Cause.VOTER, CASTING, correction=None, since=1)
 class BallotCast(BlindEvent, frozen=True, kw_only=True):
-    """The private part is the ballot."""
+    """A ballot was recorded. It is the entry's private part, so the public log shows only that somebody voted."""
 
     election: Id
     eid: Hash
@@ -102,15 +115,16 @@ class BallotCast(BlindEvent, frozen=True, kw_only=True):
 
 @decision(request_rows, list_rows)
 def issue(view: View, cmd: IssueCredential, now_us: int) -> Decided:
-    known = view.get(t.Participation, cmd.eid, cmd.voter)
-    if known and known.blinded == sha256(cmd.blinded).digest():
-        return Known(known.issued_at)
+    """Records the voter's credential, unless this is a retry of the same request."""
+    participation = view.get(t.Participation, cmd.eid, cmd.voter)
+    if participation and participation.blinded == sha256(cmd.blinded).digest():
+        return Known(participation.issued_at)
     return happens(CredentialIssued(**admit_request(view, cmd), blinded=cmd.blinded, blind_sig=cmd.blind_sig))
 
 
 @rule(request_rows)
 def each_voter_gets_one_credential(view: View, event: CredentialIssued, now_us: int) -> None:
-    """More would hide false credentials."""
+    """Refuses a voter who may not vote, or has a credential already. Spare credentials could hide forged ones."""
     require_right_to_vote(view, event, request_message(event.election, event.eid, event.voter, event.blinded), now_us)
 
 
@@ -123,7 +137,7 @@ def issued(event: CredentialIssued, entry: Entry) -> Changes:
 
 
 def ballot_rows(cmd: CastBallot) -> list[Place]:
-    """The rows that say whether a ballot's key was used before."""
+    """Returns the rows that say whether the ballot's key was used before."""
     try:
         key = cmd.ballot.eid, cmd.ballot.bid
     except BallotError:
@@ -133,24 +147,28 @@ def ballot_rows(cmd: CastBallot) -> list[Place]:
 
 @decision(ballot_rows)
 def cast(view: View, cmd: CastBallot, now_us: int) -> Decided:
-    """The order of these checks protects secrecy."""
+    """Records a ballot, unless its key was used before. The same ballot again gets the same receipt.
+
+    The order of the checks protects secrecy.
+    """
     try:
         ballot = cmd.ballot
     except BallotError as error:
         raise Denied(error.name, str(error)) from error
-    election, bid = election_of(view, cmd.election), ballot.bid
+    election = election_of(view, cmd.election)
     if election.eid and election.eid != ballot.eid:
         raise Denied("WrongElection", "the ballot is for another election")
-    recorded = view.get(own.Cast, ballot.eid, bid)
-    # This comes first. Anybody who reads the board can send its ballots again, and must not learn when they were cast.
-    # While people vote, every published ballot is also recorded. Another one was made up to use the voter's key.
-    if view.get(own.SpentKey, ballot.eid, bid) and (recorded or election.status is not Status.OPEN):
+    earlier_cast = view.get(own.Cast, ballot.eid, ballot.bid)
+    is_published = view.get(own.SpentKey, ballot.eid, ballot.bid) is not None
+    # This comes first: anybody can send a published ballot again, and a receipt would reveal when it was cast. While
+    # voting is open, a published ballot that has no cast was made up to block the voter's key, so she may still vote.
+    if is_published and (earlier_cast or election.status is not Status.OPEN):
         raise Denied("AlreadyPublished", "the ballot of this credential is already published")
-    if recorded and recorded.name == ballot.name:
-        return Known(recorded.cast_at)
+    if earlier_cast and earlier_cast.name == ballot.name:
+        return Known(earlier_cast.cast_at)
     event = BallotCast(election=cmd.election, eid=ballot.eid)
-    if recorded:
-        enforce(view, event, now_us)
+    if earlier_cast:
+        enforce(view, event, now_us)  # If the election is closed, that is the refusal.
         raise Denied("AlreadyCast", "this credential was used for another ballot")
     return happens(event, cmd.body)
 
@@ -162,6 +180,7 @@ def no_ballot_is_cast_after_the_closing_time(view: View, event: BallotCast, now_
 
 @change
 def ballot_cast(event: BallotCast, entry: Entry) -> Changes:
+    """Counts the cast in the public tables, and marks the ballot's key as used in the nodes' own."""
     yield put(t.Election, event.election, cast_count=Plus(1))
     if entry.private is not None:
         ballot = parse_ballot(entry.private)
@@ -197,17 +216,18 @@ def claim_window_opened(event: ElectionClosed, entry: Entry) -> Changes:
         yield put(own.ClaimWindow, event.eid, until_us=event.claims_until_us)
 
 
-def _claim_rows(said: ClaimUnused | CredentialUnused) -> list[Place]:
-    key = said.eid, ballot_id(said.bpk)
-    return [own.UnusedClaim.place(*key), own.SpentKey.place(*key), own.ClaimWindow.place(said.eid)]
+def _claim_rows(claim: ClaimUnused | CredentialUnused) -> list[Place]:
+    key = claim.eid, ballot_id(claim.bpk)
+    return [own.UnusedClaim.place(*key), own.SpentKey.place(*key), own.ClaimWindow.place(claim.eid)]
 
 
 @decision(_claim_rows, lambda cmd: [own.Cast.place(cmd.eid, ballot_id(cmd.bpk))])
 def claim_unused(view: View, cmd: ClaimUnused, now_us: int) -> Decided:
-    bid, event = ballot_id(cmd.bpk), CredentialUnused(**asdict(cmd))
-    known = view.get(own.UnusedClaim, cmd.eid, bid)
-    if known and election_of(view, cmd.election).eid == cmd.eid:
-        return Known(known.claimed_at)
+    bid = ballot_id(cmd.bpk)
+    event = CredentialUnused(**asdict(cmd))
+    earlier_claim = view.get(own.UnusedClaim, cmd.eid, bid)
+    if earlier_claim and election_of(view, cmd.election).eid == cmd.eid:
+        return Known(earlier_claim.claimed_at)
     if view.get(own.Cast, cmd.eid, bid):  # Until the ballots are published, only the nodes know them.
         enforce(view, event, now_us)
         raise Denied("AlreadyCast", "this credential was used for a ballot")
@@ -216,7 +236,8 @@ def claim_unused(view: View, cmd: ClaimUnused, now_us: int) -> Decided:
 
 @rule(_claim_rows)
 def an_unused_credential_is_claimed_once_and_in_time(view: View, event: CredentialUnused, now_us: int) -> None:
-    bid, window = ballot_id(event.bpk), view.get(own.ClaimWindow, event.eid)
+    bid = ballot_id(event.bpk)
+    window = view.get(own.ClaimWindow, event.eid)
     if view.get(own.UnusedClaim, event.eid, bid):
         raise Violation("ClaimedTwice", "the credential was claimed already")
     if window and window.until_us <= now_us:
@@ -251,7 +272,7 @@ def claimed_unused(event: CredentialUnused, entry: Entry) -> Changes:
 
 
 def refuse_unsigned(view: View, cmd: Command) -> Refusal | None:
-    """A refusal if a signature is missing, or a ballot does not fit. Only for commands that would be recorded."""
+    """Returns a refusal if a signature is wrong or a ballot does not fit. Call it once the decision has accepted."""
     if isinstance(cmd, CastBallot):
         return _refuse_ballot(election_of(view, cmd.election), cmd)
     if isinstance(cmd, IssueCredential):
@@ -280,8 +301,10 @@ def _refuse_ballot(election: t.Election, cmd: CastBallot) -> Refusal | None:
 
 
 def spends_its_key(view: View, entry: Entry, *, is_checked: bool) -> bool:
-    """Whether the ballot in a `BallotCast` uses up its key. Not if nobody signed it, nor in an entry with unusual
-    bytes, whose receipt the voter would refuse. Only a dishonest leader records these.
+    """Tells whether the ballot in a `BallotCast` uses up its key.
+
+    It does not if it is unsigned, or if the entry has unusual bytes, so that the voter would refuse its receipt. Only a
+    dishonest leader records these.
     """
     event = entry.said(BallotCast)
     if entry.public != BallotCast(election=event.election, eid=event.eid).encode():
