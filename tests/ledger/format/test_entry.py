@@ -15,7 +15,7 @@ from ballot.ledger.format.entry import (
     ZERO_HASH,
     Entry,
     EntryError,
-    _as_we_write,
+    _decode_canonical,
     check_link,
     decode_map,
     encode_map,
@@ -228,8 +228,8 @@ def test_a_log_that_is_ahead_of_all_clocks_goes_on_by_the_least_steps() -> None:
 @given(st.integers(0, 70), st.integers(0, 3), st.binary(max_size=3))
 def test_the_quick_way_to_an_event_reads_nothing_otherwise_than_the_strict_one(at: int, cut: int, put: bytes) -> None:
     usual = BallotCast(election=bytes(16), eid=bytes(32)).encode()
-    assert _as_we_write(usual, BallotCast) is not None
+    assert _decode_canonical(usual, BallotCast) is not None
     too_deep = b"\x83" + usual[1:] + b"\xa1x" + b"\x91" * 40 + b"\x00"
     for payload in (usual[:at] + put + usual[at + cut :], too_deep):
-        if (quick := _as_we_write(payload, BallotCast)) is not None:
+        if (quick := _decode_canonical(payload, BallotCast)) is not None:
             assert quick == msgspec.convert(decode_map(payload), BallotCast, builtin_types=(bytes,))
