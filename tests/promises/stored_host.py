@@ -15,6 +15,7 @@ import tarfile
 import tempfile
 from pathlib import Path
 
+from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64
 from ballot.local.embedded import EmbeddedPostgres
 from tests.promises.stored_contests import hold_contests
@@ -32,6 +33,7 @@ async def hold(outside, machine, kept):
         (kept / "contests.json").write_text(json.dumps(await hold_contests(club)))
         (kept / "corrections.json").write_text(json.dumps(await hold_corrections(club)))
         (kept / "session.json").write_text(json.dumps(await hold_session_and_tidy(club)))
+        await club.log(MemoryStore()).checkpoint(at_least=club.admin.index)  # An export ends at the newest one.
         (kept / "export").write_bytes((await club.admin.ask("GET", "/api/ledger/export")).body)
     return {"counted": b64(counted), "open": b64(still_open)}
 

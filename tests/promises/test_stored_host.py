@@ -7,8 +7,10 @@ import tarfile
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 
 from ballot import __version__
+from ballot.cli import main
 from ballot.host import changeover
 from ballot.host.backup import open_backup
 from ballot.host.retention import records_in
@@ -83,5 +85,7 @@ async def test_a_host_is_upgraded_during_an_election(file, outside, tmp_path):
             await end_corrections(club, json.loads(corrections.read_text()))
         if (session := outside.folder / "session.json").exists():
             await end_session(club, json.loads(session.read_text()))
+            audit = CliRunner().invoke(main, ["replay", "audit", str(outside.folder / "export"), "--workers", "1"])
+            assert (audit.exit_code, "concluded without a vote" in audit.output) == (0, True), audit.output
         assert not (await club.audit()).recoveries
     wait_until(lambda: not (folder.own_backups / old_backup.name).exists())  # It could link Ada's vote to her.
