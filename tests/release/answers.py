@@ -1,7 +1,7 @@
 """An earlier release's client holds the same elections against its own server and today's. The answers must agree.
 
-The last release also leaves work half done. Finishing it after an upgrade must give the answers that a restart gives.
-Ids, times, new fields and what `corrections.py` names may differ. This needs neither root nor a container.
+Since 0.5.0, each release also leaves work half done. Finishing it after an upgrade must give the answers that a restart
+gives. Ids, times, new fields and what `corrections.py` names may differ. This needs neither root nor a container.
 """
 
 import argparse
@@ -14,15 +14,17 @@ from collections import Counter
 from pathlib import Path
 
 from tests.promises.offered import recorded
-from tests.support.releases import RELEASE, EarlierCluster, unpack
+from tests.support.releases import EarlierCluster, unpack
 from tests.support.shortcuts import shortcuts
 
 from .corrections import correction_for
 from .differences import differences
 from .machine import conclude, say
-from .minutes import losses
+from .minutes import changes
 
 RELEASES = {"0.3.0": "ee95055f", "0.4.0": "d1fd908d", "0.5.0": "db69a8ea", "0.6.0": "5dea2768"}
+WITHOUT_UNFINISHED = ("0.3.0", "0.4.0")
+"""They have no contests, which `unfinished.py` uses."""
 ELECTIONS = Path(__file__).with_name("elections.py")
 UNFINISHED = Path(__file__).with_name("unfinished.py")
 
@@ -42,7 +44,7 @@ def record(release, client, server, file):
 def record_unfinished(release, client, server, file):
     """As `record`, but the work begins on the release's own server."""
     cluster = EarlierCluster.temporary(nodes=1, settings=client)
-    command = [sys.executable, UNFINISHED, cluster.folder, file]
+    command = [sys.executable, UNFINISHED, release, cluster.folder, file]
     path = os.pathsep.join([client["PYTHONPATH"], str(ELECTIONS.parent)])
     environment = os.environ | client | {"PYTHONPATH": path}
     try:
@@ -68,7 +70,7 @@ def report(release, earlier, today):
     failures = [f"{name}: {error}" for run in (earlier, today) for name, error in run["failures"].items()]
     corrected = Counter()
     answers = earlier["answers"], today["answers"]
-    for difference in (*differences(*answers), *losses(*answers)):
+    for difference in (*differences(*answers), *changes(*answers)):
         if correction := correction_for(release, difference):
             corrected[correction.reason] += 1
         else:
@@ -81,13 +83,15 @@ def report(release, earlier, today):
     return not failures
 
 
-def compare(release, work, kept):
+def compare(release, work, kept, *, reuse=False):
+    """Returns whether the answers agree. With `reuse`, it records only those that the folder `kept` lacks."""
     with tempfile.TemporaryDirectory(prefix="ballot-release-") as code:
         client, runs = shortcuts() | unpack(RELEASES[release], Path(code)), []
         for name, server in (("its own", client), ("today's", shortcuts())):
-            say(f"the client of {release} runs {work}.py on {name} server")
             file = (kept or Path(code)) / f"{release}-{work}-{'earlier' if server is client else 'today'}.json"
-            WORK[work](release, client, server, file)
+            if not (reuse and file.exists()):
+                say(f"the client of {release} runs {work}.py on {name} server")
+                WORK[work](release, client, server, file)
             runs.append(json.loads(file.read_text()))
     return report(release, *runs)
 
@@ -96,14 +100,18 @@ def main():
     parser = argparse.ArgumentParser(prog="python -m tests.release.answers", description=__doc__)
     parser.add_argument("releases", nargs="*", help=f"some of {', '.join(RELEASES)}; all by default")
     parser.add_argument("--keep", type=Path, metavar="FOLDER", help="save the answers there")
+    parser.add_argument("--reuse", action="store_true", help="record only the answers that the folder of --keep lacks")
     given = parser.parse_args()
+    if given.reuse and not given.keep:
+        parser.error("--reuse needs --keep")
     if unknown := set(given.releases) - set(RELEASES):
         parser.error(f"there is no release {min(unknown)}: choose from {', '.join(RELEASES)}")
     if given.keep:
         given.keep.mkdir(parents=True, exist_ok=True)
     releases = given.releases or RELEASES
-    verdicts = [compare(release, "elections", given.keep) for release in releases]
-    verdicts += [compare(release, "unfinished", given.keep) for release in releases if RELEASES[release] == RELEASE]
+    runs = [(release, "elections") for release in releases]
+    runs += [(release, "unfinished") for release in releases if release not in WITHOUT_UNFINISHED]
+    verdicts = [compare(release, work, given.keep, reuse=given.reuse) for release, work in runs]
     return conclude("answers", lambda: all(verdicts))
 
 

@@ -18,13 +18,21 @@ UNORDERED = {"voters", "mail", "members", "proxies"}
 
 
 class Difference(NamedTuple):
+    """`earlier` and `today` are the values of the field, and `answer` is all of today's answer."""
+
     request: str
     field: str
     earlier: Any
     today: Any
+    answer: Any
 
     def __str__(self):
-        return f"{self.request}: {self.field} was {self.earlier!r:.200}, and is {self.today!r:.200}"
+        if not (isinstance(self.earlier, list) and isinstance(self.today, list)):
+            return f"{self.request}: {self.field} was {self.earlier!r:.200}, and is {self.today!r:.200}"
+        lost = [old for old in self.earlier if not any(agree(old, new) for new in self.today)]
+        added = [new for new in self.today if not any(agree(old, new) for old in self.earlier)]
+        sizes = f"{len(self.earlier)} items, and has {len(self.today)}"
+        return f"{self.request}: {self.field} had {sizes}: it lost {lost!r:.200}, and gained {added!r:.200}"
 
 
 def normalised(value, name=""):
@@ -71,16 +79,18 @@ def _fields(earlier, today, path):
     elif isinstance(earlier, list) and isinstance(today, list) and len(earlier) == len(today):
         for place, pair in enumerate(zip(earlier, today, strict=True)):
             yield from _fields(*pair, f"{path}.{place}")
-    elif isinstance(earlier, list) and isinstance(today, list):
-        lost = [old for old in earlier if all(any(_fields(old, new, "")) for new in today)]
-        added = [new for new in today if all(any(_fields(old, new, "")) for old in earlier)]
-        yield path.removeprefix("."), f"{len(earlier)} items with {lost}", f"{len(today)} items with {added}"
     elif (type(earlier), earlier) != (type(today), today):
         yield path.removeprefix("."), earlier, today
+
+
+def agree(expected, today):
+    """Whether the values are equal, apart from fields that only `today` has."""
+    return not any(_fields(expected, today, ""))
 
 
 def differences(earlier, today):
     """Both map the names of requests to their answers."""
     for request, answer in earlier.items():
-        for field in _fields(normalised(answer), normalised(today.get(request, MISSING)), ""):
-            yield Difference(request, *field)
+        todays_answer = normalised(today.get(request, MISSING))
+        for field in _fields(normalised(answer), todays_answer, ""):
+            yield Difference(request, *field, todays_answer)

@@ -55,7 +55,8 @@ class Recording:
             try:
                 reply = await send(connections, node, method, path, **options)
             except Refused as refused:
-                self._add(method, path, {"status": refused.status, "refusal": refused.refusal})
+                cause = {"cause": refused.cause} if getattr(refused, "cause", "") else {}
+                self._add(method, path, {"status": refused.status, "refusal": refused.refusal} | cause)
                 raise
             body = "<a file>" if reply.body else None
             with suppress(ValueError):

@@ -1,11 +1,16 @@
-"""Minutes may be reworded and rearranged, but they keep their verdicts, names and figures."""
+"""Minutes may be reworded and rearranged, but they keep their verdicts, names and figures, and gain no unknown text."""
 
 import re
 from collections import Counter
 
-from .differences import Difference, normalised
+import msgspec
+
+from ballot.reports.document import MinutesDocument
+
+from .differences import MISSING, Difference, normalised
 
 NUMBER = re.compile(r"\d+(?:[.,]\d+)*")
+SENTENCE_END = re.compile(r"(?<=[.”])\s+(?=[A-Z\d“])|\n")
 
 
 def _text(cell):
@@ -40,11 +45,35 @@ def _document(answer):
     return normalised(body) if isinstance(body, dict) and "annexes" in body else None
 
 
-def losses(earlier, today):
-    """What earlier minutes stated and today's do not. Both map the names of requests to their answers."""
+def _sentences(part):
+    if isinstance(part, str):
+        return {sentence.rstrip(".") for sentence in SENTENCE_END.split(part)} - {""}
+    if isinstance(part, dict):
+        return _sentences([value for key, value in part.items() if key not in ("type", "style")])
+    return set().union(*map(_sentences, part)) if isinstance(part, list) else set()
+
+
+def are_minutes(difference):
+    """Whether today's answer is a whole document. `changes` compares what it says."""
+    try:
+        return bool(msgspec.convert(difference.answer.get("body"), MinutesDocument).body)
+    except msgspec.ValidationError:
+        return False
+
+
+def changes(earlier, today):
+    """Yields what earlier minutes stated and today's do not, and each new sentence as the field `minutes.wording`.
+
+    Both map the names of requests to their answers.
+    """
     for request, answer in earlier.items():
         if before := _document(answer):
-            now = _substance(_document(today.get(request, {})) or {"body": [], "annexes": []})
+            todays_answer = today.get(request, {})
+            after = _document(todays_answer) or {"body": [], "annexes": []}
+            now = _substance(after)
             for name, stated in _substance(before).items():
                 if lost := Counter(stated) - Counter(now[name]):
-                    yield Difference(request, f"minutes.{name}", list(lost), list(Counter(now[name]) - Counter(stated)))
+                    gained = Counter(now[name]) - Counter(stated)
+                    yield Difference(request, f"minutes.{name}", list(lost), list(gained), todays_answer)
+            for sentence in sorted(_sentences([after["body"], after["annexes"]]) - _sentences(before)):
+                yield Difference(request, "minutes.wording", MISSING, sentence, todays_answer)

@@ -45,13 +45,18 @@ def test_a_missing_field_or_answer_fails_and_so_does_an_election_that_broke_off(
     assert not agrees({"GET": {}}) and not agrees({}) and not agrees({"GET": EARLIER}, {"meeting": "Refused"})
 
 
-def minutes(verdict="Ada is elected.", remark="5 of 9 voted.", name="Ada", votes="3"):
-    table = {"type": "table", "columns": [{}, {"numeric": True}], "rows": [[name, votes]], "total": []}
-    blocks = [{"type": "text", "text": verdict, "style": "decision"}, {"type": "text", "text": remark}, table]
-    return {"answers": {"GET /api/elections/{}/minutes": {"body": {"body": blocks, "annexes": []}}}, "failures": {}}
+def minutes(verdict="Ada is elected.", remark="5 of 9 voted.", name="Ada", votes="3", **fields):
+    columns = [{"label": "Name"}, {"label": "Votes", "numeric": True}]
+    table = {"type": "table", "columns": columns, "rows": [[name, votes]], "total": []}
+    blocks = [{"type": "text", "text": verdict, "style": "decision"}, {"type": "text", "text": remark} | fields, table]
+    document = {"language": "en", "organisation": "", "title": "", "page": "", "body": blocks, "annexes": []}
+    return {"answers": {"GET /api/elections/{}/minutes": {"status": 200, "body": document}}, "failures": {}}
 
 
-def test_reworded_minutes_must_keep_their_verdicts_names_and_figures():
-    assert report("0.5.0", minutes(), minutes(remark="Took part: 5 of 9."))
-    for change in ({"verdict": "Bo is elected."}, {"remark": "4 of 9 voted."}, {"name": "Bo"}, {"votes": "5"}):
+def test_reworded_minutes_keep_their_verdicts_names_and_figures_and_gain_only_named_sentences():
+    assert report("0.5.0", minutes(), minutes(remark="5 of 9 voted. Needed: 2."))
+    for change in (
+        *({"verdict": "Bo is elected."}, {"remark": "4 of 9 voted."}, {"name": "Bo"}, {"votes": "5"}),
+        *({"remark": "5 of 9 voted. Bo cheated."}, {"type": "poem"}),
+    ):
         assert not report("0.5.0", minutes(), minutes(**change))

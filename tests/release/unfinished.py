@@ -1,4 +1,4 @@
-"""Leaves work half done, and finishes it after a restart. `answers.py` runs this file with the last release's code.
+"""Leaves work half done, and finishes it after a restart. `answers.py` runs this file with an earlier release's code.
 
 Each scenario yields once. This program then prints a line, and waits for one while the server is restarted or upgraded.
 """
@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 
-# The file beside this one. The package `tests` is that of the last release.
+# The file beside this one. The package `tests` is that of the earlier release.
 from elections import CHAIR, DEADLINE, NAMES, PEOPLE, Club, accounts, audit, running_cluster
 
 from ballot.client.api import Api
@@ -523,8 +523,44 @@ async def limited_key(club):
     yield
     script = Api(club.line)
     script.bearer = created["key"]
-    await refusal(Organiser(script).amend(second, {"description": "By a script."}))
-    await Organiser(script).open(second)
+    await refusal(Organiser(script).amend(second, {"description": "By a script.", "closes_at": DEADLINE}))
+    await refusal(Organiser(script).amend(second, {"late_voters": True}))
+
+
+async def runoff_without_term(club):
+    """One runoff loses its term before the upgrade, and the other after it."""
+    plain = [{"text": "Chair", "method": "plurality", "options": ["Ada", "Bo"], "max_choices": 1}]
+    runoffs = []
+    for _ in range(2):
+        first = await club.drafted(office("Chair", "Ada", "Bo", ties="open", terms=["3 years"]))
+        await club.hold(first, 0, 1)
+        runoffs.append(await club.make(first, "/second-round"))
+    await club.organiser.amend(runoffs[0], {"questions": plain})
+    yield
+    await club.organiser.amend(runoffs[1], {"questions": plain})
+    for runoff in runoffs:
+        await refusal(club.organiser.open(runoff))
+
+
+async def other_nominee(club):
+    first = await club.drafted(position("Chair", quorum=3))
+    await club.nominate(first, "yes_no", [ANN])
+    await club.confirm(first, "yes_no")
+    await club.hold(first, 0)
+    second = await club.make(first, "/second-round")
+    [question] = (await club.organiser.election(second))["questions"]
+    await club.organiser.amend(second, {"questions": [question | {"text": question["text"].replace(ANN, EVA)}]})
+    yield
+    await refusal(club.organiser.open(second))
+
+
+async def replaced_candidate(club):
+    youth = {"name": "Youth", "candidates": ["k3"], "at_least": 1}
+    listed = [{"name": name, "id": f"k{number}"} for number, name in enumerate(NAMES, 1)]
+    board = office("Board", seats=2, limits=[youth]) | {"candidates": listed}
+    election = await club.drafted(board)
+    yield
+    await refusal(club.organiser.amend(election, {"contests": [board | {"candidates": [*listed[:2], {"name": "Di"}]}]}))
 
 
 SCENARIOS = {f"sealed {scheme} ballot": partial(sealed_ballot, scheme=scheme) for scheme in ("blind", "open", "mixnet")}
@@ -538,11 +574,17 @@ SCENARIOS |= {
         *(corrected_nominations, drafted_correction, vacancy, between_rounds, annulled_office, erasure),
         *(at_least_half, lone_nominee, emptied_runoff, base_of_a_majority, typed_over, two_spellings),
         *(repeated_motion, third_round, copied_vacancy, emptied_ballot, limited_key, office_that_cannot_wait),
+        *(runoff_without_term, other_nominee, replaced_candidate),
     )
 }
+ONLY_0_5 = {
+    *("typed in meeting", "typed without vote", "office that cannot wait"),
+    *("declared elected", "declared without vote", "runoff without cap"),
+}
+"""Later releases never reach the state in which these are left: they refuse it, or put the nominees on a ballot."""
 
 
-def main(folder, file):
+def main(release, folder, file):
     club = Committee(running_cluster(folder), ROUTES)
     failures = {}
 
@@ -555,7 +597,8 @@ def main(folder, file):
 
     club.start()
     club.run(accounts(club))
-    scenarios = {name: scenario(club) for name, scenario in SCENARIOS.items()}
+    names = [name for name in SCENARIOS if release == "0.5.0" or name not in ONLY_0_5]
+    scenarios = {name: SCENARIOS[name](club) for name in names}
     for name, scenario in scenarios.items():
         attempt(name, anext(scenario))
     input("half done\n")
@@ -570,4 +613,4 @@ def main(folder, file):
 
 
 if __name__ == "__main__":
-    main(*map(Path, sys.argv[1:]))
+    main(sys.argv[1], *map(Path, sys.argv[2:]))
