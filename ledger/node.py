@@ -4,6 +4,9 @@
 
 Every input changes the core and calls `wake`. The core is asked once in each turn of the event loop, so everything that
 arrived in that turn is written as one batch. To follow an entry, read `_seal`, `_carry_out` and `_write`.
+
+Here a *voter* is a node that votes in Raft, and a *note* is a checkpoint with its signatures. Rules R1 to R9 are in
+docs/develop/architecture.md.
 """
 
 import asyncio
@@ -86,18 +89,18 @@ class Node:
             settings.node, lambda: self.core.log.conf, lambda: self.transport.connected(), self.table.keep_version
         )
         self.metrics = NodeMetrics(self)
-        self.watchers: list[Callable[[Sequence[Entry]], None]] = []  # They hear of entries that are in the tables.
+        self.watchers: list[Callable[[Sequence[Entry]], None]] = []  # Called with entries once they are applied.
         self.damage = ""  # Why the tables cannot be trusted. Then the node only replicates and signs the log.
-        self.alerts: dict[str, Callable[[], str]] = {"tables": lambda: self.damage}  # Empty while all is well.
+        self.alerts: dict[str, Callable[[], str]] = {"tables": lambda: self.damage}  # Each returns "" if all is well.
         self.core: RaftCore
         self.parts: PrivateParts
         self.cosigner: Cosigner
         self.reads: SafeReads
         self.queue: CommandQueue
-        self.office: Office
+        self.office: Office  # Hands over the lead when this node should not keep it.
         self.forwarder: Forwarder
         self.signed_heads = SignedHeads()
-        self.answers: dict[str, Callable[[Any], Awaitable[Any]]] = {}
+        self.answers: dict[str, Callable[[Any], Awaitable[Any]]] = {}  # The handlers of peers' requests, by topic.
         self._tasks: set[asyncio.Task[None]] = set()
         self._is_turn_scheduled = False
         self._lagging_peer = 0  # The follower for which the leader has slowed down, or 0.
@@ -146,13 +149,14 @@ class Node:
         )
         self.core = RaftCore(config, durable, seal=self._seal, check=self._check, rng=random.SystemRandom())
         self.core.log.admit = self._admit
+        # No term may exceed the clock's milliseconds, so that a dishonest node cannot use up the terms.
         self.core.belief.highest_term = lambda: self.clock.raw_us() // 1000
         self.parts = PrivateParts(self.core, self.table, lambda: self.transport, lambda: self.cosigner.noted_size)
         self.answers["private"] = self.parts.answer
 
     async def _open_views(self) -> None:
         """Restores what is derived from the log: the tables, the Merkle tree, the members and the checkpoints."""
-        await self.applier.open()  # From here on no older process changes the tables.
+        await self.applier.open()  # This ends any earlier process of this node that still changes the tables.
         await self.machine.open()
         await self.notes.open()
         entries = await self.table.read_some(self.core.log.conf_indexes)
@@ -203,7 +207,7 @@ class Node:
             self.failed.set_exception(error)
 
     def notice_error(self, error: Exception) -> None:
-        """Stops the node if an answer failed for a lost connection to its database, which only a new start replaces."""
+        """Stops the node if the error is a lost connection to its database, because only a restart reconnects."""
         if is_connection_lost(error) and not self.failed.done():
             self.failed.set_exception(error)
 
@@ -225,7 +229,7 @@ class Node:
 
     def _carry_out(self, ready: Ready) -> None:
         """Does what the core asks for: sends messages, stores new entries, and applies committed ones."""
-        if ready.soft is not None:
+        if ready.soft is not None:  # The role, the leader or the term has changed.
             self._on_role()
         for message in ready.send:
             self.transport.send(message)
@@ -253,7 +257,7 @@ class Node:
             last = place(write.entries) if write.entries else self.state_file.last
             self.state_file.record(write.hard.term, write.hard.vote, *last)
         except NothingSent:
-            raise
+            raise  # The write certainly did not happen, so the node can stop in good order.
         except Exception as error:
             die(f"the outcome of a write is unknown: {str(error) or type(error).__name__}")
         if (took := time.monotonic() - begun) > SLOW_WRITE_S:
@@ -283,7 +287,7 @@ class Node:
             due = max(due + ticks * self.settings.tick_ms / 1000, loop.time())
             await asyncio.sleep(due - loop.time())
             self.machine_clock.watch(alone=alone)
-            self.office.keep_bar()
+            self.office.keep_bar()  # Tells the core which nodes may not lead.
             self._announce_version(loop.time())
             for _ in range(ticks):
                 self.core.tick()
@@ -311,7 +315,7 @@ class Node:
             log.warning(what, extra={"peer": waits_for})
 
     def _on_role(self) -> None:
-        """Discards the work in progress when this node's role or its leader changes."""
+        """Discards the work in progress when this node's role, leader or term changes."""
         log.info("role", extra={"role": self.core.role, "term": self.core.term, "leader": self.core.leader})
         self.metrics.saw_leader(self.core.leader)
         self._role_changed.set()
@@ -325,7 +329,10 @@ class Node:
     # -- entries
 
     def _seal(self, last: Record, term: int, payload: object) -> Entry:
-        """Makes the leader's next entry, with a later time than the last (rule R8 in docs/develop/architecture.md)."""
+        """Makes the leader's next entry. Unless it sets the clock back, its time is later than the last (rule R8).
+
+        `payload` is an event, or None for the first entry of a term.
+        """
         before = cast(Entry, last)
         soonest = before.time_us + 1
         if payload is None:
@@ -349,7 +356,7 @@ class Node:
 
     def _check(self, before: Record, entry: Record) -> None:
         """Raises EntryError unless an entry from the leader continues the chain, and has a plausible time."""
-        # A node that is still joining must take the log as it is, also a part that a wrong clock once dated.
+        # A node that is still joining must take the log as it is, even entries that a wrong clock dated ahead.
         is_voter = self.settings.node in self.core.log.conf.voters
         check_link(cast(Entry, before), cast(Entry, entry), self.clock.raw_us() + MAX_LEAD_US if is_voter else NEVER_US)
 
@@ -361,7 +368,7 @@ class Node:
         return await self.parts.complete(cast(Sequence[Entry], in_memory) or await self.table.read(first, last))
 
     def _on_grown(self, entries: Sequence[Entry]) -> None:
-        """Signs the grown Merkle tree. That needs only the log, so it does not wait for the tables."""
+        """Lets the cosigner sign the grown Merkle tree. That needs only the log, so it does not wait for the tables."""
         for entry in entries:
             if entry.kind in CONF_KINDS:
                 self.cosigner.follow(membership_of(entry.fields))
@@ -413,7 +420,7 @@ class Node:
             raise
 
     def on_tell(self, peer: int, topic: str, body: Any) -> None:
-        # Only the leader may ask: others could make it sign so much that the leader is too late.
+        # Only the leader may ask. A node never signs a smaller tree than before, so others could block the leader.
         if topic == "sign" and peer == self.core.leader:
             self.cosigner.on_sign(peer, body, self.applier.tree)
             self._keep_signed()
@@ -435,6 +442,7 @@ class Node:
             self.transport.tell(to, topic, body)
 
     def _keep_signed(self) -> None:
+        """Stores the size and root that this node signed last, so that the next start can compare its tree."""
         size = self.cosigner.signed_size
         if 0 < size <= self.applier.tree.size:
             with suppress(MissingTile):  # It was signed, and kept, long ago.
@@ -444,7 +452,7 @@ class Node:
         self.notes.keep(checkpoint.size, note)
         self.signed_heads.add("a majority", checkpoint.size, checkpoint.root)
         self._compare_vouched()
-        self.wake()  # The next round may begin.
+        self.wake()  # The leader may now collect signatures for the next checkpoint.
 
     # -- what others ask of a node
 
@@ -459,7 +467,10 @@ class Node:
         return ahead_us if ahead_us > MAX_LEAD_US else 0
 
     async def accept_clock(self) -> int:
-        """Follows the machine's clock. Returns the entry that sets the log back, if it was ahead. Raises NotLeader."""
+        """Accepts the machine's clock as right, and sets the log's time back if it is far ahead.
+
+        Returns the index of the entry that does so, or 0. Raises NotLeader.
+        """
         self.machine_clock.accept()
         index = self.queue.set_clock_back() if self.ahead_us else 0
         await self.applier.reached(index)

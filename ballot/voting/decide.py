@@ -4,6 +4,8 @@ Each command has one `@decision` function, which builds its events (see `electio
 the events must pass the `@rule` functions that every other node and every auditor will apply to them. The HTTP worker
 has already checked signatures, keys and proofs.
 
+A `View` reads the rows of the state. A `Happening` is an event with its encoded public and private parts.
+
 >>> from .commands import StartElection
 >>> from .state import MemoryTables, Scope
 >>> decide(MemoryTables(*Scope), StartElection(election=bytes(16)), now_us=0)
@@ -25,7 +27,7 @@ from .state import MOST, Place, Put, R, TableRow, View, merge
 
 Decide = Callable[[View, Command, int], Decision]
 Completion = Callable[[Sequence[Happening]], Sequence[Happening]]
-"""Adds to a decision's events what takes more than rows to know, or raises Denied: see `leading_rounds.py`."""
+"""Completes a decision's events from the election's other rounds, or raises Denied: see `leading_rounds.py`."""
 
 
 def reads(command: Command) -> list[Place]:
@@ -35,7 +37,10 @@ def reads(command: Command) -> list[Place]:
 
 
 def is_leaders_duty(command: Command) -> bool:
-    """Tells whether only the leader may issue this command, so that it is refused from other nodes."""
+    """Tells whether only the leader may issue this command, so that it is refused from other nodes.
+
+    That includes a close or a release of the count that no organiser (`by`) has asked for.
+    """
     return command.leaders_duty or (isinstance(command, CloseElection | AllowCount) and not command.by)
 
 
@@ -43,8 +48,9 @@ def decide(view: View, command: Command, now_us: int, complete: Completion = lis
     """Returns the events that follow from `command`, a refusal, or `Known` if it was carried out before."""
     idempotency_key = natural_key(command)
     done = None if idempotency_key is None else view.get(t.Done, idempotency_key)
-    # A known key normally means a retry. But anybody can compute a key that is derived from the content, so a dishonest
-    # node may have spent it on something else. Such a command is decided anyway, and is a retry only if that fails.
+    # A used key normally means a retry. But anybody can compute a key that is a hash of the command, so a dishonest
+    # node may have used it for something else. Such a command is decided anyway, and is a retry only if it is refused.
+    # That cannot work if it changes no row, because nothing would then refuse a real retry.
     if done is not None and (command.changes_no_row or not command.known_by_content):
         return Known(done.at)
     try:
@@ -62,6 +68,7 @@ def _require_valid(view: View, happenings: Sequence[Happening], now_us: int) -> 
     """Raises Denied unless each event keeps the rules, in the state that the events before it leave.
 
     The leader must not append a void entry: every audit would blame it, and it would go on as if the entry counted.
+    It also refuses an event with an objection, a fault that audits report but that does not void the entry.
     """
     state = _Overlay(view)
     for index, happening in enumerate(happenings, MOST // 2):  # These indexes lie after every real entry.

@@ -1,8 +1,9 @@
 """Sends commands to the leader, on whichever node it is, and waits until their results are committed.
 
-The leader answers only with a position in the log: a term and an index. This node then checks in its own log that the
-entry at that index was committed with that term, so the answer is true even if the leader fails meanwhile. If it was
-not, the command is sent again. That is safe, because the leader recognises a command that it has carried out before.
+The leader answers before the commit, with a `Verdict`: a term, an index, and perhaps a refusal. This node then checks
+in its own log that the entry at that index was committed with that term, so the answer holds even if the leader fails
+meanwhile. If it was not, the command is sent again. That is safe, because the leader recognises a command that it has
+carried out before.
 
 Commands that arrive in one turn of the event loop are sent together. Start with `forward_all`, then read `_deliver`.
 """
@@ -33,6 +34,7 @@ RETRY_S = 0.02
 SETTLE_S = 0.05
 """How often a waiting request checks whether its entry was lost with an old leader."""
 MAX_QUESTION_BYTES = 1 << 20
+"""The most bytes of commands in one message to the leader. A larger command is sent alone."""
 
 
 Result = Verdict | Exception
@@ -53,7 +55,7 @@ def _fail(calls: Sequence[_Call], error: Exception) -> None:
 
 
 class LeaderGate(Protocol):
-    """Keeps new commands from a leader of an older version: see `cluster_version.VersionGate`."""
+    """Refuses commands that a leader of an older version would not understand: see `cluster_version.VersionGate`."""
 
     def before_sending(self, leader: int, command: bytes) -> Refusal | None: ...
     def explain(self, leader: int, refusal: Refusal) -> Refusal: ...
@@ -88,7 +90,8 @@ class Forwarder:
     ) -> list[Result]:
         """Sends several commands. Their errors are returned, so that one command does not spoil the others.
 
-        Without `tables` it returns as soon as the results are committed and on this node's disk.
+        `receipt` asks for a signed checkpoint that covers them. With `tables`, this waits until they are in this node's
+        tables, and otherwise only until they are committed and on its disk.
         """
         loop = asyncio.get_running_loop()
         calls = [_Call(Request(command, receipt), loop.create_future()) for command in commands]
@@ -146,7 +149,7 @@ class Forwarder:
     def _refuse_if_too_new(self, call: _Call) -> bool:
         """Refuses a command that the leader's version would misunderstand, and returns whether it did."""
         leader = self._core.leader
-        if leader in (0, self._core.node):
+        if leader in (0, self._core.node):  # 0 means that no leader is known.
             return False
         refusal = self._gate.before_sending(leader, call.request.command)
         if refusal is None:
@@ -172,9 +175,8 @@ class Forwarder:
         try:
             if not leader:
                 raise PeerLost("no leader is known")
-            answers = await self._transport().ask(
-                leader, "submit", [request[:2] for request in requests], ASK_TIMEOUT_S
-            )
+            question = [(request.command, request.receipt) for request in requests]
+            answers = await self._transport().ask(leader, "submit", question, ASK_TIMEOUT_S)
             if not isinstance(answers, list) or len(answers) != len(requests):
                 raise PeerLost("the answer does not fit the question")
         except PeerLost as error:
@@ -183,6 +185,7 @@ class Forwarder:
         return [self._explained(leader, _decode(answer)) for answer in answers]
 
     def _explained(self, leader: int, outcome: Outcome) -> Outcome:
+        """Rewords the refusal of an older leader that did not know the command, so that it asks for an upgrade."""
         if not isinstance(outcome, Verdict) or not outcome.refusal:
             return outcome
         refusal = self._gate.explain(leader, Refusal(outcome.refusal, outcome.detail))
@@ -198,10 +201,10 @@ class Forwarder:
         return [_encode(outcome) for outcome in await self._queue.decide_all(requests)]
 
     async def _wait_until_settled(self, verdicts: Sequence[Verdict], calls: Sequence[_Call]) -> None:
-        """Waits until each verdict's position is committed and in this node's tree, or has another entry."""
+        """Waits until each verdict's index is in this node's Merkle tree, or a later term has superseded it."""
         while open_indexes := [verdict.index for verdict in verdicts if not self._is_settled(verdict)]:
             if all(call.verdict.done() for call in calls):
-                return  # A dishonest leader may name a place that never comes.
+                return  # A dishonest leader may name an index that the log never reaches.
             with suppress(TimeoutError):
                 async with asyncio.timeout(SETTLE_S):
                     await self._applier.grown.reached(max(open_indexes))

@@ -1,11 +1,11 @@
 """The leader's command queue: it decides commands in the order of their arrival, and appends their events to the log.
 
 Commands that arrive while a batch is being decided form the next batch (group commit). A batch costs one query for the
-rows that it needs, one append, and one write to the disk.
+rows that it needs, and its entries are sent and written to the disk together.
 
     commands ──► prepare ──► decide ──► append ──► Verdict(term, index)
 
-Start with `CommandQueue.run`, and then read `_decide_one`.
+Start with `CommandQueue.run`, and then read `_decide_one`. Rules R1 to R9 are in docs/develop/architecture.md.
 """
 
 import asyncio
@@ -34,15 +34,15 @@ MAX_WAITING = 4 * MAX_BATCH
 PACE_S = 0.01
 """How long the queue pauses while Raft has no room for more entries."""
 FULL_BYTES = 8 << 10
-"""A command of this size is a batch by itself, like a part of a roll. To wait for others would save nothing."""
+"""A batch that begins with a command of this size, such as a part of a roll, does not wait for more commands."""
 
 
 class Verdict(msgspec.Struct, frozen=True):
-    """The leader's answer to one command: a position in the log, which is not committed yet.
+    """The leader's answer to one command: a position in the log, which may not be committed yet.
 
-    The answer holds if and only if the entry that gets committed at `index` has the term `term` (rule R5 in
-    docs/develop/architecture.md). `new` is false if nothing was appended, because the command was carried out before or
-    is refused. For a refusal, `index` is the newest entry that the leader knew.
+    The answer holds if and only if the entry that gets committed at `index` has the term `term` (rule R5). `new` is
+    false if nothing was appended, because the command was carried out before or is refused. For a refusal, `index` is
+    the newest entry that the leader knew, and `grounds` has its cause in a form that programs can read.
     """
 
     term: int
@@ -113,7 +113,7 @@ class CommandQueue:
         self._want = want
         self._confirm = confirm
         self._every_s = every_s
-        # The time of the last decision, and of its entries: a second clock reading could fall after an election closes.
+        # The time of the last decision. Its entries get this time too, since a later one might be past a closing time.
         self.now_us = 0
         self.is_halted = False  # Set if this node's tables are damaged. Nothing is decided then.
         self.refusals: Counter[str] = Counter()
@@ -136,7 +136,10 @@ class CommandQueue:
         return outcomes
 
     def set_clock_back(self) -> int:
-        """Appends the entry from which on the log has the clock's time again. Returns its index. Raises NotLeader."""
+        """Appends an entry that sets the log's time back to the clock's, and returns its index.
+
+        Raises NotLeader unless this node leads a cluster of one.
+        """
         if not self._may_decide() or len(self._core.log.conf.voters) > 1:
             raise self._not_leading()
         self.now_us = self._clock.now_us()
@@ -159,7 +162,7 @@ class CommandQueue:
         """Asks a majority whether this node still leads. If not, replaces the answers that may be stale.
 
         An old leader that does not know about its successor could refuse something that is allowed now. Or it could
-        tell the place of a ballot that was published meanwhile, which must stay secret.
+        tell the index of a ballot that was published meanwhile, which would reveal when that ballot was cast.
         """
         try:
             await self._confirm()
@@ -168,7 +171,7 @@ class CommandQueue:
         return outcomes
 
     def _may_decide(self) -> bool:
-        """Tells whether this node leads, has applied the first entry of its term, and has a synchronised clock."""
+        """Tells whether this node leads, has applied its term's first entry, and can trust its clock and tables."""
         core = self._core
         leading = core.leadership is not None and core.applied >= core.leadership.first_index
         return leading and self._clock.synchronised and not self.is_halted
@@ -192,11 +195,11 @@ class CommandQueue:
 
     @property
     def waits_s(self) -> float:
-        """For how many seconds the present batch has waited for the database."""
+        """The seconds since the current batch last made progress, or 0 if there is none."""
         return time.monotonic() - self._last_progress_at if self._batch else 0.0
 
     def abandon(self) -> None:
-        """Tells all waiting callers to ask the new leader. The node calls this when its leadership begins or ends."""
+        """Tells all waiting callers to ask again. The node calls this when its role, leader or term changes."""
         abandoned = [*self._batch, *self._waiting]
         self._batch = deque()
         self._waiting = []
@@ -209,12 +212,12 @@ class CommandQueue:
         self._last_progress_at = time.monotonic()
         self._next_batch_at = self._last_progress_at + self._every_s
         await self._machine.prepare([request.command for _, request in self._batch])
-        await in_turns(self._decide_next, range(len(self._batch)))  # It lets the event loop run in between.
+        await in_turns(self._decide_next, range(len(self._batch)))  # Other tasks may run between two decisions.
         self._wake()
 
     def _decide_next(self, _: int) -> None:
         if not self._batch:
-            return  # It was abandoned between two turns.
+            return  # `abandon` was called meanwhile.
         submission, request = self._batch.popleft()
         self._last_progress_at = time.monotonic()
         if not submission.answer.done():
@@ -261,7 +264,7 @@ class CommandQueue:
             return Verdict(self._core.log.term(decision.index), decision.index, new=False)
         try:
             return self._propose(decision)
-        except (ConfRefused, Lie) as error:
+        except (ConfRefused, Lie) as error:  # Raft does not allow this change of the cluster's members.
             return Refusal("MembersRefused", str(error))
 
     def _propose(self, events: Sequence[NewEvent]) -> Verdict:

@@ -36,6 +36,7 @@ MAX_PAYLOAD_BYTES = 16 << 20
 MAX_KIND = 64
 SHORT_BYTES = 1024
 CLOCK_SET_BACK = "ClockSetBack"
+"""The kind of entry with which a single node returns to its clock's time, after the log was dated too far ahead."""
 NEVER_US = 2**63 - 1
 
 
@@ -46,7 +47,7 @@ class EntryError(ValueError):
 class Entry(msgspec.Struct, frozen=True, dict=True):
     """An entry. `private` is None if there is none, if it was erased, or if it is not shown (as in an export).
 
-    A msgspec struct is made ten times as fast as a dataclass, and every node makes one for each entry.
+    It is a msgspec struct, which is ten times as fast to create as a dataclass.
     """
 
     index: int
@@ -65,7 +66,7 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
     """How many bytes the entry needs, with its private part."""
 
     def __repr__(self) -> str:
-        """Without the private part, which must not get into log files."""
+        """Leaves out the private part, which must not get into log files."""
         return f"Entry({self.index}, term {self.term}, {self.kind})"
 
     @cached_property
@@ -82,12 +83,12 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
         return value
 
     def forget_decoded(self) -> None:
-        """Frees what was decoded. It needs several times the entry's own memory, and keeps the collector busy."""
+        """Frees the decoded payloads, which take several times the entry's memory and slow the garbage collector."""
         self.__dict__.clear()
 
     @property
     def conf(self) -> Conf | None:
-        """The new list of voters, if this entry changes the members. Raises EntryError."""
+        """Raft's new configuration, if this entry changes the cluster's nodes. Raises EntryError."""
         if self.kind not in CONF_KINDS:
             return None
         try:
@@ -104,7 +105,7 @@ class Entry(msgspec.Struct, frozen=True, dict=True):
 def _decode_canonical(payload: bytes, kind: type[T]) -> T | None:
     """Decodes a short payload quickly, if it has exactly the bytes that this version writes, and else returns None.
 
-    Other bytes could mean something else to `decode_map`, whose reading is the binding one.
+    Other bytes could mean something else to `decode_map`, which is authoritative.
     """
     if len(payload) > SHORT_BYTES:
         return None
@@ -149,7 +150,7 @@ def decode_map(data: bytes) -> dict[str, Any]:
 
 
 def private_digest(private: bytes | None, salt: bytes) -> bytes:
-    """Returns SHA-256(F(private, salt, bytes)), or no bytes without a private part. The salt prevents guessing it."""
+    """Returns SHA-256(F(private, salt, bytes)), or b"" without a private part. The salt prevents guessing."""
     return b"" if private is None else frame_hash("private", salt, private)
 
 

@@ -2,12 +2,12 @@
 
 Two tasks do this. `_grow_tree` adds each committed entry to the tree at once, because a receipt needs no more.
 `_write_tables` follows with one transaction for a batch of entries: at once if somebody on this node waits for them,
-and otherwise after a short rest. So a receipt never waits for a large action.
+and otherwise after a short pause. So a receipt need not wait for the tables, except as `_wait_for_room` says.
 
     committed ──► _grow_tree ──► batch ──► backlog of transactions ──► _write_tables ──► applied
 
 The tree is stored in tiles of hashes. Each transaction stores the tiles that its own entries completed, so the stored
-tree, the tables and the position always change together (rule R4 in docs/develop/architecture.md).
+tree, the tables and the applied index always change together (rule R4 in docs/develop/architecture.md).
 """
 
 import asyncio
@@ -38,10 +38,10 @@ REST_S = 0.05
 """The pause between two transactions, unless somebody waits for the tables."""
 BUSY_BATCH = 10
 BUSY_REST_S = 0.2
-"""After a transaction of `BUSY_BATCH` entries or more, the rest is longer: fewer transactions cost less in all."""
+"""After a transaction of `BUSY_BATCH` entries or more, the pause is longer: fewer transactions cost less in all."""
 MAX_BATCH = 200
 MAX_BATCH_BYTES = 256 << 10
-"""The limits of one transaction. A larger one would block the event loop for too long."""
+"""A batch ends when it reaches either limit. A larger transaction would block the event loop for too long."""
 MAX_BACKLOG = 32
 """How many transactions the tree may be ahead. Their tiles are not stored yet, so they must fit into its cache."""
 
@@ -67,7 +67,7 @@ Listener = Callable[[Sequence[Entry]], None]
 
 
 def note_cleared(tables: Mapping[str, int]) -> Statement:
-    """Records that these entries deleted rows from these tables."""
+    """Returns the statement that records, for each of these tables, the index of the entry that deleted rows."""
     names = sorted(tables)  # A rebuild runs beside the node. Both lock the rows in this order.
     return _NOTE_CLEARED, (array("text", names), array("bigint", [tables[name] for name in names]))
 
@@ -109,7 +109,7 @@ class Applier:
         return self._applied.index
 
     async def open(self, lock: int = APPLIER_LOCK) -> None:
-        """Restores position and tree, and ends other processes that apply here. Raises EntryError, TileError."""
+        """Restores applied index and tree, and ends other appliers of this database. Raises EntryError, TileError."""
         # After a crash the tables may be behind and are applied again. That is cheaper than a second sync for each
         # batch.
         unsynced = with_options(self._dsn, "-c synchronous_commit=off")
@@ -149,7 +149,7 @@ class Applier:
             raise EntryError(f"entry {index}: chain broken, it does not follow the entry before it as that is stored")
 
     async def fetch_tiles(self, wanted: Sequence[TileId]) -> None:
-        """Loads stored parts of the tree, all at once, so that none is forgotten before the proof is made."""
+        """Loads stored parts of the tree, all at once, so that its cache evicts none before they are used."""
         tiles = [(level, number, await self.stored_tile(level, number)) for level, number in wanted]
         for level, number, hashes in tiles:
             self.tree.put_tile(level, number, hashes)
@@ -248,12 +248,12 @@ class Applier:
             self._backlog.popleft()
 
     async def _apply(self, transaction: _Transaction) -> None:
-        """Writes the entries' rows, their tiles and the new position to PostgreSQL, all in one transaction."""
+        """Writes the entries' rows, their tiles and the applied index to PostgreSQL, all in one transaction."""
         assert self._lane is not None
         entries = transaction.entries
-        await asyncio.sleep(0)  # A signature for the leader leaves first.
+        await asyncio.sleep(0)  # Lets this node send its checkpoint signature first, for which receipts wait.
         last = entries[-1].index
-        # This comes first: if an older process of this node still applies entries, the second one fails here.
+        # This statement comes first. It fails if another process has moved the applied index, so nothing applies twice.
         move: Statement = "select ledger_apply($1, $2)", (self.applied, last)
         tiles = [(_KEEP_TILE, tile) for tile in transaction.tiles]
         changes = await self._machine.apply(entries)
@@ -272,7 +272,7 @@ class Applier:
         self._has_work.set()
 
     def _erasing(self, entries: Sequence[Entry]) -> Iterator[Statement]:
-        """Deletes the private parts that a committed erasure names. A trigger in the database checks it again."""
+        """Yields the statements that delete the private parts that erasures name. A database trigger checks them."""
         for entry in entries:
             if entry.kind in ERASURES and (erased_parts := self._machine.erased(entry)):
                 firsts, lasts, kinds, named = zip(*erased_parts, strict=True)

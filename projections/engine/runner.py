@@ -1,7 +1,7 @@
 """Turns committed entries into SQL statements, on every node.
 
-For each entry, the view checks the rules (`ballot/voting/rules.py`) and computes the changes (`ballot/voting/fold.py`).
-`projector.py` writes those as SQL, and the ledger's applier runs that in one transaction.
+For each entry, `AppliedView` checks the rules (`ballot/voting/rules.py`) and computes the changes to rows
+(`ballot/voting/fold.py`). `projector.py` writes those as SQL, and the ledger's applier runs that in one transaction.
 """
 
 from collections.abc import Iterator, Sequence
@@ -23,7 +23,10 @@ _NOTE_SKIPPED = "insert into skipped_entries values ($1, $2, $3) on conflict do 
 
 
 class ProjectionRunner:
-    """`view` has the rows that the rules read. `folded` has the index and the changes of each entry in the batch."""
+    """Applies one batch of entries at a time.
+
+    `view` caches the rows that the rules read. `folded` has the index and the changes of each entry in the batch.
+    """
 
     def __init__(self, vault: Vault) -> None:
         self.view = AppliedView(vault.address_tag)
@@ -44,7 +47,10 @@ class ProjectionRunner:
         return [*statements(self.folded), index_entries(entries), *self._bookkeeping()]
 
     def _bookkeeping(self) -> Iterator[Statement]:
-        """Notes the skipped entries and the deletions. `consistency.py` reads them, and deletions call for a purge."""
+        """Yields the statements that record which entries were not applied in full, and which tables lost rows.
+
+        `consistency.py` allows for both when it compares the tables with the log. Deleted rows also call for a purge.
+        """
         for skipped in self.view.skipped:
             yield _NOTE_SKIPPED, skipped
         cleared = {
@@ -54,7 +60,7 @@ class ProjectionRunner:
             yield note_cleared(cleared)
 
     def _fold(self, entry: Entry) -> list[Change]:
-        """Returns the entry's changes. An erasure that would take what others need deletes no rows."""
+        """Returns the entry's changes. An erasure of several people, or of one still needed, deletes no rows."""
         changes = self.view.fold(entry)
         if not self._erasures.is_refused(entry):
             return changes

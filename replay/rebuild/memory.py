@@ -1,4 +1,7 @@
-"""Makes the tables again in memory, to compare them with those of running nodes."""
+"""Rebuilds the public tables in memory from an export, and compares their digest with those of running nodes.
+
+It uses the same rules and the same fold as the nodes. Start with `PublicState.apply`, then read `compare_nodes`.
+"""
 
 import time
 from collections.abc import Iterable, Iterator, Sequence
@@ -16,7 +19,9 @@ from ...voting.state import MemoryTables, Scope, Table
 from ..export.answer import SourceError, node_digest, read_entries
 from ..export.records import EntryRecord, Record
 
-SAME, DIFFERENT, ELSEWHERE = "same", "DIFFERENT", "at another entry"
+SAME = "same"
+DIFFERENT = "DIFFERENT"
+ELSEWHERE = "at another entry"
 PATIENCE_S = 15.0
 POLL_S = 0.2
 PAGE = 500
@@ -28,7 +33,10 @@ def is_too_new(entry: Entry, broken: Violation | None) -> bool:
 
 
 class PublicState:
-    """Give it every entry in its order. `index` is the last one, and `too_new` has those that it could not apply."""
+    """The public tables, as of entry `index`. It must be given every entry, in order.
+
+    `too_new` has the indexes of the entries that only a newer version can apply.
+    """
 
     def __init__(self) -> None:
         self.index = 0
@@ -48,12 +56,12 @@ class PublicState:
         return broken
 
     def take(self, records: Iterable[Record], at: int | None = None) -> None:
-        """Applies the (first `at`) entries of an export. Raises as `entries_of`."""
+        """Applies the entries of an export, up to index `at` if that is given. Raises as `entries_of`."""
         for entry in entries_of(records, at):
             self.apply(entry)
 
     def go_on(self, node: str, index: int) -> None:
-        """Applies the next entries up to `index`, as a node shows them. Raises EntryError, SourceError."""
+        """Fetches the entries up to `index` from a node, and applies them. Raises EntryError, SourceError."""
         while self.index < index:
             for header, public in read_entries(node, self.index + 1, min(index, self.index + PAGE)):
                 entry = parse(header, public)
@@ -61,11 +69,11 @@ class PublicState:
                 self.apply(entry)
 
     def get(self, table: str, *key: Any) -> dict[str, Any] | None:
-        """The columns of one row of a public table. `view` has the rows as structs."""
+        """Returns the columns of one row of a public table. `view` has the rows as structs."""
         return self.view.tables[table].get(key)
 
     def digest(self) -> str:
-        """The digest of the public tables, see `projections.digest`."""
+        """Returns the digest of the public tables: see `projections.digest`."""
         return digest_rows((table.name, self._rows(table)) for table in PUBLIC_TABLES)
 
     def _rows(self, table: Table) -> Iterator[RowValues]:
@@ -80,9 +88,10 @@ class TooShort(SourceError):
 
 @dataclass(frozen=True)
 class Compared:
-    """A node's own digest at entry `index`. `verdict`: SAME as the log's, DIFFERENT, or ELSEWHERE.
+    """A node's digest at entry `index`. `verdict` says whether the rebuilt tables have the SAME or a DIFFERENT one.
 
-    It is NEWER instead of DIFFERENT if the log has an entry that only a newer version can apply.
+    It is ELSEWHERE if the node is at an entry where they cannot be compared, and NEWER instead of DIFFERENT if the log
+    has an entry that only a newer version can apply.
     """
 
     node: str
@@ -92,7 +101,7 @@ class Compared:
 
 
 def entries_of(records: Iterable[Record], at: int | None = None) -> Iterator[Entry]:
-    """The (first `at`) entries of an export. Raises EntryError, ExportError, TooShort."""
+    """Yields an export's entries up to index `at`, and checks their chain. Raises EntryError, ExportError, TooShort."""
     before: Entry | None = None
     for record in records:
         if isinstance(record, EntryRecord):
@@ -107,11 +116,11 @@ def entries_of(records: Iterable[Record], at: int | None = None) -> Iterator[Ent
 
 
 def compare_nodes(state: PublicState, nodes: Sequence[str]) -> list[Compared]:
-    """Compares each node's digest with that of the log, at the entry where the node is now."""
+    """Compares each node's digest with that of `state`, which it first advances to the entry where the node is."""
     base = state.index
-    stand = sorted(((*_digest_from(node, base), node) for node in nodes), key=lambda found: found[0])
+    positions = sorted(((*_digest_from(node, base), node) for node in nodes), key=lambda found: found[0])
     compared = []
-    for index, digest, node in stand:
+    for index, digest, node in positions:
         if index < base:
             compared.append(Compared(node, index, digest, ELSEWHERE))
             continue
@@ -133,7 +142,7 @@ def _verdict(ours: str, theirs: str, too_new: Sequence[int]) -> str:
 
 
 def _digest_from(node: str, index: int) -> tuple[int, str]:
-    """The node's digest when it has reached `index`, or where it is if that takes too long."""
+    """Returns the node's applied index and digest, once it has reached `index` or `PATIENCE_S` has passed."""
     deadline = time.monotonic() + PATIENCE_S
     while True:
         found = node_digest(node)

@@ -2,6 +2,9 @@
 
 The worker checks what depends only on the election's definition, such as signatures. Whatever can change meanwhile,
 such as whether the election is open or the credential is used, is decided by the leader (`../voting/casting.py`).
+
+`bpk` is the public half of the one-time ballot key, and `bid` is its hash. `prefix` is the 32 bytes that the voter
+put before the credential's message when she blinded it. `opened` is an election with its immutable definition.
 """
 
 from ....http.plumbing.problems import Refused
@@ -34,13 +37,13 @@ CLAIM_LENGTHS = (EID_BYTES, BALLOT_KEY_BYTES, PREFIX_BYTES, CREDENTIAL_BYTES, BA
 def check_ballot(opened: BlindElection, ballot: Ballot) -> None:
     """Checks everything about a ballot that needs no leader, the cheap things first.
 
-    Raises Refused, WeakKey, EnvelopeError, BallotError: `problems.refusal_of` makes refusals of all of them.
+    Raises Refused, WeakKey, EnvelopeError or BallotError. `problems.refusal_of` turns each into an HTTP refusal.
     """
     if len(ballot.body) != opened.body_bytes:
         raise Refused("MalformedBallot", f"a ballot of this election has {opened.body_bytes} bytes")
     check_one_use_key(ballot.bpk)
     check_shape(opened.context(ballot.bid), ballot.envelope)
-    opened.registrars.signer(opened.eid, ballot.bpk, ballot.prefix, ballot.credential)
+    opened.registrars.signer(opened.eid, ballot.bpk, ballot.prefix, ballot.credential)  # Verifies the credential.
     verify_signature(ballot)
 
 
@@ -57,13 +60,13 @@ def check_claim(opened: BlindElection, bpk: bytes, prefix: bytes, credential: by
 async def record_ballot(services: Services, body: bytes) -> tuple[Answer, ConsistencyProof | None]:
     """Checks a ballot and has the leader record it. Raises as `check_ballot`, and Unavailable.
 
-    Returns the parts of the receipt, and in a meeting a proof that the log extends the one that the voter has seen. The
-    Redis mutex only spares the leader from concurrent duplicates: the leader's decision is what prevents a double vote.
+    Returns the parts of the receipt and, in a meeting, a proof that its checkpoint extends that of the vote's opening.
+    The Redis mutex only spares the leader from concurrent duplicates: the leader's decision prevents a double vote.
     """
     with services.gate:  # Refuses the request if this worker has too many in progress.
         ballot = parse_ballot(body)
         opened = blind_election(await services.opened.by_eid(ballot.eid))
-        await take_turn()
+        await take_turn()  # Lets other tasks run first if the event loop has been busy for long.
         check_ballot(opened, ballot)
         async with services.mutex.hold(f"cast:{b64(ballot.eid)}:{b64(ballot.bid)}"):
             cast = await services.record(CastBallot(opened.election, body), receipt=True)

@@ -2,6 +2,7 @@
 
 A route only parses the request, calls an action, and builds the response. `@route` names its path, who may call it, and
 its refusals. Here the caller is "nobody": a request that carries a login is refused, since it would identify the voter.
+The docstrings of the routes and of their bodies become the OpenAPI description.
 """
 
 from typing import Annotated, Literal
@@ -77,11 +78,11 @@ class Votes(Routes):
         The same ballot again gets the same receipt, until it is published. After that everybody gets
         `AlreadyPublished`, and finds the ballot on the board.
         """
-        self._services.casts.take()  # The rate limit.
+        self._services.casts.take()  # Refuses the request if ballots arrive faster than the rate limit.
         body = await self._body(req)
         cast, proof = await record_ballot(self._services, body)
         resp.status = 201 if cast.new else 200
-        # Receipts count leaves from 0, the log counts entries from 1.
+        # A receipt numbers the Merkle tree's leaves from 0, but the log numbers its entries from 1.
         receipt = receipts.Receipt(cast.index - 1, cast.header, cast.salt, cast.proof, cast.note)
         return CastView(cast.index, B64(cast.header), B64(cast.salt), receipts.encode(receipt).decode(), proof)
 

@@ -1,7 +1,7 @@
 """The rules of credentials and ballots, which ensure that each voter votes at most once.
 
 A signed-in voter gets one credential: a blind signature on a one-time ballot key. The ballot then comes without a
-login, signed with that key, and each key can be used once. Every step has the same parts as any other topic:
+login, signed with that key, and each key can be used once. Each step has five parts:
 
     Command     the request to the leader
     Event       what the log records
@@ -9,8 +9,11 @@ login, signed with that key, and each key can be used once. Every step has the s
     @rule       on every node and in every audit: checks an event
     @change     the rows that an event writes
 
-The arguments of `@decision` and `@rule` name the rows to load beforehand. To follow one ballot, read `CastBallot`,
-`BallotCast`, and the section "casting a ballot".
+The arguments of `@decision` and `@rule` are functions that list the rows to load beforehand. Those of `@TOPIC.event`
+say who causes the event, in which states of the election it may occur, and since which version of the log's format.
+`t` has the tables that all ballot schemes share, and `own` has those of this scheme.
+
+To follow one ballot, read `CastBallot`, `BallotCast`, and the section "casting a ballot".
 """
 
 from functools import cached_property
@@ -83,11 +86,11 @@ class CredentialIssued(BlindEvent, frozen=True, kw_only=True):
     voter: Id
     blinded: Rsa3072
     blind_sig: Rsa3072
-    signature: Ed25519 | UnsetType = UNSET  # Of the request, by whoever asks with a code.
-    holder: Id | UnsetType = UNSET  # Who asks, if it is by a proxy,
-    meeting: Id | UnsetType = UNSET  # and in a vote the list on which that stands.
-    identity: Hash | UnsetType = UNSET  # Only in earlier versions: the hash of the voter's own key,
-    identity_sig: Rsa3072 | UnsetType = UNSET  # and its signature of the request.
+    signature: Ed25519 | UnsetType = UNSET  # The request's signature, made with a voting code.
+    holder: Id | UnsetType = UNSET  # The proxy holder, if one asks for the voter.
+    meeting: Id | UnsetType = UNSET  # The meeting in which that proxy was given.
+    identity: Hash | UnsetType = UNSET  # Only in earlier versions: the hash of the voter's own key.
+    identity_sig: Rsa3072 | UnsetType = UNSET  # Only in earlier versions: that key's signature of the request.
 
 
 class CastBallot(Command, frozen=True, dict=True):
@@ -98,7 +101,7 @@ class CastBallot(Command, frozen=True, dict=True):
 
     @cached_property
     def ballot(self) -> Ballot:
-        """The body, which is read only once. Raises BallotError."""
+        """The parsed body. Raises BallotError."""
         return parse_ballot(self.body)
 
 
@@ -124,7 +127,7 @@ def issue(view: View, cmd: IssueCredential, now_us: int) -> Decided:
 
 @rule(request_rows)
 def each_voter_gets_one_credential(view: View, event: CredentialIssued, now_us: int) -> None:
-    """Refuses a voter who may not vote, or has a credential already. Spare credentials could hide forged ones."""
+    """Refuses a voter who may not vote, or has a credential already."""
     require_right_to_vote(view, event, request_message(event.election, event.eid, event.voter, event.blinded), now_us)
 
 
@@ -149,7 +152,7 @@ def ballot_rows(cmd: CastBallot) -> list[Place]:
 def cast(view: View, cmd: CastBallot, now_us: int) -> Decided:
     """Records a ballot, unless its key was used before. The same ballot again gets the same receipt.
 
-    The order of the checks protects secrecy.
+    `Cast` has a row for each recorded ballot, and `SpentKey` for each published one. A ballot's `name` is its hash.
     """
     try:
         ballot = cmd.ballot
@@ -160,8 +163,8 @@ def cast(view: View, cmd: CastBallot, now_us: int) -> Decided:
         raise Denied("WrongElection", "the ballot is for another election")
     earlier_cast = view.get(own.Cast, ballot.eid, ballot.bid)
     is_published = view.get(own.SpentKey, ballot.eid, ballot.bid) is not None
-    # This comes first: anybody can send a published ballot again, and a receipt would reveal when it was cast. While
-    # voting is open, a published ballot that has no cast was made up to block the voter's key, so she may still vote.
+    # This precedes the check for a retry: anybody can send a published ballot again, and a receipt would reveal when it
+    # was cast. While voting is open, a published ballot that was never cast is a forgery, so the voter may still vote.
     if is_published and (earlier_cast or election.status is not Status.OPEN):
         raise Denied("AlreadyPublished", "the ballot of this credential is already published")
     if earlier_cast and earlier_cast.name == ballot.name:
@@ -180,7 +183,7 @@ def no_ballot_is_cast_after_the_closing_time(view: View, event: BallotCast, now_
 
 @change
 def ballot_cast(event: BallotCast, entry: Entry) -> Changes:
-    """Counts the cast in the public tables, and marks the ballot's key as used in the nodes' own."""
+    """Counts the cast in the public tables, and marks the ballot's key as used in a table that only nodes have."""
     yield put(t.Election, event.election, cast_count=Plus(1))
     if entry.private is not None:
         ballot = parse_ballot(entry.private)
@@ -303,8 +306,8 @@ def _refuse_ballot(election: t.Election, cmd: CastBallot) -> Refusal | None:
 def spends_its_key(view: View, entry: Entry, *, is_checked: bool) -> bool:
     """Tells whether the ballot in a `BallotCast` uses up its key.
 
-    It does not if it is unsigned, or if the entry has unusual bytes, so that the voter would refuse its receipt. Only a
-    dishonest leader records these.
+    It does not if `refuse_unsigned` refuses it, or if the public part is not encoded as the voter expects, so that she
+    would reject the receipt. Only a dishonest leader records these. `is_checked`: this node has verified it already.
     """
     event = entry.said(BallotCast)
     if entry.public != BallotCast(election=event.election, eid=event.eid).encode():
@@ -313,7 +316,7 @@ def spends_its_key(view: View, entry: Entry, *, is_checked: bool) -> bool:
 
 
 def _signed_for(election: t.Election, held: Ballot | CredentialUnused) -> Franchise | None:
-    """The franchise whose registrar signed this credential, if one did."""
+    """Returns the franchise whose registrar signed this credential, if one did."""
     try:
         return registrars_of(election.definition).signer(held.eid, held.bpk, held.prefix, held.credential)
     except BallotError:
