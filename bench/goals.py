@@ -52,6 +52,7 @@ GOALS = {
     "one host, most during an election, MB": Goal(850, more_is_better=False),
     "a filtered page, longest log by shortest": Goal(2, more_is_better=False),
     "ballots, of the rate without subscribers: 50": Goal(0.9),
+    "processor time, ms a second, status streams: 50": Goal(100, more_is_better=False),
     ADDED_WAIT: Goal(1, more_is_better=False, is_guard=True),
     GROWTH: Goal(2, more_is_better=False, is_guard=True),
     NEW_LEADERS: Goal(0, more_is_better=False, is_guard=True),

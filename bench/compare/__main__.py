@@ -22,17 +22,18 @@ from tests.support.shortcuts import ROOT, shortcuts
 Measure = Callable[[], Row]
 """Does the work once, and returns its `seconds` and `cpu_s`."""
 
-CLIENTS, WORKERS = 64, 2
+WORKERS = 2
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.option("--commit", default=RELEASE, show_default=True, help="The earlier commit.")
 @click.option("--pairs", default=10, show_default=True, type=click.IntRange(1), help="Measurements of each side.")
 @click.option("--ballots", default=1000, show_default=True, help="Ballots of each measurement, or 0 for no casts.")
+@click.option("--clients", default=64, show_default=True, type=click.IntRange(1), help="Clients that cast at once.")
 @click.option("--entries", default=10_000, show_default=True, help="Entries of the audited log, or 0 for no audit.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON document.")
 @goals.option
-def main(commit: str, pairs: int, ballots: int, entries: int, as_json: bool, check: bool) -> None:
+def main(commit: str, pairs: int, ballots: int, clients: int, entries: int, as_json: bool, check: bool) -> None:
     """Measure both sides in alternating pairs, and print this checkout's time as a multiple of the earlier one's.
 
     Each side casts ballots over HTTP at three nodes of its own, and audits the same export. A first pair warms both up
@@ -45,8 +46,8 @@ def main(commit: str, pairs: int, ballots: int, entries: int, as_json: bool, che
         theirs = ours | unpack(commit, earlier := Path(folder, "earlier"))
         if ballots:
             with (
-                _casting(ours, ROOT, ballots, pairs + 1) as now,
-                _casting(theirs, earlier, ballots, pairs + 1) as before,
+                _casting(ours, ROOT, ballots, pairs + 1, clients) as now,
+                _casting(theirs, earlier, ballots, pairs + 1, clients) as before,
             ):
                 rows.append(compare("casts", now, before, pairs))
         if entries:
@@ -75,9 +76,11 @@ def compare(work: str, now: Measure, before: Measure, pairs: int) -> Row:
 
 
 @contextmanager
-def _casting(environment: Mapping[str, str], checkout: Path, ballots: int, parts: int) -> Iterator[Measure]:
+def _casting(
+    environment: Mapping[str, str], checkout: Path, ballots: int, parts: int, clients: int
+) -> Iterator[Measure]:
     """Runs in `checkout`, because gunicorn prefers the code in the current folder."""
-    command = [sys.executable, str(Path(__file__).with_name("casting.py")), *map(str, (ballots, parts, CLIENTS))]
+    command = [sys.executable, str(Path(__file__).with_name("casting.py")), *map(str, (ballots, parts, clients))]
     pipe = subprocess.PIPE
     with subprocess.Popen(command, cwd=checkout, env=environment, stdin=pipe, stdout=pipe, text=True) as side:
 

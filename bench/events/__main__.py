@@ -1,4 +1,4 @@
-"""`python -m bench.events`: a filtered page in a short and a long log, and ballots with and without subscribers."""
+"""`python -m bench.events`: a filtered page in a short and a long log, and what subscribers cost."""
 
 import click
 
@@ -14,18 +14,27 @@ from .subscribers import measure_subscribers
 @click.option("--subscribers", default=50, show_default=True, help="Open streams, spread over the nodes.")
 @click.option("--ballots", default=2000, show_default=True, help="Ballots of each measurement.")
 @click.option("--pairs", default=4, show_default=True, help="Measurements with and without subscribers.")
+@click.option("--seconds", default=10.0, show_default=True, help="Length of each measurement of processor time.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON document.")
 @goals.option
-def main(lengths: list[int], subscribers: int, ballots: int, pairs: int, as_json: bool, check: bool) -> None:
-    """Measure in pairs whose order alternates, and report the median of the pairs' ratios."""
+def main(
+    lengths: list[int], subscribers: int, ballots: int, pairs: int, seconds: float, as_json: bool, check: bool
+) -> None:
+    """Measure in pairs whose order alternates, and report the median of the pairs."""
     pages = measure_pages(min(lengths), max(lengths))
-    rates = measure_subscribers(subscribers, ballots, pairs)
-    show({"a filtered page": pages, f"ballots a second, with {subscribers} subscribers": rates}, as_json)
+    rate, processor_time = measure_subscribers(subscribers, ballots, pairs, seconds)
+    tables = {
+        "a filtered page": pages,
+        f"ballots a second, with {subscribers} subscribers to the ledger": [rate],
+        f"ms of processor time a second, with {subscribers} status streams": [processor_time],
+    }
+    show(tables, as_json)
     if check:
         goals.compare(
             {
                 "a filtered page, longest log by shortest": max(row["ratio"] for row in pages),
-                f"ballots, of the rate without subscribers: {subscribers}": min(row["ratio"] for row in rates),
+                f"ballots, of the rate without subscribers: {subscribers}": rate["ratio"],
+                f"processor time, ms a second, status streams: {subscribers}": processor_time["added"],
             }
         )
 

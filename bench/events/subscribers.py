@@ -1,8 +1,9 @@
-"""The rate of ballots on three nodes, while programs wait for that election's result."""
+"""What it costs three nodes when programs wait for an election's result, on either stream that announces it."""
 
 import asyncio
-from collections.abc import Sequence
-from contextlib import AsyncExitStack
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import AsyncExitStack, asynccontextmanager
 
 from ballot.client.api import Api
 from ballot.http.plumbing.sse import POLL_S
@@ -15,14 +16,17 @@ from tests.support.waiting import PATIENCE_S
 CLIENTS = 64
 
 
-def measure_subscribers(subscribers: int, ballots: int, pairs: int) -> list[Row]:
-    """Both streams that announce a result are compared with the same measurement, which lies between theirs."""
+def measure_subscribers(subscribers: int, ballots: int, pairs: int, seconds: float) -> tuple[Row, Row]:
+    """Returns the rate of ballots beside the ledger's streams, and the processor time of status streams.
+
+    A status stream polls at a fixed interval whether or not people vote, and costs too little to show in a rate.
+    """
     nodes = Nodes()
     try:
         nodes.start()
-        warm_up, *parts = _split(make_ballots(nodes.open(), ballots * (3 * pairs + 1)), ballots)
+        warm_up, *parts = _split(make_ballots(nodes.open(), ballots * (2 * pairs + 1)), ballots)
         post_all(nodes.addresses, warm_up, CLIENTS)
-        return nodes.town.run(_measure(nodes, parts, subscribers))
+        return nodes.town.run(_measure(nodes, parts, subscribers, seconds))
     finally:
         nodes.stop()
 
@@ -31,32 +35,55 @@ def _split(ballots: list[bytes], size: int) -> list[list[bytes]]:
     return [ballots[start : start + size] for start in range(0, len(ballots), size)]
 
 
-async def _measure(nodes: Nodes, parts: list[list[bytes]], subscribers: int) -> list[Row]:
+async def _measure(nodes: Nodes, parts: list[list[bytes]], subscribers: int, seconds: float) -> tuple[Row, Row]:
+    async def ballots_per_second() -> float:
+        return (await asyncio.to_thread(post_all, nodes.addresses, parts.pop(), CLIENTS)).rate
+
+    async def processor_ms_per_second() -> float:
+        cpu_before = sum(nodes.cpu().values())
+        start = time.monotonic()
+        await asyncio.sleep(seconds)
+        return 1000 * (sum(nodes.cpu().values()) - cpu_before) / (time.monotonic() - start)
+
+    pairs = len(parts) // 2
     signed_in = nodes.town.organiser_account.api
     anonymous = Api(nodes.town.line)  # One login may open only a few streams of a status.
     [election] = (await signed_in.ask("GET", "/api/elections")).json()["elections"]
-    streams = {
-        "ledger": [(signed_in, f"/api/ledger/events?election={election['id']}&kind=TallyPublished")] * subscribers,
-        "none": [],
-        "status": [(anonymous, f"/api/elections/{election['id']}/events")] * subscribers,
-    }
-    order = list(streams)
-    rounds = []
-    while parts:
-        rounds.append({name: await _rate(nodes, parts.pop(), streams[name]) for name in order})
-        order.reverse()
-    return [_compared(name, rounds) for name in ("ledger", "status")]
+    ledger_path = f"/api/ledger/events?election={election['id']}&kind=TallyPublished"
+    status_path = f"/api/elections/{election['id']}/events"
+    rates = await _in_pairs(ballots_per_second, signed_in, ledger_path, subscribers, pairs)
+    times = await _in_pairs(processor_ms_per_second, anonymous, status_path, subscribers, pairs)
+    return (
+        _summary(rates, "ratio", [pair["with"] / pair["without"] for pair in rates]),
+        _summary(times, "added", [pair["with"] - pair["without"] for pair in times]),
+    )
 
 
-def _compared(name: str, rounds: Sequence[dict[str, float]]) -> Row:
-    pairs = [{"without": rates["none"], "with": rates[name], "ratio": rates[name] / rates["none"]} for rates in rounds]
-    ratios = [pair["ratio"] for pair in pairs]
-    return {"stream": name, **medians(pairs), "lowest": min(ratios), "highest": max(ratios)}
+async def _in_pairs(
+    measure: Callable[[], Awaitable[float]], api: Api, path: str, subscribers: int, pairs: int
+) -> list[dict[str, float]]:
+    """Measures with and without the streams, in an order that alternates."""
+    sides = [("without", 0), ("with", subscribers)]
+    results = []
+    for _ in range(pairs):
+        pair = {}
+        for side, count in sides:
+            async with _subscribed(api, path, count):
+                pair[side] = await measure()
+        results.append(pair)
+        sides.reverse()
+    return results
 
 
-async def _rate(nodes: Nodes, ballots: Sequence[bytes], streams: Sequence[tuple[Api, str]]) -> float:
+@asynccontextmanager
+async def _subscribed(api: Api, path: str, count: int) -> AsyncIterator[None]:
     await asyncio.sleep(POLL_S)  # By then the nodes have noticed that earlier subscribers left.
-    async with AsyncExitStack() as connected:
-        for turn, (api, path) in enumerate(streams):
-            await anext(await connected.enter_async_context(api.stream(path, turn, PATIENCE_S)))
-        return (await asyncio.to_thread(post_all, nodes.addresses, ballots, CLIENTS)).rate
+    async with AsyncExitStack() as streams:
+        for turn in range(count):
+            await anext(await streams.enter_async_context(api.stream(path, turn, PATIENCE_S)))
+        yield
+
+
+def _summary(pairs: list[dict[str, float]], name: str, effects: list[float]) -> Row:
+    rows = [pair | {name: effect} for pair, effect in zip(pairs, effects, strict=True)]
+    return {**medians(rows), "lowest": min(effects), "highest": max(effects)}

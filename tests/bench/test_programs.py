@@ -19,7 +19,7 @@ WITH_SERVERS = {
     "codes": ("--members", "20", "--letters", "5", "--voters", "2", "--nodes", "1"),
     "compare": ("--pairs", "1", "--ballots", "64", "--entries", "200"),
     "console": ("--voters", "50"),
-    "events": ("--lengths", "1000,2000", "--ballots", "20", "--pairs", "1", "--subscribers", "3"),
+    "events": ("--lengths", "1000,2000", "--ballots", "20", "--pairs", "1", "--subscribers", "3", "--seconds", "0.2"),
     "growth": ("--sizes", "10,20", "--json"),
     "history": ("--elections", "1,2", "--voters", "5"),
     "mail": ("--voters", "50"),
