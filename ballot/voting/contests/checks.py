@@ -253,9 +253,10 @@ def _require_derived(sources: BallotSources, election: bytes, opened: ElectionDr
     derived = sources.derived(election)
     if opened.across_meeting:
         derived = replace(derived, one_office=derived.one_office or True)
-    if opened == without_half_rule(opened):  # It may have been opened while some node ran version 0.5.
-        derived = without_half_rule(derived)
-    differs = any(getattr(opened, name) != getattr(derived, name) for name in BALLOT_FIELDS)
+    # During an upgrade, nodes differ in which motions get `half_suffices`.
+    ballot = without_half_rule(opened)
+    derived = without_half_rule(derived)
+    differs = any(getattr(ballot, name) != getattr(derived, name) for name in BALLOT_FIELDS)
     if differs or opened.derived_from != stored.source:
         raise Denied("DraftChanged", "the ballot does not follow from the contests: look at it and open again")
     if opened.questions and opened.one_office and stored.status is DRAFT:
