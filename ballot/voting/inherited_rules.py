@@ -12,6 +12,7 @@ from msgspec import UNSET, to_builtins
 from msgspec.structs import replace
 
 from .contests.model import as_question
+from .contests.names import are_near
 from .counting.seat_rules import SeatLimit, is_about_things, label_rule, limits_among, limits_of, terms_of
 from .counting.traits import traits_of
 from .definitions.definition import Definition
@@ -124,11 +125,13 @@ def _require_same_limits(contest: ContinuedContest) -> None:
 
 
 def _omitted_limits(contest: ContinuedContest) -> list[SeatLimit]:
+    """Returns the earlier limits that the question lacks, except those with a renamed member, who may be a newcomer."""
+    renamed = {name for name, former in contest.former_names.items() if not are_near(name, former)}
     stated = {limit.name for limit in limits_of(contest.question)}
     remaining = list(_remaining_limits(contest))
     omitted = {limit.name for limit in remaining if limit.name not in stated and not _is_stated(contest, limit, None)}
     announced = limits_among(remaining, set(contest.former_names), set(), contest.question.seats)
-    return [limit for limit in announced if limit.name in omitted]
+    return [limit for limit in announced if limit.name in omitted and renamed.isdisjoint(limit.candidates)]
 
 
 def _with_members(contest: ContinuedContest, drafted_limits: Sequence[SeatLimit]) -> ContinuedContest:

@@ -8,6 +8,7 @@ from typing import Self
 import msgspec
 
 from . import tables as t
+from .contests.clear_winners import shows_nominee
 from .contests.names import is_named_in, may_be_respelled, same_key
 from .counting.seat_rules import candidates_of, is_about_things, limits_of
 from .definitions.definition import Definition
@@ -156,7 +157,11 @@ def require_named_nominee(contest: ContinuedContest, earlier: Definition) -> Non
     text = contest.question.text
     number = standing.decision.rounds[0].question
     first_text = standing.rounds[0].text if standing.rounds else earlier.questions[number].text
-    if standing.nominee and text != first_text and not is_named_in(text, standing.nominee):
+    if not standing.nominee or is_named_in(text, standing.nominee):
+        return
+    same_questions = [question for question in earlier.questions if question.text == text]
+    was_shown = any(shows_nominee(question, standing.nominee) for question in same_questions)
+    if text != first_text or (was_shown and not shows_nominee(contest.question, standing.nominee)):
         detail = (
             f"a Yes to {text!r} would elect {standing.nominee!r}, so the question must contain that name, in that "
             "spelling: give anybody else a separate vote"

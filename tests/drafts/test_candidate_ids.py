@@ -70,6 +70,20 @@ async def test_candidates_who_are_sent_again_without_ids_keep_them(committee):
 
 
 @pytest.mark.parametrize("route", ["file", "patch", "reissue"])
+async def test_rules_may_refer_to_the_ids_that_a_list_without_any_gets(committee, route):
+    rules = {"seats": 2, "limits": [YOUTH | {"candidates": ["k3"]}]}
+    vote = await send(committee, route, [contest("Committee", *NAMES, rules=rules, id="c1")])
+    assert (await vote.get())["questions"][0]["rules"]["limits"] == [YOUTH]
+
+
+async def test_a_list_without_ids_passes_no_rule_from_the_version_before_to_a_newcomer(committee):
+    rules = {"seats": 2, "limits": [YOUTH | {"candidates": ["k3"]}]}
+    edited = contest("Committee", *NAMES[:2], "Pia Lund", rules=rules, id="c1")
+    refusal = await refused(send(committee, "patch", [edited]))
+    assert refusal.cause == "unknown_candidate_id"
+
+
+@pytest.mark.parametrize("route", ["file", "patch", "reissue"])
 async def test_a_rule_that_lists_a_name_is_asked_for_the_id(committee, route):
     listed = [{"name": name, "id": f"k{number}"} for number, name in enumerate(NAMES, 1)]
     refusal = await refused(send(committee, route, [contest("Committee", *listed, rules=COMMITTEE["rules"])]))

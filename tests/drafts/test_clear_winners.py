@@ -25,6 +25,28 @@ async def test_a_motion_does_not_elect_somebody_else_than_it_names(committee):
     assert winners(await vote.count(7)) == [["Ilka Moor"]]
 
 
+@pytest.mark.parametrize(
+    ("nominee", "other"),
+    [("Can Yilmaz", "Otto Reed"), ("Ilka van Moor", "Otto van Reed"), ("Christine Moor", "Christoph Reed")],
+)
+async def test_a_similar_word_does_not_pass_for_the_name(committee, nominee, other):
+    vote = await committee.draft(contests=[motion(f"Do you elect the candidate {other}?") | {"nominee": nominee}])
+    assert (await refused(vote.open())).cause == "nominee_not_named"
+
+
+async def test_a_repeat_does_not_take_the_name_out_of_the_full_text(committee):
+    chair = motion("Do you confirm our chair?", full_text="The board proposes Ilka Moor.")
+    first = await committee.opened(contests=[chair | {"rules": {"needs": ">=2/3", "further_rounds": [{}]}}])
+    await first.count(4)
+    second = await first.make("/second-round")
+    [repeated] = (await second.get())["questions"]
+    await second.patch(questions=[repeated | {"full_text": "The board proposes Otto Reed."}])
+    assert (await refused(second.open())).cause == "nominee_not_named"
+    await second.patch(questions=[repeated])
+    await second.open()
+    assert winners(await second.count(7)) == [["Ilka Moor"]]
+
+
 async def test_neither_does_a_vote_of_a_meeting(committee):
     vote = await committee.add_vote(await committee.meeting(), contests=[motion("Do you elect Otto Reed?")])
     assert (await refused(vote.open())).cause == "nominee_not_named"

@@ -5,7 +5,9 @@ from unittest.mock import patch
 
 import pytest
 
+from ballot.http.actions import ballots
 from ballot.voting.definitions import exact_half
+from ballot.voting.definitions.draft import with_half_rule
 from tests.support.drafting import Committee, contest, question
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -44,3 +46,27 @@ async def test_a_vote_that_opened_with_the_rule_keeps_it_in_its_further_round(co
     for vote in (first, second):
         assert (await vote.get())["questions"][0]["rules"]["half_suffices"]
     await second.count(1)
+
+
+@pytest.mark.parametrize("form", ["questions", "contests"])
+async def test_a_round_gets_the_rule_if_it_drops_the_stricter_condition(town, form):
+    committee = await Committee.of(town, weights=(1, 2, 3))
+    first = await committee.opened(**FORMS[0])
+    await first.count(1)
+    second = await first.make("/second-round")
+    [motion] = await second.contests() if form == "contests" else (await second.get())["questions"]
+    await second.patch(**{form: [motion | {"rules": {"conditions": CONDITIONS[1:]}}]})
+    await second.open()
+    assert (await second.count(THIRD_VOTER))["decision"][0]["verdict"] == "carried"
+
+
+@pytest.mark.parametrize("form", FORMS)
+async def test_the_leader_accepts_the_rule_from_a_node_that_is_not_upgraded(committee, form):
+    async def as_under_0_6(services, draft):
+        with patch.object(exact_half, "_half_can_decide", return_value=True):
+            return with_half_rule(draft)
+
+    with patch.object(ballots, "_as_all_nodes_can_count", as_under_0_6):
+        vote = await committee.opened(**form)
+    assert (await vote.get())["questions"][0]["rules"]["half_suffices"]
+    await vote.count(1)

@@ -19,8 +19,7 @@ async def tied_board(committee, *others, is_nominated=False, **rules):
         first = await committee.draft(EMPLOYERS, contests=[board])
         await first.nominate([staff])
     else:
-        listed = [candidate | {"id": candidate["name"].lower()} for candidate in staff]
-        first = await committee.draft(contests=[contest("Board", *listed, rules=rules, details=[EMPLOYER])])
+        first = await committee.draft(contests=[contest("Board", *staff, rules=rules, details=[EMPLOYER])])
     await first.open()
     await first.count({"Ada": 7} | TIE)
     return first
@@ -87,7 +86,7 @@ async def test_joining_or_rewording_changes_no_cap_that_was_announced(committee)
 
 
 async def test_a_cap_on_a_list_binds_newcomers(committee):
-    first = await tied_board(committee, limits=[{"name": "Staff", "candidates": ["bo"], "at_most": 1}])
+    first = await tied_board(committee, limits=[{"name": "Staff", "candidates": ["k2"], "at_most": 1}])
     assert (await first.get("/results"))["unstated_limits"] == [[{"name": "Staff", "candidates": ["Bo"], "at_most": 1}]]
     second = await first.make("/second-round", nominated=[{"name": "Eve", "limits": ["Staff"]}])
     await second.open()

@@ -102,6 +102,16 @@ async def test_a_runoff_may_be_a_plain_question(committee, rules, is_amended):
     assert [seat["name"], seat["term"]] == ["Bo", *rules.get("terms", rules.get("seat_names", [None]))]
 
 
+async def test_a_runoff_inherits_the_term_of_an_election_that_was_drafted_as_questions(committee):
+    first = await committee.opened(questions=[question("Chair", "Ada", "Bo", ties="open", terms=["3 years"])])
+    await first.count(TIE)
+    second = await first.make("/second-round")
+    await second.patch(questions=[question("Chair", "Ada", "Bo")])
+    assert (await second.open())["questions"][0]["rules"] == {"terms": ["3 years"]}
+    [seat] = (await second.count({"Bo": 7}))["decision"][0]["seats"]
+    assert (seat["name"], seat["term"]) == ("Bo", "3 years")
+
+
 async def test_a_repeat_of_a_round_inherits_its_term(committee):
     first = await committee.add_vote(await committee.meeting(), contests=[with_rules(CHAIR, terms=["3 years"])])
     await held(first, TIE)
@@ -118,6 +128,16 @@ async def test_a_newcomer_stays_under_a_limit_that_a_request_leaves_out(committe
     await second.patch(questions=[question("Board", "Ada", "Di", "Zed")])
     [acme, _] = (await second.open())["questions"][0]["rules"]["limits"]
     assert acme == ACME | {"candidates": ["Ada", "Zed"]}
+
+
+async def test_a_replacement_with_a_similar_name_is_not_put_under_a_limit_in_silence(committee):
+    candidates = [{"name": name, "id": name[:3]} for name in ("Lea", "Noe", "Maria Weber", "Yan")]
+    youth = {"name": "Youth", "candidates": ["Mar", "Yan"], "at_least": 1}
+    rules = {"seats": 2, "needs": ">1/2", "limits": [youth]}
+    first = await committee.opened(contests=[contest("Board", *candidates, rules=rules)])
+    await first.count({"Lea": 3, "Noe": 2, "Maria Weber": 1, "Yan": 1})
+    second = await first.make("/second-round")
+    assert await cause_with(second, questions=[question("Board", "Martin Weber", "Yan")]) == "round_limit"
 
 
 async def test_a_ballot_that_cannot_state_its_seats_is_refused_for_that(committee):

@@ -72,14 +72,18 @@ def with_ids(
 def _candidate_ids(contest: DraftContest, earlier: Sequence[DraftCandidate]) -> list[str]:
     """Fills in ids that no rule uses, and that were nobody else's among the `earlier` candidates.
 
-    Somebody with an earlier candidate's name gets that id again, so a request that is sent twice gives one draft.
+    Somebody with an earlier candidate's name gets that id again, so a request that is sent twice gives one draft. A new
+    list without any id is numbered from `k1`, because its rules can only mean the candidates by their places.
     """
     references = references_in(as_defined(as_question(contest.rules)).rules)
     _refuse_names_as_ids(contest, references)
-    used = {candidate.id for candidate in contest.candidates} | {key for _, key in references}
-    free = {candidate.name: candidate.id for candidate in earlier if not (candidate.id in used or candidate.nominated)}
+    given = {candidate.id for candidate in contest.candidates if candidate.id}
+    free = {candidate.name: candidate.id for candidate in earlier if not (candidate.id in given or candidate.nominated)}
     ids = [candidate.id or free.pop(candidate.name, "") for candidate in contest.candidates]
-    return completed_ids("k", ids, used | {candidate.id for candidate in earlier})
+    taken = given | {candidate.id for candidate in earlier}
+    if taken:
+        taken |= {key for _, key in references}
+    return completed_ids("k", ids, taken)
 
 
 def _refuse_names_as_ids(contest: DraftContest, references: Sequence[tuple[str, str]]) -> None:

@@ -94,13 +94,19 @@ def is_part_of_name(name: str, other: str) -> bool:
 
 
 def has_part_of_name(text: str, name: str) -> bool:
-    """Whether the text has this name, or one of its words with any ending.
+    """Whether the text has this name, or one of its words, perhaps inflected. A particle such as "van" is not enough.
 
-    >>> has_part_of_name("Dr Moor's election", "Ilka Moor"), has_part_of_name("Otto de Reed", "Ilka de Moor")
+    >>> has_part_of_name("Dr Moor's election", "Ilka Moor"), has_part_of_name("Otto van Reed", "Ilka van Moor")
     (True, False)
     """
-    stems = tuple(word[:4] for word in _words(name) if len(word) > 2)
-    return is_named_in(text, name) or any(word.startswith(stems) for word in _words(text))
+    without_particles = " ".join(part for part in name.split() if not part.islower()) or name
+    parts = [part for part in _words(without_particles) if len(part) > 2]
+    return is_named_in(text, name) or any(_is_form_of(word, part) for word in _words(text) for part in parts)
+
+
+def _is_form_of(word: str, name: str) -> bool:
+    """Whether the word is this name, or differs only by a short ending. A name of three letters must be exact."""
+    return word == name or (len(name) > 3 and word.startswith(name[:-1]) and len(word) <= len(name) + 3)
 
 
 def may_be_respelled(name: str, other: str) -> bool:

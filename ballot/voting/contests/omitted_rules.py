@@ -11,7 +11,8 @@ from ..counting.seat_rules import SeatLimit, limits_of
 from ..counting.traits import traits_of
 from ..definitions.definition import check_questions
 from ..definitions.draft import ElectionDraft, with_contests
-from ..definitions.question import DefinitionError, Rules
+from ..definitions.exact_half import with_exact_half
+from ..definitions.question import DefinitionError, Question, Rules
 from ..further_rounds.standing import ContestStanding
 from ..inherited_rules import omitted_rules
 from ..leading_rounds import DraftLinks
@@ -24,6 +25,7 @@ def with_omitted_rules(
     draft: ElectionDraft, before: ElectionDraft, standings: Sequence[ContestStanding]
 ) -> ElectionDraft:
     """Adds the inherited rules that `draft` lacks. It was made from `before`, and continues the `standings`."""
+    draft = _with_half_rule(draft, standings)
     if not (draft.contests and draft.continues and draft.question_ids):
         return draft
     contests = {contest.id: contest for contest in draft.contests}
@@ -39,6 +41,28 @@ def with_omitted_rules(
             contests[contest.id] = _with_rules(contest, translated(rules, {name: key for key, name in names.items()}))
     completed = list(contests.values())
     return draft if completed == draft.contests else with_contests(draft, completed)
+
+
+def _with_half_rule(draft: ElectionDraft, standings: Sequence[ContestStanding]) -> ElectionDraft:
+    """Adds `half_suffices` to each motion that needs it only because this round has other conditions than the first."""
+    questions = list(draft.questions)
+    contests = list(draft.contests or ())
+    for at, (question, number) in enumerate(zip(draft.questions, draft.continues or (), strict=False)):
+        if number is None or number >= len(standings) or not _needs_half_rule(question):
+            continue
+        if not _needs_half_rule(replace(question, rules=standings[number].first_rules)):
+            questions[at] = with_exact_half(question)
+            contests = [
+                _with_rules(contest, {"half_suffices": True}) if contest.continues == number else contest
+                for contest in contests
+            ]
+    if questions == draft.questions:
+        return draft
+    return with_contests(draft, contests) if contests else replace(draft, questions=questions)
+
+
+def _needs_half_rule(question: Question) -> bool:
+    return "half_suffices" in with_exact_half(question).rules
 
 
 def _limits_before(before: ElectionDraft, number: int, names: Mapping[str, str]) -> list[SeatLimit]:
