@@ -5,10 +5,11 @@ import json
 import pytest
 from playwright.async_api import expect
 
-from ballot.ledger.format.base64url import b64
+from ballot.ledger.format.base64url import b64, unb64
 from ballot.ledger.format.entry import encode_map, seal
 from ballot.replay.rebuild.memory import entries_of
 from tests.support import golden, node
+from tests.support.coded import in_days
 from tests.support.drafting import Committee, contest
 from tests.web.console import signed_in
 from tests.web.shots import flaws
@@ -95,11 +96,50 @@ async def test_the_page_derives_a_meaning_that_the_server_leaves_out(pages, conc
         await expect(page.locator(".event")).to_contain_text("ElectionConcluded")
 
 
+@pytest.fixture(scope="module")
+def cancelled(town):
+    """The id of an election that was opened with a deadline, and then cancelled."""
+
+    async def cancel():
+        committee = await Committee.of(town)
+        vote = await committee.opened(contests=[contest("Chair", "Ada", "Bo")], closes_at=in_days(7).isoformat())
+        await town.organiser.cancel(unb64(vote.id))
+        await town.export()
+        return vote.id
+
+    return town.run(cancel())
+
+
+@pytest.mark.usefixtures("cancelled")
 async def test_the_check_page_claims_no_count_for_an_election_without_a_vote(pages, concluded):
     async with pages.at(f"/check/#{concluded}") as page:
+        for label in ("Check everything", "Check those too"):
+            await page.get_by_role("button", name=label).click()
+            await expect(page.get_by_role("button", name=label)).to_have_count(0)
+            await page.get_by_text("For comparing with others").wait_for()
+            await expect(page.locator(".notice").first).to_contain_text("This election ended without a vote")
+            for claim in ("The count is right", "What your browser counted", "had to trust"):
+                await expect(page.get_by_text(claim)).to_have_count(0)
+
+
+async def test_the_check_page_claims_no_count_for_a_cancelled_election(pages, cancelled):
+    async with pages.at(f"/check/#{cancelled}") as page:
         await page.get_by_role("button", name="Check everything").click()
-        await expect(page.locator(".notice")).to_contain_text("This election ended without a vote")
+        await expect(page.locator(".notice")).to_contain_text("This election was cancelled")
         await expect(page.get_by_text("The count is right")).to_have_count(0)
+
+
+async def test_a_cancelled_election_announces_no_close(pages, cancelled):
+    async with pages.at(f"/e/#{cancelled}", script=signed_in(pages.town.organiser_account)) as page:
+        await expect(page.locator(".lead")).to_contain_text("cancelled")
+        await expect(page.locator(".sides dt")).to_have_text(["Opened"])
+
+
+async def test_a_run_of_new_accounts_is_called_that(pages):
+    for _ in range(2):
+        await pages.town.account()
+    async with pages.at("/log/#/UserRegistered") as page:
+        await expect(page.locator(".run .title").first).to_contain_text("accounts were created")
 
 
 async def test_the_page_rejects_an_altered_entry(pages):

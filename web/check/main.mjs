@@ -10,13 +10,13 @@ import { Auditor } from "./auditor.mjs";
 import { limits } from "./limits.mjs";
 import {
   electionResults,
+  endingNotice,
   endingOf,
   explained,
   levelList,
   meant,
   passedNotice,
   RECORD_LEVELS,
-  withoutVoteNotice,
 } from "./report.mjs";
 import { trusted } from "./trust.mjs";
 
@@ -109,7 +109,7 @@ const scope = (report, checked = []) => html`
   <div class="scope"><section><h2>${t("check.shows")}</h2>${levelList(report)}</section>${limits(t("check.cannot"), checked)}</div>
 `;
 
-/** The same for an election without ballots, of which only the record can be checked. */
+/** The same for an election without a count, of which only the record can be checked. */
 const recordScope = (report) => html`
   <div class="scope">
     <section><h2>${t("check.shows")}</h2>${levelList(report, "", RECORD_LEVELS)}</section>
@@ -134,9 +134,11 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
     const title = t(problem === "offline" ? "error.offline" : `check.problem.${problem || "bug"}`);
     return html`${notice({ kind: "bad", title, text: problem ? "" : detail })}${retry}`;
   }
-  const opened = report.passed ? elections.filter(({ eid }) => eid.length > 0) : [];
-  const ending = report.passed && state.only && endingOf(elections, wanted);
-  const headline = ending ? withoutVoteNotice(ending) : passedNotice(meant(opened, wanted));
+  const ending = report.passed && endingOf(elections, wanted);
+  // The results of other elections must not stand in for one that has none.
+  const subjects = ending ? meant(elections, wanted) : elections;
+  const opened = report.passed ? subjects.filter(({ eid }) => eid.length > 0) : [];
+  const headline = ending ? endingNotice(ending) : passedNotice(meant(opened, wanted));
   const took = t("check.took", {
     entries: report.entries,
     count: Math.ceil(seconds),
@@ -147,7 +149,7 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
     ${report.recoveries.map(({ index }) => notice({ kind: "warn", text: t("check.recovered", { index }) }))}
     ${state.ballot ? ballotNotice(state.ballot) : nothing}
     ${ending ? recordScope(report) : scope(report, meant(opened, wanted))}
-    ${report.passed ? electionResults(elections, meetings, wanted) : nothing}
+    ${report.passed ? electionResults(subjects, meetings, wanted) : nothing}
     ${trusted(meant(opened, wanted), state.fingerprint, (fingerprint) => change({ fingerprint }))}
     ${report.skipped ? html`<p class="soft">${t("check.skipped.newer")}</p>` : nothing}
     ${hasSkipped ? html`<p class="soft">${t("check.skipped")}</p><p>${button(t("check.others"), { onClick: widen })}</p>` : nothing}

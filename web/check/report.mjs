@@ -68,12 +68,22 @@ export function passedNotice(elections) {
   return notice({ kind: title ? "warn" : "good", title: title || t("check.passed"), text: t("check.passed.about") });
 }
 
-/** How the election `wanted` ended without a vote, if it did. Then there were no ballots, and nothing was counted. */
-export const endingOf = (elections, wanted) =>
-  elections.find(({ election }) => hex(election) === named(wanted))?.audited.ending;
+/**
+ * Says how the election `wanted` ended, if it ended without a count.
+ * @param {any[]} elections As the worker shows them.
+ * @param {string} wanted
+ * @returns {"concluded" | "unopened" | "cancelled" | null}
+ */
+export function endingOf(elections, wanted) {
+  const report = elections.find(({ election }) => hex(election) === named(wanted))?.audited;
+  return report?.status === "cancelled" ? (report.ending ?? "cancelled") : null;
+}
 
-export const withoutVoteNotice = (ending) =>
-  notice({ title: t("check.without_vote"), text: ending === "concluded" ? t("check.unopposed") : "" });
+/** The headline for an election that ended without a count. @param {string} ending */
+export function endingNotice(ending) {
+  if (ending === "cancelled") return notice({ title: t("check.intact"), text: t("state.cancelled") });
+  return notice({ title: t("check.without_vote"), text: ending === "concluded" ? t("check.unopposed") : "" });
+}
 
 /** The election `wanted` (as in its address) alone where it is among these, else all of them. */
 export function meant(elections, wanted) {

@@ -173,7 +173,9 @@ function dates({ status, opens_at: opens, closes_at: closes, opened_at: opened, 
   const begun = first && !(Date.parse(opens) > Date.parse(first)) ? first : opens;
   const line = (label, time) =>
     html`<div><dt>${label}</dt><dd>${time ? moment(time, state.election) : t("e.byhand")}</dd></div>`;
-  return html`<dl>${line(t(opened && status !== "scheduled" ? "e.opened" : "e.opens"), begun)}${line(t(closed ? "e.closed" : "e.closes"), ended ?? closes)}</dl>`;
+  const neverCloses = status === "cancelled" && !closed;
+  const closing = neverCloses ? nothing : line(t(closed ? "e.closed" : "e.closes"), ended ?? closes);
+  return html`<dl>${line(t(opened && status !== "scheduled" ? "e.opened" : "e.opens"), begun)}${closing}</dl>`;
 }
 
 const plannedCount = (election) =>

@@ -69,9 +69,8 @@ export class Chain {
     const listed = this.#unfolded.get(events[0]) ?? 0;
     const ballots = events.filter(({ kind }) => BALLOT_KINDS.includes(kind)).length;
     const others = events.length - ballots;
-    const subject = events.every(({ kind }) => GROUPS.mail.includes(kind)) ? "log.mail" : "log.personal";
     const title = html`
-      <strong>${ballots ? t("log.ballots", { count: ballots }) : t(subject, { count: others })}</strong>
+      <strong>${ballots ? t("log.ballots", { count: ballots }) : t(subjectOf(events), { count: others })}</strong>
       ${ballots && others ? html`<span class="caption">${t("log.personal.more", { count: others })}</span>` : nothing}
     `;
     const unfold = () => {
@@ -114,6 +113,12 @@ export class Chain {
       </button>
     `;
   }
+}
+
+/** Chooses the message for a run without ballots. @param {LedgerEvent[]} events */
+function subjectOf(events) {
+  if (events.every(({ kind }) => kind === "UserRegistered")) return "log.accounts";
+  return events.every(({ kind }) => GROUPS.mail.includes(kind)) ? "log.mail" : "log.personal";
 }
 
 /** Says what happened, above the event's name. A void event gets no caption, as it did nothing. @param {LedgerEvent} event */
