@@ -129,6 +129,20 @@ async def test_the_check_page_claims_no_count_for_a_cancelled_election(pages, ca
         await expect(page.get_by_text("The count is right")).to_have_count(0)
 
 
+async def test_the_check_page_claims_no_count_for_a_meeting_without_a_vote(pages):
+    committee = await Committee.of(pages.town)
+    meeting = await committee.meeting()
+    await committee.add_vote(meeting, contests=[contest("Chair", "Ada", unopposed=True)])
+    await committee.ask("POST", f"/meetings/{meeting}/end", {})
+    await pages.town.export()
+    async with pages.at(f"/check/#{meeting}") as page:
+        await page.get_by_role("button", name="Check everything").click()
+        await expect(page.get_by_text("Votes opened in this meeting: 0")).to_be_visible()
+        await expect(page.locator(".notice").first).to_contain_text("The record is intact")
+        for claim in ("your own count", "The count is right", "had to trust"):
+            await expect(page.get_by_text(claim)).to_have_count(0)
+
+
 async def test_a_cancelled_election_announces_no_close(pages, cancelled):
     async with pages.at(f"/e/#{cancelled}", script=signed_in(pages.town.organiser_account)) as page:
         await expect(page.locator(".lead")).to_contain_text("cancelled")

@@ -134,10 +134,10 @@ function outcome({ report, elections, meetings, hasSkipped, seconds, problem, de
     const title = t(problem === "offline" ? "error.offline" : `check.problem.${problem || "bug"}`);
     return html`${notice({ kind: "bad", title, text: problem ? "" : detail })}${retry}`;
   }
-  const ending = report.passed && endingOf(elections, wanted);
+  const ending = report.passed && endingOf(elections, meetings, wanted);
   // The results of other elections must not stand in for one that has none.
   const subjects = ending ? meant(elections, wanted) : elections;
-  const opened = report.passed ? subjects.filter(({ eid }) => eid.length > 0) : [];
+  const opened = report.passed && ending !== "voteless" ? subjects.filter(({ eid }) => eid.length > 0) : [];
   const headline = ending ? endingNotice(ending) : passedNotice(meant(opened, wanted));
   const took = t("check.took", {
     entries: report.entries,

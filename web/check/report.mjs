@@ -69,18 +69,23 @@ export function passedNotice(elections) {
 }
 
 /**
- * Says how the election `wanted` ended, if it ended without a count.
+ * Says how the election `wanted` ended, if it ended without a count. A meeting that opened no vote is "voteless".
  * @param {any[]} elections As the worker shows them.
+ * @param {any[]} meetings
  * @param {string} wanted
- * @returns {"concluded" | "unopened" | "cancelled" | null}
+ * @returns {"concluded" | "unopened" | "cancelled" | "voteless" | null}
  */
-export function endingOf(elections, wanted) {
+export function endingOf(elections, meetings, wanted) {
+  if (meetings.some(({ meeting }) => meeting === named(wanted))) {
+    return elections.some(({ meeting, eid }) => meeting === named(wanted) && eid.length > 0) ? null : "voteless";
+  }
   const report = elections.find(({ election }) => hex(election) === named(wanted))?.audited;
   return report?.status === "cancelled" ? (report.ending ?? "cancelled") : null;
 }
 
 /** The headline for an election that ended without a count. @param {string} ending */
 export function endingNotice(ending) {
+  if (ending === "voteless") return notice({ title: t("check.intact") });
   if (ending === "cancelled") return notice({ title: t("check.intact"), text: t("state.cancelled") });
   return notice({ title: t("check.without_vote"), text: ending === "concluded" ? t("check.unopposed") : "" });
 }
