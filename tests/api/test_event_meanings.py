@@ -42,8 +42,8 @@ async def test_a_conclusion_and_the_archive_keep_their_meaning_through_an_erasur
     await committee.ask("DELETE", f"/elections/{vote.id}/archive")
     monkeypatch.setattr(voters_erasure, "WAIT_DAYS", 0)
     await vote.post("/erasure")
-    found = await meanings(town, "ElectionCancelled,RecordsKept,VotersErased", vote.id)
-    assert found == ["ElectionConcluded", "ArchiveChanged", "ArchiveChanged", None]
+    event_meanings = await meanings(town, "ElectionCancelled,RecordsKept,VotersErased", vote.id)
+    assert event_meanings == ["ElectionConcluded", "ArchiveChanged", "ArchiveChanged", None]
 
     stream = events(Api(town.line), kinds=["ElectionCancelled"], election=unb64(vote.id))
     async with asyncio.timeout(PATIENCE_S), aclosing(stream):

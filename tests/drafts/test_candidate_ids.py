@@ -85,8 +85,8 @@ async def test_a_list_without_ids_passes_no_rule_from_the_version_before_to_a_ne
 
 @pytest.mark.parametrize("route", ["file", "patch", "reissue"])
 async def test_a_rule_that_lists_a_name_is_asked_for_the_id(committee, route):
-    listed = [{"name": name, "id": f"k{number}"} for number, name in enumerate(NAMES, 1)]
-    refusal = await refused(send(committee, route, [contest("Committee", *listed, rules=COMMITTEE["rules"])]))
+    candidates = [{"name": name, "id": f"k{number}"} for number, name in enumerate(NAMES, 1)]
+    refusal = await refused(send(committee, route, [contest("Committee", *candidates, rules=COMMITTEE["rules"])]))
     assert (refusal.cause, refusal.field) == ("unknown_candidate_id", "/contests/0/rules/limits")
     assert refusal.detail.endswith("lists the name 'Zoe King', but needs that candidate's id: write 'k3'")
 

@@ -556,11 +556,13 @@ async def other_nominee(club):
 
 async def replaced_candidate(club):
     youth = {"name": "Youth", "candidates": ["k3"], "at_least": 1}
-    listed = [{"name": name, "id": f"k{number}"} for number, name in enumerate(NAMES, 1)]
-    board = office("Board", seats=2, limits=[youth]) | {"candidates": listed}
+    candidates = [{"name": name, "id": f"k{number}"} for number, name in enumerate(NAMES, 1)]
+    board = office("Board", seats=2, limits=[youth]) | {"candidates": candidates}
     election = await club.drafted(board)
     yield
-    await refusal(club.organiser.amend(election, {"contests": [board | {"candidates": [*listed[:2], {"name": "Di"}]}]}))
+    await refusal(
+        club.organiser.amend(election, {"contests": [board | {"candidates": [*candidates[:2], {"name": "Di"}]}]})
+    )
 
 
 SCENARIOS = {f"sealed {scheme} ballot": partial(sealed_ballot, scheme=scheme) for scheme in ("blind", "open", "mixnet")}

@@ -87,10 +87,10 @@ async def test_the_timeline_of_an_unopposed_election_reads_truly_and_keeps_its_f
 
 
 async def test_the_page_derives_a_meaning_that_the_server_leaves_out(pages, concluded):
-    listed = (await pages.town.ask("GET", f"/api/ledger/events?kind=ElectionCancelled&election={concluded}")).json
-    del listed["events"][0]["meaning"]
+    answer = (await pages.town.ask("GET", f"/api/ledger/events?kind=ElectionCancelled&election={concluded}")).json
+    del answer["events"][0]["meaning"]
     async with pages.at("") as page:
-        await page.route("**/api/ledger/events?before=*", lambda route: route.fulfill(json=listed | {"next": None}))
+        await page.route("**/api/ledger/events?before=*", lambda route: route.fulfill(json=answer | {"next": None}))
         await page.goto(f"{pages.url}/log/#{concluded}/no-such-group")
         await expect(page.locator(".event")).to_contain_text("Verified")
         await expect(page.locator(".event")).to_contain_text("ElectionConcluded")

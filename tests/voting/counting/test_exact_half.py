@@ -98,9 +98,9 @@ def test_where_the_rule_is_omitted_the_result_reads_as_it_does_with_the_rule(rul
 
 
 def test_where_a_tie_fails_the_figure_above_half_is_explained():
-    listed = as_defined(motion("Roof?", conditions=[HALF]))
+    question = as_defined(motion("Roof?", conditions=[HALF]))
     short = motion("Roof?", needs=">=1/2", of="roll")
-    records = [counted(listed, 5, 5), counted(short, 5, 5, in_meeting=True), counted(listed, 5, 4, absent=1)]
+    records = [counted(question, 5, 5), counted(short, 5, 5, in_meeting=True), counted(question, 5, 4, absent=1)]
     texts = [sentences(record, "threshold") for record in records]
     assert page_sentences(records, "threshold") == texts
     assert texts[0][0].endswith("Needed: 6 of 10. A tie is not enough. Not met.")
