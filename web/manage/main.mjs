@@ -102,6 +102,7 @@ const welcome = new WelcomeLink();
 takeWelcomeLink();
 const page = await openPage({
   areas: [
+    "controls",
     "manage",
     "dashboard",
     "simple",
