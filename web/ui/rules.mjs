@@ -56,28 +56,46 @@ export function majoritySentence({ method, rules = {} }, inMeeting = false) {
 export const countedBy = ({ count_by: by = "weight" } = {}) => (by === "weight" ? "" : t(`motion.count_by.${by}`));
 
 /**
- * What it takes to win or to be carried, beside what the method says. That the most votes win goes without saying,
+ * Lists what it takes to win or to be carried, beside what the method says. That the most votes win goes without saying,
  * unless the rules of further rounds follow or the reader wants it `inFull`.
- * @param {any} question
+ * @param {any} question @returns {string[]}
  */
-export function conditions(question, inMeeting = false, { inFull = false } = {}) {
+export function winningSentences(question, inMeeting = false, inFull = false) {
   const { method, rules = {} } = question;
   const { ticks, sums } = traitsOf(method);
   const mostVotes = ticks && sums && (inFull || rules.further_rounds?.length > 0) && t("rule.most");
-  const { ties, quorum, quorum_by: by = "heads" } = rules;
-  const majority = majoritySentence({ method, rules }, inMeeting);
-  const isOfMembers = rules.quorum_of === "members" && typeof quorum === "string";
-  const least =
-    quorum && t(isOfMembers ? `rule.quorum.members.${by}` : `motion.quorum.${by}`, { needs: amount(quorum) });
-  const inTie = ties && ties !== "lot" && t(ties === "open" ? "rule.ties" : "rule.ties.decide");
   const sentences = [
     ...countingSentences(question),
-    majority || mostVotes,
+    majoritySentence({ method, rules }, inMeeting) || mostVotes,
     countedBy(rules),
-    least,
     ...thresholdSentences(rules, inMeeting),
   ];
-  return [...sentences, inTie, ...seatSentences(question, inMeeting)].filter(Boolean).join(" ");
+  return sentences.filter(Boolean);
+}
+
+/** @param {any} rules */
+export function quorumSentence({ quorum, quorum_by: by = "heads", quorum_of: whole }) {
+  const isOfMembers = whole === "members" && typeof quorum === "string";
+  return quorum && t(isOfMembers ? `rule.quorum.members.${by}` : `motion.quorum.${by}`, { needs: amount(quorum) });
+}
+
+const TIE_MESSAGES = { lot: "rule.ties.lot", open: "rule.ties", decide: "rule.ties.decide" };
+
+/** Says what a tie does. An election without a rule draws lots, and a tied motion simply fails. @param {any} question */
+function tieSentence({ method, rules = {} }) {
+  const rule = rules.ties ?? (!traitsOf(method).isMotion && "lot");
+  return rule && t(TIE_MESSAGES[rule]);
+}
+
+/** Says all the rules of a question that its method does not. @param {any} question */
+export function conditions(question, inMeeting = false, { inFull = false } = {}) {
+  const sentences = [
+    ...winningSentences(question, inMeeting, inFull),
+    quorumSentence(question.rules ?? {}),
+    tieSentence(question),
+    ...seatSentences(question, inMeeting),
+  ];
+  return sentences.filter(Boolean).join(" ");
 }
 
 /** The options of a method that a voter should know. @param {any} question */

@@ -36,7 +36,7 @@ export function questionView(given) {
     <section class="question card" id=${id} tabindex="-1" role="group" aria-labelledby="${id}-text" aria-describedby="${id}-rule">
       <h2 id="${id}-text"><bdi>${question.text}</bdi></h2>
       ${fullText(question.fullText)}
-      <p class="hint" id="${id}-rule">${rule(question, asked.inMeeting)}</p>
+      <p class="hint" id="${id}-rule">${rule(asked)}</p>
       ${withdrawn.length ? notice({ kind: "warn", text: parts("vote.withdrawn", { names: asWritten(withdrawn.join(", ")) }) }) : nothing}
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
       ${FORMS[answers.formOf(question)](asked)}
@@ -44,10 +44,12 @@ export function questionView(given) {
   `;
 }
 
-function rule(question, inMeeting) {
+/** @param {Asked} asked */
+function rule({ question, shown, inMeeting }) {
   if (traitsOf(question.method).isMotion) return conditions(question, inMeeting);
   const form = question.rules?.unranked === "no_opinion" ? "order" : answers.formOf(question);
-  const how = t(`vote.rule.${form}`, { count: answers.most(question), best: answers.mostPoints(question) });
+  const most = Math.min(answers.most(question), shown.length + (question.writeIns ?? 0));
+  const how = t(`vote.rule.${form}`, { count: most, best: answers.mostPoints(question) });
   const count = question.rules?.seats;
   return `${count > 1 ? t("vote.seats", { count }) : ""} ${how} ${conditions(question, inMeeting)}`.trim();
 }

@@ -3,6 +3,7 @@
 
 import { pastedOptions } from "../../lists/items.mjs";
 import { asWritten, button, lengthError } from "../../ui/components.mjs";
+import { icon, linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { tidyField } from "../../ui/tidy.mjs";
@@ -70,7 +71,7 @@ export function candidateTable(form, isBrief = false) {
   const { contest, desk, number } = form;
   const [lines, columns] = [linesOf(contest), isBrief ? [] : columnsOf(form)];
   const error = desk.errorAt(`option-${number}-0`);
-  const add = button(t("options.more"), { onClick: () => insert(form, lines.at(-1), [""]) });
+  const add = linkButton(t("options.more"), () => insert(form, lines.at(-1), [""]));
   const table = html`<div class="candidates"><table>
     <thead class=${columns.length ? "" : "unseen"}><tr><th scope="col">${t("options.name")}</th>
       ${columns.map(({ label }) => html`<th scope="col">${asWritten(label || "…")}</th>`)}<td></td></tr></thead>
@@ -124,10 +125,9 @@ function row(form, candidate, at, columns, isBrief) {
     return html`<tr><th scope="row" id="option-${form.number}-${at}" tabindex="-1">${asWritten(name)}</th>${cells}<td></td></tr>`;
   const toggle = desk.updating(() => (described = described === key ? "" : key));
   const remove = () => form.change({ candidates: contest.candidates.filter((other) => other !== candidate) });
-  const more = html`<button type="button" class="button quiet" aria-expanded=${described === key}
+  const more = html`<button type="button" class="link" aria-expanded=${described === key}
     aria-label=${t("options.about.of", { name })} @click=${toggle}>${t("options.about")}</button>`;
-  const removal = html`<button type="button" class="tool" aria-label=${t("options.remove", { number: at + 1 })}
-    @click=${remove}><span aria-hidden="true">✕</span></button>`;
+  const removal = linkButton(icon("close"), remove, { name: t("options.remove", { number: at + 1 }) });
   return html`<tr><td>${nameField(form, candidate, at)}</td>${cells}
       <td><div class="option">${isBrief ? nothing : more}${hasAdvanced(form, candidate) ? nothing : removal}</div></td></tr>
     ${described === key && !isBrief ? html`<tr><td colspan=${columns.length + 2}>${statementFields(form, candidate)}</td></tr>` : nothing}`;

@@ -5,6 +5,7 @@ import { CONDITIONS, SEAT_RULES } from "../../lib/counting/conditions.mjs";
 import { methodsWith, traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { tidyRules } from "./tidy.mjs";
+import { defaultTies } from "./ties.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -17,8 +18,9 @@ import { tidyRules } from "./tidy.mjs";
  * @typedef {{id: string, text: string, method: string, candidates: Candidate[], max_choices: number, rules: Rules,
  *   grades: string[], write_ins: number, full_text: string, shuffle: boolean, groups: string[], details: Detail[],
  *   nominations: Record<string, any> | null, unopposed: boolean, if_unopposed?: "yes_no" | "elected" | "ballot",
- *   yes_no?: Record<string, any>, nominee?: string, aside?: Contest}} Contest
- *   `aside` is what it was before it became a motion, or stopped being one.
+ *   yes_no?: Record<string, any>, nominee?: string, aside?: Contest, hasChosenTies?: boolean}} Contest
+ *   `aside` is what it was before it became a motion, or stopped being one. `hasChosenTies`: its rule for ties no longer
+ *   follows the default.
  * @typedef {"motion" | "people" | "things"} Kind
  */
 
@@ -76,8 +78,11 @@ export function typedContest(saved) {
   };
 }
 
-export const newElection = (text = "") =>
-  typedContest({ text, method: "plurality", candidates: emptyLines(), if_unopposed: "yes_no" });
+export function newElection(text = "") {
+  const method = "plurality";
+  const rules = { ties: defaultTies({ method }) };
+  return typedContest({ text, method, rules, candidates: emptyLines(), if_unopposed: "yes_no" });
+}
 
 export const usualAnswers = () => [...t("kind.motion.options").split("|"), t("motion.abstain.option")];
 

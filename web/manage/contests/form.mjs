@@ -5,6 +5,7 @@ import { field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { checkbox } from "../choices.mjs";
 import { withRules } from "./contest.mjs";
+import { withDefaultTies } from "./ties.mjs";
 
 /**
  * @import { Contest, Rules } from "./contest.mjs"
@@ -41,7 +42,8 @@ export class ContestForm {
 
   /** @param {Partial<Contest>} changes */
   change(changes) {
-    this.onChange(() => Object.assign(this.contest, changes));
+    const { contest } = this;
+    this.onChange(() => Object.assign(contest, withDefaultTies(contest, { ...contest, ...changes })));
   }
 
   /** A rule that is set to undefined is removed. @param {Rules} changes */

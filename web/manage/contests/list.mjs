@@ -4,6 +4,7 @@
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api } from "../../ui/api.mjs";
 import { ask, asWritten, button, dialog } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { fullText } from "../../ui/motion.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -144,8 +145,7 @@ export class Screen extends Component {
     const faults = faultsOf(contest, number);
     /** @param {string} part @param {string} label @param {string} name */
     const link = (part, label, name) =>
-      html`<button type="button" class="text-link" id="${contest.id}-${part}" aria-label="${label}: ${name}"
-        @click=${() => this.#edit(contest, part)}>${label}</button>`;
+      linkButton(label, () => this.#edit(contest, part), { id: `${contest.id}-${part}`, name: `${label}: ${name}` });
     /** @param {Part} part */
     const row = ({ name, kind, summary, fields }) => {
       const [title, fault] = [t(`part.${kind}`), faults.find(({ part }) => part === name)];
@@ -204,7 +204,7 @@ export class Screen extends Component {
         ${part?.fields?.() ?? (isQuestion ? this.#questionFields(form) : this.#offers(form))} ${this.desk.problems()}
         <div class="actions">
           ${ownActions === nothing ? button(t(name === NEW_RULE ? "cancel" : "part.done"), { kind: name === NEW_RULE ? "plain" : "main", type: "submit" }) : ownActions}
-          ${part?.remove ? button(t("part.remove"), { kind: "quiet", onClick: remove }) : nothing}
+          ${part?.remove ? button(t("part.remove"), { onClick: remove }) : nothing}
           ${name === "voters" ? this.#repeating(form) : nothing} ${isQuestion ? this.#removing(contest) : nothing}
         </div>
       </form>${name === NEW_RULE || contest.unopposed ? nothing : example}</div>`;
@@ -245,10 +245,9 @@ export class Screen extends Component {
         const part = add();
         return part ? this.#edit(form.contest, part) : this.#close();
       };
-      return html`<li><button type="button" class="choice" @click=${onClick}>
-        <span>${t(`part.${name}`)}<span class="hint">${t(`part.${name}.offer`)}${name === "ties" && !traitsOf(form.contest.method).isMotion ? `. ${t("part.ties.lot")}` : ""}</span></span></button></li>`;
+      return html`<li>${linkButton(t(`part.${name}`), onClick)}<span class="hint">${t(`part.${name}.offer`)}</span></li>`;
     };
-    return html`<ul class="offers">${rulesToAdd(form).map(offer)}</ul><p class="hint">${t("part.add.hint")}</p>`;
+    return html`<ul class="panel offers">${rulesToAdd(form).map(offer)}</ul><p class="hint under">${t("part.add.hint")}</p>`;
   }
 
   /** @param {Contest} contest */
@@ -259,8 +258,8 @@ export class Screen extends Component {
       this.#close();
     };
     if (contests.length < 2 && this.#editing.part === NEW_CONTEST) return nothing;
-    return html`${button(t("questions.remove"), { kind: "quiet", onClick: () => (isBegun(contest) ? ask("removing") : remove()) })}
-      ${dialog({ id: "removing", title: t("questions.remove"), text: asWritten(contest.text), kind: "danger", yes: t("remove"), no: t("cancel"), onYes: remove })}`;
+    return html`${button(t("questions.remove"), { onClick: () => (isBegun(contest) ? ask("removing") : remove()) })}
+      ${dialog({ id: "removing", title: t("questions.remove"), text: asWritten(contest.text), yes: t("remove"), no: t("cancel"), onYes: remove })}`;
   }
 
   /** One contest for each group that is ticked, or else for all. The first keeps the candidates. @param {ContestForm} form */

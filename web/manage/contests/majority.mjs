@@ -81,7 +81,7 @@ export function majorityFields(form, rules, set, { prefix = "", method = form.co
       ...[...new Set([...form.groups, group])].filter(Boolean).map((name) => [name, name]),
     ];
     const example = share && t("majority.example", { count: EXAMPLE_VOTES, needed: fewest(share, EXAMPLE_VOTES) });
-    const remove = button(t("majority.remove"), { kind: "quiet", onClick: () => save(spliced(conditions, at, 1)) });
+    const remove = button(t("majority.remove"), { onClick: () => save(spliced(conditions, at, 1)) });
     const content = html`
       ${ask("needs", "needs", isMotion ? "motion.needs" : "electing.needs", isUsual ? needs : "", { options: shares })}
       ${isUsual ? nothing : ask("share", "needs", "motion.share", String(needs).replace(/^>=/, ""), { hint: t("motion.share.hint") })}
@@ -96,7 +96,7 @@ export function majorityFields(form, rules, set, { prefix = "", method = form.co
 
   const add = () => save([...conditions, { ...conditions[0], needs: USUAL_SHARES[0], group: "" }]);
   return html`${conditions.map(fields)}
-    ${mayList && conditions.length < MOST_CONDITIONS ? html`<p>${button(t("majority.add"), { kind: "quiet", onClick: add })}</p>` : nothing}`;
+    ${mayList && conditions.length < MOST_CONDITIONS ? html`<p>${button(t("majority.add"), { onClick: add })}</p>` : nothing}`;
 }
 
 /** @param {string} legend @param {unknown} content */
@@ -147,7 +147,7 @@ export function roundFields(form) {
     const toggle = (/** @type {boolean} */ isOn) => set({ ...NO_MAJORITY, needs: isOn ? USUAL_SHARES[0] : undefined });
     const otherwise = t(keepsMajority ? "rounds.same" : "rounds.most");
     const majority = form.checkbox(`${prefix}own`, t("rounds.majority"), hasMajority, toggle, otherwise);
-    const remove = button(t("rounds.remove"), { kind: "quiet", onClick: () => save(spliced(rounds, at, 1)) });
+    const remove = button(t("rounds.remove"), { onClick: () => save(spliced(rounds, at, 1)) });
     return box(
       form.desk.election.first_round ? t("rounds.later", { number: at + 1 }) : t("rounds.number", { number: at + 2 }),
       html`${traitsOf(method).isMotion ? nothing : [who, field === "best" ? howMany : nothing]} ${majority}
@@ -155,7 +155,7 @@ export function roundFields(form) {
     );
   };
 
-  const add = button(t("rounds.add"), { kind: "quiet", onClick: () => save([...rounds, { ...rounds.at(-1) }]) });
+  const add = button(t("rounds.add"), { onClick: () => save([...rounds, { ...rounds.at(-1) }]) });
   const setRepeated = (/** @type {boolean} */ isOn) => save(rounds, isOn);
   const repeat = form.checkbox("repeat", t("rounds.repeat"), isRepeated, setRepeated, t("rounds.repeat.about"));
   return html`${rounds.map(fields)} ${rounds.length < MOST_DISTINCT_ROUNDS ? html`<p>${add}</p>` : nothing}

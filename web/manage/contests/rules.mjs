@@ -5,14 +5,23 @@ import { conditionsOf, hasSimpleMajority, isRecounted, MAJORITY_RULES } from "..
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { amount, conditions, majoritySentence, noneLabel, seatSentences, USUAL_NONE } from "../../ui/rules.mjs";
+import {
+  amount,
+  majoritySentence,
+  noneLabel,
+  quorumSentence,
+  seatSentences,
+  USUAL_NONE,
+  winningSentences,
+} from "../../ui/rules.mjs";
 import { menu } from "../choices.mjs";
 import { candidateTable, changeCandidate } from "./candidates.mjs";
-import { canStayOpen, takesConditions } from "./checks.mjs";
+import { canStayOpen, facesYesOrNo, takesConditions } from "./checks.mjs";
 import { confirmationOf, kindOf, newCandidate, newId, seatsOf, standing, withRules } from "./contest.mjs";
 import { newPart, spliced } from "./form.mjs";
 import { addRounds, majorityFields, quorumFields, quorumOf, readBack, roundFields } from "./majority.mjs";
 import { questionOf, tidyRules } from "./tidy.mjs";
+import { tieSentence } from "./ties.mjs";
 
 /**
  * @import { Contest, Detail, Rules } from "./contest.mjs"
@@ -24,6 +33,7 @@ import { questionOf, tidyRules } from "./tidy.mjs";
  * @property {string[]} [keys] All the rules that it sets.
  * @property {(contest: Contest) => boolean} [isUsed] By default, whether it has one of its keys.
  * @property {(form: ContestForm) => string} [summary] By default, what the ballot says about it.
+ * @property {(contest: Contest) => boolean} [isRequired] Whether it can only be changed, and not removed.
  * @property {boolean} [isInherited] A further round cannot change it.
  * @property {(form: ContestForm) => void} [remove] Whatever has to go besides its keys.
  */
@@ -44,7 +54,9 @@ const setting = (rules) => (form) => form.set(rules);
 function sentences({ contest, inMeeting }, keys, method = "") {
   const question = questionOf(contest);
   const rules = Object.fromEntries(Object.entries(question.rules ?? {}).filter(([key]) => keys.includes(key)));
-  return conditions({ ...question, method, rules }, inMeeting);
+  const part = { ...question, method, rules };
+  const texts = [...winningSentences(part, inMeeting), quorumSentence(rules), ...seatSentences(part, inMeeting)];
+  return texts.filter(Boolean).join(" ");
 }
 
 /** @param {"terms" | "seat_names"} rule @returns {Rule} */
@@ -91,12 +103,25 @@ function defaultOptionFields(form) {
       .map(ratio)}`;
 }
 
+/** @param {ContestForm} form */
+function tieFields(form) {
+  const { contest } = form;
+  if (!isElection(contest)) return html`<p id="ties-${form.number}" tabindex="-1">${t("rule.ties.decide")}</p>`;
+  const choose = (/** @type {string} */ ties) =>
+    form.change({ hasChosenTies: true, rules: withRules(contest.rules, { ties }) });
+  return form.field("ties", t("field.ties"), contest.rules.ties ?? "lot", choose, {
+    hint: tieSentence(contest),
+    options: menu("electing.ties", ["decide", "open", "lot"]),
+  });
+}
+
 /** @type {Record<string, Rule>} */
 const RULES = {
   majority: {
     keys: MAJORITY_RULES,
     fits: ({ method }) => traitsOf(method).takesMajority,
     isUsed: (contest) => conditionsOf(contest).length > 0,
+    isRequired: (contest) => !isElection(contest),
     add: setting({ needs: ">1/2" }),
     fields: (form) => {
       const { contest, roll } = form;
@@ -133,13 +158,12 @@ const RULES = {
     summary: (form) => `${sentences(form, ["quorum", "quorum_by", "quorum_of"])} ${readBack(form, [quorumOf(form)])}`,
   },
   ties: {
-    fits: (contest) => isElection(contest) || hasSimpleMajority({ method: contest.method, rules: tidyRules(contest) }),
-    add: (form) => form.set({ ties: isElection(form.contest) ? "lot" : "decide" }),
-    fields: (form) =>
-      form.rule("ties", {
-        options: menu("electing.ties", isElection(form.contest) ? ["lot", "open", "decide"] : ["decide"]),
-      }),
-    summary: ({ contest }) => t(`electing.ties.${contest.rules.ties}`),
+    fits: (contest) => hasSimpleMajority({ method: contest.method, rules: tidyRules(contest) }) && !isElection(contest),
+    isUsed: (contest) => (isElection(contest) ? !contest.unopposed && !facesYesOrNo(contest) : "ties" in contest.rules),
+    isRequired: isElection,
+    add: setting({ ties: "decide" }),
+    fields: tieFields,
+    summary: ({ contest }) => (isElection(contest) ? tieSentence(contest) : t("rule.ties.decide")),
   },
   seat_names: labelForEachSeat("seat_names"),
   terms: labelForEachSeat("terms"),
@@ -294,7 +318,7 @@ export function ruleParts(form) {
         without(keysOf(name));
       };
       const fields = () => rule.fields?.(form) ?? html`<p>${summary()}</p>`;
-      return newPart(name, name, summary, fields, name === "majority" && !isElection(contest) ? undefined : remove);
+      return newPart(name, name, summary, fields, rule.isRequired?.(contest) ? undefined : remove);
     });
   const limits = (contest.rules.limits ?? []).map(
     (/** @type {Rules} */ limit, /** @type {number} */ at, /** @type {Rules[]} */ all) => {
@@ -338,5 +362,6 @@ export function rulesToAdd(form) {
     },
   }));
   const takesDetails = isElection(contest) && contest.details.length < MOST_DETAILS;
-  return spliced(offers, offers.findIndex(({ name }) => name === "ties") + 1, 0, ...(takesDetails ? details : []));
+  const common = offers.filter(({ name }) => ["majority", "further_rounds", "quorum"].includes(name));
+  return spliced(offers, common.length, 0, ...(takesDetails ? details : []));
 }

@@ -3,7 +3,7 @@
 
 import { api } from "../../ui/api.mjs";
 import { attachmentList } from "../../ui/attachments.mjs";
-import { button } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Stopped } from "../codes/prompt.mjs";
@@ -44,8 +44,7 @@ export function attachmentFields(desk) {
   const { id, attachments = [], private_attachments: hidden = [] } = desk.election;
   const error = desk.errorAt(FIELD);
   /** @param {string} key @param {() => Promise<any>} request */
-  const tool = (key, request) =>
-    button(t(key), { kind: "quiet", onClick: () => desk.try(async () => desk.take(await request())) });
+  const tool = (key, request) => linkButton(t(key), () => desk.try(async () => desk.take(await request())));
   /** @param {Attachment} attachment */
   const tools = ({ sha256 }) => {
     const [path, isPrivate] = [`${desk.path}/attachments?sha256=${sha256}`, hidden.includes(sha256)];

@@ -28,7 +28,7 @@ import { draftOf } from "./draft.mjs";
 import { keep, keepList, kept } from "./keep.mjs";
 
 /** Makes the draft, and goes to its summary. One whose deadline has passed gets the usual week. */
-async function draftFrom(desk, what, fields) {
+export async function draftFrom(desk, what, fields) {
   const { closes_at: closes } = desk.election;
   const dates = closes && Date.parse(closes) <= Date.now() ? { closes_at: inAWeek() } : {};
   const { id } = await patiently(`${desk.path}/${what}`, { ...fields, ...dates }); // A long roll takes a while.

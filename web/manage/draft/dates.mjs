@@ -2,6 +2,7 @@
 // When the vote opens and closes, and how its result is published.
 
 import { button, field, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { menu, radioButtons } from "../choices.mjs";
@@ -22,6 +23,7 @@ const dayAfter = (time) => new Date(time + DAY_MS).toISOString();
 export class Screen extends Component {
   /** What a field holds while that is no time, or one that the clocks skip. The draft does not get it. @type {Map<TimeName, string>} */
   #invalid = new Map();
+  #choosesZone = false;
   forecast = new Forecast(this.desk);
 
   async load() {
@@ -49,7 +51,14 @@ export class Screen extends Component {
     const spelt = (/** @type {string} */ name) => name.replaceAll("_", " ");
     const options = zoneNames(chosen).map((name) => [name, spelt(name)]);
     const zones = textField(this.desk, "time_zone", { label: t("mail.zone.choose"), hint: "", value: chosen, options });
-    return html`<details><summary>${t("mail.zone", { zone: spelt(chosen) })}</summary><div class="under">${zones}</div></details>`;
+    if (this.#choosesZone) return zones;
+    const show = () => {
+      this.#choosesZone = true;
+      this.desk.page.update();
+      document.getElementById("time_zone")?.focus();
+    };
+    const name = t("open.change.of", { name: t("mail.zone.choose") });
+    return html`<p>${t("mail.zone", { zone: spelt(chosen) })} ${linkButton(t("open.change"), show, { id: "change-zone", name })}</p>`;
   }
 
   /** At a time, or by hand. @param {TimeName} name @param {string} proposed */

@@ -2,8 +2,7 @@
 // A new draft from an election file: one that the console has saved, or that `ballot organiser draft` reads.
 
 import { api } from "../../ui/api.mjs";
-import { asWritten, button } from "../../ui/components.mjs";
-import { chooseFile } from "../../ui/files.mjs";
+import { asWritten } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
 import { inAWeek } from "../clock.mjs";
@@ -52,13 +51,9 @@ export class FromFile extends Component {
   /** The draft that was made of it. If an invitation is refused, a second try makes no second one. */
   #id = "";
 
-  view() {
-    return button(t("file.open"), { kind: "quiet", onClick: () => this.#open() });
-  }
-
-  async #open() {
+  /** @param {File} file */
+  async open(file) {
     const { desk } = this;
-    const file = await chooseFile();
     const before = this.#file;
     if (!(await desk.try(async () => (this.#file = read(await textOf(file)))))) return;
     if (JSON.stringify(before.fields) !== JSON.stringify(this.#file.fields)) this.#id = "";

@@ -25,10 +25,11 @@ export async function prepareOpening(desk, vote) {
 /**
  * Returns what the node answers. Throws Stopped, Refused, NoAnswer.
  * @param {Desk} desk @param {Schemas["ElectionView"]} vote As it was shown.
+ * @param {number} [rollVersion] That of the roll which was shown. A signature covers the roll anyway.
  */
-export async function openVote(desk, vote) {
+export async function openVote(desk, vote, rollVersion) {
   if (needsSignature(desk, vote)) return (await loadSigning()).openSigned(desk, vote);
-  const opened = await act(desk, "open", { version: vote.version }, vote);
+  const opened = await act(desk, "open", { version: vote.version, roll_version: rollVersion }, vote);
   await desk.trusteeKeys.requireSameKey(vote, opened);
   return opened;
 }

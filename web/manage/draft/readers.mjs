@@ -3,6 +3,8 @@
 
 import { isForMembers } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { needsNoVote } from "../next.mjs";
+import { NEW } from "../route.mjs";
 
 let forMembers = false;
 
@@ -11,8 +13,10 @@ export async function readReaders() {
   forMembers = await isForMembers();
 }
 
-/** @param {{contact?: string}} draft */
-export function readersRow({ contact }) {
+/** @param {{contact?: string}} draft @param {import("../desk.mjs").Election} [election] Not given for a meeting. */
+export function readersRow({ contact }, election) {
+  const isWithoutVote = election && election.id !== NEW && needsNoVote(election);
+  if (isWithoutVote) return { label: t("readers"), text: t("results.committee_only") };
   const readers = forMembers ? "readers.members" : "readers.anybody";
   return { label: t("readers"), text: t(contact ? `${readers}.contact` : readers) };
 }

@@ -2,6 +2,7 @@
 // The one page of a draft, whether it is new, a copy, a further round or a correction.
 
 import { asWritten, button } from "../../ui/components.mjs";
+import { backLink, menuButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
@@ -10,7 +11,7 @@ import { enrol } from "../review/sending.mjs";
 import { ListField } from "../roll/list-field.mjs";
 import { address, NEW } from "../route.mjs";
 import { mayDraft } from "../stages.mjs";
-import { deleting } from "./deleting.mjs";
+import { deletingItem } from "./deleting.mjs";
 import { forgetList, isCarried, keptList } from "./keep.mjs";
 import { readersRow, readReaders } from "./readers.mjs";
 import {
@@ -69,6 +70,7 @@ export class Screen extends Component {
     if (desk.election.id === NEW) return nothing;
     const title = desk.isCorrecting ? t("live.again") : asWritten(desk.draft.title);
     return html`<div class="list draft-summary">
+      ${desk.isCorrecting ? nothing : backLink("#", t("manage.elections"))}
       <div class="headline"><h1>${title}</h1>${desk.isCorrecting ? nothing : changeLink(desk, "about", t("stage.about"))}</div>
       ${this.#contests?.form() ?? this.#ofSavedDraft()}
     </div>`;
@@ -76,13 +78,13 @@ export class Screen extends Component {
 
   #ofSavedDraft() {
     const { desk } = this;
-    const copy = html`<p class="under"><a class="button quiet" href=${desk.addressOf("copy")}>${t("stage.copy")}</a></p>`;
+    const copy = mayDraft() && { label: t("stage.copy"), href: desk.addressOf("copy") };
     // A new draft is vacant too, until its candidates are typed.
     const mayConclude = needsNoVote(desk.election) && (desk.election.unopposed?.length || desk.election.nominations);
     return html`${this.#rows()} ${this.#extras()} ${desk.problems()}
       <div class="actions">${button(t("simple.review"), { kind: "main", onClick: () => desk.go("review") })}
-        ${mayConclude ? button(t("conclude.link"), { onClick: () => desk.go("results") }) : nothing}</div>
-      <div class="tools">${mayDraft() ? copy : nothing} ${deleting(desk)}</div>`;
+        ${mayConclude ? button(t("conclude.link"), { onClick: () => desk.go("results") }) : nothing}
+        ${menuButton({ id: "more", label: t("menu.more"), groups: [[copy, deletingItem(desk)]] })}</div>`;
   }
 
   get #takesNominations() {
@@ -93,7 +95,7 @@ export class Screen extends Component {
   #rows() {
     const { desk } = this;
     const { election, draft } = desk;
-    const common = [votersRow(desk), datesRow(desk), secrecyRow(desk), readersRow(draft), documentsRow(desk)];
+    const common = [votersRow(desk), datesRow(desk), secrecyRow(desk), readersRow(draft, election), documentsRow(desk)];
     if (desk.isCorrecting) {
       const name = { screen: "about", label: t("stage.about"), text: asWritten(draft.title) };
       return summaryRows(desk, [name, ...common], []);

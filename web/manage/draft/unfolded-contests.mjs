@@ -31,7 +31,7 @@ export class UnfoldedContests extends ContestList {
   actions() {
     const { desk } = this;
     return html`${button(t("simple.review"), { kind: "main", type: "submit", busy: desk.busy })}
-      <a class="button quiet" href=${desk.addressOf("live")} @click=${() => desk.discard()}>${t("reissue.back")}</a>`;
+      <a href=${desk.addressOf("live")} @click=${() => desk.discard()}>${t("reissue.back")}</a>`;
   }
 
   /** @override */

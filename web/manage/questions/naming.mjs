@@ -1,5 +1,5 @@
 // @ts-check
-// Named votes in the console: the choice, which is folded away, its suggestion, and who voted how.
+// Named votes in the console: the choice, its suggestion, and who voted how.
 
 import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME, TRUSTEE_SCHEME } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
@@ -17,8 +17,13 @@ import { lacksNames, membersOf, openFirst } from "../codes/names.mjs";
 
 /** @param {boolean} named @param {(named: boolean) => void} onChange */
 export function namingField(named, onChange, hint = "") {
-  const box = checkbox("named", t("naming.choose"), named, onChange, `${t("naming.hint")} ${hint}`);
-  return html`<details class="rare" id="naming"><summary>${t(named ? "naming.named" : "naming.secret")}</summary>${box}</details>`;
+  return checkbox(
+    "named",
+    t("naming.choose"),
+    named,
+    onChange,
+    named ? `${t("naming.hint")} ${hint}` : t("naming.off"),
+  );
 }
 
 /** A meeting keeps its trustees and their ballot scheme, for its secret votes. @param {Desk} desk */

@@ -1,6 +1,6 @@
 // A candidate's photo. It is drawn again here: so it is small, and has nothing of what the camera noted in the file.
 
-import { button } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 
@@ -22,7 +22,7 @@ async function smallPhoto(file) {
 /** `words`: the key of its messages. @param {(photo: string) => void} onChange */
 export function photoField(id, photo, onChange, desk, words = "photo") {
   if (photo) {
-    const remove = button(t(`${words}.remove`), { kind: "quiet", onClick: () => onChange("") });
+    const remove = linkButton(t(`${words}.remove`), () => onChange(""));
     return html`<p><img class="photo" src=${photo} alt=${t(words)} /> ${remove}</p>`;
   }
   const picked = async ({ target: { files } }) => {

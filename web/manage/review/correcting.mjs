@@ -27,6 +27,7 @@ export class Correcting extends Component {
   form = new Form(this.desk, "", `reissue:${this.desk.election.id}`, { reason: "" });
   ownKey = new OwnKey(this.desk);
   scheme = this.desk.election.scheme;
+  offersKey = false;
 
   async load() {
     const { election, mails } = this.desk;
@@ -61,14 +62,18 @@ export class Correcting extends Component {
   }
 
   voters() {
-    return html`<p class="voters">${t("open.voters", { count: this.desk.election.roll_size })}</p>`;
+    return html`<strong class="voters">${t("open.voters", { count: this.desk.election.roll_size })}</strong>`;
+  }
+
+  mailFields() {
+    return this.desk.mails ? this.form.field("reason", { label: t("reissue.reason"), maxlength: 1000 }) : nothing;
   }
 
   fields() {
-    const { election, mails } = this.desk;
-    return html`${mails ? this.form.field("reason", { label: t("reissue.reason"), maxlength: 1000 }) : nothing}
-      ${election.converted ? notice({ kind: "warn", text: t("reissue.converted") }) : nothing}
-      ${this.ownKey.isChosen ? html`<h2>${t("reissue.key")}</h2><p>${t("reissue.key.text")}</p>${this.ownKey.view()}` : nothing}`;
+    const key = html`<section class="panel"><h2>${t("reissue.key")}</h2>
+      <div><p>${t("reissue.key.text")}</p>${this.ownKey.view()}</div></section>`;
+    return html`${this.desk.election.converted ? notice({ kind: "warn", text: t("reissue.converted") }) : nothing}
+      ${this.ownKey.isChosen ? key : nothing}`;
   }
 
   consequences() {
@@ -81,11 +86,7 @@ export class Correcting extends Component {
       proxies && t("reissue.proxies"),
     ];
     const title = count ? t("reissue.voted", { count }) : t("reissue.nobody");
-    return notice({
-      kind: count || this.#unreached ? "warn" : "info",
-      title,
-      text: sentences.filter(Boolean).join(" "),
-    });
+    return { title, text: sentences.filter(Boolean).join(" ") };
   }
 
   /** Returns the address that follows. Throws Stopped, Refused, NoAnswer. */

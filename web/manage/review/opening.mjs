@@ -33,7 +33,8 @@ export class Opening extends Component {
   #invites = this.desk.mails;
   /** Whether everybody is mailed the dates; null where nobody was invited with others. @type {boolean | null} */
   #mailsDates = null;
-  #offersKey = false;
+  /** Whether the organiser may choose here to hold the only key. */
+  offersKey = false;
   /** The organisation's name as it is typed here; null if it is not asked for. @type {string | null} */
   sender = null;
   /** @type {import("#api").Schemas["TrialBody"]} */
@@ -52,7 +53,7 @@ export class Opening extends Component {
     const { election, draft, path } = desk;
     if (election.id === NEW || hasBegunSending(election.id)) {
       this.#list = new ListField(desk);
-      this.#offersKey = !isNamed(draft) && !election.trustees.length;
+      this.offersKey = !isNamed(draft) && !election.trustees.length;
     }
     if (election.id === NEW) {
       draft.organised_by ||= await lastSender();
@@ -77,12 +78,12 @@ export class Opening extends Component {
     if (isUnsaved) faults.unshift({ screen: "questions", key: "next.unsaved" });
     if (KEY_MAKING.includes(trusteeKeys.of(election)?.progress.stage ?? ""))
       faults.push({ screen: "trustees", key: "prints.unready" });
-    return faults.filter(({ screen }) => screen !== "trustees" || !(this.#offersKey || this.ownKey.isChosen));
+    return faults.filter(({ screen }) => screen !== "trustees" || !(this.offersKey || this.ownKey.isChosen));
   }
 
   /** The ballot scheme that the vote will have. */
   get scheme() {
-    return this.#offersKey ? this.ownKey.scheme : this.desk.draft.scheme;
+    return this.offersKey ? this.ownKey.scheme : this.desk.draft.scheme;
   }
 
   get label() {
@@ -99,7 +100,7 @@ export class Opening extends Component {
 
   voters() {
     const count = t("open.voters", { count: this.#voterCount });
-    if (!this.#list) return html`<p class="voters">${count}</p>`;
+    if (!this.#list) return html`<strong class="voters">${count}</strong>`;
     const names = firstItems(this.#list.voters, MAX_LISTED, (voter) => asWritten(labelOf(voter)));
     return html`<details class="voters"><summary>${count}</summary><ul tabindex="0">${names}</ul></details>
       ${refusals([...this.#list.reading.refused, ...this.#refused], true)}`;
@@ -109,12 +110,11 @@ export class Opening extends Component {
     const { desk } = this;
     const setInvites = desk.updating((isChecked) => (this.#invites = isChecked));
     const setDates = desk.updating((isChecked) => (this.#mailsDates = isChecked));
-    return html`${this.#senderField()} ${this.#offersKey || this.ownKey.isChosen ? this.ownKey.view() : nothing}
-      ${desk.mails && !this.#list ? [checkbox("invites", t("open.invite"), this.#invites, setInvites), this.forecast.before(desk.draft)] : nothing}
+    return html`${desk.mails && !this.#list ? [checkbox("invites", t("open.invite"), this.#invites, setInvites), this.forecast.before(desk.draft)] : nothing}
       ${this.#mailsDates === null ? nothing : checkbox("dates", t("correct.dates"), this.#mailsDates, setDates)}`;
   }
 
-  #senderField() {
+  mailFields() {
     if (this.sender === null) return nothing;
     const { desk } = this;
     const { contact } = desk.draft;
@@ -134,7 +134,7 @@ export class Opening extends Component {
   }
 
   consequences() {
-    return html`<p class="small">${t("simple.final")} ${this.#list ? "" : t(whatStays(this.desk.election))}</p>`;
+    return { title: t("simple.final"), text: this.#list ? t("review.still") : t(whatStays(this.desk.election)) };
   }
 
   /** Returns the address that follows. It can be repeated. Throws Stopped, Refused, NoAnswer. */

@@ -43,7 +43,7 @@ export function ruleEffects({ one_office: hasOneOffice, people, limits }) {
     const sentences = limits.filter(({ contest }) => contest === id).map(limitSentence);
     return html`<h3>${asWritten(title)}</h3>${list(sentences)}`;
   });
-  return html`<section class="effects"><h2>${t("effects")}</h2>${offices.length ? list(offices) : nothing}${contests}</section>`;
+  return html`<section class="card effects"><h2>${t("effects")}</h2>${offices.length ? list(offices) : nothing}${contests}</section>`;
 }
 
 /** A draft has no place to note that two texts differ on purpose, so this browser does. @param {string} id @param {NearMatch} match */

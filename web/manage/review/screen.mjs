@@ -1,32 +1,36 @@
 // @ts-check
 // The one review before a vote is sent: its ballot, its invitation, what its rules will do, and one button.
 
-import { trustSentence } from "../../e/trust.mjs";
 import { api } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
+import { actionBar } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, replaceHash } from "../../ui/page.mjs";
+import { unopposedView } from "../../ui/unopposed.mjs";
 import { checkbox } from "../choices.mjs";
 import { closesFarAway, yearOf } from "../clock.mjs";
 import { Component } from "../component.mjs";
 import { firstFault } from "../contests/checks.mjs";
 import { unelectableNotice } from "../contests/unelectable.mjs";
-import { confirmStep } from "../dashboard/confirmation.mjs";
 import { readersRow, readReaders } from "../draft/readers.mjs";
-import { datesRow } from "../draft/summary-rows.mjs";
+import { changeLink, datesRow } from "../draft/summary-rows.mjs";
 import { submitting } from "../form.mjs";
-import { holdsTheOnlyKey } from "../next.mjs";
 import { ListField } from "../roll/list-field.mjs";
 import { NEW } from "../route.mjs";
 import { obstacleIn } from "../simple/obstacle.mjs";
+import { ballotPanel } from "./ballot.mjs";
 import { Correcting } from "./correcting.mjs";
 import { Invitation } from "./invitation.mjs";
 import { Opening } from "./opening.mjs";
 import { nearMatchQuestion, openNearMatch, ruleEffects } from "./rule-effects.mjs";
+import { Secrecy } from "./secrecy.mjs";
 import { Trial } from "./trial.mjs";
 import { Warnings } from "./warnings.mjs";
 
-/** @import { Review } from "./rule-effects.mjs" */
+/**
+ * @import { Review } from "./rule-effects.mjs"
+ * @typedef {{message: unknown, action?: unknown}} Obstacle `action` takes the place of the button that sends.
+ */
 
 export class Screen extends Component {
   isAlone = true;
@@ -43,6 +47,7 @@ export class Screen extends Component {
   warnings = this.desk.isStored ? new Warnings(this.desk) : null;
   sending = this.desk.isCorrecting ? new Correcting(this.desk) : new Opening(this.desk, this.warnings?.codeless);
   invitation = new Invitation(this.desk, this.sending);
+  secrecy = new Secrecy(this.desk, this.sending);
   trial = new Trial(this.desk);
 
   async load() {
@@ -95,40 +100,82 @@ export class Screen extends Component {
   view() {
     const { desk, sending } = this;
     const review = this.#review;
-    return html`<div class="simple review">
-      <h1>${t("simple.check")}</h1>
-      <div class="halves">
-        <div>${review ? this.trial.view(review) : nothing} ${this.invitation.view()}</div>
-        <form class="card" novalidate @submit=${submitting(() => this.#send())} @input=${() => this.invitation.follow()}>
-          ${sending.voters()} <p>${datesRow(desk).text}</p> <p class="small soft">${readersRow(desk.draft).text}</p> ${this.#trust()}
-          ${review ? ruleEffects(review) : nothing} ${this.warnings?.view() ?? nothing}
-          ${review && !desk.election.first_round ? unelectableNotice(review.questions) : nothing}
-          ${this.#obstacle() ?? this.#lastStep()}
-        </form>
-      </div>
+    const obstacle = this.#obstacle();
+    const back = html`<a href=${desk.addressOf(desk.election.id === NEW ? "start" : "summary")}>${t("simple.back")}</a>`;
+    const changeQuestion = (/** @type {string} */ name) => this.#changeLink("questions", name);
+    return html`<div class="review">
+      <div class="headline"><h1>${t("simple.check")}</h1>${desk.busy || this.#isOpened ? nothing : back}</div>
+      <form novalidate @submit=${submitting(() => this.#send())} @input=${() => this.invitation.follow()}>
+        ${obstacle?.message ?? nothing} ${this.warnings?.view() ?? nothing}
+        ${review && !desk.election.first_round ? unelectableNotice(review.questions) : nothing}
+        <div class="with-side">
+          <div class="stack">
+            ${review ? [ballotPanel(desk, review, changeQuestion), unopposedView(review), ruleEffects(review)] : nothing}
+          </div>
+          <div class="stack">
+            ${this.#facts()} ${obstacle ? nothing : this.secrecy.choices()} ${this.#invitationPanel()}
+            ${obstacle ? nothing : [sending.fields(), this.#farDateBox()]} ${desk.problems()}
+          </div>
+        </div>
+        ${this.#lastStep(obstacle)}
+      </form>
+      ${review ? this.trial.dialog(review.questions) : nothing}
     </div>`;
   }
 
-  /** What must be settled before the vote can be sent, or null. */
+  /** Links to the screen that changes a part of the vote. A correction changes its questions on the summary, and keeps its voters. @param {string} screen @param {string} name */
+  #changeLink(screen, name) {
+    const { desk } = this;
+    if (this.#isOpened || (desk.isCorrecting && screen === "voters")) return nothing;
+    if (desk.election.id === NEW) return changeLink(desk, "start", name);
+    return changeLink(desk, desk.isCorrecting && screen === "questions" ? "summary" : screen, name);
+  }
+
+  #facts() {
+    const { desk, secrecy } = this;
+    const dates = datesRow(desk);
+    const readers = readersRow(desk.draft, desk.election);
+    const rows = [
+      [t("stage.voters"), this.sending.voters(), this.#changeLink("voters", t("stage.voters"))],
+      [dates.label, dates.text, this.#changeLink("dates", dates.label)],
+      [t("summary.secrecy"), secrecy.text(), secrecy.link()],
+      [readers.label, readers.text, nothing],
+    ];
+    const lines = rows.map(
+      ([term, text, link]) =>
+        html`<div><dt>${term}</dt><dd>${text}</dd>${link === nothing ? nothing : html`<dd>${link}</dd>`}</div>`,
+    );
+    return html`<div class="panel"><dl class="review-facts">${lines}</dl></div>`;
+  }
+
+  #invitationPanel() {
+    const parts = [this.sending.mailFields(), this.invitation.view()];
+    if (parts.every((part) => part === nothing)) return nothing;
+    const title = t(this.sending.mail.kind === "invitation" ? "review.invitation" : "review.mail");
+    return html`<section class="panel invitation"><h2>${title}</h2><div>${parts}</div></section>`;
+  }
+
+  /** Returns what must be settled before the vote can be sent, or null. @returns {Obstacle | null} */
   #obstacle() {
     const { desk, warnings } = this;
     const [fault] = [...this.sending.faults, ...(warnings?.classes.faults ?? [])];
     if (fault) {
-      const link = html`<a class="button main" href=${desk.addressOf(fault.screen)}>${t(`open.to.${fault.screen}`)}</a>`;
-      return [
-        notice({ kind: "warn", title: t("open.missing"), text: t(fault.key, fault.values) }),
-        this.#actions(link),
-      ];
+      return {
+        message: notice({ kind: "warn", title: t("open.missing"), text: t(fault.key, fault.values) }),
+        action: html`<a class="button main" href=${desk.addressOf(fault.screen)}>${t(`open.to.${fault.screen}`)}</a>`,
+      };
     }
-    if (desk.hasConflicts) return [notice({ kind: "warn", text: t("conflict.unsaved") }), this.#actions()];
-    if (!this.#review) return [notice({ kind: "warn", text: this.#refusal }), this.#actions()];
+    if (desk.hasConflicts) return { message: notice({ kind: "warn", text: t("conflict.unsaved") }) };
+    if (!this.#review) return { message: notice({ kind: "warn", text: this.#refusal }) };
     if (this.#isChanged) {
-      const again = button(t("open.again"), { kind: "main", onClick: () => desk.redirect("review") });
-      return [desk.problem ? nothing : notice({ kind: "warn", text: t("open.changed") }), this.#actions(again)];
+      return {
+        message: desk.problem ? nothing : notice({ kind: "warn", text: t("open.changed") }),
+        action: button(t("open.again"), { kind: "main", onClick: () => desk.redirect("review") }),
+      };
     }
     const match = openNearMatch(desk.election, this.#review);
-    if (match) return [nearMatchQuestion(desk.election, desk.draft.contests, match, this.#answer), this.#actions()];
-    return warnings?.classes.isWaiting ? warnings.classes.progress() : null;
+    if (match) return { message: nearMatchQuestion(desk.election, desk.draft.contests, match, this.#answer) };
+    return warnings?.classes.isWaiting ? { message: warnings.classes.progress() } : null;
   }
 
   /** @param {() => unknown} apply */
@@ -142,40 +189,23 @@ export class Screen extends Component {
     });
   };
 
-  #lastStep() {
+  #farDateBox() {
+    const { draft } = this.desk;
+    if (!closesFarAway(draft)) return nothing;
+    const label = t("open.far", { year: yearOf(draft.closes_at) });
+    return checkbox("far", label, this.#isFarMeant, (isChecked) => (this.#isFarMeant = isChecked));
+  }
+
+  /** @param {Obstacle | null} obstacle */
+  #lastStep(obstacle) {
     const { desk, sending } = this;
-    const label = t("open.far", { year: yearOf(desk.draft.closes_at) });
-    const far = checkbox("far", label, this.#isFarMeant, (isChecked) => (this.#isFarMeant = isChecked));
-    return html`${sending.fields()} ${closesFarAway(desk.draft) ? far : nothing} <div id="final">${sending.consequences()}</div>
-      ${this.#actions(button(sending.label, { kind: "main", type: "submit", busy: desk.busy, describedBy: "final" }))}`;
-  }
-
-  /** @param {unknown} main */
-  #actions(main = nothing) {
-    const { desk } = this;
-    const back = this.#isOpened
-      ? html`<a class="button" href=${desk.addressOf("live")}>${t("dashboard.actions")}</a>`
-      : html`<a class="button quiet" href=${desk.addressOf(desk.election.id === NEW ? "start" : "summary")}>${t("simple.back")}</a>`;
-    return html`${desk.problems()}
-      <div class="actions">${main} ${desk.busy ? nothing : back}</div>`;
-  }
-
-  #trust() {
-    const { election } = this.desk;
-    const { ownKey, scheme } = this.sending;
-    const link =
-      election.id === NEW
-        ? html`<button type="button" class="text-link" @click=${() => this.#offerMoreSecrecy()}>${t("e.way.more")}</button>`
-        : html`<a href="/help/guide/limits" target="_blank" hreflang="en">${t("vote.secrecy.more")}</a>`;
-    return html`<p class="small soft">${trustSentence({ ...election, scheme }, ownKey.isChosen || holdsTheOnlyKey(election))} ${link}</p>`;
-  }
-
-  /** It leads to the voters, because codes must be chosen before the servers get any address. */
-  #offerMoreSecrecy() {
-    const { desk } = this;
-    const text = ["server", "keys", "codes"].map((part) => html`<p>${t(`simple.trust.${part}`)}</p>`);
-    const onYes = async () => (await desk.try(() => desk.save())) && desk.go("voters");
-    return confirmStep(desk, { title: t("simple.trust.title"), text, yes: t("simple.more"), onYes });
+    const trial = this.#review?.questions.length ? this.trial.button() : nothing;
+    const live = html`<a class="button" href=${desk.addressOf("live")}>${t("simple.follow")}</a>`;
+    const secondary = this.#isOpened ? live : trial;
+    if (obstacle) return actionBar({ title: t("review.not_ready"), actions: [secondary, obstacle.action ?? nothing] });
+    const { title, text } = sending.consequences();
+    const send = button(sending.label, { kind: "main", type: "submit", busy: desk.busy, describedBy: "final" });
+    return actionBar({ title: html`<span id="final">${title}</span>`, text, actions: [secondary, send] });
   }
 
   async #send() {

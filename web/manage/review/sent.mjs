@@ -36,7 +36,7 @@ export class Screen extends Component {
         ${mail.isMoving ? html`${progress({ label: t("simple.sending.count", { sent, total }), value: sent, max: total })}${mail.forecast.during()}` : nothing}
         ${mail.isMoving || isDone ? nothing : mail.view()} ${this.desk.problems()}
         <p>${closes ? t(next, { time: moment(closes) }) : t("open.byhand")}</p>
-        <a class="button main" href=${address(id, "live")}>${t("overview.follow")}</a>
+        <a class="button main" href=${address(id, "live")}>${t("simple.follow")}</a>
       </div>
       <p ?hidden=${!mayDraft()}>${t("reissue.typo")} <a href=${address(id, "reissue")}>${t("live.again")}</a></p>
       ${staySignedIn()}

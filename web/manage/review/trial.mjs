@@ -1,14 +1,14 @@
 // @ts-check
-// The ballot in the review. It can be tried out there, and by colleagues in a vote of their own.
+// Trying the ballot out from the review: in a dialog, and by colleagues in a vote of their own.
 
 import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../../lib/scheme/name.mjs";
 import { ALL } from "../../lists/columns.mjs";
 import { readRoll } from "../../lists/roll.mjs";
 import { api } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
+import { formDialog, linkButton, openDialog } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
-import { unopposedView } from "../../ui/unopposed.mjs";
 import { Work } from "../../ui/work.mjs";
 import { Component } from "../component.mjs";
 import { bodyOf } from "../draft/draft.mjs";
@@ -16,12 +16,10 @@ import { IN_TAB } from "../draft/keep.mjs";
 import { Form } from "../form.mjs";
 import { WholeBallot } from "../questions/whole-ballot.mjs";
 import { address } from "../route.mjs";
-import { ballotSummary } from "./ballot-summary.mjs";
 
 /** @typedef {import("#api").Schemas["Question"]} Question */
 
-/** A ballot with more questions is summarised until it is tried. */
-const MAX_SHOWN_WHOLE = 3;
+const DIALOG = "trial";
 const MOST_COLLEAGUES = 10;
 const LASTS_MS = 3 * 86_400_000;
 
@@ -42,18 +40,18 @@ export class Trial extends Component {
   ballot = new WholeBallot(this.desk);
   work = new Work(this.desk.page);
   form = new Form(this.work, "", `trial:${this.desk.election.id}`, { colleagues: "" }, IN_TAB);
-  #isTrying = this.form.isResumed;
+  #isTrying = false;
 
-  /** @param {import("./rule-effects.mjs").Review} review */
-  view(review) {
-    const { questions } = review;
-    if (!questions.length) return unopposedView(review);
-    if (this.#isTrying)
-      return html`<p id="trial" tabindex="-1">${t("try.text")}</p>
-        ${this.#cast ? this.#recorded() : this.#booth(questions)} ${unopposedView(review)} ${this.#colleagues(questions)}`;
-    const isLong = questions.length > MAX_SHOWN_WHOLE;
-    return html`${isLong ? ballotSummary(this.desk, questions) : this.ballot.view(questions, t("questions.example"))}
-      ${unopposedView(review)} ${button(t("try"), { onClick: () => this.#begin() })}`;
+  button() {
+    return button(t("review.try"), { onClick: () => this.#begin() });
+  }
+
+  /** @param {Question[]} questions */
+  dialog(questions) {
+    const onClose = this.desk.updating(() => (this.#isTrying = false));
+    const content = () => html`<p>${t("try.text")}</p>
+      ${this.#cast ? this.#recorded() : this.#booth(questions)} ${this.#colleagues(questions)}`;
+    return this.#isTrying ? formDialog({ id: DIALOG, title: t("review.try"), content: content(), onClose }) : nothing;
   }
 
   #begin() {
@@ -61,12 +59,12 @@ export class Trial extends Component {
     this.#cast = false;
     this.ballot = new WholeBallot(this.desk);
     this.desk.page.update();
-    document.getElementById("trial")?.focus();
+    openDialog(DIALOG);
   }
 
   /** @param {Question[]} questions */
   #booth(questions) {
-    const cast = html`<div class="actions">${button(t("try.cast"), { onClick: () => this.#finish() })}</div>`;
+    const cast = html`<div class="actions">${button(t("try.cast"), { kind: "main", onClick: () => this.#finish() })}</div>`;
     return this.ballot.view(questions, t("try.mark"), cast, this.#isMissing ? t("vote.unanswered") : "");
   }
 
@@ -79,7 +77,7 @@ export class Trial extends Component {
 
   #recorded() {
     return html`<div class="trial-done">${notice({ kind: "good", title: t("try.done"), text: t("try.done.text") })}
-      ${button(t("try.again"), { kind: "quiet", onClick: () => this.#begin() })}</div>`;
+      ${linkButton(t("try.again"), () => this.#begin())}</div>`;
   }
 
   /** @param {Question[]} questions */
@@ -91,11 +89,11 @@ export class Trial extends Component {
       lines: true,
     });
     return html`
-      <details class="card" ?open=${Boolean(this.#copy) || this.form.isResumed}><summary><strong>${t("try.copy")}</strong></summary>
+      <section class="trial-colleagues"><h3>${t("try.copy")}</h3>
         <p>${t("try.copy.text")}</p>
         ${this.#copy ? notice({ kind: "good", text: done }) : nothing} ${emails} ${this.work.problems()}
         ${button(t("try.copy.send"), { busy: this.work.busy, onClick: () => this.#send(questions) })}
-      </details>
+      </section>
     `;
   }
 

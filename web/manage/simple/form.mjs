@@ -4,6 +4,7 @@
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api, shortForm } from "../../ui/api.mjs";
 import { button, field, notice } from "../../ui/components.mjs";
+import { icon, linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, svg } from "../../ui/page.mjs";
 import { firstFault } from "../contests/checks.mjs";
@@ -31,7 +32,7 @@ const ICONS = {
 };
 
 /** @param {keyof typeof ICONS} name */
-const icon = (name) => html`<svg viewBox="0 0 24 24" aria-hidden="true">${svg`<path d=${ICONS[name]} />`}</svg>`;
+const pictogram = (name) => html`<svg viewBox="0 0 24 24" aria-hidden="true">${svg`<path d=${ICONS[name]} />`}</svg>`;
 
 export class Screen {
   isAlone = true;
@@ -65,11 +66,11 @@ export class Screen {
     const [last, own] = [this.#last, api.user?.email];
     const count = this.#lastVoterCount;
     if (list.isEmpty && last && count) {
-      const onClick = () => desk.try(async () => list.fill(asList(await votersOf(last))));
-      return button(t("simple.voters.same", { count }), { kind: "quiet", busy: desk.busy, onClick });
+      const fill = () => desk.try(async () => list.fill(asList(await votersOf(last))));
+      return linkButton(t("simple.voters.same", { count }), fill);
     }
     if (!own || !list.isAppendable || list.voters.some(({ email }) => email === own)) return nothing;
-    return button(t("simple.voters.me"), { kind: "quiet", onClick: () => list.append(own) });
+    return linkButton(t("simple.voters.me"), () => list.append(own));
   }
 
   get #isEmpty() {
@@ -84,13 +85,13 @@ export class Screen {
       <h1>${t("simple")}</h1>
       <form novalidate @submit=${submitting(() => this.#review())}>
         ${this.#startingPoints()}
-        <div class="card ${desk.draft.contests.length > 1 ? "several" : ""}">
+        <div class="card ${startingPointOf(desk.draft) === "annual" ? "several" : ""}">
           ${this.#questions()}
           <div class="halves">${this.list.view({ ...voters, shortcut: this.#shortcut() })}${this.deadline.view()}</div>
           ${obstacle ? notice({ text: t(`simple.obstacle.${obstacle}`) }) : nothing} ${desk.problems()}
           <div class="actions">
             ${button(t(obstacle ? "onward" : "simple.review"), { kind: "main", type: "submit" })}
-            ${button(t("simple.more"), { kind: "quiet", onClick: () => this.#openSummary() })}
+            ${button(t("simple.more"), { onClick: () => this.#openSummary() })}
           </div>
         </div>
       </form>
@@ -104,11 +105,11 @@ export class Screen {
     const tile = (point) => html`<label class="tile">
       <input type="radio" name="start" value=${point} .checked=${startingPointOf(draft) === point}
         @change=${() => this.#change(() => Object.assign(draft, startFrom(draft, point)))} />
-      ${icon(point)}<span>${t(`simple.start.${point}`)}</span>
+      ${pictogram(point)}<span>${t(`simple.start.${point}`)}</span>
     </label>`;
     return html`<fieldset class="starting-points"><legend class="unseen">${t("simple.start")}</legend>
       ${tile("motion")} ${tile("people")} ${tile("annual")}
-      <a class="tile" href=${MEETING_FROM_START}>${icon("meeting")}<span>${t("simple.start.meeting")}</span></a>
+      <a class="tile" href=${MEETING_FROM_START}>${pictogram("meeting")}<span>${t("simple.start.meeting")}</span></a>
     </fieldset>`;
   }
 
@@ -126,12 +127,12 @@ export class Screen {
         this.#change(() => contests.push(make()));
         document.getElementById(`text-${contests.length - 1}`)?.focus();
       };
-      return button(t(key), { kind: "quiet", onClick: add });
+      return button(t(key), { onClick: add });
     };
-    const more = html`<div class="tools">${adding("simple.add.motion", newMotion)}${adding("simple.add.people", newElection)}</div>`;
+    const more = html`<div class="actions adding">${adding("simple.add.motion", newMotion)}${adding("simple.add.people", newElection)}</div>`;
     return html`${isSingle && title === proposedTitle(desk.draft.contests) ? nothing : titleField}
       ${contests.map((contest, number) => this.#question(contest, number))}
-      ${isSingle || contests.length >= MOST_CONTESTS ? nothing : more}`;
+      ${startingPointOf(desk.draft) === "annual" && contests.length < MOST_CONTESTS ? more : nothing}`;
   }
 
   /** @param {Contest} contest @param {number} number */
@@ -143,8 +144,11 @@ export class Screen {
     const text = isSingle
       ? textField(form, t("simple.question"), t(`simple.question.${kind}`))
       : textField(form, t("questions.number", { number: number + 1 }));
-    const remove = html`<button type="button" class="tool" aria-label=${t("simple.remove", { number: number + 1 })}
-      @click=${() => this.#change(() => contests.splice(number, 1))}><span aria-hidden="true">✕</span></button>`;
+    const removeQuestion = () => {
+      Object.assign(this.desk.draft, { isAnnual: true });
+      this.#change(() => contests.splice(number, 1));
+    };
+    const remove = linkButton(icon("close"), removeQuestion, { name: t("simple.remove", { number: number + 1 }) });
     return html`<div class="asked">${text}${isSingle ? nothing : remove}</div>
       ${kind === "people" ? candidateFields(form) : nothing}`;
   }

@@ -8,15 +8,16 @@ import { isBegun, newElection, newMotion } from "../contests/contest.mjs";
 /**
  * @import { Contest } from "../contests/contest.mjs"
  * @typedef {"motion" | "people" | "annual"} StartingPoint
- * @typedef {{title: string, contests: Contest[], aside?: Partial<Record<StartingPoint, Contest[]>>}} Draft
- *   `aside`: what was typed under the other starting points.
+ * @typedef {{title: string, contests: Contest[], aside?: Partial<Record<StartingPoint, Contest[]>>,
+ *   isAnnual?: boolean}} Draft `aside`: what was typed under the other starting points. `isAnnual`: it stays an
+ *   annual vote, even with only one question left.
  */
 
 const MAX_TITLE = 200;
 
 /** @param {Draft} draft @returns {StartingPoint} */
-export function startingPointOf({ contests }) {
-  if (contests.length > 1) return "annual";
+export function startingPointOf({ contests, isAnnual }) {
+  if (isAnnual || contests.length > 1) return "annual";
   return traitsOf(contests[0].method).isMotion ? "motion" : "people";
 }
 
@@ -36,7 +37,11 @@ export function startFrom(draft, point) {
   };
   const earlier = draft.aside?.[point];
   const contests = earlier?.some(isBegun) ? earlier : fresh[point]();
-  return { contests, aside: { ...draft.aside, [before]: draft.contests, [point]: undefined } };
+  return {
+    contests,
+    isAnnual: point === "annual",
+    aside: { ...draft.aside, [before]: draft.contests, [point]: undefined },
+  };
 }
 
 /** A question's text, cut to the length of a title as the nodes do it. @param {{text: string}} question */
