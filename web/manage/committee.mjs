@@ -10,6 +10,7 @@ import { fromField, toField } from "./clock.mjs";
 import { Component } from "./component.mjs";
 import { IN_TAB } from "./draft/keep.mjs";
 import { Form, submitting } from "./form.mjs";
+import { screenTitle } from "./frame.mjs";
 
 /** @import { Schemas } from "#api" */
 
@@ -49,7 +50,7 @@ export class Screen extends Component {
     const { desk } = this;
     const { organiser, organisers, observers } = this.#committee;
     return html`
-      <h1>${t("stage.committee")}</h1>
+      ${screenTitle(this.desk, t("stage.committee"))}
       <p class="lead">${t("committee.why")}</p>
       <ul class="people">
         ${this.#line(organiser, "own")} ${organisers.map((person) => this.#line(person, "organiser"))}

@@ -1,17 +1,19 @@
-// The organiser's home: her elections and meetings by state, each with its turnout and the next thing to do.
+// The organiser's home: her elections and meetings by state, and the button for a new one.
 
 import { api, shortForm } from "../ui/api.mjs";
-import { button, notice, progress } from "../ui/components.mjs";
+import { notice, progress } from "../ui/components.mjs";
+import { icon, linkButton } from "../ui/controls.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
-import { staySignedIn } from "./account/staying.mjs";
 import { Component } from "./component.mjs";
-import { closing, turnoutShare } from "./dashboard/figures.mjs";
+import { closing } from "./dashboard/figures.mjs";
 import { wasInvited } from "./dashboard/invitations.mjs";
 import { FromFile } from "./draft/from-file.mjs";
 import { kept } from "./draft/keep.mjs";
+import { electionList } from "./election-list.mjs";
 import { hasEverybodyVoted, holdsTheOnlyKey, isDeleted, nextStep, votesIn } from "./next.mjs";
-import { API_KEYS, ARCHIVE, address, NEW, NEW_MEETING, SUCCESSOR } from "./route.mjs";
+import { address, NEW } from "./route.mjs";
+import { mayDraft } from "./stages.mjs";
 
 const REMIND_WITHIN_MS = 2 * 86_400_000;
 /** The sections of the page, each with the states of its elections and meetings. */
@@ -31,7 +33,7 @@ export class Screen extends Component {
   #next = null;
   /** Of a cluster on one's own machine: an election to look at, and everybody's mail. */
   #local = null;
-  fromFile = new FromFile(this.desk);
+  #fromFile = new FromFile(this.desk);
 
   async load() {
     const [{ meetings }] = await Promise.all([api.get("/api/meetings?role=organiser"), this.#more("")]);
@@ -67,20 +69,21 @@ export class Screen extends Component {
     return Promise.allSettled([...this.#elections.values()].filter(isUntouched).map(look));
   }
 
+  /** Makes a draft of an election file. @param {File} file */
+  openFile(file) {
+    return this.#fromFile.open(file);
+  }
+
   view() {
-    const mayBegin = api.user.roles.includes("organiser");
     const isEmpty = !this.#elections.size && !this.#meetings.length;
-    if (!mayBegin && isEmpty) return noOrganiser();
-    const begin = html`<div class="tools"><a class="button main" href=${address(NEW, "start")}>${t(kept(NEW)?.title ? "home.resume" : "home.new")}</a>
-      <a class="button quiet" href="#${NEW_MEETING}">${t("chair.new")}</a>${this.fromFile.view()}</div>`;
-    const more = button(t("home.more"), { onClick: () => this.desk.try(() => this.#more(this.#next)) });
-    return html`<div class="home">
-      <div class="headline"><h1>${t("manage.elections")}</h1>${mayBegin ? begin : nothing}</div>
+    if (!mayDraft() && isEmpty) return noOrganiser();
+    const label = kept(NEW)?.title ? t("home.resume") : [icon("plus"), t("home.new")];
+    const begin = html`<a class="button main" href=${address(NEW, "start")}>${label}</a>`;
+    const more = linkButton(t("home.more"), () => this.desk.try(() => this.#more(this.#next)));
+    return html`<div class="list home">
+      <div class="headline"><h1>${t("manage.elections")}</h1>${mayDraft() ? begin : nothing}</div>
       ${this.desk.problems()} ${isEmpty ? empty() : Object.keys(SECTIONS).map((name) => this.#section(name))}
-      ${this.#next ? more : nothing} ${this.#local ? newcomer(this.#local) : nothing}
-      <p><a href=${ARCHIVE}>${t("archive")}</a></p>
-      ${mayBegin ? html`<p><a href=${API_KEYS}>${t("apikeys.title")}</a></p><p><a href=${SUCCESSOR}>${t("handover")}</a></p>` : nothing}
-      ${api.user.roles.includes("admin") ? html`<p><a href="/branding/">${t("branding.title")}</a></p><p><a href="/ops/erase/">${t("erase.person")}</a></p>` : nothing} ${staySignedIn()}
+      ${this.#next ? html`<p class="under">${more}</p>` : nothing} ${this.#local ? newcomer(this.#local) : nothing}
     </div>`;
   }
 
@@ -88,53 +91,51 @@ export class Screen extends Component {
   #section(name) {
     const elections = [...this.#elections.values()].filter(({ status }) => SECTIONS[name].includes(status));
     const meetings = this.#meetings.filter(({ state }) => SECTIONS[name].includes(state));
-    if (!elections.length && !meetings.length) return nothing;
-    const lines = [...meetings.map(meetingLine), ...elections.map((one) => line(one, this.#uninvited.has(one.id)))];
-    return html`<section><h2>${t(`overview.${name}`)}</h2><ul class="elections">${lines}</ul></section>`;
+    const entries = [
+      ...meetings.map(meetingEntry),
+      ...elections.map((election) => electionEntry(election, this.#uninvited.has(election.id))),
+    ];
+    return entries.length
+      ? html`<section><h2>${t(`overview.${name}`)}</h2>${electionList(entries)}</section>`
+      : nothing;
   }
 }
 
-/** What the link to an election offers, and whether that waits for the organiser. @returns {[string, boolean]} */
-function task(election, isUninvited) {
+/** Names what the organiser should do next, if anything. */
+function taskOf(election, isUninvited) {
   const { status, seat, closes_at: closes, keys_missing: keys } = election;
-  if (status === "tallied" || election.concluded) return ["live.results", false];
-  if (seat === "observer" || status === "cancelled") return ["overview.view", false];
-  if (status === "draft") return ["overview.continue", false];
-  if (election.count_waits_for === "organiser") return ["count.start", true];
-  if (keys) return [holdsTheOnlyKey(election) ? "own.count" : "overview.keys", true];
-  if (status !== "open") return ["overview.view", false];
-  if (isUninvited) return ["live.invitation", true];
-  if (hasEverybodyVoted(election)) return ["live.close", true];
+  const due = (key) => ({ label: t(key), isDue: true });
+  if (seat === "observer" || ["draft", "tallied", "cancelled"].includes(status)) return undefined;
+  if (election.count_waits_for === "organiser") return due("count.start");
+  if (keys) return due(holdsTheOnlyKey(election) ? "own.count" : "overview.keys");
+  if (status !== "open") return undefined;
+  if (isUninvited) return due("live.invitation");
+  if (hasEverybodyVoted(election)) return due("live.close");
   const endsSoon = closes && Date.parse(closes) - Date.now() < REMIND_WITHIN_MS;
-  return [endsSoon && election.way !== "code" ? "live.reminder" : "overview.follow", false];
+  return endsSoon && election.way !== "code" ? { label: t("live.reminder"), isDue: false } : undefined;
 }
 
-function line(election, isUninvited) {
+function electionEntry(election, isUninvited) {
   const { id, title, status, roll_size: roll } = election;
   const { screen, key, values } = nextStep(election, moment);
-  const [label, isDue] = task(election, isUninvited);
-  const hasTurnout = ["open", "closed", "published", "tallied"].includes(status);
-  const voted = t("overview.voted", { count: votesIn(election), roll, share: turnoutShare(election) });
-  return html`
-    <li>
-      <a href=${address(id, screen)}>
-        <div><strong><bdi>${title}</bdi></strong><span class="soft">${status === "open" ? closing(election) : t(key, values)}</span></div>
-        ${hasTurnout ? html`<div class="progress">${voted}<progress aria-hidden="true" max=${roll} value=${votesIn(election)}></progress></div>` : nothing}
-        <span class="next-step ${isDue ? "due" : ""}">${t(label)}</span>
-      </a>
-    </li>
-  `;
+  const entry = { title, href: address(id, screen), task: taskOf(election, isUninvited) };
+  const count = votesIn(election);
+  const turnout = { count, roll, text: t("overview.voted", { count, roll }) };
+  if (status === "open") return { ...entry, text: closing(election), turnout };
+  if (status === "tallied") return { ...entry, text: t("status.voted", { count, roll }) };
+  if (status === "draft") return { ...entry, text: `${t("status.draft")}. ${t(key, values)}` };
+  return { ...entry, text: t(key, values), turnout: SECTIONS.counting.includes(status) ? turnout : undefined };
 }
 
-const meetingLine = ({ id, title, state, opens_at: opens, began_at: began }) => html`
-  <li>
-    <a href="#${id}">
-      <div><strong><bdi>${title}</bdi></strong>
-        <span class="soft">${t("chair.kind")} ${began || opens ? moment(began ?? opens) : nothing} · ${t(`chair.state.${state}`)}</span></div>
-      <span class="next-step">${t(`overview.meeting.${state}`)}</span>
-    </a>
-  </li>
-`;
+function meetingEntry({ id, title, state, opens_at: opens, began_at: began }) {
+  const time = began ?? opens;
+  return {
+    title,
+    href: `#${id}`,
+    text: time ? t("status.meeting", { time: moment(time) }) : t("chair.kind"),
+    task: state === "running" ? { label: t("overview.meeting.running"), isDue: false } : undefined,
+  };
+}
 
 const newcomer = ({ sample, making, mailbox }) => html`
   <ul class="newcomer">

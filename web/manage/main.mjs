@@ -3,23 +3,39 @@
 import { api, explain, isSignedOut, logins, NoAnswer } from "../ui/api.mjs";
 import { brandingLoaded } from "../ui/branding.mjs";
 import { button, notice, progress } from "../ui/components.mjs";
+import { openConsolePage } from "../ui/console-page.mjs";
+import { linkButton } from "../ui/controls.mjs";
+import { chooseFile } from "../ui/files.mjs";
 import { moment, t } from "../ui/i18n.mjs";
 import { joinOtherTabs } from "../ui/other-tabs.mjs";
-import { html, nothing, openPage, replaceHash } from "../ui/page.mjs";
+import { html, nothing, replaceHash } from "../ui/page.mjs";
 import { Entry } from "./account/entry.mjs";
 import { WelcomeLink } from "./account/welcome.mjs";
 import { outdatedNote } from "./codes/notes.mjs";
 import { Desk } from "./desk.mjs";
 import { forgetAll, stopKeeping } from "./draft/keep.mjs";
-import { meetingScreens, meetingTabs, usualScreen } from "./meeting/tabs.mjs";
+import { framed } from "./frame.mjs";
+import { meetingScreens, usualScreen } from "./meeting/tabs.mjs";
 import { needsNoVote, nextStep } from "./next.mjs";
-import { address, CORRECTION, CORRECTION_SCREENS, NEW, readRoute, welcomeIn } from "./route.mjs";
-import { isOver, mayDraft, stages } from "./stages.mjs";
+import {
+  ACCOUNT,
+  ARCHIVE,
+  address,
+  CORRECTION,
+  CORRECTION_SCREENS,
+  NEW,
+  NEW_MEETING,
+  readRoute,
+  SUCCESSOR,
+  welcomeIn,
+} from "./route.mjs";
+import { isOver, mayDraft } from "./stages.mjs";
 
 const SCREENS = {
   home: () => import("./home.mjs"),
   archive: () => import("./tidying/archive.mjs"),
   tidy: () => import("./tidying/screen.mjs"),
+  account: () => import("./account/screen.mjs"),
   keys: () => import("./account/api-keys.mjs"),
   successor: () => import("./account/hand-over.mjs"),
   start: () => import("./simple/form.mjs"),
@@ -95,17 +111,27 @@ const MOVED = new Map([
   ["result", "results"],
 ]);
 
-/** `isAlone`: it is shown without the election's menu. @type {{view: () => unknown, end?: () => void, isAlone?: boolean, announcements?: () => unknown[]} | null} */
+/**
+ * @typedef {object} Screen
+ * @property {() => unknown} view
+ * @property {() => void} [end]
+ * @property {boolean} [isAlone] It is shown without the frame.
+ * @property {boolean} [isWide]
+ * @property {() => unknown[]} [announcements]
+ * @property {(file: File) => unknown} [openFile] Only the home page has it.
+ */
+
+/** @type {Screen | null} */
 let shown = null;
 let turns = 0;
 const welcome = new WelcomeLink();
 takeWelcomeLink();
-const page = await openPage({
+const page = await openConsolePage({
   areas: [
-    "controls",
     "manage",
     "dashboard",
     "simple",
+    "review",
     "branding",
     "drafts",
     "committee",
@@ -129,11 +155,11 @@ const page = await openPage({
     "keys",
     "tidying",
   ],
-  languages: ["en", "de", "fr"],
   wide: true,
   view,
   announcements: () => shown?.announcements?.() ?? [],
-  links,
+  places,
+  accountItems,
   onSignOut,
 });
 const desk = new Desk(page, turn);
@@ -147,20 +173,45 @@ function view() {
   if (!shown) return html`<h1>${t("manage.title")}</h1>${progress({ label: t("manage.loading") })}`;
   if (!desk.election || !api.user) return html`${shown.view()}${desk.meanwhile()}`;
   const screen = html`${outdatedNote(desk, turn)}${shown.view()}${desk.meanwhile()}${desk.isUnsaved ? unsavedNote() : nothing}`;
-  if (desk.election.meeting) return html`<div class="desk meeting-desk">${meetingTabs(desk)}<div>${screen}</div></div>`;
-  return shown.isAlone ? screen : html`<div class="desk">${stages(desk)}<div>${screen}</div></div>`;
+  return shown.isAlone ? screen : framed(desk, screen, shown.isWide);
 }
 
 /** Changes outlive a reload, so there must be a way to drop those that are refused. */
 function unsavedNote() {
-  const discard = button(t("manage.discard"), { kind: "quiet", onClick: () => desk.revert().then(turn) });
+  const discard = linkButton(t("manage.discard"), () => desk.revert().then(turn));
   return html`<p class="hint under">${t("manage.unsaved")} ${desk.problem ? discard : nothing}</p>`;
 }
 
-function links() {
+function places() {
   // The link in her mail may be used up, which only trying it shows.
-  if (!api.user) return welcome.isWaiting ? html`<a href="#">${t("welcome.signin")}</a>` : nothing;
-  return html`<a href="#">${t("manage.elections")}</a>`;
+  if (!api.user) return [[welcome.isWaiting && { label: t("welcome.signin"), href: "#" }]];
+  const isAdmin = api.user.roles.includes("admin");
+  return [
+    [
+      { label: t("manage.elections"), href: "#" },
+      { label: t("archive"), href: ARCHIVE },
+      mayDraft() && { label: t("chair.new"), href: `#${NEW_MEETING}` },
+      mayDraft() && { label: t("file.open"), onClick: openElectionFile },
+    ],
+    [
+      isAdmin && { label: t("branding.title"), href: "/branding/" },
+      isAdmin && { label: t("erase.person"), href: "/ops/erase/" },
+    ],
+  ];
+}
+
+function accountItems() {
+  return [api.user && { label: t("account"), href: ACCOUNT }, mayDraft() && { label: t("handover"), href: SUCCESSOR }];
+}
+
+/** The file is picked first, because Safari allows that only during the tap. */
+async function openElectionFile() {
+  const file = await chooseFile();
+  if (!shown?.openFile) {
+    history.pushState(null, "", location.href.split("#")[0]);
+    await turn();
+  }
+  await shown?.openFile?.(file);
 }
 
 /** Shows what the address says, unless another turn has begun by the time that is loaded. */
@@ -257,7 +308,8 @@ async function readRoles() {
 function found(id, screen, part) {
   if (desk.isCorrecting) return CORRECTION_SCREENS.includes(part) ? part : "summary";
   if (desk.election.meeting) return foundInMeeting(id, screen);
-  const isKnown = !["home", "archive", "keys", "successor"].includes(screen) && Object.keys(SCREENS).includes(screen);
+  const isKnown =
+    !["home", "archive", "account", "keys", "successor"].includes(screen) && Object.keys(SCREENS).includes(screen);
   if (id === NEW ? OF_NEW_VOTES.includes(screen) : isKnown && !isOver(desk.election, screen)) return screen;
   const next = id === NEW ? "about" : nextStep(desk.election, moment).screen;
   replaceHash(address(id, next));

@@ -1,11 +1,12 @@
-// What stands behind the `#`: #first=TOKEN, #welcome=SECRET, #keys, #archive, #successor, #new, #meeting, #meeting/start, #ID/SCREEN,
-// #ID/SCREEN/PART.
+// What stands behind the `#`: #first=TOKEN, #welcome=SECRET, #account, #keys, #archive, #successor, #new, #meeting,
+// #meeting/start, #ID/SCREEN, #ID/SCREEN/PART.
 
 export const NEW = "new";
 export const NEW_MEETING = "meeting";
 /** The screens of a correction are parts of this one: #ID/reissue/review. */
 export const CORRECTION = "reissue";
 export const CORRECTION_SCREENS = ["summary", "about", "dates", "review"];
+export const ACCOUNT = "#account";
 export const API_KEYS = "#keys";
 export const ARCHIVE = "#archive";
 export const SUCCESSOR = "#successor";
@@ -21,7 +22,7 @@ export function readRoute(hash) {
   const [, id = "", screen, part = ""] = /^#(new|[\w-]{22})(?:\/(\w+)(?:\/([\w-]+))?)?$/.exec(hash) ?? [];
   const general = [`#${NEW_MEETING}`, MEETING_FROM_START].includes(hash)
     ? NEW_MEETING
-    : [API_KEYS, ARCHIVE, SUCCESSOR].includes(hash)
+    : [ACCOUNT, API_KEYS, ARCHIVE, SUCCESSOR].includes(hash)
       ? hash.slice(1)
       : "home";
   return { first: first ?? "", id, screen: id ? (screen ?? "next") : general, part };

@@ -10,6 +10,7 @@ import { Component } from "./component.mjs";
 import { confirmStep } from "./dashboard/confirmation.mjs";
 import { IN_TAB } from "./draft/keep.mjs";
 import { Form } from "./form.mjs";
+import { screenTitle } from "./frame.mjs";
 import { holdsTheOnlyKey, trusteesWithoutKey } from "./next.mjs";
 import { electionNamingField } from "./questions/naming.mjs";
 import { lostKeys } from "./result/giving-up.mjs";
@@ -88,7 +89,7 @@ export class Screen extends Component {
         ${this.#isEditable ? others : nothing}
       </div>`;
     const make = () => this.ownKey.isReady() && this.#change(() => this.#makeOwnKey());
-    return html`<h1>${t("own")}</h1>${this.form.view(content, make)}`;
+    return html`${screenTitle(this.desk, t("own"))}${this.form.view(content, make)}`;
   }
 
   #trustees() {
@@ -97,7 +98,7 @@ export class Screen extends Component {
     const mayBeAlone = !meeting && !isNamed(election) && (!count || holdsTheOnlyKey(election));
     const alone = button(t("own.choose"), { onClick: () => this.#choose(true) });
     return html`
-      <h1>${t("trustees")}</h1>
+      ${screenTitle(this.desk, t("trustees"))}
       <p class="lead">${t(count && !takesTurns(election) ? "trustees.blind" : "trustees.why")}</p>
       ${this.#isDraft ? nothing : lostKeys(election)}
       ${count ? html`<ul class="people">${this.#list.invited.map((invited) => this.#line(invited))}</ul>` : this.#nobody()}

@@ -28,6 +28,9 @@ export const icon = (name) =>
 export const linkButton = (label, onClick, { id, name } = {}) =>
   html`<button class="link" type="button" id=${id ?? nothing} aria-label=${name ?? nothing} @click=${onClick}>${label}</button>`;
 
+/** Draws the link above a heading that leads one level up. @param {string} href @param {unknown} label */
+export const backLink = (href, label) => html`<a class="back" href=${href}>${icon("back")}<span>${label}</span></a>`;
+
 /**
  * Draws links to the parts of one thing.
  * @param {string} label What screen readers call them.

@@ -28,7 +28,7 @@ const IS_TOO_OLD = !(Object.hasOwn && [].at && [].findLast && (!isSecureContext 
  * @property {string} [guide] The address of its section in the manual; the contents unless told.
  * @property {boolean} [wide] For tables and consoles.
  * @property {boolean} [readsOnly] It signs nobody in and verifies nothing, and so works without https.
- * @property {() => unknown} [links] What stands in the header beside the language.
+ * @property {(page: Page) => unknown} [menu] It takes the place of the language, "Sign out" and "Help".
  * @property {() => unknown[]} [announcements] Screen readers read each of these out whenever it changes.
  * @property {false | (() => void)} [onSignOut] What else is to be forgotten then; `false` for a page without that button.
  */
@@ -74,7 +74,7 @@ function stayInFile(event) {
   location.hash = hash;
 }
 
-class Page {
+export class Page {
   /** Who organises this and how to reach them: shown at the foot of every screen. */
   help = { name: "", contact: "" };
   /** What the tab is called. */
@@ -93,6 +93,19 @@ class Page {
   async speak(language) {
     await speak(language, this.options.areas);
     this.update();
+  }
+
+  /** Speaks it now and on the next visit. @param {string} language */
+  chooseLanguage(language) {
+    keepLanguage(language);
+    return this.speak(language);
+  }
+
+  async signOut() {
+    const { onSignOut } = this.options;
+    if (onSignOut) onSignOut();
+    await api.leave().catch(() => {}); // The nodes end it by themselves in time; here it is over.
+    location.reload();
   }
 
   /** Loads one more area of messages, for what only some visits need. */
@@ -132,7 +145,7 @@ class Page {
   }
 
   #shell() {
-    const { wide, links, readsOnly, announcements } = this.options;
+    const { wide, menu, readsOnly, announcements } = this.options;
     const view = IS_TOO_OLD ? needsNewerBrowser : isSecureContext || readsOnly ? this.options.view : needsHttps;
     const content = view(); // It may set `help`.
     const name = branding.name || ((isForVoting() || location.pathname === "/nominate/") && this.help.name);
@@ -141,7 +154,7 @@ class Page {
       <header class="top">
         <div class="top-row">
           <a class="brand ${name ? "own" : ""}" href="/">${branding.logo ? logo() : MARK}<span>${name ? asWritten(name) : t("site")}</span></a>
-          <nav aria-label=${t("menu")}>${links?.() ?? nothing}${this.#signOut()}${this.#languages()}</nav>
+          <nav aria-label=${t("menu")}>${menu ? menu(this) : [this.#signOutButton(), this.#languages()]}</nav>
         </div>
       </header>
       <main id="main" tabindex="-1" class=${wide ? "wide" : ""}>${content}
@@ -149,28 +162,19 @@ class Page {
       <footer class="bottom"><div class="bottom-row">
         ${this.#tookDetour ? html`<p role="status">${t("detour")}</p>` : nothing}
         ${this.#help()}${checkLink()}
-        <p class="no-print"><a href=${this.guide} target="_blank" hreflang="en">${t("guide")}</a></p>
+        ${menu ? nothing : html`<p class="no-print"><a href=${this.guide} target="_blank" hreflang="en">${t("guide")}</a></p>`}
       </div></footer>
       ${announcements ? html`<aside class="unseen" aria-live="polite">${announcements().map((text) => html`<p>${text}</p>`)}</aside>` : nothing}
     `;
   }
 
-  #signOut() {
-    const { onSignOut } = this.options;
-    if (!api.user || onSignOut === false) return nothing;
-    const leave = async () => {
-      onSignOut?.();
-      await api.leave().catch(() => {}); // The nodes end it by themselves in time; here it is over.
-      location.reload();
-    };
-    return html`<button class="button quiet" type="button" title=${api.user.email} @click=${leave}>${t("signout")}</button>`;
+  #signOutButton() {
+    if (!api.user || this.options.onSignOut === false) return nothing;
+    return html`<button class="button quiet" type="button" title=${api.user.email} @click=${() => this.signOut()}>${t("signout")}</button>`;
   }
 
   #languages() {
-    const choose = async ({ target }) => {
-      keepLanguage(target.value);
-      await this.speak(target.value);
-    };
+    const choose = ({ target }) => this.chooseLanguage(target.value);
     const spoken = this.options.languages ?? Object.keys(LANGUAGES);
     const option = (code) =>
       html`<option value=${code} lang=${code} ?selected=${code === document.documentElement.lang}>${LANGUAGES[code]}</option>`;

@@ -5,12 +5,13 @@ import { api } from "../../ui/api.mjs";
 import { turnoutView } from "../../ui/charts/turnout.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { correctionList } from "../../ui/corrections.mjs";
-import { moment, t } from "../../ui/i18n.mjs";
+import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { lettersNote } from "../codes/notes.mjs";
 import { Component } from "../component.mjs";
 import { eventsOf } from "../events.mjs";
+import { screenTitle } from "../frame.mjs";
 import { hasEverybodyVoted } from "../next.mjs";
 import { heldCount, isCountHeld } from "../result/count-wait.mjs";
 import { lostKeys } from "../result/giving-up.mjs";
@@ -21,7 +22,7 @@ import { isRunning } from "./action.mjs";
 import { confirmStep } from "./confirmation.mjs";
 import { Corrections } from "./corrections.mjs";
 import { Deadline } from "./deadline.mjs";
-import { closing, figures } from "./figures.mjs";
+import { figures } from "./figures.mjs";
 import { scheduleResultMail } from "./invitations.mjs";
 import { Report } from "./mail.mjs";
 import { Reminders } from "./reminders.mjs";
@@ -109,8 +110,7 @@ export class Screen extends Component {
     const report = this.mail.view();
     const actions = [this.reminders.view(), this.corrections.view(), this.deadline.view()];
     return html`<div class="dashboard">
-      <h1>${t(`live.${election.status}`)}</h1>
-      <p class="lead">${this.#until()}</p>
+      ${screenTitle(desk, t(`live.${election.status}`))}
       ${lostKeys(election)} ${waitsForTrustees(election) ? this.#trustees() : nothing}
       ${this.#ordered && isRunning(desk.election) ? notice({ kind: "good", text: t(this.#ordered) }) : nothing} ${desk.problems()}
       ${figures(desk, this.mail)}
@@ -138,13 +138,6 @@ export class Screen extends Component {
       ${status === "open" ? this.quorums.view() : nothing}
       <div class="actions">${this.#nextStep()} ${status === "open" ? waiting : this.#beforeTheStart()}</div>
     </section>`;
-  }
-
-  #until() {
-    const { status, opens_at: opens } = this.desk.election;
-    if (status === "scheduled") return t("open.opens", { time: moment(opens, this.desk.election) });
-    if (status !== "open") return t(status === "cancelled" ? "next.cancelled" : "live.over");
-    return closing(this.desk.election);
   }
 
   #nextStep() {

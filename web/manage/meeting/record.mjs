@@ -11,6 +11,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
 import { destroyNote } from "../codes/notes.mjs";
 import { Component } from "../component.mjs";
+import { screenTitle } from "../frame.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
 import { WithoutVote } from "../result/without-vote.mjs";
 import { Notes } from "./notes.mjs";
@@ -51,7 +52,7 @@ export class Screen extends Component {
   view() {
     const { desk, minutes } = this;
     const record = this.#record;
-    if (!record) return html`<h1>${t("stage.minutes")}</h1><p class="lead">${t("chair.minutes.planned")}</p>`;
+    if (!record) return html`${screenTitle(desk, t("stage.minutes"))}<p class="lead">${t("chair.minutes.planned")}</p>`;
     const { meeting, held: votes, attended } = record;
     const listPeople = (/** @type {boolean} */ checked) => {
       minutes.attendance = checked;
@@ -59,7 +60,7 @@ export class Screen extends Component {
     };
     return html`
       <div class="no-print">
-        <h1>${t("stage.minutes")}</h1>
+        ${screenTitle(desk, t("stage.minutes"))}
         ${isWhole(record) ? nothing : notice({ kind: "warn", text: t("chair.minutes.early") })}
         <p class="lead">${t("chair.minutes")}</p>
         <p class="actions">${minutes.buttons("main")}</p> ${desk.problems()}

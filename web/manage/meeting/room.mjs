@@ -3,7 +3,7 @@
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { voteAnnouncement } from "../../meeting/announcements.mjs";
 import { api, shortForm } from "../../ui/api.mjs";
-import { asWritten, button, notice } from "../../ui/components.mjs";
+import { button, notice } from "../../ui/components.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
@@ -146,11 +146,8 @@ export class Screen extends Component {
 
   view() {
     const { desk } = this;
-    const title = html`<h1>${asWritten(desk.meeting.title)}</h1>`;
     const offline = this.#follower.warning();
-    return desk.meeting.state === "planned"
-      ? html`${title} ${offline} ${this.#planned()}`
-      : this.#running(title, offline);
+    return desk.meeting.state === "planned" ? html`${offline} ${this.#planned()}` : this.#running(offline);
   }
 
   /** @param {string} name As in the meeting's routes. */
@@ -158,10 +155,10 @@ export class Screen extends Component {
 
   #planned() {
     const { desk } = this;
-    const { opens_at: opens, presence } = desk.meeting;
+    const { presence } = desk.meeting;
     const figures = { members: presence.members, votes: waiting(desk.meeting).length };
     return html`
-      <p class="lead">${opens ? html`${moment(opens, desk.election)}<br />` : nothing}${t("chair.planned", figures)}</p>
+      <p class="lead">${t("chair.planned", figures)}</p>
       ${presence.members ? nothing : notice({ kind: "warn", text: html`<a href=${address(desk.election.id, "voters")}>${t("next.voters")}</a>` })}
       ${this.obstacles.view()} ${this.classes.secrecy()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
       <div class="actions">${this.controls.button(t("chair.begin"), this.#step("begin"), "main")}</div>
@@ -169,7 +166,7 @@ export class Screen extends Component {
     `;
   }
 
-  #running(title, offline) {
+  #running(offline) {
     const { desk } = this;
     const [vote] = waiting(desk.meeting);
     const exposed = vote && desk.meeting.presence.present ? this.classes.secrecy({ present: true, vote }) : nothing;
@@ -184,7 +181,7 @@ export class Screen extends Component {
     const isEndNext = mayEnd && this.voting.isFinished && !desk.meeting.adjourned_at;
     const atHand = () => this.#recess() ?? this.voting.view(warnings, this.obstacles.unconfirmed.includes(vote));
     return html`${this.#slip}<div class="room">
-      <div class="room-head">${title} ${this.#presence()}</div>
+      <div class="room-head">${this.#presence()}</div>
       <section class="room-vote" aria-label=${t("chair.vote")}><div class="scrolls" tabindex="0">
         ${offline} ${this.#editor ? this.#amending() : html`${desk.problems()} ${atHand()}`}
         ${isEndNext ? this.#ending(true) : nothing}

@@ -10,7 +10,7 @@ import { Report } from "../dashboard/mail.mjs";
 import { deleting } from "../draft/deleting.mjs";
 import { keptList } from "../draft/keep.mjs";
 import { readersRow, readReaders } from "../draft/readers.mjs";
-import { changeLink, documentsRow, secrecyRow, summaryRows, votersRow } from "../draft/summary-rows.mjs";
+import { documentsRow, secrecyRow, summaryRows, votersRow } from "../draft/summary-rows.mjs";
 import { unsavedVote } from "./editor.mjs";
 import { itemsOf } from "./items.mjs";
 import { Obstacles } from "./obstacles.mjs";
@@ -63,8 +63,6 @@ export class Screen extends Component {
       return this.#mayChange ? row : { ...row, action: t("chair.view") };
     });
     return html`<div class="draft-summary">
-      <div class="headline"><h1>${asWritten(desk.draft.title)}</h1>
-        ${this.#mayChange ? changeLink(desk, "meeting", t("stage.meeting")) : nothing}</div>
       ${summaryRows(desk, rows, faults)} ${this.#extras(rows)} ${desk.problems()}
       ${this.#isPlanning ? this.#nextStep(faults) : nothing} <div class="tools">${deleting(desk)}</div>
     </div>`;
@@ -84,8 +82,8 @@ export class Screen extends Component {
   #rows() {
     const { desk } = this;
     /** @type {Row[]} */
-    const rows = [this.#agendaRow(), ...this.#nominationRows(), votersRow(desk), this.#dateRow(), this.#quorumRow()];
-    rows.push(this.#secrecyRow(), readersRow(desk.draft), documentsRow(desk));
+    const rows = [this.#nameRow(), this.#agendaRow(), ...this.#nominationRows(), votersRow(desk), this.#dateRow()];
+    rows.push(this.#quorumRow(), this.#secrecyRow(), readersRow(desk.draft), documentsRow(desk));
     if (this.#has("invite")) {
       const count = this.#invitations;
       const text = count ? t("chair.invited", { count }) : t("chair.invited.not");
@@ -94,6 +92,10 @@ export class Screen extends Component {
     if (this.#has("letters"))
       rows.push({ screen: "letters", label: t("stage.letters"), text: t("chair.letters"), action: t("chair.view") });
     return rows;
+  }
+
+  #nameRow() {
+    return { screen: "meeting", label: t("stage.about"), text: asWritten(this.desk.draft.title) };
   }
 
   #agendaRow() {

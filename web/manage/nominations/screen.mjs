@@ -9,6 +9,7 @@ import { unopposedView } from "../../ui/unopposed.mjs";
 import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
+import { screenTitle } from "../frame.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
 import { needsNoVote } from "../next.mjs";
 import { WithoutVote } from "../result/without-vote.mjs";
@@ -116,7 +117,7 @@ export class Screen extends Component {
     const mayConclude = needsNoVote(election) && !election.concluded && !this.desk.isObserver;
     const [text, actions] = this.#state(list, meeting ? "agenda" : "questions");
     return html`<div class="no-print">
-        <h1>${t("stage.nominations")}</h1>
+        ${screenTitle(this.desk, t("stage.nominations"))}
         ${done} ${this.desk.problems()} ${this.#mayChange ? departuresNotice(list) : nothing}
         <p class="lead">${text}</p>
         ${list && this.#hasPositions && list.call.period !== "closed" ? this.#running(list) : nothing}

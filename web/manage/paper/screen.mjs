@@ -8,6 +8,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
+import { screenTitle } from "../frame.mjs";
 import { isCountHeld } from "../result/count-wait.mjs";
 import { RollList } from "../roll/roll-list.mjs";
 import { PaperForm } from "./form.mjs";
@@ -46,7 +47,7 @@ export class Screen extends Component {
     const isRunning = ["scheduled", "open"].includes(desk.election.status);
     const content = () =>
       html`${isRunning ? this.#printing() : this.#afterTheClose()} ${desk.problems()} ${this.#ticking()}`;
-    return html`<div class="no-print paper"><h1>${t("stage.paper")}</h1>
+    return html`<div class="no-print paper">${screenTitle(this.desk, t("stage.paper"))}
         ${lacksNames(desk) ? html`${openFirst(desk, () => this.roll.load())}${desk.problems()}` : content()}</div>
       ${ballotPaper(desk.election, this.#words, this.votes.classes)}`;
   }

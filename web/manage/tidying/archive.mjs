@@ -2,10 +2,11 @@
 // The votes and meetings that were taken off the organiser's home page.
 
 import { api } from "../../ui/api.mjs";
-import { asWritten } from "../../ui/components.mjs";
+import { backLink } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { html } from "../../ui/page.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
+import { electionList } from "../election-list.mjs";
 import { isDeleted } from "../next.mjs";
 
 const QUERY = "role=organiser&archived=1";
@@ -25,15 +26,12 @@ export class Screen extends Component {
   }
 
   view() {
-    const lines = this.#archived.map(
-      ({ id, title }) => html`<li><a href="#${id}">
-        <div><strong>${asWritten(title)}</strong></div><span class="next-step">${t("overview.view")}</span>
-      </a></li>`,
-    );
-    return html`<div class="home">
+    const entries = this.#archived.map(({ id, title }) => ({ title, href: `#${id}` }));
+    return html`<div class="list">
+      ${backLink("#", t("manage.elections"))}
       <h1>${t("archive")}</h1>
-      <p>${t(lines.length ? "archive.list" : "archive.empty")}</p>
-      <ul class="elections" ?hidden=${!lines.length}>${lines}</ul>
+      <p class="lead">${t(entries.length ? "archive.list" : "archive.empty")}</p>
+      ${entries.length ? electionList(entries) : nothing}
     </div>`;
   }
 }

@@ -1,0 +1,101 @@
+// @ts-check
+// What stands above a screen. Either that is the election's title, state and tabs, or only the way back.
+
+import { asWritten } from "../ui/components.mjs";
+import { backLink, tabs } from "../ui/controls.mjs";
+import { moment, t } from "../ui/i18n.mjs";
+import { html, nothing } from "../ui/page.mjs";
+import { meetingTabs } from "./meeting/tabs.mjs";
+import { isDeleted, votesIn } from "./next.mjs";
+import { address, readRoute } from "./route.mjs";
+import { electionTabs, mayDraft } from "./stages.mjs";
+
+/**
+ * @import { Schemas } from "#api"
+ * @import { MenuGroup } from "../ui/controls.mjs"
+ * @import { Desk } from "./desk.mjs"
+ * @typedef {{tag: string, isGood: boolean, text: string}} Status
+ */
+
+const WIDE_SCREENS = ["results", "live"];
+
+const currentScreen = () => readRoute(location.hash).screen;
+
+/** @param {Desk} desk @returns {string[]} */
+const tabsOf = (desk) => (desk.election.meeting ? meetingTabs(desk) : electionTabs(desk));
+
+/** @param {Desk} desk */
+const isUnderTabs = (desk) => tabsOf(desk).includes(currentScreen());
+
+/** Draws a screen's heading. Under the tabs, only screen readers need it. @param {Desk} desk @param {unknown} text */
+export const screenTitle = (desk, text) =>
+  isUnderTabs(desk) ? html`<h2 class="unseen">${text}</h2>` : html`<h1>${text}</h1>`;
+
+/** Draws a screen with its frame. @param {Desk} desk @param {unknown} content @param {boolean} [isWide] */
+export function framed(desk, content, isWide = false) {
+  const width = isWide || WIDE_SCREENS.includes(currentScreen()) ? "wide" : "";
+  return html`<div class="frame no-print">${isUnderTabs(desk) ? heading(desk) : wayBack(desk)}</div>
+    <div class="screen ${width}">${content}</div>`;
+}
+
+/** Lists the pages that end every election's "More actions". @param {Desk} desk @returns {MenuGroup} */
+export function electionActions({ election, isObserver }) {
+  if (election.meeting) return [];
+  const isFinished = ["tallied", "cancelled"].includes(election.status);
+  const screens = [!isObserver && mayDraft() && "copy", "committee", !isObserver && isFinished && "tidy"];
+  return screens.map((screen) => screen && { label: t(`more.${screen}`), href: address(election.id, screen) });
+}
+
+/** @param {Desk} desk */
+function heading(desk) {
+  const { election, meeting } = desk;
+  const { tag, isGood, text } = meeting ? meetingStatus(meeting, election) : electionStatus(election);
+  const links = tabsOf(desk).map((screen) => ({
+    label: t(screen === "summary" ? "chair.prepare" : `stage.${screen}`),
+    href: address(election.id, screen),
+    isCurrent: screen === currentScreen(),
+  }));
+  const isVoteOfMeeting = election.meeting && !meeting;
+  return html`
+    ${isVoteOfMeeting ? backLink(`#${election.meeting}`, t("stage.meeting")) : backLink("#", t("manage.elections"))}
+    <h1>${asWritten(desk.draft.title)}</h1>
+    <p class="status-line"><span class="tag ${isGood ? "good" : ""}">${tag}</span> ${text}</p>
+    ${tabs(t(meeting ? "chair.tabs" : "stage.all"), links)}
+  `;
+}
+
+/** @param {Desk} desk */
+function wayBack(desk) {
+  const { meeting, draft } = desk;
+  if (!draft.title) return nothing;
+  if (meeting)
+    return backLink(desk.addressOf(currentScreen() === "tidy" ? "minutes" : "summary"), asWritten(draft.title));
+  const [firstTab] = tabsOf(desk);
+  return backLink(desk.addressOf(firstTab ?? "summary"), asWritten(draft.title));
+}
+
+/** @param {Schemas["MeetingView"]} meeting @param {Schemas["ElectionView"]} list @returns {Status} */
+function meetingStatus({ state, began_at: began, opens_at: opens }, list) {
+  const time = began ?? opens;
+  const text = time ? t("status.meeting", { time: moment(time, list) }) : "";
+  return { tag: t(`chair.state.${state}`), isGood: state === "ended", text };
+}
+
+/** @param {Schemas["ElectionView"]} election @returns {Status} */
+function electionStatus(election) {
+  const { status, concluded, on_paper: onPaper, roll_size: roll } = election;
+  if (concluded) return { tag: t("status.concluded"), isGood: true, text: t("conclude.done") };
+  const hasVotes = ["open", "closed", "published", "tallied"].includes(status);
+  const turnout = t(onPaper ? "status.voted.paper" : "status.voted", { count: votesIn(election), roll, onPaper });
+  const text = [hasVotes && turnout, timeOf(election)].filter(Boolean).join(" ");
+  return { tag: t(`status.${isDeleted(election) ? "deleted" : status}`), isGood: status === "tallied", text };
+}
+
+/** Says when voting begins or ends. `closes_at` is only the plan, so it says nothing afterwards. @param {Schemas["ElectionView"]} election */
+function timeOf(election) {
+  const { status, meeting, opens_at: opens, closes_at: closes } = election;
+  if (status === "scheduled") return t("open.opens", { time: moment(opens, election) });
+  if (status === "open" && !meeting)
+    return closes ? t("open.closes", { time: moment(closes, election) }) : t("open.byhand");
+  return ["closed", "published"].includes(status) ? t("live.over") : "";
+}
