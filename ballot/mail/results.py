@@ -6,6 +6,7 @@ from typing import NamedTuple
 from ..reports.catalogue import Catalogue
 from ..reports.record import ResultRecord
 from ..reports.statements import subjects_of
+from ..reports.statements.count import paper_statements
 from ..reports.statements.decision import explanations, verdict_statement
 from ..reports.statements.model import ResultStatement, only, without
 from ..reports.wording import lines_of
@@ -38,6 +39,7 @@ def result_paragraphs(
     for question, decision, vacant in other_offices:
         statements = [verdict_statement(question, decision, vacant=vacant), *explanations(question, decision)]
         paragraphs.append([question.text, *lines_of(words, statements)])
+    paragraphs += [[line] for line in lines_of(words, paper_statements(record))]
     return map("\n".join, paragraphs)
 
 

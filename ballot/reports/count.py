@@ -1,10 +1,12 @@
 """The count of one question for the minutes: its method and limits, and tables that add up."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from decimal import Decimal
 from fractions import Fraction
 from functools import cached_property
+
+from msgspec.structs import replace
 
 from ..voting.counting.conditions import blank_means_abstain, conditions_of, main_scope
 from ..voting.counting.method import seats_of
@@ -15,7 +17,7 @@ from ..voting.counting.traits import Traits, traits_of
 from ..voting.definitions.question import Question
 from ..voting.harmless import plain
 from .catalogue import Catalogue
-from .document import Cell, TableBlock, TableColumn
+from .document import Cell, RowMark, TableBlock, TableColumn
 from .statements.names import for_subject, for_unit
 from .wording import option_names
 
@@ -27,7 +29,10 @@ Row = tuple[str, list[Decimal | None]]
 
 @dataclass(frozen=True)
 class CountReport:
-    """`is_weighted`: not every ballot is one vote. `invalid`: the online ballots that were not counted."""
+    """`is_weighted`: not every ballot is one vote. `invalid`: the online ballots that were not counted.
+
+    `holders` and `leavers` say by name what came of those who have a seat, and of the count's winners who have none.
+    """
 
     words: Catalogue
     question: Question
@@ -36,6 +41,8 @@ class CountReport:
     is_weighted: bool = False
     invalid: int = 0
     is_recount: bool = False
+    holders: Mapping[str, str] = field(default_factory=dict)
+    leavers: Mapping[str, str] = field(default_factory=dict)
 
     @cached_property
     def _names(self) -> list[str]:
@@ -54,13 +61,7 @@ class CountReport:
         words, question = self.words, self.question
         if self._traits.is_motion:
             return ""
-        needs_majority = self._traits.marking == "one" and conditions_of(question)
-        key = f"minutes.method.{'majority' if needs_majority else question.method}"
-        method = words(
-            for_subject("minutes.method", question),
-            name=words(key) if key in words else question.method,
-            count=seats_of(question),
-        )
+        method = self._seats_and_method()
         if self._traits.marking == "some" and question.max_choices < len(question.options):
             return f"{method} {words('rounds.rule.max_choices', number=question.max_choices)}."
         quotas = [quota for entry in self.result["rounds"] if (quota := self._votes(entry["threshold"]))]
@@ -70,6 +71,18 @@ class CountReport:
         last = self._approximately(quotas[-1])
         key = "minutes.quota" if first == last else "minutes.quota.falling"
         return f"{method} {words(key, first=first, last=last)}"
+
+    def _seats_and_method(self) -> str:
+        """With no more ticks than seats, a ballot is not one of approval."""
+        words, question = self.words, self.question
+        seats = seats_of(question)
+        name = question.method
+        if self._traits.ticks and question.max_choices <= seats:
+            if not conditions_of(question):
+                return words(for_subject("minutes.method.most", question), count=seats)
+            name = "majority"
+        key = f"minutes.method.{name}"
+        return words(for_subject("minutes.method", question), name=words(key) if key in words else name, count=seats)
 
     def _approximately(self, votes: Decimal) -> str:
         shown = self._rounded(votes)
@@ -110,11 +123,12 @@ class CountReport:
     def tables(self) -> Iterator[TableBlock]:
         words, result = self.words, self.result
         if self._traits.marking == "one":
-            yield self._single_marks()
+            yield self._marked(self._single_marks())
         elif self._traits.transfers:
-            yield from self._transfers()
+            yield from map(self._marked, self._transfers())
         else:
-            yield from self._grades() if "grades" in result else self._pairs() if "pairwise" in result else self._sums()
+            tables = self._grades() if "grades" in result else self._pairs() if "pairwise" in result else self._sums()
+            yield from map(self._marked, tables)
             valid: Row = words("minutes.valid"), [self._votes(result["ballots"] - result["blank"])]
             label = words("charts.shares" if self.is_weighted else "minutes.ballots")
             yield from self._split([label], [valid, *self._uncounted(1)], with_total=True, first="")
@@ -122,6 +136,15 @@ class CountReport:
             rows: list[Row] = [(plain(name["name"]), [self._votes(name["votes"])]) for name in written["listed"]]
             rows += [(words("charts.other"), [self._votes(written["more"])])] if written["more"] else []
             yield from self._split([words(self._unit)], rows, first=words("charts.written"))
+
+    def _marked(self, table: TableBlock) -> TableBlock:
+        """Marks who is elected, or the Yes of a motion that the count carried."""
+        if self._traits.is_motion:
+            return replace(table, marks=[RowMark(0, "", True)] if self.outcome.verdict == "carried" else [])
+        fates = {**self.leavers, **self.holders}
+        names = [str(row[0]) for row in table.rows]
+        marks = [RowMark(row, fates[name], name in self.holders) for row, name in enumerate(names) if name in fates]
+        return replace(table, marks=marks)
 
     def _single_marks(self) -> TableBlock:
         """Each ballot is in one row."""

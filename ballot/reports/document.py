@@ -54,6 +54,14 @@ class TableColumn(msgspec.Struct, frozen=True):
     sentences: bool = False
 
 
+class RowMark(msgspec.Struct, frozen=True):
+    """What came of the candidate in the `row` with this index, such as "Elected". A winner's row stands out."""
+
+    row: int
+    text: str
+    is_winner: bool
+
+
 class TableBlock(msgspec.Struct, frozen=True, tag="table"):
     """If there is a `total`, it is the last row. Rows that begin with a member are sorted by name."""
 
@@ -61,6 +69,7 @@ class TableBlock(msgspec.Struct, frozen=True, tag="table"):
     rows: list[list[Cell]]
     total: list[str] = []
     caption: str = ""
+    marks: list[RowMark] = []
 
 
 class SignatureLine(msgspec.Struct, frozen=True):
@@ -79,7 +88,10 @@ Block = HeadingBlock | TextBlock | FactsBlock | TableBlock | SignatureBlock
 
 
 class MinutesDocument(msgspec.Struct, frozen=True):
-    """The `body` ends with the signatures. Each of the `annexes` begins a new page. `page` labels page numbers."""
+    """The `body` ends with the signatures. A long one of the `annexes` begins a new page. `page` labels page numbers.
+
+    `date` is the day on which the vote ended or the meeting began, if it has.
+    """
 
     language: str
     organisation: str
@@ -87,6 +99,7 @@ class MinutesDocument(msgspec.Struct, frozen=True):
     page: str
     body: list[Block]
     annexes: list[list[Block]]
+    date: str = ""
 
 
 def member_label(name: str | None, number: str | None, email: str | None) -> str:

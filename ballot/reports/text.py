@@ -48,6 +48,9 @@ def _table(table: TableBlock, names: Mapping[str, str]) -> Iterator[str]:
         return names.get(cell.id, cell) if isinstance(cell, MemberCell) else cell
 
     body = [list(map(named, row)) for row in table.rows]
+    for mark in table.marks:
+        if mark.text:
+            body[mark.row][0] = f"{text_of(body[mark.row][0])} ({mark.text})"
     if names and table.rows and isinstance(table.rows[0][0], MemberCell):
         body = sorted_by_name(body)
     rows = [[column.label for column in table.columns]]

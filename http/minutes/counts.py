@@ -1,5 +1,6 @@
 """The count that gave the seats, and the annex with all other counts."""
 
+import dataclasses
 from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
@@ -12,9 +13,10 @@ from ...reports.document import Block, HeadingBlock, paragraph
 from ...reports.statements.count import count_statements, counts_shares
 from ...reports.statements.minutes import before_departure
 from ...reports.statements.model import only
+from ...reports.statements.names import for_subject
 from ...reports.wording import worded
 from ...voting.seating.decision import Decision
-from ...voting.seating.decision_types import FurtherCount
+from ...voting.seating.decision_types import DEPARTURES, FurtherCount, Seat
 from .record import VoteRecord
 
 
@@ -46,6 +48,32 @@ def count_report(words: Catalogue, vote: VoteRecord, count: DecidingCount) -> Co
         is_weighted=counts_shares(vote.results, count.question),
         invalid=vote.results.accounting.invalid or 0,
     )
+
+
+def seating_report(words: Catalogue, vote: VoteRecord, number: int, count: DecidingCount) -> CountReport:
+    """Reports the count that gave the seats, with what came of its candidates."""
+    report = count_report(words, vote, count)
+    if vote.results.annulled:
+        return report
+    decision = vote.results.decision_of(number)
+    seats = [seat for seat in decision.seats if seat.round == count.round]
+    leavers = {
+        candidate.name: words(f"minutes.mark.{candidate.reason if candidate.reason in DEPARTURES else 'passed_over'}")
+        for candidate in decision.passed_over
+        if candidate.name in count.winners
+    }
+    return dataclasses.replace(
+        report, holders={seat.name: words(_mark_of(seat, count)) for seat in seats}, leavers=leavers
+    )
+
+
+def _mark_of(seat: Seat, count: DecidingCount) -> str:
+    """Returns the key of the message that says how this seat was won."""
+    if seat.replaces:
+        return "minutes.mark.successor"
+    lots = (tie for tie in count.outcome.ties if tie.decisive and tie.broken_by == "lot")
+    lucky = {count.question.candidates[option] for tie in lots for option in tie.options}
+    return for_subject("minutes.mark.lot" if seat.name in lucky else "minutes.mark.elected", count.question)
 
 
 def other_counts(words: Catalogue, votes: Iterable[VoteRecord]) -> Iterator[Block]:

@@ -18,6 +18,7 @@ from ...reports.document import (
     TableBlock,
     TableColumn,
     TextBlock,
+    paragraph,
 )
 from ...reports.influence import Influence
 from ...reports.statements import statements_of
@@ -70,8 +71,19 @@ class MinutesSheet(VoteWriter):
         erasures = [TextBlock(words("minutes.erased"), "detail")] if record.has_erasures else []
         blocks = [*body, *remarks, *erasures, signatures]
         return MinutesDocument(
-            words.language, record.organisation, title, words("minutes.page"), blocks, list(filter(None, annexes))
+            words.language,
+            record.organisation,
+            title,
+            words("minutes.page"),
+            blocks,
+            list(filter(None, annexes)),
+            self._date(),
         )
+
+    def _date(self) -> str:
+        meeting, votes = self.record.meeting, self.record.votes
+        time = meeting.view.began_at if meeting else votes[-1].results.ended if votes else None
+        return self.day(time) if time else ""
 
     def section(self, key: str, blocks: Iterable[Block]) -> list[Block]:
         """Nothing, if there is nothing to put under the heading."""
@@ -211,17 +223,17 @@ class MinutesSheet(VoteWriter):
             entered = self._entered_by(vote)
             influence = self._influence({basis.paper for basis in results.basis})
             sentences = [entered, words("minutes.tellers.trust"), influence]
-            yield "charts.paper.label", " ".join(filter(None, sentences))
+            yield "charts.paper.label" if election.meeting else "minutes.paper", " ".join(sentences)
         if any(warning.cause in ("repeat", "second_round") for warning in results.secrecy):
             yield "minutes.secrecy", words("minutes.exposed.repeat")
-        if results.accounting.silent and (found := {basis.unfinished for basis in results.basis}):
+        found = {basis.unfinished for basis in results.basis}
+        if results.accounting.silent and found and "possible" not in found:  # That is said beside the decision.
             yield "minutes.unfinished.label", self._influence(found)
 
     def _influence(self, found: set[Influence]) -> str:
-        """What could have changed a decision is said beside that decision."""
-        if "possible" in found:
-            return ""
-        return value_text(self.words, effect_of("unknown" if "unknown" in found else "none"))
+        """Words the greatest of these influences."""
+        greatest: Influence = "possible" if "possible" in found else "unknown" if "unknown" in found else "none"
+        return value_text(self.words, effect_of(greatest))
 
 
 class UnopposedSheet(MinutesSheet):
@@ -250,29 +262,35 @@ class ElectionSheet(MinutesSheet):
         questions = [
             (str(label), vote.results.questions[at].text, vote, at) for label, (vote, at) in enumerate(begun, 1)
         ]
-        # One person may be listed in several groups, and then has a ballot for each.
-        has_groups = any(question.groups for question in first.results.questions)
-        unasked = [words("minutes.unasked", count=self.record.unasked)] if self.record.unasked else []
-        turnout = [f"{self.took_part(first)}.", *self.turnout(first), *unasked]
-        facts = self.facts(
-            ("minutes.opened", self.dated(first.results.began)),
-            ("minutes.closed", self.dated(first.results.ended)),
-            ("minutes.cast.ballots" if has_groups else "minutes.cast", " ".join(turnout)),
-            ("minutes.shares", words.number(self.record.shares) if first.results.poll.has_shares else None),
-            ("minutes.ballot", self.secrecy(first)),
-            ("minutes.tellers", next(iter(first.tellers), None)),
-            self.one_office(),
-            self.attachments(),
-        )
         body = [
+            *self._introduction(),
             *self.summary(questions),
-            *self.section("minutes.vote.first" if len(self.record.votes) > 1 else "minutes.vote", [facts]),
             *self.nominations(),
-            *chain.from_iterable(self._question(*asked) for asked in questions),
+            *self.section("minutes.counts", chain.from_iterable(self._question(*asked) for asked in questions)),
             *self.rulings_on_unopposed(first),
             *self.section("corrected", self._corrections()),
         ]
         return self.assemble(body, [SignatureLine(words(f"minutes.{role}")) for role in ("officer", "secretary")])
+
+    def _introduction(self) -> list[Block]:
+        """Says when and how the vote was held, and who took part."""
+        words, first = self.words, self._first
+        # One person may be listed in several groups, and then has a ballot for each.
+        has_groups = any(question.groups for question in first.results.questions)
+        period = self.period(first) if first.results.began else ""
+        if len(self.record.votes) > 1:
+            period = words("charts.standing", label=words("minutes.vote.first"), figures=period)
+        opening = paragraph(
+            period,
+            words("minutes.cast.ballots" if has_groups else "minutes.took_part", share=self.took_part(first)),
+            *self.turnout(first),
+            self.papers_included(first),
+            words("minutes.unasked", count=self.record.unasked) if self.record.unasked else "",
+            self.secrecy(first),
+        )
+        shares = words.number(self.record.shares) if first.results.poll.has_shares else None
+        facts = self.facts(("minutes.shares", shares), self.one_office(), self.attachments())
+        return [*opening, facts] if facts.facts else opening
 
     def _corrections(self) -> Iterator[Block]:
         for vote in self.record.votes:

@@ -10,7 +10,7 @@ from ...reports.catalogue import Catalogue, fraction
 from ...reports.document import Block, TextBlock, paragraph
 from ...reports.record import RulingView
 from ...reports.statements import statements_of
-from ...reports.statements.count import count_statements
+from ...reports.statements.count import count_statements, paper_statements
 from ...reports.statements.decision import ruling_statement
 from ...reports.statements.doubts import unconfirmed_statement
 from ...reports.statements.minutes import interim_statement, table_statements
@@ -21,7 +21,7 @@ from ...voting.anonymity import Exposure
 from ...voting.definitions.moment import from_time, zone_of
 from ...voting.scheme import is_named_vote
 from ..views.corrections import CorrectionView
-from .counts import count_report, own_count, round_number, seating_recount
+from .counts import own_count, round_number, seating_recount, seating_report
 from .people import exclusion_table
 from .record import MinutesRecord, VoteRecord
 
@@ -38,9 +38,12 @@ class VoteWriter:
         if time is None:
             return ""
         local = time.astimezone(self._zone)
+        return self.words("minutes.time", day=self.day(time), time=f"{local:%H:%M}", zone=self._zone_name(local))
+
+    def day(self, time: datetime) -> str:
+        local = time.astimezone(self._zone)
         day = format_date(local.date(), "long", self.words.locale)
-        day = day.replace("1 ", "1er ", 1) if (self.words.language, local.day) == ("fr", 1) else day
-        return self.words("minutes.time", day=day, time=f"{local:%H:%M}", zone=self._zone_name(local))
+        return day.replace("1 ", "1er ", 1) if (self.words.language, local.day) == ("fr", 1) else day
 
     def _zone_name(self, local: datetime) -> str:
         """The language's own abbreviation if it has one, such as the German MEZ for CET."""
@@ -108,21 +111,28 @@ class VoteWriter:
         """For a vote of a meeting, or a further round. A meeting has the rest of `participation` in an annex."""
         words = self.words
         if not vote.results.tally:
-            sentences = [self._period(vote)]
+            sentences = [self.period(vote)]
         elif self.record.meeting:
             quorate = words("minutes.quorate") if vote.presence and vote.presence.has_quorum else ""
             sentences = [self.secrecy(vote), words("minutes.took_part", share=self.took_part(vote)), quorate]
         else:
-            sentences = [self.participation(vote), self.secrecy(vote)]
+            sentences = [self.participation(vote), self.papers_included(vote), self.secrecy(vote)]
         yield from paragraph(*sentences, style="detail")
         yield from exclusion_table(words, self.record, vote)
 
     def participation(self, vote: VoteRecord) -> str:
         """When a vote was held, who was there, and who took part."""
         took_part = self.words("minutes.took_part", share=self.took_part(vote))
-        return " ".join([self._period(vote), *self._presence(vote), took_part, *self.turnout(vote)])
+        return " ".join([self.period(vote), *self._presence(vote), took_part, *self.turnout(vote)])
 
-    def _period(self, vote: VoteRecord) -> str:
+    def papers_included(self, vote: VoteRecord) -> str:
+        """Says that the figures include the paper ballots, and who entered them."""
+        if not paper_statements(vote.results):
+            return ""
+        key = "minutes.paper.included.named" if vote.tellers else "minutes.paper.included"
+        return self.words(key, name=next(iter(vote.tellers), ""))
+
+    def period(self, vote: VoteRecord) -> str:
         times = {"from": self.clock(vote.results.began), "to": self.clock(vote.results.ended)}
         return self.words("minutes.held" if vote.results.ended else "minutes.held.unclosed", **times)
 
@@ -189,11 +199,11 @@ class VoteWriter:
             yield TextBlock(worded(words, interim_statement(count, decision)))
         statements = []
         if not results.annulled:
-            statements = [*table_statements(results, number, count), *count_statements(results, number, count)]
+            earlier = vote.before_departures[number] if vote.before_departures else None
+            statements = [*table_statements(results, number, count, earlier), *count_statements(results, number, count)]
         yield from paragraph(worded(words, *only(statements, "reason")))
-        doubted = {statement.topic for statement in only(statements, "warning")}  # A warning comes with its figures.
-        yield from paragraph(*self.warnings(vote, number), worded(words, *only(statements, *doubted)))
-        report = count_report(words, vote, count)
+        yield from paragraph(*self.warnings(vote, number))
+        report = seating_report(words, vote, number, count)
         yield from paragraph(
             report.method(), *report.limits(), worded(words, *only(statements, "method")), style="detail"
         )

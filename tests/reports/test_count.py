@@ -72,7 +72,7 @@ def test_a_spoilt_paper_is_not_also_blank():
     with_paper = replace(counted.outcome, paper=PaperShare(5, 5, spoilt=1, could_change=True))
     [table] = CountReport(ENGLISH, question, counted.result, with_paper).tables()
     assert table.rows == [["Ada", "11", "57.9%"], ["Bo", "8", "42.1%"], ["Blank", "1", ""], ["Spoilt", "1", ""]]
-    assert table.total == ["Total", "21", ""] and counted.method() == "One seat, by plurality."
+    assert table.total == ["Total", "21", ""] and counted.method() == "One seat, won by the most votes."
 
 
 @pytest.mark.parametrize(("options", "label"), [(["Yes", "No"], "Abstain"), (["Yes", "No", "Pass"], "Blank")])
@@ -116,7 +116,7 @@ def test_the_minutes_state_the_ticks_and_the_limits_that_can_apply():
         {"name": "Students", "candidates": ["Cy"], "at_least": 1},
     ]
     board = report(Question("Board", "approval", ["Ada", "Bo", "Cy"], 2, {"seats": 2, "limits": limits}), [((0, 2), 3)])
-    assert board.method() == "2 seats, by approval voting. Choices for each voter: 2."
+    assert board.method() == "2 seats, won by the most votes. Choices for each voter: 2."
     assert list(board.limits()) == ["Seats for Acme (Ada, Bo): at most 1.", "Seats for Students (Cy): at least 1."]
 
 

@@ -137,7 +137,8 @@ def generated():
     """Each record with its statements, and with what the port makes of it."""
     written = contest(Question("Who?", "plurality", ["A", "B"], 1, write_ins=1), [(("olu",), 3), ((0,), 1)])
     records = [*map(random_record, range(220)), *(random_motion(random.Random(seed)) for seed in range(60))]
-    records.append(record_of(written.question, written.result))
+    equal_surpluses = lettered("stv", "ABCD", "4 AC 4 BC 1 C 1 D", seats=3)
+    records += [record_of(counted.question, counted.result) for counted in (written, equal_surpluses)]
     stated = [[statement for _, own in subjects_of(record) for statement in own] for record in records]
     return list(zip(records, stated, ported(records, LANGUAGES), strict=True))
 

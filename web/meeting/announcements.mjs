@@ -3,8 +3,10 @@
 
 import { positionsOf, statementsOf } from "../lib/statements/index.mjs";
 import { headline } from "../lib/statements/model.mjs";
-import { textOf } from "../ui/charts/wording.mjs";
+import { viewOf } from "../ui/charts/wording.mjs";
+import { asWritten } from "../ui/components.mjs";
 import { t } from "../ui/i18n.mjs";
+import { html } from "../ui/page.mjs";
 import { isVoid, phaseOf, progressOf } from "./state.mjs";
 import { recordOf } from "./verdict.mjs";
 
@@ -21,10 +23,13 @@ export function voteAnnouncement(vote, questions) {
   if (vote.status !== "tallied" || vote.annulled || !questions) return `${vote.title}: ${progressOf(vote, null)}`;
   const record = recordOf(questions, vote);
   return [
-    ...questions.map(({ text }, number) => `${text} ${textOf(headline(statementsOf(record, number)))} `),
-    ...positionsOf(record).map(({ position, statements }) => `${position} ${textOf(headline(statements))} `),
+    ...questions.map(({ text }, number) => verdictOn(text, statementsOf(record, number))),
+    ...positionsOf(record).map(({ position, statements }) => verdictOn(position, statements)),
   ];
 }
+
+/** @param {string} subject @param {import("../lib/statements/model.mjs").Statement[]} statements */
+const verdictOn = (subject, statements) => html`${asWritten(subject)} ${viewOf(headline(statements))} `;
 
 /** @param {{id?: string | null, title?: string} | undefined} debate */
 export const debateAnnouncement = (debate) => (debate?.id ? `${t("meeting.debate")}: ${debate.title}` : "");

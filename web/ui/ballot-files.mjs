@@ -21,6 +21,13 @@ export class BallotFiles {
 
   /** @param {string} id @param {import("#api").Schemas["Question"][]} questions */
   view(id, questions) {
+    return html`<details class="card no-print" id="ballot-files">
+      <summary>${t("decision.ballots")}</summary>${this.lines(id, questions)}
+    </details>`;
+  }
+
+  /** Draws each question with a button for each format. @param {string} id @param {import("#api").Schemas["Question"][]} questions */
+  lines(id, questions) {
     /** @param {import("#api").Schemas["Question"]} question @param {number} number */
     const line = ({ text, method }, number) => {
       const offer = (/** @type {string} */ format) =>
@@ -31,10 +38,7 @@ export class BallotFiles {
       const formats = [...(WITHOUT_BLT.includes(traitsOf(method).marking) ? [] : ["blt"]), "csv", "json"];
       return html`<p class="ballot-file"><span id="ballots-${number}">${asWritten(text)}</span> ${formats.map(offer)}</p>`;
     };
-    return html`<details class="card no-print" id="ballot-files">
-      <summary>${t("decision.ballots")}</summary>
-      ${questions.map(line)} ${this.#problem ? notice({ kind: "bad", text: this.#problem }) : nothing}
-    </details>`;
+    return html`${questions.map(line)} ${this.#problem ? notice({ kind: "bad", text: this.#problem }) : nothing}`;
   }
 
   /** @param {string} path @param {string} name @param {string} format */

@@ -1,6 +1,7 @@
 // Results in pictures. A page that uses them needs the messages "charts" and the style /ui/charts.css.
 
 import { traitsOf } from "../lib/counting/traits.mjs";
+import { paperStatements } from "../lib/statements/count.mjs";
 import { verdictStatement } from "../lib/statements/decision.mjs";
 import { positionsOf } from "../lib/statements/index.mjs";
 import { only, without } from "../lib/statements/model.mjs";
@@ -11,7 +12,7 @@ import { resultImage, savePicture } from "./charts/image.mjs";
 import { stageCaption } from "./charts/stages.mjs";
 import { contestedRounds, idle } from "./charts/story.mjs";
 import { textOf, viewOf } from "./charts/wording.mjs";
-import { figure, isolated, perCent } from "./charts/words.mjs";
+import { figure, perCent } from "./charts/words.mjs";
 import { asWritten, button, notice, table } from "./components.mjs";
 import { t } from "./i18n.mjs";
 import { html, nothing } from "./vendor/lit-html.js";
@@ -29,21 +30,27 @@ function certainty({ status, final, disputed, attestations }, servers = 0) {
   return ["good", t("charts.final")];
 }
 
+/** Draws a warning while the result may still change. @param {import("#api").Schemas["ResultsView"]} results */
+export function uncertaintyNotice(results) {
+  const [kind, text] = certainty(results);
+  return kind === "good" ? nothing : notice({ kind: /** @type {"warn"} */ (kind), text });
+}
+
 /**
  * The result of every question, and whether it is final. Nothing before the count.
  * @param {import("#api").Schemas["ResultsView"]} results
- * @param {{servers?: number, actions?: unknown}} [options] `servers`: how many there are, so that it is known whether most
- *   have counted. `actions` follow the summary, or the only question.
+ * @param {{servers?: number}} [options] `servers`: how many there are, so that it is known whether most have counted.
  */
-export function resultView(results, { servers, actions } = {}) {
+export function resultView(results, { servers } = {}) {
   if (!results.tally) return nothing;
   const [kind, text] = certainty(results, servers);
   const stories = storiesOf(results);
   const cards = stories.map((story) => questionResult(story, { title: results.title }));
-  const status = notice({ kind: /** @type {"good"} */ (kind), text });
-  if (stories.length === 1 && !results.unopposed?.length) return html`${status}${cards}${actions}`;
+  const paper = paperStatements(results).map((statement) => html`<p class="soft">${viewOf(statement)}</p>`);
+  const status = [notice({ kind: /** @type {"good"} */ (kind), text }), paper];
+  if (stories.length === 1 && !results.unopposed?.length) return html`${status}${cards}`;
   const [folded, below] = stories.length > MAX_UNFOLDED ? [cards, []] : [[], cards];
-  return html`${status}${summary(stories, positionsOf(results), folded)}${actions}${below}`;
+  return html`${status}${summary(stories, positionsOf(results), folded)}${below}`;
 }
 
 /**
@@ -80,14 +87,18 @@ export function summary(stories, unopposed = [], cards = []) {
     ...stories.map((story, at) => ({ place: story.place ?? 0, view: line(story, at) })),
     ...unopposed.map((position) => ({ place: position.place ?? 0, view: withoutVote(position) })),
   ].sort((first, second) => first.place - second.place);
-  const notices = [
-    ...new Set(stories.flatMap(({ statements }) => only(statements, "notice")).map((statement) => textOf(statement))),
-  ];
   return html`<section class="decisions card">
     <h2>${t("decision.title")}</h2>
     <dl class=${cards.length ? "has-figures" : ""}>${rows.map(({ view }) => view)}</dl>
-    ${notices.map((text) => html`<p class="corrects lines">${text}</p>`)}
+    ${ballotNotices(stories)}
   </section>`;
+}
+
+/** Draws each of the organiser's notices once, although every question has them. */
+export function ballotNotices(stories) {
+  const notices = stories.flatMap(({ statements }) => only(statements, "notice"));
+  const distinct = new Map(notices.map((statement) => [textOf(statement), statement]));
+  return [...distinct.values()].map((statement) => html`<p class="corrects lines">${viewOf(statement)}</p>`);
 }
 
 /**
@@ -97,20 +108,22 @@ export function summary(stories, unopposed = [], cards = []) {
  *   the verdict and the picture.
  */
 export function questionResult(story, { title, brief = false }) {
-  const last = { ...story.counts.at(-1), statements: story.statements };
   const note = t("site");
   if (brief) return resultCard(story);
   const save = (format, label, kind) =>
-    button(t(label), { kind, onClick: () => savePicture(resultImage({ title, story: last, note }), title, format) });
+    button(t(label), { kind, onClick: () => savePicture(resultImage({ title, story, note }), title, format) });
   const picture = html`<div class="actions no-print">${save("png", "charts.save", "plain")}</div>`;
-  const drawing = save("svg", "charts.save.svg", "quiet");
-  return resultCard(story, [otherRounds(story), roundByRound(last), figures(story, drawing), picture]);
+  const figures = html`<details class="figures"><summary>${t("charts.figures")}</summary>${allFigures(story)}
+    ${save("svg", "charts.save.svg", "quiet")}</details>`;
+  return resultCard(story, [roundsOf(story), figures, picture]);
 }
+
+/** Draws links to the rounds of voting, and the stages of the last count. @param {import("./charts/story.mjs").Story} story */
+export const roundsOf = (story) => [otherRounds(story), roundByRound(story.counts.at(-1))];
 
 function otherRounds({ decision = null }) {
   if (!(decision?.rounds.length > 1)) return nothing;
-  const link = ({ election }, at) =>
-    html`<a class="button quiet" href="/e/#${election}">${t("decision.round", { number: at + 1 })}</a>`;
+  const link = ({ election }, at) => html`<a href="/e/#${election}">${t("decision.round", { number: at + 1 })}</a>`;
   return html`<p class="actions no-print">${decision.rounds.map(link)}</p>`;
 }
 
@@ -127,9 +140,12 @@ function roundByRound(story) {
   return html`<h3>${t("charts.rounds")}</h3><ol class="rounds">${story.rounds.map(one)}</ol>`;
 }
 
-const figures = (story, drawing) =>
-  html`<details class="figures"><summary>${t("charts.figures")}</summary>${allCounts(story).map(figureTables)}
-    ${only(story.statements, "trust").map((statement) => html`<p class="soft small">${viewOf(statement)}</p>`)} ${drawing}</details>`;
+/**
+ * Draws the tables of every count, and which votes nobody can verify. Captions and headings can have names too.
+ * @param {import("./charts/story.mjs").Story} story
+ */
+export const allFigures = (story) => html`<div translate="no">${allCounts(story).map(figureTables)}</div>
+  ${only(story.statements, "trust").map((statement) => html`<p class="soft small">${viewOf(statement)}</p>`)}`;
 
 /** A count that gave the seats comes first. */
 const allCounts = (story) => (story.isSuperseded ? [...story.further, story] : [story, ...story.further]);
@@ -205,7 +221,7 @@ export function earlierRulesNotice({ questions, decision, corrected_decision: co
   if (!corrected) return nothing;
   const others = corrected.flatMap((other, at) => {
     if (JSON.stringify(other) === JSON.stringify(decision?.[at])) return [];
-    return `${isolated(questions[at].text)} → ${textOf(verdictStatement(questions[at], other))}`;
+    return html` ${asWritten(questions[at].text)} → ${viewOf(verdictStatement(questions[at], other))}`;
   });
-  return notice({ kind: "warn", text: [t("rounds.earlier_rules"), ...others].join(" ") });
+  return notice({ kind: "warn", text: [t("rounds.earlier_rules"), others] });
 }

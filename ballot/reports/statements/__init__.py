@@ -6,7 +6,8 @@ Each module has a port of the same name in `web/lib/statements/`, because the ch
 | --- | --- |
 | `decision` | The verdict, how the seats were filled, rulings, and what happens next |
 | `thresholds` | Majorities, quorums and other conditions |
-| `count` | Ties, withdrawals, written names and figures |
+| `count` | Withdrawals, written names and figures |
+| `ties` | How each tie was settled, and who drew the lots |
 | `doubts` | What could have changed the decision, and which votes nobody can verify |
 | `lead` | By how much a sole winner won |
 | `minutes` | What only the minutes say about single rounds and counts. It needs no port |

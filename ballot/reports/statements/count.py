@@ -1,11 +1,11 @@
-"""One count of a question: its thresholds, ties, withdrawals, written names and figures."""
+"""One count of a question: its thresholds, withdrawals, written names and figures."""
 
 from collections.abc import Iterator
 from decimal import Decimal
 
-from ...voting.counting.conditions import blank_means_abstain, none_of, rule_of
+from ...voting.counting.conditions import blank_means_abstain, rule_of
 from ...voting.counting.heads import is_by_heads
-from ...voting.counting.outcome import RoundOutcome, Tie, left_blank
+from ...voting.counting.outcome import RoundOutcome, left_blank
 from ...voting.counting.traits import traits_of
 from ...voting.definitions.question import Question
 from ...voting.harmless import plain
@@ -16,9 +16,9 @@ from .doubts import effect_of
 from .model import Phrase, ResultStatement, Value, in_round, listed, phrase, state
 from .names import for_unit, option_list, option_name, shortened, votes_of
 from .thresholds import threshold_statements
+from .ties import tie_statements
 
 MOST_FIGURES = 12
-TIE_BREAKS = {"majority_value": "grades", "earlier_round": "earlier"}
 
 
 def count_statements(record: ResultRecord, number: int, count: DecidingCount) -> list[ResultStatement]:
@@ -30,7 +30,7 @@ def count_statements(record: ResultRecord, number: int, count: DecidingCount) ->
         *threshold_statements(count, in_meeting=record.in_meeting, has_shares=has_shares, lacks_quorum=lacks_quorum),
         *(state("reason", "count", remark) for remark in _remarks(count)),
         *_withdrawals(count, has_shares),
-        *_ties(count, has_decision=bool(record.decision), has_shares=has_shares),
+        *tie_statements(record, number, count, has_shares=has_shares),
         *_caption(count, decision),
         *(state("figure", "votes", stage) for stage in _votes(count, has_shares)),
         state("figure", "total", *_totals(count, has_shares)),
@@ -88,30 +88,6 @@ def _withdrawals(count: DecidingCount, has_shares: bool) -> Iterator[ResultState
     yield state("reason", "count", *phrases)
 
 
-def _ties(count: DecidingCount, *, has_decision: bool, has_shares: bool) -> Iterator[ResultStatement]:
-    """A decision states the ties that the count left to a ruling."""
-    for tie in count.outcome.ties:
-        if tie.broken_by in ("open", "ruling") and has_decision:
-            continue
-        if tie.decisive or tie.broken_by == "open":
-            yield state("reason", "count", _tie(count.question, tie, has_shares))
-        elif tie.broken_by == "lot":
-            yield state("figure", "method", _tie(count.question, tie, has_shares))
-
-
-def _tie(question: Question, tie: Tie, has_shares: bool) -> Phrase:
-    """How a tie was settled. The option "none of these" wins one by rule, so no lot decided that."""
-    names = option_list(question, tie.options)
-    is_by_rule = tie.broken_by == "lot" and none_of(question) in (tie.chosen if len(tie.options) > 2 else tie.options)
-    if is_by_rule or tie.broken_by in ("open", "ruling"):
-        return phrase("decision.tied", names=names)
-    rule = TIE_BREAKS.get(tie.broken_by, tie.broken_by)
-    key = f"charts.tie.{rule}.leaves" if tie.leaves and rule in ("lot", "earlier") else f"charts.tie.{rule}"
-    return phrase(
-        for_unit(key, has_shares and rule == "earlier"), names=names, chosen=option_list(question, tie.chosen)
-    )
-
-
 def _votes(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
     """Grades, comparisons and the transfers between several seats need a table instead."""
     traits = traits_of(count.question.method)
@@ -144,11 +120,12 @@ def _totals(count: DecidingCount, has_shares: bool) -> Iterator[Phrase]:
     spoilt = paper.spoilt if paper else 0
     is_separable = not (paper and spoilt and paper.votes != paper.ballots)
     blank = Decimal(str(left_blank(count.question, count.outcome))) - (spoilt if is_separable else 0)
-    yield phrase(for_unit("charts.counted", has_shares), count=count.outcome.counted)
+    unit = ".shares" if has_shares else "" if traits_of(count.question.method).marking == "one" else ".ballots"
+    yield phrase(f"charts.counted{unit}", count=count.outcome.counted)
     if blank and is_separable and blank_means_abstain(count.question):
         yield phrase(for_unit("charts.abstained", has_shares), votes=votes_of(blank))
     elif blank:
-        yield phrase(for_unit("charts.blank", has_shares), count=votes_of(blank))
+        yield phrase(f"charts.blank{unit}", count=votes_of(blank))
     if spoilt:
         yield phrase("charts.spoilt" if is_separable else "charts.paper.spoilt", count=spoilt)
     if count.invalid:
@@ -163,10 +140,18 @@ def _paper(record: ResultRecord, number: int, count: DecidingCount) -> Iterator[
     votes: Value = paper.votes
     if counts_shares(record, count.question):
         votes = phrase("charts.with_shares", ballots=paper.ballots, shares=paper.votes)
-    yield state("figure", "paper", phrase("decision.paper", votes=votes))
-    # If all voted on paper, it goes without saying that the papers decided. In a named vote, members can check them.
+    if record.in_meeting:  # Elsewhere `paper_statements` says it once for all questions.
+        yield state("figure", "paper", phrase("decision.paper", votes=votes))
+    # If all voted on paper, it goes without saying that the papers decided.
     is_part = paper.votes < votes_of(count.result["ballots"], outcome.decimals)
-    if influence == "possible" and is_part and not record.poll.is_named:
-        yield state("warning", "paper", effect_of(influence))
     effect = [effect_of(influence)] if count.is_own and is_part else []
-    yield state("figure", "trust", phrase("charts.paper", votes=votes), *effect)
+    key = "charts.paper" if record.in_meeting else "charts.paper.ballots"
+    yield state("figure", "trust", phrase(key, votes=votes), *effect)
+
+
+def paper_statements(record: ResultRecord) -> list[ResultStatement]:
+    """Says once for a whole election that its figures include the paper ballots."""
+    ballots = record.tally["paper"]["ballots"] if record.tally and "paper" in record.tally else 0
+    if record.in_meeting or not ballots:
+        return []
+    return [state("figure", "paper", phrase("charts.paper.included", count=ballots))]

@@ -7,13 +7,15 @@ from msgspec.structs import replace
 
 from ...voting.counting.conditions import conditions_of
 from ...voting.counting.traits import traits_of
-from ...voting.seating.decision_types import Decision
+from ...voting.seating.decision_types import Decision, PassedOver
 from ..basis import DecidingCount, moved_up
 from ..decisions import departed, fills_vacancy
 from ..record import ResultRecord
 from .decision import explanations, why_open
-from .model import ResultStatement, listed, phrase, state
+from .model import Phrase, ResultStatement, listed, phrase, state
 from .names import for_subject
+
+SEAT_RULES = ("limit", "reserved", "other_office")
 
 
 def interim_statement(count: DecidingCount, decision: Decision) -> ResultStatement:
@@ -24,16 +26,32 @@ def interim_statement(count: DecidingCount, decision: Decision) -> ResultStateme
     return state("reason", "decision", *phrases, *reasons, phrase("minutes.round.followed"))
 
 
-def table_statements(record: ResultRecord, number: int, count: DecidingCount) -> Iterator[ResultStatement]:
-    """What a reader needs to get from the table of this count to the holders of the seats."""
+def table_statements(
+    record: ResultRecord, number: int, count: DecidingCount, earlier: Decision | None = None
+) -> Iterator[ResultStatement]:
+    """What a reader needs to get from the table of this count to the holders of the seats.
+
+    `earlier` is the decision before anybody left. Whoever it passed over may have a seat by now.
+    """
     decision = record.decision_of(number)
     if moved := moved_up(decision, count.round, count.question, record.signed_count(number).result):
-        yield state("reason", "count", phrase("minutes.moved_up", names=listed(moved)))
+        yield state(
+            "reason", "count", _moved_up(moved, [*decision.passed_over, *(earlier.passed_over if earlier else ())])
+        )
     if count.round > 1 and traits_of(count.question.method).ticks and not conditions_of(count.question):
         yield state("figure", "method", phrase("minutes.round.most"))
     if any(recount.round == count.round and fills_vacancy(decision, recount) for recount in decision.recounts):
         yield state("figure", "method", phrase("minutes.vacancy"))
     yield from below_quota(count, _seated_by(count, decision))
+
+
+def _moved_up(names: list[str], passed_over: list[PassedOver]) -> Phrase:
+    """Says which rules gave these candidates their seats."""
+    rules = dict.fromkeys((candidate.reason, candidate.detail) for candidate in passed_over)
+    causes = [phrase(f"minutes.moved_up.{reason}", detail=detail) for reason, detail in rules if reason in SEAT_RULES]
+    if not causes:
+        return phrase("minutes.moved_up", names=listed(names))
+    return phrase("minutes.moved_up.because", names=listed(names), count=len(names), causes=listed(causes))
 
 
 def below_quota(count: DecidingCount, holders: Collection[str]) -> Iterator[ResultStatement]:

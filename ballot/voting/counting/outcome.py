@@ -31,7 +31,7 @@ from .result_types import CountDocument, QuorumBy, Result, Round, VerdictName
 from .score import max_score
 from .star import STARS
 from .traits import traits_of
-from .verdict import favoured
+from .verdict import favoured, swayed
 
 Counted = Mapping[str, Any]
 """Any part of a count document. `.result_types` has the exact types."""
@@ -147,8 +147,8 @@ class QuestionOutcome(msgspec.Struct, frozen=True, kw_only=True):
 
     `counted` and `blank` are votes: with weights they are not numbers of ballots. `round` is the one that decided: the
     last with all winners and a loser. There `runner_up` was the best loser. `margin` is the tally's. `by_lot`: the lot
-    parted a winner from a loser. `open_seats`: nobody was elected to so many. `passed_over`: written names with as many
-    votes as a winner, or with any where a seat stays open.
+    parted a winner from a loser, or put somebody out who might have changed who wins. `open_seats`: nobody was elected
+    to so many. `passed_over`: written names with as many votes as a winner, or with any where a seat stays open.
 
     `needed` is the votes that a winner needs, or the yes votes that carry a motion, out of the round's `whole`. A
     motion elects nobody. `no_majority`, `none_of_these` and `tied` say why a seat stays open, also beside `winners`.
@@ -216,7 +216,7 @@ def outcome_of(question: Question, result: Result) -> QuestionOutcome:
     complete = [one for one in rounds if present[one.round].issuperset(winners)]
     deciding = ([one for one in complete if present[one.round] & losers] or complete)[-1]
     rivals = [line for line in deciding.standing if line.option in losers and winners]
-    ties = [_tie(entry, winners) for entry in result["rounds"] if "tie" in entry]
+    tied_rounds = [entry for entry in result["rounds"] if "tie" in entry]
     outcome = QuestionOutcome(
         verdict=result.get("verdict", "elected" if winners else "nobody"),
         winners=winners,
@@ -226,8 +226,8 @@ def outcome_of(question: Question, result: Result) -> QuestionOutcome:
         round=deciding.round,
         runner_up=max(rivals, key=lambda line: Decimal(line.votes)).option if rivals else None,
         margin=result["margin"],
-        by_lot=any(tie.decisive and tie.broken_by == "lot" for tie in ties),
-        ties=ties,
+        by_lot=any(swayed(entry, winners) for entry in tied_rounds if entry["tie"]["broken_by"] == "lot"),
+        ties=[_tie(entry, winners) for entry in tied_rounds],
         passed_over=_passed_over(question, result),
         needed=(int(result["rounds"][-1]["threshold"]) or None) if "whole" in result else None,
         quorum=Quorum(**result["quorum"]) if "quorum" in result else None,

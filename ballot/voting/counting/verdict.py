@@ -9,6 +9,7 @@ With `needs` the result has the `whole` that `of` names, and with a quorum it ha
 """
 
 from collections.abc import Sequence
+from decimal import Decimal
 
 from ..definitions.question import Question
 from .condition_counts import base_of, expressed
@@ -141,6 +142,24 @@ def favoured(entry: Round, winners: Sequence[int]) -> set[int]:
     tied, chosen = set(entry["tie"]["options"]), set(entry["tie"]["chosen"])
     ahead = tied - chosen if chosen and chosen <= set(entry["eliminated"]) else chosen
     return ahead.intersection(winners) if tied.difference(ahead, winners) else set()
+
+
+def swayed(entry: Round, winners: Sequence[int]) -> set[int]:
+    """The winners who may owe their seat to this round's tie, also if it was between two losers."""
+    return favoured(entry, winners) or (set(winners) if _ends_a_chance(entry) else set())
+
+
+def _ends_a_chance(entry: Round) -> bool:
+    """Whether the tie put somebody out who could have reached the final, or caught up with the next one."""
+    tie = entry["tie"]
+    level = Decimal(entry["votes"][str(tie["options"][0])])
+    if "finalists" in entry:
+        return level > 0
+    if not set(tie["chosen"]).intersection(entry["eliminated"]):
+        return False
+    votes = [Decimal(figure) for figure in entry["votes"].values()]
+    together = sum(figure for figure in votes if figure <= level)
+    return any(level < figure <= together for figure in votes)
 
 
 def _only(counted: Result, winners: list[int], verdict: VerdictName) -> Result:

@@ -154,7 +154,7 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True):
 
     An election's `verdict` is `elected` or `nobody`, unless something keeps a seat open. `order` is the first round's
     finishing order, with tied candidates in one list. `reserves` are next in line, as far as they fit the limits.
-    `by_lot`: the lot gave somebody a seat or a term. `by_ruling`: a ruling changed the decision. `differs`: it is not
+    `by_lot`: the lot may have given a seat or a term. `by_ruling`: a ruling changed the decision. `differs`: it is not
     what the first count says. `tie` is the first of the open `ties`, unless that is only about reserves.
 
     `unfilled` explains the `open_seats`. Those `eligible` could still take one, and those in `runoff` stand in the next

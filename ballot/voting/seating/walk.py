@@ -7,7 +7,7 @@ from itertools import takewhile
 from typing import TypeVar
 
 from ..counting.result_types import Result, VerdictName
-from ..counting.verdict import favoured, without_lots
+from ..counting.verdict import swayed, without_lots
 from .contest import BallotsNeeded
 from .courses import Course, VotingRound, is_drawn
 from .decision_types import FurtherCount, PassedOver
@@ -331,5 +331,5 @@ def _further_count(voting: VotingRound, without: list[str], result: Result) -> F
 
 
 def lucky(voting: VotingRound, result: Result) -> Tier:
-    """The winners whom the lot put before a loser."""
-    return voting.named(at for entry in filter(is_drawn, result["rounds"]) for at in favoured(entry, result["winners"]))
+    """The winners who may owe their seat to the lot."""
+    return voting.named(at for entry in filter(is_drawn, result["rounds"]) for at in swayed(entry, result["winners"]))

@@ -90,7 +90,7 @@ def test_with_open_ties_no_lot_fills_a_seat_and_none_of_these_never_leaves(metho
     none = {"none_of_these": 0} if seats_of(asked) < len(asked.options) else {}
     asked = msgspec.structs.replace(asked, rules=asked.rules | none | {"ties": "open"})
     result = tallied(asked, ballots)
-    assert not outcome_of(asked, result).by_lot
+    assert not any(tie.decisive and tie.broken_by == "lot" for tie in outcome_of(asked, result).ties)
     assert sorted(one for entry in result["rounds"] for one in entry["elected"]) == sorted(result["winners"])
     if none:
         assert 0 not in result["winners"] and all(0 not in entry["eliminated"] for entry in result["rounds"])

@@ -50,6 +50,24 @@ export function favoured({ tie: { options, chosen }, eliminated }, winners) {
   return parts ? ahead.filter((option) => winners.includes(option)) : [];
 }
 
+/** The winners who may owe their seat to this round's tie, also if it was between two losers. */
+export function swayed(entry, winners) {
+  const ahead = favoured(entry, winners);
+  return !ahead.length && endsAChance(entry) ? winners : ahead;
+}
+
+/** Whether the tie put somebody out who could have reached the final, or caught up with the next one. */
+function endsAChance({ tie: { options, chosen }, eliminated, finalists, votes }) {
+  // All figures of a round have equally many decimals.
+  const exactly = (figure) => BigInt(String(figure).replace(".", ""));
+  const level = exactly(votes[options[0]]);
+  if (finalists) return level > 0n;
+  if (!chosen.some((option) => eliminated.includes(option))) return false;
+  const figures = Object.values(votes).map(exactly);
+  const together = figures.filter((figure) => figure <= level).reduce((total, figure) => total + figure);
+  return figures.some((figure) => level < figure && figure <= together);
+}
+
 /** The entry of a round in which the `seats` with the most votes win; without a vote nobody does. */
 export function electByVotes(round, votes, seats, lot) {
   const place = (number) => lot.indexOf(number);

@@ -1,7 +1,7 @@
 // What a result means (docs/reference/counting.md, "The outcome"). A node says it beside the tally; this is for a count made here.
 
 import { conditionsOf, isByHeads, isOnMainCount } from "./conditions.mjs";
-import { favoured } from "./method.mjs";
+import { favoured, swayed } from "./method.mjs";
 import { traitsOf } from "./traits.mjs";
 
 /** One for each question of a count document, with what rests on the committee's word. */
@@ -38,7 +38,7 @@ export function outcomeOf(question, result) {
     round: deciding.round,
     runner_up: rival?.option ?? null,
     margin,
-    by_lot: ties.some((tie) => tie.decisive && tie.broken_by === "lot"),
+    by_lot: result.rounds.some((entry) => entry.tie?.broken_by === "lot" && swayed(entry, winners).length > 0),
     ties,
     passed_over: passedOver(question, result),
     needed: ("whole" in result && result.rounds.at(-1).threshold) || null,

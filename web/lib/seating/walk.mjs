@@ -1,7 +1,7 @@
 // @ts-check
 // Walks down the finishing order and seats each candidate who fits, once for every way in which the ties can fall.
 
-import { favoured, seatsOf, sum } from "../counting/method.mjs";
+import { seatsOf, sum, swayed } from "../counting/method.mjs";
 import { withoutLots } from "../counting/verdict.mjs";
 import { BallotsNeeded } from "./contest.mjs";
 import { isDrawn } from "./courses.mjs";
@@ -380,6 +380,6 @@ function furtherCount(voting, without, result) {
   return { without, candidates, votes, decimals: result.decimals ?? 0, round: voting.number, result };
 }
 
-/** The winners whom the lot put before a loser. @param {VotingRound} voting @param {Result} result */
+/** The winners who may owe their seat to the lot. @param {VotingRound} voting @param {Result} result */
 export const lucky = (voting, { rounds, winners }) =>
-  voting.named(rounds.filter(isDrawn).flatMap((round) => favoured(round, winners)));
+  voting.named(rounds.filter(isDrawn).flatMap((round) => swayed(round, winners)));

@@ -1,5 +1,5 @@
 // @ts-check
-// One count of a question: its thresholds, ties, withdrawals, written names and figures.
+// One count of a question: its thresholds, withdrawals, written names and figures.
 
 import { blankMeansAbstain, isByHeads } from "../counting/conditions.mjs";
 import { traitsOf } from "../counting/traits.mjs";
@@ -8,6 +8,7 @@ import { listed, phrase, state } from "./model.mjs";
 import { difference, forUnit, optionList, optionName, shortened, tamed, votesOf } from "./names.mjs";
 import { decisionOf, roundsHeld, winnersOf } from "./record.mjs";
 import { thresholdStatements } from "./thresholds.mjs";
+import { tieStatements } from "./ties.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -16,8 +17,6 @@ import { thresholdStatements } from "./thresholds.mjs";
  */
 
 const MOST_FIGURES = 12;
-/** @type {Record<string, string>} */
-const TIE_BREAKS = { majority_value: "grades", earlier_round: "earlier" };
 
 /** @param {ResultRecord} record @param {number} number @param {Count} count */
 export function countStatements(record, number, count) {
@@ -29,7 +28,7 @@ export function countStatements(record, number, count) {
     ...thresholdStatements(count, { inMeeting: Boolean(record.in_meeting), hasShares, lacksQuorum }),
     ...Array.from(remarks(count), (remark) => state("reason", "count", remark)),
     ...withdrawals(count, hasShares),
-    ...ties(count, Boolean(record.decision), hasShares),
+    ...tieStatements(record, number, count, hasShares),
     ...caption(count, decision),
     ...Array.from(stages(count, hasShares), (figures) => state("figure", "votes", figures)),
     state("figure", "total", ...totals(count, hasShares)),
@@ -82,29 +81,6 @@ function* withdrawals({ question, outcome: { withdrawn }, is_recount: isRecount 
   yield state("reason", "count", ...phrases);
 }
 
-/** A decision states the ties that the count left to a ruling. @param {Count} count @param {boolean} hasDecision @param {boolean} hasShares */
-function* ties({ question, outcome }, hasDecision, hasShares) {
-  for (const tie of outcome.ties) {
-    if (["open", "ruling"].includes(tie.broken_by) && hasDecision) continue;
-    if (tie.decisive || tie.broken_by === "open") yield state("reason", "count", tiePhrase(question, tie, hasShares));
-    else if (tie.broken_by === "lot") yield state("figure", "method", tiePhrase(question, tie, hasShares));
-  }
-}
-
-/**
- * How a tie was settled. The option "none of these" wins one by rule, so no lot decided that.
- * @param {Question} question @param {Schemas["Tie"]} tie @param {boolean} hasShares
- */
-export function tiePhrase(question, { options, chosen, broken_by: by, leaves }, hasShares) {
-  const names = optionList(question, options);
-  const isByRule =
-    by === "lot" && (options.length > 2 ? chosen : options).includes(Number(question.rules?.none_of_these));
-  if (isByRule || by === "open" || by === "ruling") return phrase("decision.tied", { names });
-  const rule = TIE_BREAKS[by] ?? by;
-  const key = leaves && ["lot", "earlier"].includes(rule) ? `charts.tie.${rule}.leaves` : `charts.tie.${rule}`;
-  return phrase(forUnit(key, hasShares && rule === "earlier"), { names, chosen: optionList(question, chosen) });
-}
-
 /**
  * Grades, comparisons and the transfers between several seats need a table instead.
  * @param {Count} count @param {boolean} hasShares
@@ -149,10 +125,11 @@ function* totals(count, hasShares) {
   const spoilt = paper?.spoilt ?? 0;
   const isSeparable = !spoilt || paper?.votes === paper?.ballots;
   const blank = difference(leftBlank(count), isSeparable ? spoilt : 0);
-  yield phrase(forUnit("charts.counted", hasShares), { count: counted });
+  const unit = hasShares ? ".shares" : traitsOf(count.question.method).marking === "one" ? "" : ".ballots";
+  yield phrase(`charts.counted${unit}`, { count: counted });
   if (blank && isSeparable && blankMeansAbstain(count.question))
     yield phrase(forUnit("charts.abstained", hasShares), { votes: blank });
-  else if (blank) yield phrase(forUnit("charts.blank", hasShares), { count: blank });
+  else if (blank) yield phrase(`charts.blank${unit}`, { count: blank });
   if (spoilt) yield phrase(isSeparable ? "charts.spoilt" : "charts.paper.spoilt", { count: spoilt });
   if (count.invalid) yield phrase("charts.invalid", { count: count.invalid });
 }
@@ -164,11 +141,21 @@ function* onPaper(record, number, { question, result, outcome: { paper, decimals
   const votes = countsShares(record, question)
     ? phrase("charts.with_shares", { ballots: paper.ballots, shares: paper.votes })
     : paper.votes;
-  yield state("figure", "paper", phrase("decision.paper", { votes }));
-  // If all voted on paper, it goes without saying that the papers decided. In a named vote, members can check them.
+  // Elsewhere `paperStatements` says it once for all questions.
+  if (record.in_meeting) yield state("figure", "paper", phrase("decision.paper", { votes }));
+  // If all voted on paper, it goes without saying that the papers decided.
   const isPart = paper.votes < votesOf(result.ballots, decimals);
-  if (influence === "possible" && isPart && !record.poll?.is_named)
-    yield state("warning", "paper", effectOf(influence));
   const effect = isOwn && isPart ? [effectOf(influence)] : [];
-  yield state("figure", "trust", phrase("charts.paper", { votes }), ...effect);
+  yield state(
+    "figure",
+    "trust",
+    phrase(record.in_meeting ? "charts.paper" : "charts.paper.ballots", { votes }),
+    ...effect,
+  );
+}
+
+/** Says once for a whole election that its figures include the paper ballots. @param {ResultRecord} record */
+export function paperStatements({ tally, in_meeting: inMeeting }) {
+  const count = tally?.paper?.ballots;
+  return count && !inMeeting ? [state("figure", "paper", phrase("charts.paper.included", { count }))] : [];
 }

@@ -26,10 +26,13 @@ export function leadOf(record, number) {
   return byTotals(count, name, countsShares(record, count.question));
 }
 
+/** @param {Count["outcome"]} outcome */
+const wonTheLot = ({ ties }) => ties.some((tie) => tie.decisive && tie.broken_by === "lot");
+
 /** @param {Count} count @param {string} name */
 function withoutTotals({ question: { grades = [] }, result: { majority, pairwise: wins }, outcome }, name) {
   const [winner] = outcome.winners;
-  if (outcome.by_lot) return phrase("charts.wins.lot", { name });
+  if (wonTheLot(outcome)) return phrase("charts.wins.lot", { name });
   if (majority?.length) return phrase("charts.wins.grade", { name, grade: grades[majority[winner].grade] });
   if (!wins) return null;
   const rivals = outcome.rounds[0].standing.map(({ option }) => option).filter((option) => option !== winner);
@@ -51,7 +54,7 @@ function byTotals({ question, outcome }, name, hasShares) {
     margin = difference(shortened(own, decimals), against);
     Object.assign(values, { next: optionName(question, runnerUp), against, margin });
   }
-  if (outcome.by_lot) {
+  if (wonTheLot(outcome)) {
     const isLevel = outcome.ties.some((tie) => tie.round === round && tie.broken_by === "lot");
     return phrase(isLevel && unit !== "shares" ? `charts.wins.${unit}.lot` : "charts.wins.lot", values);
   }

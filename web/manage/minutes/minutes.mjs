@@ -50,7 +50,7 @@ export class Minutes {
     this.#document = await api.get(`${this.desk.path}/minutes?language=${this.#language}${attendance}`);
   });
 
-  /** A failure is not reported here, because both buttons ask again. */
+  /** A failure is not reported here, because printing and saving ask again. */
   refreshSoon() {
     const update = () => this.desk.page.update();
     this.refresh().then(update, update);
@@ -68,14 +68,25 @@ export class Minutes {
     return onPaper({ ...minutes, body: [...unsaved, ...minutes.body] });
   }
 
-  /** @param {"main" | "plain"} kind */
+  print = () => this.#printFresh(true);
+
+  /** The other ways to take the minutes along. */
+  get menuItems() {
+    const save = { label: t("minutes.save"), onClick: () => this.desk.try(() => this.#save()) };
+    return this.#needsCodeFile
+      ? [save, { label: t("minutes.nameless"), onClick: () => this.#printFresh(false) }]
+      : [save];
+  }
+
+  /** Draws all of these as buttons, for a screen that has no menu. @param {"main" | "plain"} kind That of "Print". */
   buttons(kind) {
-    const { desk } = this;
-    const printFresh = async (wantsNames = true) =>
-      (await desk.try(() => this.#complete(wantsNames))) && setTimeout(print);
-    const nameless = button(t("minutes.nameless"), { kind: "quiet", onClick: () => printFresh(false) });
-    return html`${button(t("results.print"), { kind, onClick: () => printFresh() })}
-      ${button(t("minutes.save"), { onClick: () => desk.try(() => this.#save()) })} ${this.#needsCodeFile ? nameless : nothing}`;
+    return html`${button(t("results.print"), { kind, onClick: this.print })}
+      ${this.menuItems.map(({ label, onClick }) => button(label, { onClick }))}`;
+  }
+
+  /** @param {boolean} wantsNames */
+  async #printFresh(wantsNames) {
+    if (await this.desk.try(() => this.#complete(wantsNames))) setTimeout(print);
   }
 
   /** Those whom the minutes list. */

@@ -4,34 +4,54 @@
 import { logo } from "../../ui/branding.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { directed } from "./direction.mjs";
+import { isCount, isShort, partsOf } from "./parts.mjs";
 
 /** @import { Block, Cell, MinutesDocument } from "./minutes.mjs" */
 
-/** A longer table may break across pages. */
-const MOST_ROWS_KEPT_TOGETHER = 14;
+/** A table stands beside its words if it has no more columns than this, and they take no more lines. */
+const MOST_COLUMNS_BESIDE = 3;
+const MOST_LINES_BESIDE = 8;
 
 /** @param {MinutesDocument} minutes */
-export function onPaper({ language, organisation, title, page, body, annexes }) {
+export function onPaper({ language, organisation, title, date, page, body, annexes }) {
   // A page's margins can show only what CSS has.
   const { style } = document.documentElement;
   style.setProperty("--minutes-title", cssString([organisation, title].filter(Boolean).join(" · ")));
   style.setProperty("--minutes-page", cssString(`${page} `));
-  // The signatures take the block before them along, so that they never stand alone on a page.
-  const last = body.at(-2);
-  const closing = last?.type === "table" && last.rows.length > MOST_ROWS_KEPT_TOGETHER ? -1 : -2;
+  // The signatures take the part before them along, so that they never stand alone on a page.
+  const parts = partsOf(body.slice(0, -1));
+  const closing = isShort(parts.at(-1) ?? []) ? parts.splice(-1) : [];
   return html`
     <section class="minutes" lang=${language} translate="no">
-      <p class="letterhead"><bdi>${organisation}</bdi>${logo()}</p>
+      <p class="letterhead">${logo()}<bdi>${organisation}</bdi><span>${date}</span></p>
       <h1>${title}</h1>
-      ${body.slice(0, closing).map(blockView)}
-      <div class="closing">${body.slice(closing).map(blockView)}</div>
-      ${annexes.map((annex) => html`<section class="annex">${annex.map(blockView)}</section>`)}
+      ${parts.map(partView)}
+      <div class="closing">${closing.map(partView)}${body.slice(-1).map(blockView)}</div>
+      ${annexes.map((annex) => html`<section class="annex ${isShort(annex) ? "short" : ""}">${partsOf(annex).map(partView)}</section>`)}
     </section>
   `;
 }
 
 /** @param {string} text */
 const cssString = (text) => `"${text.replace(/["\\\p{Cc}]/gu, (char) => `\\${char.charCodeAt(0).toString(16)} `)}"`;
+
+/** Keeps a question's heading and words with its tables. @param {Block[]} blocks */
+function partView(blocks) {
+  const first = blocks.findIndex(isCount);
+  if (first < 0) return blocks.map(blockView);
+  const start = Math.max(0, blocks.filter(({ type }) => type === "heading").length - 1);
+  const words = blocks.slice(start, first);
+  const tables = blocks.filter(isCount);
+  const end = blocks.lastIndexOf(tables[tables.length - 1]) + 1;
+  const figures = blocks.slice(first, end);
+  const isNarrow = figures.every((block) => block.type === "table" && block.columns.length <= MOST_COLUMNS_BESIDE);
+  const isBeside = isNarrow && isShort(words, MOST_LINES_BESIDE);
+  return html`${blocks.slice(0, start).map(blockView)}
+    <div class="count ${isBeside ? "beside" : ""} ${isShort([...words, figures[0]]) ? "whole" : ""}">
+      <div>${words.map(blockView)}</div><div>${figures.map(blockView)}</div>
+    </div>
+    ${blocks.slice(end).map(blockView)}`;
+}
 
 /** @param {Block} worded */
 function blockView(worded) {
@@ -52,20 +72,26 @@ function blockView(worded) {
   }
 }
 
-/** @param {import("#api").Schemas["TableBlock"]} table */
-function tableView({ caption, columns, rows, total = [] }) {
-  const side = (/** @type {number} */ at) => (columns[at].numeric ? "number" : "");
-  /** @param {Cell} cell @param {number} at */
-  const cellView = (cell, at) =>
-    html`<td class=${side(at)}><bdi>${typeof cell === "string" ? cell : cell.text}</bdi></td>`;
+/** @param {import("#api").Schemas["TableBlock"] & Block} table */
+function tableView(table) {
+  const { caption, columns, rows, total = [], marks = [] } = table;
+  const side = (/** @type {number} */ at) =>
+    columns[at].numeric ? "number" : columns[at].sentences ? "sentences" : "";
+  /** @param {Cell[]} cells @param {string} kind */
+  const rowView = (cells, kind, mark = "") => {
+    const note = mark ? html` <span class="mark">${mark}</span>` : nothing;
+    const texts = cells.map((cell) => (typeof cell === "string" ? cell : cell.text));
+    return html`<tr class=${kind}>${texts.map((text, at) => html`<td class=${side(at)}><bdi>${text}</bdi>${at ? nothing : note}</td>`)}</tr>`;
+  };
+  const body = rows.map((cells, number) => {
+    const mark = marks.find(({ row }) => row === number);
+    return rowView(cells, mark?.is_winner ? "winner" : "", mark?.text);
+  });
   return html`
-    <table class=${rows.length > MOST_ROWS_KEPT_TOGETHER ? "long" : ""}>
+    <table class="${isShort([table]) ? "" : "long"} ${columns.at(-1)?.sentences ? "summary" : ""}">
       ${caption ? html`<caption>${caption}</caption>` : nothing}
       <thead><tr>${columns.map(({ label }, at) => html`<th scope="col" class=${side(at)}>${label}</th>`)}</tr></thead>
-      <tbody>
-        ${rows.map((row) => html`<tr>${row.map(cellView)}</tr>`)}
-        ${total.length ? html`<tr class="total">${total.map(cellView)}</tr>` : nothing}
-      </tbody>
+      <tbody>${body}${total.length ? rowView(total, "total") : nothing}</tbody>
     </table>
   `;
 }

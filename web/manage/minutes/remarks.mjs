@@ -2,12 +2,14 @@
 // What the committee adds to the minutes: remarks, signatories, and where things stand.
 
 import { api } from "../../ui/api.mjs";
-import { button, field } from "../../ui/components.mjs";
+import { button, field, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Autosave } from "../autosave.mjs";
 import { checkbox } from "../choices.mjs";
 import { keyed } from "../keyed.mjs";
+import { Dialog } from "../result/dialog.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -34,6 +36,7 @@ export class RemarksForm extends Autosave {
         this.#take(await api.put(path, { remarks: this.#changed(id, value), version: this.#view?.version })),
     });
     this.desk = desk;
+    this.dialog = new Dialog(desk, "minutes-remarks");
   }
 
   /** The entries of a map become fields of their own, such as "after:ID". @param {Schemas["RemarksView"] | null} view */
@@ -56,13 +59,37 @@ export class RemarksForm extends Autosave {
     return { ...remarks, [name]: key ? { ...remarks[name], [key]: entry } : value };
   }
 
-  /** @param {Ballot[]} ballots The election, or the votes that a meeting has held. */
+  /** Offers the dialog to those who may write in it. */
+  get menuItem() {
+    return Boolean(this.#view) && !this.desk.isObserver && { label: t("minutes.edit"), onClick: this.dialog.open };
+  }
+
+  /** Draws the dialog with a button that opens it, for a screen that has no menu. @param {Ballot[]} ballots */
   view(ballots) {
-    if (!this.#view || this.desk.isObserver) return nothing;
+    if (!this.menuItem) return nothing;
+    return html`<p>${button(t("minutes.edit"), { onClick: this.dialog.open })}</p>${this.dialogView(ballots)}`;
+  }
+
+  /** @param {Ballot[]} ballots The election, or the votes that a meeting has held. */
+  dialogView(ballots) {
+    if (!this.menuItem) return nothing;
+    const text = linkButton(t("minutes.edit"), this.dialog.open);
+    const isStuck = this.blocked && !this.dialog.isOpen;
+    return html`${isStuck ? notice({ kind: "warn", title: t("minutes.edit.stuck"), text }) : nothing}
+      ${this.dialog.view(t("minutes.edit.title"), () => this.#fields(ballots))}`;
+  }
+
+  /** Shows the field that cannot be saved, if there is one. Throws Stopped, Refused, NoAnswer. */
+  async flush() {
+    await super.flush().finally(() => this.blocked && this.dialog.open());
+  }
+
+  /** @param {Ballot[]} ballots */
+  #fields(ballots) {
     const text = this.field("text", { label: t("minutes.remarks"), hint: t("minutes.edit.text.hint"), lines: true });
-    const content = html`${ballots.map((ballot) => [this.desk.meeting ? this.#ofVote(ballot) : nothing, this.#notices(ballot)])}
-      ${text} ${this.desk.meeting ? this.#convened() : nothing} ${this.#signatories()}`;
-    return this.fold("minutes-remarks", t("minutes.edit"), content);
+    return html`${ballots.map((ballot) => [this.desk.meeting ? this.#ofVote(ballot) : nothing, this.#notices(ballot)])}
+      ${text} ${this.desk.meeting ? this.#convened() : nothing} ${this.#signatories()}
+      <div class="actions">${button(t("minutes.edit.done"), { kind: "main", onClick: this.dialog.close })}</div>`;
   }
 
   #convened() {
@@ -92,7 +119,7 @@ export class RemarksForm extends Autosave {
     const error = this.error("signatories");
     return html`${rows.map((_, at) => html`<div class="two">${input("name", at)}${input("role", at)}</div>`)}
       ${error ? html`<p class="error" id="signatories" tabindex="-1">${error}</p>` : nothing} ${this.status("signatories")}
-      ${rows.length < MAX_SIGNATORIES ? html`<p>${button(t("minutes.edit.add"), { kind: "quiet", onClick: add })}</p>` : nothing}`;
+      ${rows.length < MAX_SIGNATORIES ? html`<p>${linkButton(t("minutes.edit.add"), add)}</p>` : nothing}`;
   }
 
   /** @param {Ballot} ballot */

@@ -14,6 +14,7 @@ import {
   TextRun,
 } from "../../ui/vendor/docx.js";
 import { directed, runsRightToLeft } from "./direction.mjs";
+import { isCount, isShort } from "./parts.mjs";
 
 /** @import { Block, MinutesDocument } from "./minutes.mjs" */
 
@@ -55,8 +56,8 @@ export function asWordFile({ language, organisation, title, page, body, annexes 
   const running = paragraph([organisation, title].filter(Boolean).join(" · "), { style: "detail" });
   const numbers = new TextRun({ children: [`${page} `, PageNumber.CURRENT, " / ", PageNumber.TOTAL_PAGES] });
   const footer = new Paragraph({ style: "detail", alignment: "right", children: [numbers] });
-  const [first, ...others] = [body, ...annexes].map((blocks) =>
-    blocks.flatMap((block, at) => elementsOf(directed(block), blocks[at + 1])),
+  const [first, ...others] = sectionsOf(body, annexes).map((blocks) =>
+    blocks.flatMap((block, at) => elementsOf(directed(block), blocks.slice(at + 1))),
   );
   const sections = [
     {
@@ -68,6 +69,22 @@ export function asWordFile({ language, organisation, title, page, body, annexes 
   ];
   const about = { title: inXml(title), creator: inXml(organisation), lastModifiedBy: inXml(organisation) };
   return Packer.toBlob(new Document({ ...about, styles: styles(language), sections }));
+}
+
+/** Each section begins a new page, so a short annex joins the one before. @param {Block[]} body @param {Block[][]} annexes */
+function sectionsOf(body, annexes) {
+  const sections = [[...body]];
+  for (const annex of annexes) {
+    if (isShort(annex)) sections[sections.length - 1].push(...annex);
+    else sections.push([...annex]);
+  }
+  return sections;
+}
+
+/** Whether a table of votes follows after a few more lines. @param {Block[]} following */
+function leadsToCount(following) {
+  const end = following.findIndex(({ type }) => type !== "text");
+  return end >= 0 && isCount(following[end]) && isShort(following.slice(0, end));
 }
 
 /** XML cannot hold most control characters, and Word refuses a file that has one. @param {string} text */
@@ -91,8 +108,9 @@ function paragraph(text, options, bold = false) {
 const directedRuns = (line) =>
   line.split(/(\p{sc=Latin}+(?:[ .,&-]+\p{sc=Latin}+)*)/u).map((text, at) => ({ text, rightToLeft: at % 2 === 0 }));
 
-/** @param {Block} block @param {Block | undefined} next @returns {(Paragraph | Table)[]} */
-function elementsOf(block, next) {
+/** @param {Block} block @param {Block[]} following @returns {(Paragraph | Table)[]} */
+function elementsOf(block, following) {
+  const [next] = following;
   switch (block.type) {
     case "heading":
       return [paragraph(block.text, { heading: block.level === 2 ? "Heading2" : "Heading1" })];
@@ -104,17 +122,20 @@ function elementsOf(block, next) {
             block.style === "decision" ||
             (next?.type === "text" && next.style === "quote") ||
             next?.type === "signatures" ||
-            next?.type === "table",
+            next?.type === "table" ||
+            leadsToCount(following),
         }),
       ];
     case "facts":
       return block.facts.length ? [grid(block.facts, [], { borders: NO_LINES })] : [];
     case "table": {
-      const { caption, columns, rows, total = [] } = block;
+      const { caption, columns, rows, total = [], marks = [] } = block;
       const texts = rows.map((row) => row.map((cell) => (typeof cell === "string" ? cell : cell.text)));
+      for (const { row, text } of marks) texts[row][0] += text && ` (${text})`;
       const all = [columns.map(({ label }) => label), ...texts, ...(total.length ? [total] : [])];
       const borders = { ...NO_LINES, insideHorizontal: THIN_LINE, bottom: THIN_LINE };
-      const bold = total.length ? [0, all.length - 1] : [0];
+      const winners = marks.flatMap(({ row, is_winner: isWinner }) => (isWinner ? [row + 1] : []));
+      const bold = [0, ...winners, ...(total.length ? [all.length - 1] : [])];
       const table = grid(all, columns, { borders, bold, keepsNext: next?.type === "signatures" });
       // Without a paragraph between them, two tables would merge.
       return [paragraph(caption ?? "", { style: caption ? "detail" : "cell", keepNext: true }), table];

@@ -2,32 +2,67 @@
 // The result of an election that needs no vote, and the step that makes it final.
 
 import { api } from "../../ui/api.mjs";
-import { button, notice } from "../../ui/components.mjs";
+import { button } from "../../ui/components.mjs";
+import { menuButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
+import { electionActions, screenTitle } from "../frame.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
-import { WithoutVote } from "./without-vote.mjs";
+import { nextStep } from "./next-step.mjs";
+import { Rulings } from "./rulings.mjs";
+import { Verdicts } from "./verdicts.mjs";
 
 export class Screen extends Component {
-  minutes = new Minutes(this.desk);
-  withoutVote = new WithoutVote(this.desk, () => this.minutes.refreshSoon());
+  /** `load` sets it. */
+  #results = /** @type {import("#api").Schemas["ResultsView"]} */ ({});
+  #verdicts = new Verdicts(this.desk);
+  #minutes = new Minutes(this.desk);
+  #rulings = new Rulings(this.desk, () => this.#read().then(() => this.#minutes.refreshSoon()));
 
   async load() {
-    await Promise.all([this.withoutVote.load([this.desk.election]), this.minutes.load()]);
+    await Promise.all([this.#read(), this.#minutes.load()]);
+  }
+
+  async #read() {
+    this.#results = await api.get(`${this.desk.path}/results`);
+  }
+
+  get #canConclude() {
+    return !this.desk.election.concluded && !this.desk.isObserver;
   }
 
   view() {
-    const { election, isObserver, busy } = this.desk;
-    const conclude = button(t("conclude"), { kind: "main", busy, onClick: () => this.#confirm() });
+    const { desk } = this;
+    const results = this.#results;
+    const ofMinutes = [
+      this.#canConclude && { label: t("results.print"), onClick: this.#minutes.print },
+      ...this.#minutes.menuItems,
+    ];
+    const groups = [[...ofMinutes, this.#rulings.menuItem(results)], electionActions(desk)];
     return html`<div class="no-print">
-        <h1>${t("stage.results")}</h1>
-        ${election.concluded ? notice({ kind: "good", text: t("conclude.done") }) : html`<p>${t("conclude.text")}</p>`}
-        ${this.withoutVote.view(election)} ${this.desk.problems()}
-        <div class="actions">${election.concluded || isObserver ? nothing : conclude} ${this.minutes.buttons("plain")}</div>
+        ${screenTitle(desk, t("stage.results"))} ${this.#rulings.status(results)}
+        <div class="with-side">
+          ${this.#verdicts.view(results)}
+          <aside class="stack">
+            ${this.#nextStep()} ${this.#rulings.dialog.isOpen ? nothing : desk.problems()}
+            ${menuButton({ id: "more", label: t("menu.more"), groups })}
+          </aside>
+        </div>
+        ${this.#rulings.dialogView(results, desk.election)}
       </div>
-      ${this.minutes.view()}`;
+      ${this.#minutes.view()}`;
+  }
+
+  #nextStep() {
+    const { busy } = this.desk;
+    if (this.#canConclude) {
+      const conclude = button(t("conclude"), { kind: "main", busy, onClick: () => this.#confirm() });
+      return nextStep(t("results.next.conclude"), t("conclude.text"), conclude);
+    }
+    const print = button(t("results.print"), { kind: "main", busy, onClick: this.#minutes.print });
+    return nextStep(t("results.next.print"), t("results.committee_only"), print);
   }
 
   #confirm() {

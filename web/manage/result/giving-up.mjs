@@ -1,7 +1,8 @@
 // @ts-check
 // Keys that are lost, and the end of an election that cannot be counted.
 
-import { ask, button, dialog, notice } from "../../ui/components.mjs";
+import { button, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
@@ -9,6 +10,7 @@ import { destroyNote } from "../codes/notes.mjs";
 import { Component } from "../component.mjs";
 import { Form } from "../form.mjs";
 import { holdsTheOnlyKey } from "../next.mjs";
+import { Dialog } from "./dialog.mjs";
 
 /** Who has lost a key, and what follows from that. @param {import("#api").Schemas["ElectionView"]} election */
 export function lostKeys({ trustees, countable, status }) {
@@ -21,24 +23,39 @@ export function lostKeys({ trustees, countable, status }) {
 
 export class GivingUp extends Component {
   form = new Form(this.desk, "", `give-up:${this.desk.election.id}`, { reason: "" });
+  dialog = new Dialog(this.desk, "give-up");
+
+  get #isPossible() {
+    const { status, give_up_from: from, countable } = this.desk.election;
+    if (!from || status === "cancelled" || this.desk.isObserver) return false;
+    return !countable || Date.parse(from) <= Date.now();
+  }
 
   view() {
-    const { desk, form } = this;
-    const { give_up_from: from, countable, keys_missing: missing } = desk.election;
-    if (desk.election.status === "cancelled") return destroyNote(desk);
-    if (!from || desk.isObserver) return nothing;
-    if (countable && Date.parse(from) > Date.now()) {
-      const isWaiting = missing && !holdsTheOnlyKey(desk.election);
-      return isWaiting ? html`<p class="soft">${t("giveup.from", { time: moment(from) })}</p>` : nothing;
+    const { desk } = this;
+    const { status, give_up_from: from, keys_missing: missing } = desk.election;
+    if (status === "cancelled") return destroyNote(desk);
+    if (this.#isPossible) {
+      return html`<p>${linkButton(t("giveup"), this.dialog.open)}</p>${this.dialog.view(t("giveup.title"), () => this.#form())}`;
     }
-    const check = () => (form.values.reason.trim() ? ask("give-up") : form.refuse("reason", t("correct.empty")));
-    const onYes = () => desk.tryAt("reason", async () => desk.take(await act(desk, "give-up", form.values)));
-    const [title, text, yes, no] = [t("giveup.title"), t("giveup.text"), t("giveup"), t("live.keep")];
-    return html`<details class="ending"><summary>${t("giveup")}</summary>
-        <p class="under">${t("giveup.why")}</p>
-        ${form.field("reason", { label: t("giveup.reason"), hint: t("giveup.reason.hint"), lines: true, maxlength: 1000 })}
-        ${button(t("giveup"), { kind: "danger", onClick: check })}
-      </details>
-      ${dialog({ id: "give-up", title, text, kind: "danger", yes, no, onYes })}`;
+    if (!from || !missing || desk.isObserver || holdsTheOnlyKey(desk.election)) return nothing;
+    return html`<p class="soft">${t("giveup.from", { time: moment(from) })}</p>`;
+  }
+
+  #form() {
+    const { desk, form } = this;
+    const giveUp = async () => {
+      const election = await act(desk, "give-up", form.values);
+      this.dialog.close();
+      desk.take(election);
+    };
+    const check = () =>
+      form.text("reason") ? desk.tryAt("reason", giveUp) : form.refuse("reason", t("correct.empty"));
+    return html`<p>${t("giveup.why")}</p>
+      ${form.field("reason", { label: t("giveup.reason"), hint: t("giveup.reason.hint"), lines: true, maxlength: 1000 })}
+      ${notice({ kind: "warn", text: t("giveup.text") })}
+      <div class="actions">
+        ${button(t("giveup"), { kind: "main", busy: desk.busy, onClick: check })} ${button(t("live.keep"), { onClick: this.dialog.close })}
+      </div>`;
   }
 }

@@ -2,8 +2,9 @@
 // Who stands in a further round and what it takes to win it. Statutes differ, so the organiser is shown the usual choice.
 
 import { traitsOf } from "../../lib/counting/traits.mjs";
-import { asWritten, button, field } from "../../ui/components.mjs";
-import { t } from "../../ui/i18n.mjs";
+import { asWritten, field } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
+import { parts, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { tidyText } from "../../ui/tidy.mjs";
 import { checkboxes, menu } from "../choices.mjs";
@@ -25,6 +26,8 @@ const BLANK = { field: "", needs: "", names: {}, limits: {}, details: {} };
 
 /** What was chosen, by the id of the election on whose result it was. @type {Map<string, Form<Plan>>} */
 const plans = new Map();
+/** The forms whose fields the organiser has asked for. @type {WeakSet<Form<Plan>>} */
+const unfolded = new WeakSet();
 
 /** Only somebody new can fill a seat on whose candidates the voters have had their say. @param {Decision} decision */
 const needsNominations = ({ verdict, open_seats: open, unfilled = [] }) =>
@@ -126,23 +129,38 @@ export function roundFields(desk, id, results) {
   const asksMajority =
     open.every((number) => traitsOf(questions[number].method).takesMajority) && (!isPreset || form.values.field);
   const isChanged = Object.keys(roundBody(id)).length > 0;
-  const summary = isPreset || isChanged || !asksMajority ? "round" : "round.usual";
+  const summary = isPreset || !asksMajority ? "round" : "round.usual";
   /** @param {number} number */
   const announced = (number) => {
     const names = decision?.[number].runoff?.join(", ");
     const title = questions.length > 1 ? html`${asWritten(questions[number].text)} → ` : nothing;
-    return names && !isChanged ? html`<p>${title}${t("rulings.preview.runoff", { names })}</p>` : nothing;
+    return names && !isChanged
+      ? html`<p>${title}${parts("rulings.preview.runoff", { names: asWritten(names) })}</p>`
+      : nothing;
   };
-  return html`${open.map(announced)}${withdrawalButton(results)}<details class="rare" id="round" ?open=${lacksCandidates}><summary>${t(summary)}</summary>
-    ${standing} ${asksMajority ? majority : nothing} ${open.map((number) => [nominations(number), limitFields(form, results, number)])}
-    <p class="soft small">${t("round.public")}</p></details>`;
+  const content = html`${standing} ${asksMajority ? majority : nothing}
+    ${open.map((number) => [nominations(number), limitFields(form, results, number)])}
+    <p class="soft small">${t("round.public")}</p>`;
+  if (lacksCandidates || isChanged) unfolded.add(form);
+  return html`${open.map(announced)}${withdrawalButton(results)}
+    <div id="round">${unfolded.has(form) ? content : linkToFields(desk, form, summary)}</div>`;
+}
+
+/** @param {import("../desk.mjs").Desk} desk @param {Form<Plan>} form @param {string} label The key of a message. */
+function linkToFields(desk, form, label) {
+  const unfold = () => {
+    unfolded.add(form);
+    desk.page.update();
+    document.getElementById("round-field")?.focus();
+  };
+  return html`<p>${linkButton(t(label), unfold, { id: "round-change" })}</p>`;
 }
 
 /** A withdrawal between two rounds is a ruling, so this leads to that form. @param {Results} results */
 export function withdrawalButton(results) {
   const question = undecidedQuestions(results).find((number) => results.decision?.[number].runoff?.length);
   if (question === undefined) return nothing;
-  return html`<p>${button(t("round.withdraw"), { kind: "quiet", onClick: () => beginWithdrawal(question) })}</p>`;
+  return html`<p>${linkButton(t("round.withdraw"), () => beginWithdrawal(question))}</p>`;
 }
 
 /**

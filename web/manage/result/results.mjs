@@ -1,37 +1,45 @@
-// The result: the picture that everybody sees, minutes to print, files to take along, and a mail to the voters.
+// @ts-check
+// The result: the verdicts, one next step, and a menu with everything else.
 
 import { api } from "../../ui/api.mjs";
-import { BallotFiles } from "../../ui/ballot-files.mjs";
-import { earlierRulesNotice, resultView } from "../../ui/charts.mjs";
-import { button, notice, progress } from "../../ui/components.mjs";
-import { annulment, correctionList } from "../../ui/corrections.mjs";
-import { saveFile } from "../../ui/files.mjs";
+import { earlierRulesNotice, uncertaintyNotice } from "../../ui/charts.mjs";
+import { button, notice } from "../../ui/components.mjs";
+import { linkButton, menuButton } from "../../ui/controls.mjs";
+import { correctionList } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { destroyNote } from "../codes/notes.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { Report } from "../dashboard/mail.mjs";
-import { leavesSeatOpen, secondRound } from "../draft/copy.mjs";
+import { leavesSeatOpen } from "../draft/copy.mjs";
 import { eventsOf } from "../events.mjs";
+import { electionActions } from "../frame.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
 import { namedVotesOf, whoVotedHow } from "../questions/naming.mjs";
-import { address } from "../route.mjs";
-import { takesTurns } from "../trustee-keys.mjs";
-import { heldCount, isCountHeld } from "./count-wait.mjs";
-import { resultSheet } from "./files.mjs";
+import { Dialog } from "./dialog.mjs";
+import { Downloads } from "./downloads.mjs";
 import { GivingUp, lostKeys } from "./giving-up.mjs";
-import { Rulings } from "./rulings.mjs";
+import { furtherRoundStep, nextStep } from "./next-step.mjs";
+import { awaitsRuling, Rulings } from "./rulings.mjs";
+import { Verdicts } from "./verdicts.mjs";
+import { waitingView } from "./waiting.mjs";
+
+/** @typedef {import("#api").Schemas["ResultsView"]} Results */
 
 export class Screen extends Component {
-  #results = null;
-  #named = null;
+  /** `load` sets it. */
+  #results = /** @type {Results} */ ({});
+  /** @type {Awaited<ReturnType<typeof namedVotesOf>>} */
+  #namedVotes = null;
   #isMailOutdated = false;
-  mail = new Report(this.desk);
-  minutes = new Minutes(this.desk);
-  ballotFiles = new BallotFiles(this.desk.page);
-  givingUp = new GivingUp(this.desk);
-  rulings = new Rulings(this.desk, () => this.#read().then(() => this.minutes.refreshSoon()));
+  #mail = new Report(this.desk);
+  #delivery = new Dialog(this.desk, "delivery");
+  #verdicts = new Verdicts(this.desk);
+  #minutes = new Minutes(this.desk);
+  #downloads = new Downloads(this.desk);
+  #givingUp = new GivingUp(this.desk);
+  #rulings = new Rulings(this.desk, () => this.#read().then(() => this.#minutes.refreshSoon()));
 
   async load() {
     await this.#read();
@@ -40,8 +48,8 @@ export class Screen extends Component {
 
   async #read() {
     const results = await api.get(`${this.desk.path}/results`);
-    this.#named = await namedVotesOf({ ...this.desk.election, status: results.status });
-    if (results.tally) await Promise.all([this.minutes.load(), this.mail.load(), this.#checkMail()]);
+    this.#namedVotes = await namedVotesOf({ ...this.desk.election, status: results.status });
+    if (results.tally) await Promise.all([this.#minutes.load(), this.#mail.load(), this.#checkMail()]);
     this.#results = results;
   }
 
@@ -66,85 +74,114 @@ export class Screen extends Component {
 
   view() {
     const { desk } = this;
-    if (!this.#results.tally)
-      return html`<h1>${t("results")}</h1>${lostKeys(desk.election)} ${this.#waiting()}
-      ${correctionList(desk.election.corrections)} ${this.givingUp.view()} ${desk.problems()}`;
     const results = this.#results;
+    if (!results.tally) return this.#beforeCount();
+    const dialogs = [this.#rulings.dialog, this.#minutes.remarks.dialog, this.#downloads.dialog, this.#delivery];
     return html`
       <div class="no-print">
-        <h1>${t("results")}</h1>${earlierRulesNotice(results)}
-        ${resultView(results, { actions: this.#actions() })} ${whoVotedHow(desk, results, this.#named)}
-        ${correctionList(desk.election.corrections)}
+        ${uncertaintyNotice(results)} ${earlierRulesNotice(results)} ${this.#rulings.status(results)}
+        ${this.#isMailOutdated ? notice({ kind: "warn", text: t("results.outdated") }) : nothing}
+        <div class="with-side">
+          <div class="stack">${this.#verdicts.view(results)} ${whoVotedHow(desk, results, this.#namedVotes)}</div>
+          <aside class="stack">
+            ${this.#nextStep()} ${dialogs.some(({ isOpen }) => isOpen) ? nothing : desk.problems()} ${this.#menu()}
+          </aside>
+        </div>
+        <div class="result-notes">
+          ${this.#undelivered()} ${destroyNote(desk, leavesSeatOpen(results) || Boolean(results.in_open_round?.length))}
+          ${correctionList(desk.election.corrections)}
+        </div>
+        ${this.#rulings.dialogView(results, desk.election)} ${this.#downloads.view(results)}
+        ${desk.election.meeting ? nothing : this.#minutes.remarks.dialogView([{ id: desk.election.id, results }])}
+        ${this.#delivery.view(t("results.delivery"), () => [this.#mail.view(), desk.problems()])}
       </div>
-      ${this.minutes.view()}
-      ${destroyNote(desk, leavesSeatOpen(results) || results.in_open_round.length > 0)} ${this.#files()} ${this.mail.count({ kind: "result" }) ? html`<section class="no-print">${this.mail.view()}</section>` : nothing}
+      ${this.#minutes.view()}
     `;
+  }
+
+  #beforeCount() {
+    const { desk } = this;
+    return html`<div class="with-side">
+      <div>
+        ${lostKeys(desk.election)} ${waitingView(desk)} ${correctionList(desk.election.corrections)}
+        ${this.#givingUp.view()} ${desk.problems()}
+      </div>
+      <aside class="stack">${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(desk)] })}</aside>
+    </div>`;
   }
 
   get #isTold() {
-    return this.mail.count({ kind: "result" }) > 0 && !this.#isMailOutdated;
+    return this.#mail.count({ kind: "result" }) > 0 && !this.#isMailOutdated;
   }
 
-  #actions() {
-    const { desk, minutes } = this;
-    const { id, meeting } = desk.election;
-    return html`
-      ${this.#isMailOutdated ? notice({ kind: "warn", text: t("results.outdated") }) : nothing}
-      ${this.#isTold ? notice({ kind: "good", text: t(this.mail.isMoving ? "results.told" : "results.mailed") }) : nothing} ${desk.problems()}
-      <div class="actions">
-        ${desk.mails && !desk.isObserver && !this.#isTold ? button(t("results.tell"), { kind: "main", busy: desk.busy, onClick: () => this.#tell() }) : nothing}
-        ${minutes.buttons("plain")}
-      </div>
-      ${this.rulings.view(this.#results, desk.election)} ${secondRound(desk, this.#results)}
-      ${meeting ? nothing : minutes.remarks.view([{ id, results: this.#results }])}
-    `;
+  get #canTell() {
+    return this.desk.mails && !this.desk.isObserver && !this.#isTold;
   }
 
-  #waiting() {
-    const { status, keys_missing: count, opened, published } = this.desk.election;
-    if (annulment(this.desk.election)) return notice({ text: t("charts.annulled") });
-    const { replaced_by: corrected } = this.desk.election;
-    const link = corrected ? html`<a href="#${corrected}/next">${t("replacement")}</a>` : nothing;
-    if (status === "cancelled") return notice({ text: html`${t("next.cancelled")} ${link}` });
-    if (isCountHeld(this.desk.election)) return heldCount(this.desk);
-    if (this.desk.election.awaits_paper) {
-      const { id, meeting } = this.desk.election;
-      const text = html`<a href=${meeting ? address(meeting, "room") : address(id, "paper")}>${t(meeting ? "chair.return" : "paper.go")}</a>`;
-      return notice({ kind: "warn", title: t("paper.waits"), text });
+  /** What is most urgent. */
+  get #step() {
+    const results = this.#results;
+    const canSettle = !this.desk.isObserver && !results.annulled;
+    if (canSettle && leavesSeatOpen(results)) return "round";
+    if (canSettle && awaitsRuling(results)) return "ruling";
+    return this.#canTell ? "tell" : "print";
+  }
+
+  #nextStep() {
+    const { desk } = this;
+    /** @param {string} label @param {() => unknown} onClick */
+    const main = (label, onClick) => button(t(label), { kind: "main", busy: desk.busy, onClick });
+    switch (this.#step) {
+      case "ruling":
+        return nextStep(t("results.next.tie"), t("results.next.tie.text"), main("rulings.tie", this.#rulings.open));
+      case "round":
+        return furtherRoundStep(desk, this.#results, this.#rulings.open);
+      case "tell":
+        return nextStep(t("results.next.tell"), t("results.next.tell.text"), main("results.tell", this.#tell));
+      default:
+        return nextStep(t("results.next.print"), this.#mailStatus(), main("results.print", this.#minutes.print));
     }
-    if (count) {
-      const text = html`<a href=${address(this.desk.election.id, "trustees")}>${t("results.keys")}</a>`;
-      if (takesTurns(this.desk.election)) return this.desk.trusteeKeys.waiting(this.desk.election, text);
-      return notice({ kind: "warn", title: t("next.keys", { count }), text });
-    }
-    if (status === "open" || status === "scheduled") return notice({ text: t("results.early") });
-    return progress({ label: t("results.counting"), value: opened ? opened / published : undefined });
   }
 
-  #files() {
-    const { id, title } = this.desk.election;
-    return html`
-      <section class="files no-print"><h2>${t("results.files")}</h2>
-        <ul>
-          <li>${button(t("results.csv"), { kind: "quiet", onClick: () => saveFile(`${title}.csv`, resultSheet(this.#results), "text/csv") })}</li>
-          <li>${button(t("results.again"), { kind: "quiet", onClick: () => this.desk.try(() => saveElection(this.desk)) })}</li>
-          <li><a class="button quiet" href="/e/#${id}">${t("results.page")}</a></li>
-          <li><a class="button quiet" href="/check/#${id}">${t("results.check")}</a></li>
-        </ul>
-        ${this.ballotFiles.view(id, this.#results.questions)}
-      </section>
-    `;
+  #mailStatus() {
+    if (!this.#isTold) return "";
+    return html`<span role="status">${t(this.#mail.isMoving ? "results.told" : "results.mailed")}</span>`;
   }
 
-  #tell() {
-    const onYes = () => this.desk.try(() => this.mail.order("result").then(() => this.#checkMail()));
+  /** Warns of result mails that did not arrive. */
+  #undelivered() {
+    const count = ["bounced", "unknown"].reduce((sum, state) => sum + this.#mail.count({ kind: "result", state }), 0);
+    const text = linkButton(t("results.delivery"), this.#delivery.open);
+    return count ? notice({ kind: "warn", title: t("live.lost", { count }), text }) : nothing;
+  }
+
+  #menu() {
+    const { id, meeting, first_round: earlier, second_round: later } = this.desk.election;
+    const step = this.#step;
+    const groups = [
+      [
+        step !== "tell" && this.#canTell && { label: t("results.tell"), onClick: this.#tell },
+        step !== "print" && { label: t("results.print"), onClick: this.#minutes.print },
+        !meeting && this.#minutes.remarks.menuItem,
+        ...this.#minutes.menuItems,
+        step !== "ruling" && this.#rulings.menuItem(this.#results),
+      ],
+      [
+        earlier && { label: t("second.first"), href: `#${earlier}` },
+        later && { label: t("second.open"), href: `#${later}` },
+        { label: t("results.page"), href: `/e/#${id}` },
+        { label: t("results.check"), href: `/check/#${id}` },
+        { label: t("results.files"), onClick: this.#downloads.dialog.open },
+        this.#mail.count({ kind: "result" }) > 0 && { label: t("results.delivery"), onClick: this.#delivery.open },
+      ],
+      electionActions(this.desk),
+    ];
+    return menuButton({ id: "more", label: t("menu.more"), groups });
+  }
+
+  #tell = () => {
+    const onYes = () => this.desk.try(() => this.#mail.order("result").then(() => this.#checkMail()));
     const title = t("results.tell.title");
     return confirmStep(this.desk, { title, yes: t("results.tell"), mail: { kind: "result" }, onYes });
-  }
-}
-
-/** The file opens as the same draft that a copy would be. @param {import("../desk.mjs").Desk} desk */
-async function saveElection({ path, election }) {
-  const copy = await api.get(`${path}/file`);
-  saveFile(`${election.title}.json`, `${JSON.stringify(copy, null, 2)}\n`, "application/json");
+  };
 }

@@ -3,14 +3,17 @@
 
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { verdictStatement } from "../../lib/statements/decision.mjs";
+import { listed, phrase } from "../../lib/statements/model.mjs";
 import { api } from "../../ui/api.mjs";
-import { textOf } from "../../ui/charts/wording.mjs";
+import { textOf, viewOf } from "../../ui/charts/wording.mjs";
 import { asWritten, button, field, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox, checkboxes, menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
 import { Form, submitting } from "../form.mjs";
+import { Dialog } from "./dialog.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -31,66 +34,96 @@ const BLANK = { question: "", kind: "", who: "", chosen: /** @type {string[]} */
 /** The field's name, where it does not ask for a person. @type {Record<string, string>} */
 const WHICH = { take_back: "which", tie: "tie.which" };
 
-/** Opens the page's form for rulings at a withdrawal from this question's next round. @param {number} question */
+/** Opens the page's dialog for rulings at a withdrawal from this question's next round. @param {number} question */
 export const beginWithdrawal = (question) =>
-  document.getElementById("rulings")?.dispatchEvent(new CustomEvent("withdrawal", { detail: question }));
+  document.getElementById("rulings")?.dispatchEvent(new CustomEvent("withdrawal", { detail: question, bubbles: true }));
+
+/** Whether a tie keeps a seat or a motion open until somebody rules on it. @param {Results} results */
+export const awaitsRuling = (results) => contestsWithRulings(results).some(isTied);
 
 export class Rulings {
   #election = { id: "" };
   /** Of the decision that is shown. @type {number | undefined} */
   #version;
   #entry;
-  /** What would change, in sentences. Empty until it was asked for. */
-  #preview = "";
+  /** What would change, in sentences. Null until it was asked for. @type {unknown} */
+  #preview = null;
   #isRecorded = false;
-  #isOpen = false;
 
   /** @param {import("../desk.mjs").Desk} desk @param {() => Promise<unknown>} reload Reads the results again. */
   constructor(desk, reload) {
     this.desk = desk;
     this.reload = reload;
+    this.dialog = new Dialog(desk, "rulings");
     this.#entry = new Form(desk, "ruling-", "", BLANK);
   }
 
-  /** @param {Results} results @param {{id: string}} election The election of these results, or a meeting's vote. */
+  open = () => {
+    this.#isRecorded = false;
+    this.dialog.open();
+  };
+
+  /** Offers the dialog, if a ruling can be recorded. @param {Results} results */
+  menuItem(results) {
+    const isPossible = !this.desk.isObserver && contestsWithRulings(results).length > 0;
+    return isPossible && { label: t(awaitsRuling(results) ? "rulings.tie" : "rulings"), onClick: this.open };
+  }
+
+  /**
+   * Draws the dialog with a button that opens it, for a screen that has no menu.
+   * @param {Results} results @param {{id: string}} election The election of these results, or a meeting's vote.
+   */
   view(results, election) {
+    const item = this.menuItem(results);
+    const dialog = this.dialogView(results, election);
+    return html`${this.status(results)}
+      ${item ? html`<div class="actions no-print">${button(item.label, { onClick: item.onClick })}</div>` : nothing}${dialog}`;
+  }
+
+  /** Says that a ruling was recorded, or that some have to wait. @param {Results} results */
+  status(results) {
     if (this.desk.isObserver || results.annulled) return nothing;
-    const waiting = results.in_open_round?.length ? notice({ text: t("refused.RoundRunning") }) : nothing;
-    const contests = contestsOf(results)
-      .map((contest, number) => ({ ...contest, id: String(number), rulings: possibleRulings(results, number) }))
-      .filter(({ rulings }) => rulings.length);
-    if (!contests.length) return waiting;
-    if (election.id !== this.#election.id) {
-      this.#entry = new Form(this.desk, "ruling-", election.id, BLANK);
-      [this.#preview, this.#isRecorded, this.#isOpen] = [
-        "",
-        false,
-        !results.decision || Boolean(this.#entry.values.reason),
-      ];
-    }
-    if (results.decision_version !== this.#version) this.#preview = "";
-    [this.#election, this.#version] = [election, results.decision_version];
-    const tied = contests.find(({ decision, rulings }) => decision.tie?.decidable && rulings[0].tie);
-    const contest = contests.find(({ id }) => id === this.#entry.values.question) ?? tied ?? contests[0];
-    /** @type {[string, string][]} */
-    const titles = contests.map(({ id, text }) => [id, text]);
-    const isOpen = this.#isOpen || Boolean(tied);
-    const toggle = this.desk.updating(({ target }) => (this.#isOpen = target.open));
+    const another = this.menuItem(results) ? linkButton(t("rulings.another"), this.open) : nothing;
+    return html`${this.#isRecorded ? notice({ kind: "good", text: html`${t("rulings.recorded")} ${another}` }) : nothing}
+      ${results.in_open_round?.length ? notice({ text: t("refused.RoundRunning") }) : nothing}`;
+  }
+
+  /** @param {Results} results @param {{id: string}} election */
+  dialogView(results, election) {
+    const item = this.menuItem(results);
+    if (!item) return nothing;
+    this.#follow(results, election);
     const withdraw = (/** @type {CustomEvent<number>} */ { detail: number }) => {
       const kinds = possibleRulings(results, number).map(({ kind }) => kind);
-      this.#isOpen = true;
       this.#change({ question: String(number), kind: kinds.includes("withdrew") ? "withdrew" : "conceded" });
-      this.desk.page.update();
+      this.open();
       document.getElementById("ruling-who")?.focus();
     };
-    return html`
-      <details class="card no-print" id="rulings" ?open=${isOpen} @toggle=${toggle} @withdrawal=${withdraw}>
-        <summary>${t(tied ? "rulings.tie" : "rulings")}</summary>
-        ${this.#isRecorded ? notice({ kind: "good", text: t("rulings.recorded") }) : nothing} ${waiting}
-        ${isOpen && titles.length > 1 ? this.#select("question", "question", contest.id, titles) : nothing}
-        ${isOpen ? this.#form(results, contest.rulings) : nothing}
-      </details>
-    `;
+    return html`<div @withdrawal=${withdraw}>${this.dialog.view(item.label, () => this.#content(results))}</div>`;
+  }
+
+  /** Drops what was typed or previewed for another election or decision. @param {Results} results @param {{id: string}} election */
+  #follow(results, election) {
+    const isOther = election.id !== this.#election.id;
+    if (isOther) {
+      this.#entry = new Form(this.desk, "ruling-", election.id, BLANK);
+      this.#isRecorded = false;
+    }
+    if (isOther || results.decision_version !== this.#version) this.#preview = null;
+    this.#election = election;
+    this.#version = results.decision_version;
+  }
+
+  /** @param {Results} results */
+  #content(results) {
+    const contests = contestsWithRulings(results);
+    const contest =
+      contests.find(({ id }) => id === this.#entry.values.question) ?? contests.find(isTied) ?? contests[0];
+    /** @type {[string, string][]} */
+    const titles = contests.map(({ id, text }) => [id, text]);
+    return html`${results.decision ? nothing : html`<p class="hint">${t("cause.result_final")}</p>`}
+      ${titles.length > 1 ? this.#select("question", "question", contest.id, titles) : nothing}
+      ${this.#form(results, contest.rulings)}`;
   }
 
   /** @param {Results} results @param {Ruling[]} rulings */
@@ -113,7 +146,8 @@ export class Rulings {
         ${ruling.tie ? this.#tied(ruling.tie) : nothing}
         ${ruling.freesSeat ? newVote : nothing} ${reason}
         ${this.#preview ? notice({ kind: "warn", title: t("rulings.preview.title"), text: this.#preview }) : nothing}
-        <div class="actions">${button(t(this.#preview ? "rulings.record" : "rulings.preview"), { type: "submit", busy: this.desk.busy })}</div>
+        ${this.desk.problems()}
+        <div class="actions">${button(t(this.#preview ? "rulings.record" : "rulings.preview"), { kind: "main", type: "submit", busy: this.desk.busy })}</div>
       </form>
     `;
   }
@@ -121,7 +155,8 @@ export class Rulings {
   /** @param {"question" | "kind" | "who"} key @param {string} name @param {string} value @param {[string, string][]} options */
   #select(key, name, value, options) {
     const onInput = (/** @type {string} */ chosen) => this.#change({ [key]: chosen, chosen: [] });
-    return field({ name: `ruling-${name}`, label: t(`rulings.${name}`), value, options, onInput });
+    const select = field({ name: `ruling-${name}`, label: t(`rulings.${name}`), value, options, onInput });
+    return html`<div translate=${key === "kind" ? "yes" : "no"}>${select}</div>`;
   }
 
   /** @param {Schemas["OpenTie"]} tie */
@@ -139,9 +174,9 @@ export class Rulings {
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}</fieldset>`;
   }
 
-  /** @param {Partial<typeof BLANK>} changes */
-  #change(changes, preview = "") {
-    [this.#preview, this.#isRecorded] = [preview, false];
+  /** @param {Partial<typeof BLANK>} changes @param {unknown} preview */
+  #change(changes, preview = null) {
+    this.#preview = preview;
     this.#entry.set(changes);
   }
 
@@ -160,8 +195,9 @@ export class Rulings {
       if (results.decision) await act(this.desk, route, { ...body, reason }, { ...this.#election, id: election });
       else await api.post(path, { ...body, reason }); // No order comes before an opening.
       this.#entry.clear();
-      [this.#preview, this.#isRecorded] = ["", true];
-      await this.reload();
+      this.#preview = null;
+      await this.reload().finally(this.dialog.close);
+      this.#isRecorded = true;
     };
     return this.desk.tryOrReread(this.#preview ? record : preview, this.reload);
   }
@@ -179,6 +215,15 @@ function contestsOf({ decision: decisions, questions, unopposed = [], vacant_sea
     ...unopposed.map(({ position, decision }) => ({ text: position, decision })),
   ]);
 }
+
+/** Lists the contests on which a ruling can be recorded now. @param {Results} results */
+const contestsWithRulings = (results) =>
+  (results.annulled ? [] : contestsOf(results))
+    .map((contest, number) => ({ ...contest, id: String(number), rulings: possibleRulings(results, number) }))
+    .filter(({ rulings }) => rulings.length);
+
+/** @param {{decision: Decision, rulings: Ruling[]}} contest */
+const isTied = ({ decision, rulings }) => Boolean(decision.tie?.decidable && rulings[0].tie);
 
 /** In the order in which they are offered. @param {Results} results @param {number} number @returns {Ruling[]} */
 function possibleRulings(results, number) {
@@ -226,23 +271,28 @@ function possibleRulings(results, number) {
   return [...(tie ? [...onTies, ...personal] : [...personal, ...onTies]), ...takingBack]; // Reserves' ties are not urgent.
 }
 
-/** Every decision that would be another, in sentences. @param {Results} results @param {any} preview A `DecisionPreview`. */
+/** Draws every decision that would be another. @param {Results} results @param {any} preview A `DecisionPreview`. */
 function differences(results, { decision: decisions, others = [], skipped = [] }) {
-  const sentences = contestsOf(results).flatMap((before) => {
+  const changed = contestsOf(results).flatMap((before) => {
     const rounds = JSON.stringify(before.decision.rounds);
     const decision = decisions.find((/** @type {Decision} */ other) => JSON.stringify(other.rounds) === rounds);
-    const after = inWords({ ...before, decision: decision ?? before.decision });
-    return after === inWords(before) ? [] : [after];
+    const after = { ...before, decision: decision ?? before.decision };
+    return textOf(...outcomeOf(after)) === textOf(...outcomeOf(before)) ? [] : [after];
   });
-  const advice = skipped.map((/** @type {Schemas["SkippedOfficer"]} */ { name, office }) =>
-    t("rulings.preview.skips", { name, office }),
+  const sentences = [...changed, ...others].map(
+    (contest) => html`${asWritten(contest.text)} → ${viewOf(...outcomeOf(contest))} `,
   );
-  return [...sentences, ...others.map(inWords), ...advice].join(" ") || t("rulings.preview.same");
+  const advice = skipped.map(
+    (/** @type {Schemas["SkippedOfficer"]} */ { name, office }) =>
+      html`${viewOf(phrase("rulings.preview.skips", { name, office }))} `,
+  );
+  return sentences.length || advice.length ? [sentences, advice] : t("rulings.preview.same");
 }
 
-/** @param {Contest} contest */
-function inWords(contest) {
-  const { text, decision, vacant } = contest;
-  const runoff = decision.verdict === "no_majority" ? (decision.runoff ?? []).join(", ") : "";
-  return `${text} → ${textOf(verdictStatement(contest, decision, { vacant }))} ${runoff && t("rulings.preview.runoff", { names: runoff })}`.trim();
+/** States the verdict, and who goes on to the next round. @param {Contest} contest */
+function outcomeOf(contest) {
+  const { decision, vacant } = contest;
+  const runoff = decision.verdict === "no_majority" ? (decision.runoff ?? []) : [];
+  const nextRound = runoff.length ? [phrase("rulings.preview.runoff", { names: listed(runoff, ", ") })] : [];
+  return [verdictStatement(contest, decision, { vacant }), ...nextRound];
 }

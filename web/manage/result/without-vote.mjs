@@ -17,7 +17,7 @@ import { Rulings } from "./rulings.mjs";
 export class WithoutVote {
   /** By the id of the election. @type {Map<string, Schemas["ResultsView"]>} */
   results = new Map();
-  /** The election whose form is shown. */
+  /** The election whose dialog is shown. */
   #chosen = "";
 
   /** @param {import("../desk.mjs").Desk} desk @param {() => unknown} [onRuling] */
@@ -44,13 +44,16 @@ export class WithoutVote {
     return results ? html`${unopposedView(results)} ${this.form(election)}` : nothing;
   }
 
-  /** The form for a ruling, or the button that opens it. @param {Election} election */
+  /** Draws the button for a ruling. Only the election that was chosen last has the dialog. @param {Election} election */
   form(election) {
     const results = this.results.get(election.id);
     if (!results || this.desk.isObserver || !election.unopposed?.length) return nothing;
-    const onClick = this.desk.updating(() => (this.#chosen = election.id));
-    return this.#chosen === election.id
-      ? html`<p class="hint">${t("cause.result_final")}</p>${this.rulings.view(results, election)}`
-      : html`<div class="actions">${button(t("rulings"), { onClick })}</div>`;
+    const onClick = () => {
+      this.#chosen = election.id;
+      this.rulings.open();
+    };
+    const isChosen = this.#chosen === election.id;
+    return html`${isChosen ? [this.rulings.dialogView(results, election), this.rulings.status(results)] : nothing}
+      ${this.rulings.menuItem(results) ? html`<div class="actions">${button(t("rulings"), { onClick })}</div>` : nothing}`;
   }
 }

@@ -22,7 +22,7 @@ import { textOf, viewOf } from "./wording.mjs";
  * @returns {import("./story.mjs").Story[]}
  */
 export function storiesOf(record) {
-  const { annulled, in_meeting: inMeeting } = record;
+  const { annulled } = record;
   return record.questions.map((_, number) => {
     const statements = statementsOf(record, number);
     const decision = record.decision?.[number];
@@ -35,7 +35,6 @@ export function storiesOf(record) {
         statements: own,
         label: textOf(...only(own, "heading")),
         hasShares: countsShares(record, question),
-        inMeeting,
         annulled,
       };
       if (annulled) return { ...marked(story, []), isChanged: true };
@@ -93,7 +92,7 @@ export function resultCard(story, more = nothing) {
 }
 
 /** Without what the headline or the list of rounds says anyway. A ruling with its reason replaces the bare sentence. */
-function aboutDecision(statements) {
+export function aboutDecision(statements) {
   const rulings = only(statements, "history").reverse();
   const withReason = (statement) =>
     (statement.topic === "decision" && rulings.find((ruling) => textOf(ruling).startsWith(textOf(statement)))) ||
@@ -107,22 +106,24 @@ function aboutDecision(statements) {
   return [...new Set(shown.map(withReason))];
 }
 
-function remark(statement) {
+export function remark(statement) {
   if (statement.topic === "change")
     return notice({ kind: "warn", title: textOf({ ...statement, more: [] }), text: changeLines(statement.more) });
   if (statement.role === "warning") return notice({ kind: "warn", text: viewOf(statement) });
   return html`<p class="remark" data-topic=${statement.topic}>${viewOf(statement)}</p>`;
 }
 
-function countView(count) {
-  const footnotes = only(count.statements, "caption", "total", "paper");
-  // A room has seen its hands, so it needs no warning about them.
-  const shown = count.inMeeting ? without(footnotes, "warning") : footnotes;
-  return html`
-    ${count.label ? html`<h3>${count.label}</h3>` : nothing}
-    ${without(count.statements, "heading", "caption", "votes", "total", "paper", "trust").map(remark)} ${picture(count)}
-    <p class="soft small">${stageOf(count)} ${viewOf(...shown)} ${wholeSentence(count)}</p>
-  `;
+const countView = (count) =>
+  html`${count.label ? html`<h3>${count.label}</h3>` : nothing} ${aboutCount(count).map(remark)} ${countPicture(count)}`;
+
+/** Selects what is said of a count, apart from its figures. */
+export const aboutCount = ({ statements }) =>
+  without(statements, "heading", "caption", "votes", "total", "paper", "trust");
+
+/** Draws the bars of a count, with its totals below them. */
+export function countPicture(count) {
+  const footnotes = viewOf(...only(count.statements, "caption", "total", "paper"));
+  return html`${picture(count)}<p class="soft small">${stageOf(count)} ${footnotes} ${wholeSentence(count)}</p>`;
 }
 
 /** A winner's bar may be short of the line, if the picture is not of the last stage of the count. */

@@ -18,7 +18,8 @@ const COLOURS = { ink: "#17212e", soft: "#45535f", accent: "#1d3a6e", other: "#8
  * The picture of a question's result, an SVG element.
  * @param {{title: string, story: import("./story.mjs").Story, note: string}} what `note` stands at its foot.
  */
-export function resultImage({ title, story, note }) {
+export function resultImage({ title, story: whole, note }) {
+  const story = { ...whole.counts.at(-1), statements: whole.statements };
   const heading = wrapped(textOf(headline(story.statements)), 44, 700);
   const asked = wrapped(`${title} · ${story.question.text}`, 26, 400);
   const bars = lastBars(story);

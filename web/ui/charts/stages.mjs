@@ -2,9 +2,9 @@
 // The captions of the charts that show a count round by round. Only pages have these charts.
 
 import { traitsOf } from "../../lib/counting/traits.mjs";
-import { tiePhrase } from "../../lib/statements/count.mjs";
 import { listed, phrase } from "../../lib/statements/model.mjs";
 import { forSubject, forUnit } from "../../lib/statements/names.mjs";
+import { tiePhrase } from "../../lib/statements/ties.mjs";
 import { shownThreshold } from "./story.mjs";
 
 /**

@@ -81,7 +81,6 @@ function withPoint(result) {
  * @typedef {object} Circumstances What a story has beside the count.
  * @property {string | null} [annulled] The reason.
  * @property {import("../../lib/statements/model.mjs").Statement[]} statements
- * @property {boolean} [inMeeting]
  * @property {boolean} [hasShares]
  * @property {boolean} [isSuperseded] This election's signed count is not among those that gave the seats.
  * @property {any[]} [further] The stories of the recounts and other rounds on which the decision rests.

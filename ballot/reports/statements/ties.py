@@ -1,0 +1,83 @@
+"""How the ties of one count were settled, and who drew the lots."""
+
+from collections.abc import Iterator
+from decimal import Decimal
+
+from ...voting.counting.conditions import none_of
+from ...voting.counting.outcome import Tie
+from ...voting.definitions.question import Question
+from ..basis import DecidingCount
+from ..record import ResultRecord
+from .model import Phrase, ResultStatement, listed, phrase, state
+from .names import for_unit, option_list
+
+TIE_BREAKS = {"majority_value": "grades", "earlier_round": "earlier"}
+
+
+def tie_statements(
+    record: ResultRecord, number: int, count: DecidingCount, *, has_shares: bool
+) -> Iterator[ResultStatement]:
+    """Names every tie that decided a seat, and every lot. The decision states the ties that are left to a ruling."""
+    question = count.question
+    decision = record.decision_of(number)
+    has_lot = decision.by_lot and count.round >= len(decision.rounds)
+    for tie in count.outcome.ties:
+        if tie.broken_by in ("open", "ruling") and record.decision:
+            continue
+        has_loser = tie.leaves or not set(tie.options).issubset(count.outcome.winners)
+        is_drawn_out = has_loser and _is_drawn(question, tie)
+        has_lot |= is_drawn_out
+        if tie.decisive or tie.broken_by == "open" or is_drawn_out:
+            yield state("reason", "count", _tie(question, tie, has_shares))
+        elif tie.broken_by == "lot":
+            yield state("figure", "method", _tie(question, tie, has_shares))
+    if for_runoff := _lot_for_runoff(record, number, count):
+        yield state("reason", "count", for_runoff)
+    if has_lot or for_runoff:
+        yield state("reason", "count", phrase("charts.lot.computer"))
+
+
+def _is_drawn(question: Question, tie: Tie) -> bool:
+    """Whether a lot settled the tie. The option "none of these" wins one by rule."""
+    return tie.broken_by == "lot" and none_of(question) not in (tie.chosen if len(tie.options) > 2 else tie.options)
+
+
+def _tie(question: Question, tie: Tie, has_shares: bool) -> Phrase:
+    names = option_list(question, tie.options)
+    if tie.broken_by in ("open", "ruling", "lot") and not _is_drawn(question, tie):
+        return phrase("decision.tied", names=names)
+    rule = TIE_BREAKS.get(tie.broken_by, tie.broken_by)
+    key = f"charts.tie.{rule}.leaves" if tie.leaves and rule in ("lot", "earlier") else f"charts.tie.{rule}"
+    return phrase(
+        for_unit(key, has_shares and rule == "earlier"), names=names, chosen=option_list(question, tie.chosen)
+    )
+
+
+def _lot_for_runoff(record: ResultRecord, number: int, count: DecidingCount) -> Phrase | None:
+    """Names those who were level for the last place in the next round, if only some of them got one."""
+    if count.question.rules.get("ties") != "lot" or count.outcome.verdict != "no_majority":
+        return None
+    field = _next_field(record, number, count.round)
+    names = count.question.candidates
+    others = {*count.winners, *(candidate.name for candidate in record.decision_of(number).passed_over)}
+    stages = [
+        {
+            names[line.option]: Decimal(str(line.votes))
+            for line in stage.standing
+            if line.option not in (count.question.other, none_of(count.question)) and names[line.option] not in others
+        }
+        for stage in count.outcome.rounds
+    ]
+    votes = next((stage for stage in reversed(stages) if len(stage) > len(field)), {})
+    fewest = min((votes[name] for name in field if name in votes), default=None)
+    tied = sorted(name for name in votes if votes[name] == fewest)
+    chosen = [name for name in tied if name in field]
+    return phrase("charts.tie.lot.runoff", names=listed(tied), chosen=listed(chosen)) if chosen != tied else None
+
+
+def _next_field(record: ResultRecord, number: int, ordinal: int) -> list[str]:
+    """Whom the rules sent on from this round. Nobody, if the organiser left one of them out."""
+    later = record.rounds[number][ordinal:] if record.rounds else []
+    if not later:
+        return record.decision_of(number).runoff
+    return [] if any(change.kind == "removed" for change in later[0].changes) else later[0].candidates

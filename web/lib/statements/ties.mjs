@@ -1,0 +1,84 @@
+// @ts-check
+// How the ties of one count were settled, and who drew the lots.
+
+import { listed, phrase, state } from "./model.mjs";
+import { candidatesOf, forUnit, optionList } from "./names.mjs";
+import { decisionOf, roundsHeld, winnersOf } from "./record.mjs";
+
+/**
+ * @import { Count, Question, ResultRecord } from "./record.mjs"
+ * @typedef {import("#api").Schemas["Tie"]} Tie
+ */
+
+/** @type {Record<string, string>} */
+const TIE_BREAKS = { majority_value: "grades", earlier_round: "earlier" };
+
+/**
+ * Names every tie that decided a seat, and every lot. The decision states the ties that are left to a ruling.
+ * @param {ResultRecord} record @param {number} number @param {Count} count @param {boolean} hasShares
+ */
+export function* tieStatements(record, number, count, hasShares) {
+  const { question, outcome } = count;
+  const decision = decisionOf(record, number);
+  let hasLot = decision.by_lot && count.round >= roundsHeld(decision);
+  for (const tie of outcome.ties) {
+    if (["open", "ruling"].includes(tie.broken_by) && record.decision) continue;
+    const hasLoser = tie.leaves || tie.options.some((option) => !outcome.winners.includes(option));
+    const isDrawnOut = hasLoser && isDrawn(question, tie);
+    hasLot ||= isDrawnOut;
+    if (tie.decisive || tie.broken_by === "open" || isDrawnOut)
+      yield state("reason", "count", tiePhrase(question, tie, hasShares));
+    else if (tie.broken_by === "lot") yield state("figure", "method", tiePhrase(question, tie, hasShares));
+  }
+  const forRunoff = lotForRunoff(record, number, count);
+  if (forRunoff) yield state("reason", "count", forRunoff);
+  if (hasLot || forRunoff) yield state("reason", "count", phrase("charts.lot.computer"));
+}
+
+/** Whether a lot settled the tie. The option "none of these" wins one by rule. @param {Question} question @param {Tie} tie */
+const isDrawn = ({ rules }, { options, chosen, broken_by: by }) =>
+  by === "lot" && !(options.length > 2 ? chosen : options).includes(Number(rules?.none_of_these));
+
+/** Says how a tie was settled. @param {Question} question @param {Tie} tie @param {boolean} hasShares */
+export function tiePhrase(question, tie, hasShares) {
+  const names = optionList(question, tie.options);
+  if (["open", "ruling", "lot"].includes(tie.broken_by) && !isDrawn(question, tie))
+    return phrase("decision.tied", { names });
+  const rule = TIE_BREAKS[tie.broken_by] ?? tie.broken_by;
+  const key = tie.leaves && ["lot", "earlier"].includes(rule) ? `charts.tie.${rule}.leaves` : `charts.tie.${rule}`;
+  return phrase(forUnit(key, hasShares && rule === "earlier"), { names, chosen: optionList(question, tie.chosen) });
+}
+
+/**
+ * Names those who were level for the last place in the next round, if only some of them got one.
+ * @param {ResultRecord} record @param {number} number @param {Count} count
+ */
+function lotForRunoff(record, number, count) {
+  const { question, outcome } = count;
+  if (question.rules?.ties !== "lot" || outcome.verdict !== "no_majority") return null;
+  const field = nextField(record, number, count.round);
+  const names = candidatesOf(question);
+  const others = [...winnersOf(count), ...(decisionOf(record, number).passed_over ?? []).map(({ name }) => name)];
+  const stages = outcome.rounds.map(({ standing }) =>
+    standing
+      .filter(({ option }) => option in names && option !== question.rules?.none_of_these)
+      .map(({ option, votes }) => ({ name: names[option], votes: Number(votes) }))
+      .filter(({ name }) => !others.includes(name)),
+  );
+  const lines = stages.filter((stage) => stage.length > field.length).at(-1) ?? [];
+  const fewest = Math.min(...lines.filter(({ name }) => field.includes(name)).map(({ votes }) => votes));
+  const tied = lines.flatMap(({ name, votes }) => (votes === fewest ? [name] : [])).sort();
+  const chosen = tied.filter((name) => field.includes(name));
+  if (chosen.length === tied.length) return null;
+  return phrase("charts.tie.lot.runoff", { names: listed(tied), chosen: listed(chosen) });
+}
+
+/**
+ * Whom the rules sent on from this round. Nobody, if the organiser left one of them out.
+ * @param {ResultRecord} record @param {number} number @param {number} ordinal
+ */
+function nextField(record, number, ordinal) {
+  const next = record.rounds?.[number]?.[ordinal];
+  if (!next) return decisionOf(record, number).runoff ?? [];
+  return next.changes.some(({ kind }) => kind === "removed") ? [] : next.candidates;
+}

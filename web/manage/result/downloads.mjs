@@ -1,0 +1,66 @@
+// @ts-check
+// The dialog with a result's files: its figures, a picture of each question, and the ballots.
+
+import { paperStatements } from "../../lib/statements/count.mjs";
+import { api } from "../../ui/api.mjs";
+import { BallotFiles } from "../../ui/ballot-files.mjs";
+import { resultImage, savePicture } from "../../ui/charts/image.mjs";
+import { textOf } from "../../ui/charts/wording.mjs";
+import { storiesOf } from "../../ui/charts.mjs";
+import { asWritten, button } from "../../ui/components.mjs";
+import { saveFile } from "../../ui/files.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html } from "../../ui/page.mjs";
+import { Component } from "../component.mjs";
+import { Dialog } from "./dialog.mjs";
+import { resultSheet } from "./files.mjs";
+
+/** @typedef {import("#api").Schemas["ResultsView"]} Results */
+
+export class Downloads extends Component {
+  dialog = new Dialog(this.desk, "downloads");
+  #ballotFiles = new BallotFiles(this.desk.page);
+
+  /** @param {Results} results */
+  view(results) {
+    return this.dialog.view(t("results.files"), () => this.#content(results));
+  }
+
+  /** @param {Results} results */
+  #content(results) {
+    const { id, title } = this.desk.election;
+    const saveSheet = () => saveFile(`${title}.csv`, resultSheet(results), "text/csv");
+    return html`
+      <div class="actions">
+        ${button(t("results.csv"), { onClick: saveSheet })}
+        ${button(t("results.again"), { onClick: () => this.desk.try(() => this.#saveElection()) })}
+      </div>
+      <h3>${t("results.pictures")}</h3>
+      <div id="pictures">${storiesOf(results).map((story, number) => pictureLine(results, story, number))}</div>
+      <h3>${t("decision.ballots")}</h3>
+      <div id="ballot-files">${this.#ballotFiles.lines(id, results.questions)}</div>
+      ${this.desk.problems()}
+    `;
+  }
+
+  /** The file opens as the same draft that a copy would be. */
+  async #saveElection() {
+    const { path, election } = this.desk;
+    const copy = await api.get(`${path}/file`);
+    saveFile(`${election.title}.json`, `${JSON.stringify(copy, null, 2)}\n`, "application/json");
+  }
+}
+
+/** @param {Results} results @param {import("../../ui/charts/story.mjs").Story} story @param {number} number */
+function pictureLine(results, story, number) {
+  const { title } = results;
+  const note = `${textOf(...paperStatements(results))} ${t("site")}`.trim();
+  /** @param {"png" | "svg"} format */
+  const offer = (format) =>
+    button(format.toUpperCase(), {
+      describedBy: `picture-${number}`,
+      onClick: () => savePicture(resultImage({ title, story, note }), title, format),
+    });
+  return html`<p class="ballot-file">
+    <span id="picture-${number}">${asWritten(story.question.text)}</span> ${offer("png")} ${offer("svg")}</p>`;
+}

@@ -1,0 +1,50 @@
+// @ts-check
+// The card beside a result that has its one next step, and that card for a further round.
+
+import { asWritten, button } from "../../ui/components.mjs";
+import { t } from "../../ui/i18n.mjs";
+import { html, nothing } from "../../ui/page.mjs";
+import { draftFrom } from "../draft/copy.mjs";
+import { mayDraft } from "../stages.mjs";
+import {
+  hasSeveral,
+  nextRoundNumber,
+  roundBody,
+  roundFields,
+  roundKind,
+  undecidedQuestions,
+  withdrawalButton,
+} from "./next-round.mjs";
+import { awaitsRuling } from "./rulings.mjs";
+
+/** @param {string} title @param {unknown} text @param {unknown} controls */
+export const nextStep = (title, text, controls) =>
+  html`<section class="panel next" id="next">
+    <h2>${title}</h2>${text ? html`<p class="soft">${text}</p>` : nothing}${controls}
+  </section>`;
+
+/**
+ * Offers a further round, or leads to its draft. A tie may be settled by a ruling instead.
+ * @param {import("../desk.mjs").Desk} desk @param {import("#api").Schemas["ResultsView"]} results
+ * @param {() => void} openRulings
+ */
+export function furtherRoundStep(desk, results, openRulings) {
+  const { id, meeting, second_round: next, second_round_status: status } = desk.election;
+  const kind = roundKind(results);
+  const title = t(`second.title${kind}`);
+  const ruling = awaitsRuling(results) ? button(t("rulings.tie"), { onClick: openRulings }) : nothing;
+  if (status === "draft") {
+    const link = html`<a class="button main" href="#${next}">${t("second.open")}</a>`;
+    return nextStep(title, t("results.next.drafted"), [withdrawalButton(results), link, ruling]);
+  }
+  const number = nextRoundNumber(results);
+  const label = t(number > 2 ? "second.go.numbered" : "second.go", { number });
+  const onClick = () => desk.try(() => draftFrom(desk, "second-round", roundBody(id)));
+  const subjects = undecidedQuestions(results).map((at) => results.questions[at].text);
+  return nextStep(title, t(`second.text${kind}`), [
+    hasSeveral(results) ? html`<p><strong>${asWritten(subjects.join(" · "))}</strong></p>` : nothing,
+    roundFields(desk, id, results),
+    meeting || mayDraft() ? button(label, { kind: "main", busy: desk.busy, onClick }) : html`<p>${t("second.ask")}</p>`,
+    ruling,
+  ]);
+}
