@@ -4,9 +4,11 @@
 import { api, isSignedOut } from "../ui/api.mjs";
 import { applyBranding } from "../ui/branding.mjs";
 import { button, field, notice } from "../ui/components.mjs";
+import { openConsolePage } from "../ui/console-page.mjs";
+import { linkButton } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { joinOtherTabs } from "../ui/other-tabs.mjs";
-import { html, nothing, openPage } from "../ui/page.mjs";
+import { html, nothing } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { Work } from "../ui/work.mjs";
 import { readLogo } from "./logo-file.mjs";
@@ -60,7 +62,7 @@ class BrandingForm extends Work {
   /** @param {string} logo */
   #logoField(logo) {
     const error = this.errorAt("logo");
-    const remove = button(t("branding.logo.remove"), { kind: "quiet", onClick: () => this.#type({ logo: "" }) });
+    const remove = linkButton(t("branding.logo.remove"), () => this.#type({ logo: "" }));
     return html`
       <div class="field">
         <label for="logo">${t("branding.logo")}</label>
@@ -117,10 +119,9 @@ let signIn = null;
 /** @type {BrandingForm | null} */
 let form = null;
 await joinOtherTabs(() => form?.load());
-const page = await openPage({
+const page = await openConsolePage({
   areas: ["branding"],
   guide: "/help/run/admins#name-logo-and-colour",
-  languages: ["en", "de", "fr"],
   view,
 });
 form = new BrandingForm(page);

@@ -3,7 +3,8 @@
 
 import { BALLOT_KINDS, GROUPS } from "../schemes/events.mjs";
 import { api, explain } from "../ui/api.mjs";
-import { asWritten, button, notice } from "../ui/components.mjs";
+import { asWritten, notice } from "../ui/components.mjs";
+import { linkButton } from "../ui/controls.mjs";
 import { has, locale, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { nameOf } from "./choice.mjs";
@@ -86,7 +87,7 @@ export class Chain {
       <li class="run">
         ${this.#summary(events, title, listed > 0, listed ? foldUp : unfold)}
         ${listed ? html`<ol class="chain">${events.slice(0, listed).map((event) => this.#event(event))}</ol>` : nothing}
-        ${listed && listed < events.length ? button(t("log.more"), { kind: "quiet", onClick: unfold }) : nothing}
+        ${listed && listed < events.length ? linkButton(t("log.more"), unfold) : nothing}
       </li>
     `;
   }

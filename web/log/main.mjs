@@ -5,8 +5,10 @@
 import { api, explain, isSignedOut, Refused } from "../ui/api.mjs";
 import { CodeSignIn, WORDS } from "../ui/code-signin.mjs";
 import { asWritten, button, notice } from "../ui/components.mjs";
+import { openConsolePage } from "../ui/console-page.mjs";
+import { linkButton } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
-import { html, nothing, openPage, replaceHash } from "../ui/page.mjs";
+import { html, nothing, replaceHash } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { Chain } from "./chain.mjs";
 import { ALL, GROUP_CHOICES, readChoice, selectionOf } from "./choice.mjs";
@@ -130,13 +132,13 @@ function eventsSection(chain) {
     <section>
       <div class="toolbar">
         <h2>${t("log.events")}</h2>
-        ${button(isPaused ? resume : t("log.pause"), { kind: "quiet", onClick: () => chain.togglePause() })}
+        ${linkButton(isPaused ? resume : t("log.pause"), () => chain.togglePause())}
         ${kindChooser()}
       </div>
       ${rows.length ? chain.view(rows) : html`<p class="card">${t(isLoading ? "log.loading" : "log.empty")}</p>`}
       <div class="actions">
         ${hasEarlier ? button(t("log.earlier"), { busy: isLoading, onClick: () => chain.timeline.loadEarlier() }) : nothing}
-        ${api.user || state.wantsSignIn ? nothing : button(t("log.signin"), { kind: "quiet", onClick: askWho })}
+        ${api.user || state.wantsSignIn ? nothing : linkButton(t("log.signin"), askWho)}
       </div>
       ${state.wantsSignIn ? signInSection(t("log.signin")) : nothing}
       <p class="limits soft small">
@@ -181,10 +183,9 @@ const comparisonSection = () => html`
   </section>
 `;
 
-const page = await openPage({
+const page = await openConsolePage({
   areas: ["public", "events", WORDS],
   guide: "/help/reference/ledger#in-a-browser",
-  languages: ["en", "de", "fr"],
   wide: true,
   view,
 });

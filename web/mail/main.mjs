@@ -2,8 +2,9 @@
 
 import { api, NoAnswer } from "../ui/api.mjs";
 import { notice } from "../ui/components.mjs";
+import { openConsolePage } from "../ui/console-page.mjs";
 import { locale, t } from "../ui/i18n.mjs";
-import { html, nothing, openPage } from "../ui/page.mjs";
+import { html, nothing } from "../ui/page.mjs";
 
 const AGAIN_MS = 2000;
 const CODE = /^\D*?(?:: |：)(\d{6}|\d{12})$/m;
@@ -56,5 +57,5 @@ function keep(name, isOpen) {
 const linked = (text) =>
   text.split(/(https?:\/\/\S+)/).map((part, at) => (at % 2 ? html`<a href=${part}>${part}</a>` : part));
 
-const page = await openPage({ readsOnly: true, areas: ["ops"], languages: ["en", "de", "fr"], view });
+const page = await openConsolePage({ readsOnly: true, areas: ["ops"], view });
 await look();

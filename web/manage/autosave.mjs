@@ -4,6 +4,7 @@
 
 import { Refused } from "../ui/api.mjs";
 import { button, field, lengthError } from "../ui/components.mjs";
+import { linkButton, moreFields } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { oneAtATime } from "../ui/live.mjs";
 import { html, nothing } from "../ui/page.mjs";
@@ -136,12 +137,10 @@ export class Autosave {
     return Object.keys(this.edits).find((id) => this.error(id));
   }
 
-  /** The fields, folded away. A problem unfolds them. @param {string} id @param {string} title @param {unknown} content */
-  fold(id, title, content, isOpen = false) {
-    const details = this.blocked && document.getElementById(id);
-    if (details) details.setAttribute("open", "");
-    return html`<details class="card" id=${id} ?open=${isOpen || this.#isResumed}>
-      <summary><strong>${title}</strong></summary>${content}</details>`;
+  /** Draws the fields behind a link. A problem shows them. @param {string} id @param {string} label @param {unknown} content */
+  fold(id, label, content, isOpen = false) {
+    if (this.blocked) document.getElementById(`open-${id}`)?.setAttribute("aria-expanded", "true");
+    return moreFields({ id, label, content, isOpen: isOpen || this.#isResumed });
   }
 
   /** The texts that are not saved yet. */
@@ -175,6 +174,6 @@ export class Autosave {
     const discard = this.desk.updating(() => this.#keep(id, null));
     const insist = () => this.type(id, this.value(id), this.#saved[id] ?? "");
     return html`<p>${button(t("autosave.insist"), { onClick: insist })}
-      ${button(t("autosave.discard"), { kind: "quiet", onClick: discard })}</p>`;
+      ${linkButton(t("autosave.discard"), discard)}</p>`;
   }
 }

@@ -3,6 +3,7 @@
 
 import { api } from "../ui/api.mjs";
 import { asWritten, button, field, notice, table } from "../ui/components.mjs";
+import { linkButton } from "../ui/controls.mjs";
 import { moment, parts, t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { radios } from "./choices.mjs";
@@ -52,14 +53,13 @@ export class Screen extends Component {
     return html`
       ${screenTitle(this.desk, t("stage.committee"))}
       <p class="lead">${t("committee.why")}</p>
-      <ul class="people">
+      <ul class="people card">
         ${this.#line(organiser, "own")} ${organisers.map((person) => this.#line(person, "organiser"))}
         ${observers.map((person) => this.#line(person, "observer"))}
       </ul>
       ${this.#done.seats} ${desk.isObserver ? nothing : this.#form()} ${desk.problems()}
-      <h2>${t("retention")}</h2>
-      ${this.#retention()}
-      <div class="under">${this.#history()}</div>
+      <section class="card"><h2>${t("retention")}</h2>${this.#retention()}</section>
+      <div class="card">${this.#history()}</div>
     `;
   }
 
@@ -69,7 +69,7 @@ export class Screen extends Component {
     const leave = () => api.delete(`${desk.path}/committee/${person.user}`);
     const dismiss = () => this.#change("seats", t("committee.dismissed"), leave);
     const resign = async () => (await desk.try(leave)) && location.assign("/manage/");
-    const tool = button(t("remove"), { kind: "quiet", onClick: person.user === api.user?.id ? resign : dismiss });
+    const tool = linkButton(t("remove"), person.user === api.user?.id ? resign : dismiss);
     return html`<li>
       <div><strong>${named(person)}</strong></div>
       <span class="tag">${t(`committee.seat.${seat}`)}</span>

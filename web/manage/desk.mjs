@@ -47,6 +47,8 @@ export class Desk extends Work {
   codes = new Keyring(this);
   /** What the work at hand waits for. @type {{view: () => unknown, decline: () => void} | null} */
   prompt = null;
+  /** The form that was last opened above the screen. @type {import("./dialog.mjs").Dialog | null} */
+  dialog = null;
   /** @type {{label: string, value?: number} | null} */
   #doing = null;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -140,6 +142,11 @@ export class Desk extends Work {
       throw error;
     };
     return this.try(() => work().catch(refused));
+  }
+
+  /** Draws what went wrong, either in the open dialog or on the screen. */
+  problems({ isInDialog = false } = {}) {
+    return this.dialog?.isOpen && !isInDialog ? nothing : super.problems();
   }
 
   /** Below every screen. */

@@ -15,6 +15,8 @@ import { electionTabs, mayDraft } from "./stages.mjs";
  * @import { MenuGroup } from "../ui/controls.mjs"
  * @import { Desk } from "./desk.mjs"
  * @typedef {{tag: string, isGood: boolean, text: string}} Status
+ * @typedef {Schemas["ResultsView"] | null} Results
+ * @typedef {{isWide?: boolean, results?: Results}} Framing Only the results say when voting ended, and whether the count is final.
  */
 
 const WIDE_SCREENS = ["results", "live"];
@@ -31,11 +33,14 @@ const isUnderTabs = (desk) => tabsOf(desk).includes(currentScreen());
 export const screenTitle = (desk, text) =>
   isUnderTabs(desk) ? html`<h2 class="unseen">${text}</h2>` : html`<h1>${text}</h1>`;
 
-/** Draws a screen with its frame. @param {Desk} desk @param {unknown} content @param {boolean} [isWide] */
-export function framed(desk, content, isWide = false) {
+/** Draws a screen with its frame. @param {Desk} desk @param {unknown} content @param {Framing} screen */
+export function framed(desk, content, { isWide, results }) {
+  const hasTabs = isUnderTabs(desk);
   const width = isWide || WIDE_SCREENS.includes(currentScreen()) ? "wide" : "";
-  return html`<div class="frame no-print">${isUnderTabs(desk) ? heading(desk) : wayBack(desk)}</div>
-    <div class="screen ${width}">${content}</div>`;
+  return html`<div class=${hasTabs ? "tabbed" : "list"}>
+    <div class="frame no-print">${hasTabs ? heading(desk, results) : wayBack(desk)}</div>
+    <div class="screen ${width}">${content}</div>
+  </div>`;
 }
 
 /** Lists the pages that end every election's "More actions". @param {Desk} desk @returns {MenuGroup} */
@@ -46,10 +51,10 @@ export function electionActions({ election, isObserver }) {
   return screens.map((screen) => screen && { label: t(`more.${screen}`), href: address(election.id, screen) });
 }
 
-/** @param {Desk} desk */
-function heading(desk) {
+/** @param {Desk} desk @param {Results} [results] */
+function heading(desk, results) {
   const { election, meeting } = desk;
-  const { tag, isGood, text } = meeting ? meetingStatus(meeting, election) : electionStatus(election);
+  const { tag, isGood, text } = meeting ? meetingStatus(meeting, election) : electionStatus(election, results);
   const links = tabsOf(desk).map((screen) => ({
     label: t(screen === "summary" ? "chair.prepare" : `stage.${screen}`),
     href: address(election.id, screen),
@@ -81,14 +86,17 @@ function meetingStatus({ state, began_at: began, opens_at: opens }, list) {
   return { tag: t(`chair.state.${state}`), isGood: state === "ended", text };
 }
 
-/** @param {Schemas["ElectionView"]} election @returns {Status} */
-function electionStatus(election) {
+/** @param {Schemas["ElectionView"]} election @param {Results} [results] @returns {Status} */
+function electionStatus(election, results) {
   const { status, concluded, on_paper: onPaper, roll_size: roll } = election;
-  if (concluded) return { tag: t("status.concluded"), isGood: true, text: t("conclude.done") };
+  if (concluded) return { tag: t("status.final"), isGood: true, text: t("conclude.done") };
   const hasVotes = ["open", "closed", "published", "tallied"].includes(status);
   const turnout = t(onPaper ? "status.voted.paper" : "status.voted", { count: votesIn(election), roll, onPaper });
-  const text = [hasVotes && turnout, timeOf(election)].filter(Boolean).join(" ");
-  return { tag: t(`status.${isDeleted(election) ? "deleted" : status}`), isGood: status === "tallied", text };
+  const ended = status === "tallied" && results?.ended;
+  const time = ended ? t("status.ended", { time: moment(ended, election) }) : timeOf(election);
+  const state = isDeleted(election) ? "deleted" : ended && results.final && !results.disputed ? "final" : status;
+  const text = [hasVotes && turnout, time].filter(Boolean).join(" ");
+  return { tag: t(`status.${state}`), isGood: status === "tallied", text };
 }
 
 /** Says when voting begins or ends. `closes_at` is only the plan, so it says nothing afterwards. @param {Schemas["ElectionView"]} election */

@@ -117,6 +117,7 @@ const MOVED = new Map([
  * @property {() => void} [end]
  * @property {boolean} [isAlone] It is shown without the frame.
  * @property {boolean} [isWide]
+ * @property {import("./frame.mjs").Results} [results]
  * @property {() => unknown[]} [announcements]
  * @property {(file: File) => unknown} [openFile] Only the home page has it.
  */
@@ -144,6 +145,7 @@ const page = await openConsolePage({
     "agenda",
     "members",
     "roll",
+    "list",
     "codes",
     "vote",
     "election",
@@ -173,7 +175,7 @@ function view() {
   if (!shown) return html`<h1>${t("manage.title")}</h1>${progress({ label: t("manage.loading") })}`;
   if (!desk.election || !api.user) return html`${shown.view()}${desk.meanwhile()}`;
   const screen = html`${outdatedNote(desk, turn)}${shown.view()}${desk.meanwhile()}${desk.isUnsaved ? unsavedNote() : nothing}`;
-  return shown.isAlone ? screen : framed(desk, screen, shown.isWide);
+  return shown.isAlone ? screen : framed(desk, screen, shown);
 }
 
 /** Changes outlive a reload, so there must be a way to drop those that are refused. */
@@ -220,6 +222,7 @@ async function turn() {
   const isOvertaken = () => number !== turns;
   shown?.end?.();
   desk.prompt?.decline();
+  desk.dialog?.close();
   await desk.settle();
   if (isOvertaken()) return;
   const problem = await followWelcomeLink();

@@ -14,6 +14,9 @@ export const holdsTheOnlyKey = ({ trustees, scheme, meeting, seat }) =>
   trustees.length === 1 &&
   Boolean(trustees[0].user);
 
+/** Whether voting has not ended yet. @param {{status: string}} election */
+export const isRunning = ({ status }) => ["scheduled", "open"].includes(status);
+
 /** Online and on paper. @param {{cast: number, on_paper?: number}} election */
 export const votesIn = ({ cast, on_paper: onPaper = 0 }) => cast + onPaper;
 

@@ -3,6 +3,7 @@
 
 import { api } from "../ui/api.mjs";
 import { ask, button, dialog, progress } from "../ui/components.mjs";
+import { linkButton } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { prompt, SideWork, Stopped } from "./codes/prompt.mjs";
@@ -61,8 +62,8 @@ export async function countForm(desk, id) {
         ${file.view(work)} ${file.kept ? nothing : html`<p class="hint">${t("own.count.once")}</p>`}
         ${work.problem ? work.problems() : task ? progress(task) : nothing}
         <div class="actions">${button(t("own.count"), { kind: "main", type: "submit", busy: work.busy })}
-          ${countable ? button(t("own.lost"), { kind: "quiet", onClick: () => ask("lost") }) : nothing}</div>
+          ${countable ? linkButton(t("own.lost"), () => ask("lost")) : nothing}</div>
       </form>
-      ${dialog({ id: "lost", title: t("own.lost"), text: t("own.lost.text"), kind: "danger", yes: t("own.lost.yes"), no: t("cancel"), onYes: reportLoss })}`;
+      ${dialog({ id: "lost", title: t("own.lost"), text: t("own.lost.text"), yes: t("own.lost.yes"), no: t("cancel"), onYes: reportLoss })}`;
   };
 }

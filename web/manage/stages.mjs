@@ -1,7 +1,7 @@
 // Which screens an election has at its stage.
 
 import { api } from "../ui/api.mjs";
-import { holdsTheOnlyKey } from "./next.mjs";
+import { holdsTheOnlyKey, isRunning } from "./next.mjs";
 
 const OF_DRAFTS = ["summary", "about", "questions", "dates", "documents", "review"];
 const AFTER = ["live", "voters", "trustees", "results"];
@@ -26,10 +26,9 @@ export const mayDraft = () => Boolean(api.user?.roles.includes("organiser"));
 export function electionTabs({ election, isCorrecting, isObserver }) {
   const { status, eid, concluded, trustees } = election;
   if (isCorrecting || (status === "draft" && !isObserver)) return [];
-  const isRunning = ["scheduled", "open"].includes(status);
   const hasTrustees = !holdsTheOnlyKey(election) && trustees.some(({ node }) => !node);
   const screens = [
-    ...(isRunning ? ["live", "voters", "results"] : ["results", "live", "voters"]),
+    ...(isRunning(election) ? ["live", "voters", "results"] : ["results", "live", "voters"]),
     hasTrustees && "trustees",
     election.organiser_key && !concluded && "letters",
     election.nominations && "nominations",

@@ -4,6 +4,7 @@
 import { DEFAULT_SCHEME, isNamed, TRUSTEE_SCHEME } from "../lib/scheme/name.mjs";
 import { api } from "../ui/api.mjs";
 import { button, field, notice } from "../ui/components.mjs";
+import { linkButton } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { Component } from "./component.mjs";
@@ -80,8 +81,8 @@ export class Screen extends Component {
     const { desk } = this;
     const [own] = this.#list.invited;
     const isMade = own && !trusteesWithoutKey(desk.election);
-    const others = html`${own ? this.#quiet("own.drop", () => this.#askToWithdraw(own)) : nothing}
-      ${this.#quiet(own ? "own.share" : "cancel", () => this.#choose(false))}`;
+    const others = html`${own ? this.#link("own.drop", () => this.#askToWithdraw(own)) : nothing}
+      ${this.#link(own ? "own.share" : "cancel", () => this.#choose(false))}`;
     const content = html`
       ${isMade ? notice({ kind: "good", title: t("own.only"), text: t("own.made") }) : this.ownKey.view()} ${desk.problems()}
       <div class="actions">
@@ -101,7 +102,7 @@ export class Screen extends Component {
       ${screenTitle(this.desk, t("trustees"))}
       <p class="lead">${t(count && !takesTurns(election) ? "trustees.blind" : "trustees.why")}</p>
       ${this.#isDraft ? nothing : lostKeys(election)}
-      ${count ? html`<ul class="people">${this.#list.invited.map((invited) => this.#line(invited))}</ul>` : this.#nobody()}
+      ${count ? html`<ul class="people card">${this.#list.invited.map((invited) => this.#line(invited))}</ul>` : this.#nobody()}
       ${count ? this.#threshold() : nothing} ${count && this.#isEditable ? this.#advice() : nothing}
       ${trusteeKeys.waiting(election)} ${this.#reminder()} ${this.#isDraft ? trusteeKeys.comparison(election) : nothing}
       ${this.#isEditable && count < MAX_TRUSTEES && (meeting || !isNamed(election)) ? this.#invitation() : nothing}
@@ -111,8 +112,8 @@ export class Screen extends Component {
   }
 
   /** @param {string} label @param {() => unknown} onClick */
-  #quiet(label, onClick) {
-    return button(t(label), { kind: "quiet", onClick });
+  #link(label, onClick) {
+    return linkButton(t(label), onClick);
   }
 
   /** @param {boolean} isAlone */
@@ -133,8 +134,8 @@ export class Screen extends Component {
     const { email, trustee } = invited;
     const print = trustee.fingerprint && !this.#progress ? trustee.fingerprint.slice(0, 16) : "";
     const again = () => this.#change(() => this.#invite(email ?? "", trustee.name));
-    const tools = html`<span class="tools">${trustee.status === "invited" ? this.#quiet("trustees.again", again) : nothing}
-      ${this.#quiet("remove", () => this.#askToWithdraw(invited))}</span>`;
+    const tools = html`<span class="tools">${trustee.status === "invited" ? this.#link("trustees.again", again) : nothing}
+      ${this.#link("remove", () => this.#askToWithdraw(invited))}</span>`;
     const [kind, label] = this.#standing(trustee);
     return html`<li>
       <div><strong>${trustee.name}</strong> <span class="soft">${email}</span>
@@ -195,7 +196,7 @@ export class Screen extends Component {
     const onClick = () =>
       desk.try(() => api.post(`${desk.path}/trustees/remind`, {}).then(() => (this.#isReminded = true)));
     return html`${this.#isReminded ? notice({ kind: "good", text: t("trustees.reminded") }) : nothing}
-      <p>${t("trustees.asked")} ${button(t("trustees.remind"), { kind: "quiet", busy: desk.busy, onClick })}</p>`;
+      <p>${t("trustees.asked")} ${linkButton(t("trustees.remind"), onClick)}</p>`;
   }
 
   /** @param {"main" | "plain"} kind */
@@ -243,7 +244,7 @@ export class Screen extends Component {
     };
     const title = this.#showsOwnKey ? t("own.drop.title") : t("trustees.withdraw", { name: trustee.name });
     const text = t(this.#showsOwnKey ? "own.drop.text" : "trustees.withdraw.text");
-    confirmStep(this.desk, { title, text, kind: "danger", yes: t("remove"), onYes: () => this.#change(withdraw) });
+    confirmStep(this.desk, { title, text, yes: t("remove"), onYes: () => this.#change(withdraw) });
   }
 
   /**

@@ -4,9 +4,10 @@ import { Account } from "../lib/client/account.mjs";
 import { NoAnswer, send } from "../lib/client/nodes.mjs";
 import { api, explain, isSignedOut } from "../ui/api.mjs";
 import { notice, table } from "../ui/components.mjs";
+import { openConsolePage } from "../ui/console-page.mjs";
 import { locale, t } from "../ui/i18n.mjs";
 import { joinOtherTabs } from "../ui/other-tabs.mjs";
-import { html, nothing, openPage } from "../ui/page.mjs";
+import { html, nothing } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { alarmsOf, membersOf, offsetText, readFigures } from "./alarms.mjs";
 import { Drills } from "./drills.mjs";
@@ -141,10 +142,9 @@ function locks() {
   return table({ caption: t("ops.locks"), columns, rows });
 }
 
-const page = await openPage({
+const page = await openConsolePage({
   areas: ["ops", "branding", "tidying"],
   guide: "/help/run/operations#monitoring",
-  languages: ["en", "de", "fr"],
   wide: true,
   view,
 });

@@ -2,6 +2,7 @@
 
 import { api } from "../ui/api.mjs";
 import { button, choice, field, notice, table } from "../ui/components.mjs";
+import { linkButton } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { Work } from "../ui/work.mjs";
@@ -70,7 +71,7 @@ export class Roles extends Work {
   /** Admins do not lock themselves out: another one takes that role. */
   #row(user, role) {
     const isOwn = role === "admin" && user.id === api.user?.id;
-    const take = button(t("roles.take"), { kind: "quiet", busy: this.busy, onClick: () => this.#take(user, role) });
+    const take = linkButton(t("roles.take"), () => this.#take(user, role));
     const [name, domain] = user.email.split("@");
     const who = html`<bdi translate="no">${name}<wbr />@${domain}</bdi><br /><span class="soft">${t(`roles.${role}`)}</span>`;
     return [who, isOwn ? t("roles.you") : take];

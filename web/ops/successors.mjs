@@ -2,6 +2,7 @@
 
 import { api } from "../ui/api.mjs";
 import { ask, button, dialog, field, notice } from "../ui/components.mjs";
+import { formDialog, openDialog } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { Work } from "../ui/work.mjs";
@@ -17,12 +18,15 @@ export class Successors extends Work {
   }
 
   view() {
-    const opened = ({ target }) => target.open && this.try(() => this.#load());
-    return html`<details @toggle=${opened}><summary>${t("successor.title")}</summary>
-      <p>${t("successor.why")}</p>
+    const open = () => {
+      openDialog("successors");
+      this.try(() => this.#load());
+    };
+    const content = html`<p>${t("successor.why")}</p>
       ${this.#elections.length ? this.#form() : html`<p>${this.busy ? t("ops.loading") : t("successor.none")}</p>`}
-      ${this.problems()} ${this.#said ? notice({ kind: "good", text: this.#said }) : nothing}
-    </details>`;
+      ${this.problems()} ${this.#said ? notice({ kind: "good", text: this.#said }) : nothing}`;
+    return html`<p>${button(t("successor.title"), { onClick: open })}</p>
+      ${formDialog({ id: "successors", title: t("successor.title"), content })}`;
   }
 
   #form() {
@@ -42,7 +46,7 @@ export class Successors extends Work {
     });
     return html`<form class="column" novalidate @submit=${(event) => this.#check(event)}>
       ${election} ${email}
-      <div class="actions">${button(t("successor.go"), { type: "submit", busy: this.busy })}</div>
+      <div class="actions">${button(t("successor.go"), { kind: "main", type: "submit", busy: this.busy })}</div>
     </form>${question}`;
   }
 

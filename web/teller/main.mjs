@@ -3,8 +3,9 @@
 
 import { api, explain, isSignedOut, Refused } from "../ui/api.mjs";
 import { button, notice } from "../ui/components.mjs";
+import { openConsolePage } from "../ui/console-page.mjs";
 import { t } from "../ui/i18n.mjs";
-import { html, nothing, openPage } from "../ui/page.mjs";
+import { html, nothing } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { Station } from "./station.mjs";
 
@@ -17,10 +18,9 @@ let station = null;
 let signIn = null;
 /** @type {{text: string, isRefusal: boolean} | null} */
 let problem = null;
-const page = await openPage({
+const page = await openConsolePage({
   areas: ["manage", "chair", "paper", "codes"],
   guide: "/help/guide/meetings#tellers",
-  languages: ["en", "de", "fr"],
   view,
   announcements: () => station?.announcements() ?? [],
 });

@@ -2,6 +2,7 @@
 
 import { isSingleFile } from "../ui/api.mjs";
 import { button, field } from "../ui/components.mjs";
+import { linkButton } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 
@@ -39,7 +40,7 @@ export function making(office, text = t("trustee.make.text")) {
     <form novalidate @submit=${submit(() => office.make())}>
       ${secret("passphrase", t("trustee.passphrase"), t("trustee.passphrase.hint"))} ${secret("again", t("trustee.again"), "")}
       <div class="actions">${button(t("trustee.make"), { kind: "main", type: "submit", busy: office.busy })}
-        ${button(t("trustee.have"), { kind: "quiet", onClick: () => have(office) })}</div>
+        ${linkButton(t("trustee.have"), () => have(office))}</div>
     </form>
   `;
 }
@@ -53,7 +54,7 @@ function have(office) {
 export function startOver(office) {
   const onClick = () =>
     office.try(async () => Object.assign(office, { isMade: false, file: null, passphrase: "", again: "" }));
-  return html`<p>${button(t("trustee.anew"), { kind: "quiet", onClick })}</p>`;
+  return html`<p>${linkButton(t("trustee.anew"), onClick)}</p>`;
 }
 
 /** The file and its passphrase. Any kind of file may be picked: iOS greys out the kinds that it does not know. */

@@ -1,7 +1,8 @@
 // A trustee whose key or passphrase is lost says so, and sees what follows.
 
 import { api } from "../ui/api.mjs";
-import { ask, button, dialog, notice } from "../ui/components.mjs";
+import { ask, dialog, notice } from "../ui/components.mjs";
+import { linkButton } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 
@@ -17,7 +18,6 @@ export function lostView(office) {
   const text = t(isDraft ? "trustee.lost.draft" : "trustee.lost.text");
   const report = {
     text,
-    kind: /** @type {const} */ ("danger"),
     yes: t("trustee.lost.yes"),
     onYes: () => office.lose(),
   };
@@ -25,7 +25,7 @@ export function lostView(office) {
   const signIn = () => api.leave().then(() => location.reload());
   const signInFirst = { text: t("trustee.lost.signin"), yes: t("trustee.lost.signin.go"), onYes: signIn };
   return html`
-    <p>${button(t("trustee.lost"), { kind: "quiet", onClick: () => ask("lost") })}</p>
+    <p>${linkButton(t("trustee.lost"), () => ask("lost"))}</p>
     ${dialog({ id: "lost", title: t("trustee.lost.title"), no: t("trustee.lost.no"), ...(api.link ? signInFirst : report) })}
   `;
 }

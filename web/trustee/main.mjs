@@ -2,8 +2,9 @@
 
 import { api, explain, Refused } from "../ui/api.mjs";
 import { button, notice } from "../ui/components.mjs";
+import { openConsolePage } from "../ui/console-page.mjs";
 import { t } from "../ui/i18n.mjs";
-import { html, openPage } from "../ui/page.mjs";
+import { html } from "../ui/page.mjs";
 import { SignIn } from "../ui/signin.mjs";
 import { openDuties } from "./schemes.mjs";
 
@@ -18,7 +19,7 @@ let signIn = null;
 /** @type {{text: string, isRefusal: boolean} | null} */
 let problem = null;
 let isRetrying = false;
-const page = await openPage({ areas: ["trustee"], guide: "/help/guide/trustees", languages: ["en", "de", "fr"], view });
+const page = await openConsolePage({ areas: ["trustee"], guide: "/help/guide/trustees", view });
 signIn = new SignIn(page, enter);
 if (api.link && !api.user) await api.confirm();
 if (api.user && id) await enter();

@@ -11,11 +11,11 @@ export const asWritten = (text) => html`<bdi translate="no">${text}</bdi>`;
  * A button. One `main` button a screen; while `busy` it takes no second press.
  * @param {unknown} label
  * @param {{kind?: "main" | "plain" | "quiet" | "danger", type?: "button" | "submit", busy?: boolean,
- *   onClick?: (event: Event) => void, describedBy?: string}} [options]
+ *   onClick?: (event: Event) => void, describedBy?: string, id?: string}} [options]
  */
-export function button(label, { kind = "plain", type = "button", busy = false, onClick, describedBy } = {}) {
+export function button(label, { kind = "plain", type = "button", busy = false, onClick, describedBy, id } = {}) {
   const press = (event) => (busy ? event.preventDefault() : onClick?.(event));
-  return html`<button class="button ${kind} ${busy ? "busy" : ""}" type=${type} aria-disabled=${busy ? "true" : nothing}
+  return html`<button class="button ${kind} ${busy ? "busy" : ""}" type=${type} id=${id ?? nothing} aria-disabled=${busy ? "true" : nothing}
     aria-describedby=${describedBy ?? nothing} @click=${press}>${label}</button>`;
 }
 

@@ -28,6 +28,21 @@ export const icon = (name) =>
 export const linkButton = (label, onClick, { id, name } = {}) =>
   html`<button class="link" type="button" id=${id ?? nothing} aria-label=${name ?? nothing} @click=${onClick}>${label}</button>`;
 
+/**
+ * Draws a link that shows a few more fields below it, as a part of the form or the screen around it.
+ * @param {{id: string, label: unknown, content: unknown, isOpen?: boolean}} options The link has the id `open-ID`.
+ */
+export function moreFields({ id, label, content, isOpen = false }) {
+  const toggle = (/** @type {Event} */ event) => {
+    const link = /** @type {Element} */ (event.currentTarget);
+    link.setAttribute("aria-expanded", String(link.getAttribute("aria-expanded") !== "true"));
+  };
+  return html`<div class="more-fields" id=${id}>
+    <button class="link" type="button" id="open-${id}" aria-expanded=${isOpen} @click=${toggle}>${label}</button>
+    <div>${content}</div>
+  </div>`;
+}
+
 /** Draws the link above a heading that leads one level up. @param {string} href @param {unknown} label */
 export const backLink = (href, label) => html`<a class="back" href=${href}>${icon("back")}<span>${label}</span></a>`;
 

@@ -62,6 +62,7 @@ function stopAtLongText(event) {
   event.preventDefault();
   event.stopPropagation();
   field.closest("details")?.setAttribute("open", "");
+  field.closest(".more-fields")?.firstElementChild.setAttribute("aria-expanded", "true");
   field.focus();
   field.scrollIntoView({ block: "center" });
 }

@@ -3,12 +3,14 @@
 
 import { api } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
+import { backLink, linkButton } from "../../ui/controls.mjs";
 import { moment, parts, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { radios } from "../choices.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { Form } from "../form.mjs";
+import { ACCOUNT } from "../route.mjs";
 
 /** @import { Schemas } from "#api" */
 
@@ -30,10 +32,11 @@ export class Screen extends Component {
 
   view() {
     return html`<div class="list">
+      ${backLink(ACCOUNT, t("account"))}
       <h1>${t("apikeys.title")}</h1>
       <p class="lead">${t("apikeys.why")}</p>
       ${this.#secret()}
-      ${this.#keys.length ? html`<ul class="people">${this.#keys.map((key) => this.#line(key))}</ul>` : nothing}
+      ${this.#keys.length ? html`<ul class="people card">${this.#keys.map((key) => this.#line(key))}</ul>` : nothing}
       ${this.#createForm()} ${this.desk.problems()}
     </div>`;
   }
@@ -64,7 +67,7 @@ export class Screen extends Component {
       <div><strong>${asWritten(key.name)}</strong><br>
         <span class="soft">${t(hasExpired ? "apikeys.expired" : "apikeys.expires", { time: moment(expires) })}</span></div>
       <span class="tag">${t(`apikeys.scope.${key.scope}`)}</span>
-      <span class="tools">${button(t("apikeys.revoke"), { kind: "quiet", onClick: () => this.#askToRevoke(key) })}</span>
+      <span class="tools">${linkButton(t("apikeys.revoke"), () => this.#askToRevoke(key))}</span>
     </li>`;
   }
 
@@ -99,6 +102,6 @@ export class Screen extends Component {
     };
     const [title, text] = [t("apikeys.revoke.title"), parts("apikeys.revoke.text", { name: asWritten(name) })];
     const onYes = () => this.desk.try(revoke);
-    confirmStep(this.desk, { title, text, yes: t("apikeys.revoke"), kind: "danger", onYes });
+    confirmStep(this.desk, { title, text, yes: t("apikeys.revoke"), onYes });
   }
 }

@@ -3,6 +3,7 @@
 
 import { api } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
+import { backLink } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
@@ -17,7 +18,8 @@ export class Screen extends Component {
 
   view() {
     const title = t("handover.done", { email: this.#successor });
-    return html`<div class="narrow">
+    return html`<div class="list">
+      ${backLink("#", t("manage.elections"))}
       <h1>${t("handover")}</h1>
       ${this.#successor ? notice({ kind: "good", title, text: t("handover.done.text") }) : this.#form()}
     </div>`;

@@ -15,7 +15,6 @@ const ID = "confirmation";
  * @property {string} [title]
  * @property {string} [no]
  * @property {unknown} [text] Or a function that reads it from a node.
- * @property {"main" | "danger"} [kind]
  * @property {import("#api").Schemas["TrialBody"]} [mail] Ignored where voters have no addresses.
  * @property {boolean} [isMailOptional]
  * @property {(sendsMail: boolean) => unknown} onYes
@@ -23,7 +22,7 @@ const ID = "confirmation";
 
 /** @param {import("../desk.mjs").Desk} desk @param {Step} step */
 export async function confirmStep(desk, step) {
-  const { yes, title = yes, no = t("live.keep"), kind, mail, isMailOptional, onYes } = step;
+  const { yes, title = yes, no = t("live.keep"), mail, isMailOptional, onYes } = step;
   const preview = mail && desk.mails ? new MailPreview(desk, mail) : null;
   const screen = location.hash;
   let { text } = step;
@@ -34,7 +33,10 @@ export async function confirmStep(desk, step) {
   let sendsMail = Boolean(preview);
   const choose = desk.updating((isChecked) => (sendsMail = isChecked));
   const close = desk.updating(() => (desk.prompt = null));
+  // The question takes the place of the form that led to it, and "no" leads back to that form.
+  let form = desk.dialog?.isOpen ? desk.dialog : null;
   const agree = () => {
+    form = null;
     close();
     onYes(sendsMail);
   };
@@ -42,10 +44,12 @@ export async function confirmStep(desk, step) {
     const content = html`${typeof text === "string" ? html`<p>${text}</p>` : text}
       ${preview && isMailOptional ? checkbox("mail", t("correct.mail"), sendsMail, choose) : nothing}
       ${sendsMail ? preview?.view() : nothing}`;
-    return dialog({ id: ID, title, text: content, kind, yes, no, onYes: agree });
+    return dialog({ id: ID, title, text: content, yes, no, onYes: agree });
   };
   close(); // An earlier question leaves its ticks and its scroll position behind.
+  form?.close();
   desk.prompt = { view, decline: close };
   desk.page.update();
   ask(ID);
+  document.getElementById(ID)?.addEventListener("close", () => form?.open(), { once: true });
 }

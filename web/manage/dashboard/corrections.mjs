@@ -2,16 +2,18 @@
 // "Correct": asks what is wrong with a vote that was sent, and offers the one remedy that fits.
 
 import { button, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
 import { Component } from "../component.mjs";
+import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
 import { keyed } from "../keyed.mjs";
+import { isRunning } from "../next.mjs";
 import { address } from "../route.mjs";
 import { mayDraft } from "../stages.mjs";
-import { action, isRunning } from "./action.mjs";
 import { confirmStep } from "./confirmation.mjs";
 import { candidateOptions, candidatesOf, electsPeople, Withdrawals } from "./withdrawals.mjs";
 
@@ -23,7 +25,7 @@ export class Corrections extends Component {
   withdrawals = new Withdrawals(this.desk);
   /** A field that she has not typed in shows what is saved. @type {Form<Record<string, string | undefined>>} */
   form = new Form(this.desk, "", `${this.desk.election.id}:correct`, {});
-  isResumed = Object.keys(this.form.values).some((name) => !["remedy", "statement-of"].includes(name));
+  dialog = new Dialog(this.desk, "correct");
 
   view() {
     const { election, isObserver } = this.desk;
@@ -32,7 +34,8 @@ export class Corrections extends Component {
     /** @type {Record<string, false | (() => unknown)>} */
     const remedies = {
       ballot:
-        mayDraft() && (() => html`<a class="button" href=${address(election.id, "reissue")}>${t("live.again")}</a>`),
+        mayDraft() &&
+        (() => html`<a class="button main" href=${address(election.id, "reissue")}>${t("live.again")}</a>`),
       notice: () => this.#notice(),
       withdrawal: electsPeople(election) && (() => this.withdrawals.form()),
       statement: hasCandidates && (() => this.#statement()),
@@ -45,9 +48,13 @@ export class Corrections extends Component {
     };
     const offered = Object.keys(remedies).filter((name) => remedies[name]);
     const content = html`<fieldset><legend>${t("correct.what")}</legend>${radioButtons("remedy", menu("correct.what", offered), remedy, choose)}</fieldset>
-      ${remedies[remedy] ? remedies[remedy]() : nothing}
-      ${this.#isDone ? html`<div class="under">${notice({ kind: "good", text: t("correct.done") })}</div>` : nothing}`;
-    return action("correct", t("correct"), t("correct.about"), content, this.isResumed);
+      ${remedies[remedy] ? remedies[remedy]() : nothing}`;
+    return html`<div>${this.dialog.button(t("correct"))}<p class="hint">${t("correct.about")}</p>${this.dialog.view(t("correct"), content)}</div>`;
+  }
+
+  /** Says that the last correction is made. */
+  outcome() {
+    return this.#isDone && isRunning(this.desk.election) ? notice({ kind: "good", text: t("correct.done") }) : nothing;
   }
 
   #notice() {
@@ -56,8 +63,8 @@ export class Corrections extends Component {
     /** @param {string} text @param {boolean} [mail] */
     const show = (text, mail) => this.#send("notice", "notice", { text, mail });
     const fields = html`${form.field("notice", { label: t("correct.notice.label"), hint: t("correct.notice.hint"), lines: true, maxlength: MAX_NOTICE, value })}
-      <div class="actions">${button(t("correct.notice"), { type: "submit", busy: desk.busy })}
-        ${desk.election.notice ? button(t("correct.notice.off"), { kind: "quiet", onClick: () => show("") }) : nothing}</div>`;
+      <div class="actions">${button(t("correct.notice"), { kind: "main", type: "submit", busy: desk.busy })}
+        ${desk.election.notice ? linkButton(t("correct.notice.off"), () => show("")) : nothing}</div>`;
     const text = value.trim();
     return form.view(fields, () => {
       if (!text) return form.refuse("notice", t("correct.empty"));
@@ -84,7 +91,7 @@ export class Corrections extends Component {
     const name = `statement-${chosen?.id}`;
     const value = form.values[name] ?? saved?.text ?? "";
     const rest = html`${form.field(name, { label: t("statement.text"), hint: t("statement.hint"), lines: true, maxlength: MAX_STATEMENT, value })}
-      ${button(t("statement.go"), { type: "submit", busy: desk.busy })}`;
+      ${button(t("statement.go"), { kind: "main", type: "submit", busy: desk.busy })}`;
     return form.view(html`${whose} ${chosen ? keyed(name, rest) : nothing}`, () => {
       if (!chosen || !(value.trim() || saved?.text)) return form.refuse(name, t("correct.empty"));
       return this.#send("statement", name, { question: chosen.question, name: chosen.name, text: value.trim() });
@@ -96,13 +103,12 @@ export class Corrections extends Component {
     const mails = desk.mails && !desk.election.meeting;
     const why = { label: t("live.cancel.reason"), hint: t("live.cancel.reason.hint"), maxlength: MAX_NOTICE };
     const fields = html`${mails ? form.field("cancel-reason", why) : nothing}
-      ${button(t("live.cancel"), { kind: "danger", type: "submit", busy: desk.busy })}`;
+      ${button(t("live.cancel"), { kind: "main", type: "submit", busy: desk.busy })}`;
     return form.view(fields, ({ "cancel-reason": reason = "" }) =>
       confirmStep(desk, {
         title: t("live.cancel.title"),
         text: t("live.cancel.text"),
         yes: t("live.cancel"),
-        kind: "danger",
         mail: mails ? { kind: "cancellation", reason } : undefined,
         onYes: () => this.#send("cancel", "cancel-reason", { reason }),
       }),
@@ -116,6 +122,7 @@ export class Corrections extends Component {
     return desk.tryAt(field, async () => {
       desk.take(await act(desk, route, body));
       this.#isDone = true;
+      this.dialog.close();
       this.form.set({ [field]: undefined });
     });
   }

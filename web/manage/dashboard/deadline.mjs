@@ -8,10 +8,10 @@ import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
 import { fromField, isSkipped, toField, zone } from "../clock.mjs";
 import { act } from "../codes/acts.mjs";
+import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
-import { hasEverybodyVoted } from "../next.mjs";
+import { hasEverybodyVoted, isRunning } from "../next.mjs";
 import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
-import { action, isRunning } from "./action.mjs";
 import { confirmStep } from "./confirmation.mjs";
 
 const DAY_MS = 86_400_000;
@@ -30,6 +30,7 @@ export class Deadline {
   constructor(desk) {
     const { id, closes_at: closes } = desk.election;
     this.desk = desk;
+    this.dialog = new Dialog(desk, "deadline-action");
     this.form = new Form(desk, "", `${id}:deadline`, { deadline: closes ? toField(Date.parse(closes) + DAY_MS) : "" });
   }
 
@@ -55,13 +56,13 @@ export class Deadline {
       ${offersClosing ? html`<p>${this.closeButton("plain")}</p>` : nothing} ${resultMail}`;
     if (!election.closes_at && !offersClosing) return resultMail;
     const hint = t(election.closes_at ? "deadline.about" : "live.close");
-    return action("deadline-action", t("deadline"), hint, content, this.form.isResumed);
+    return html`<div>${this.dialog.button(t("deadline"))}<p class="hint">${hint}</p>${this.dialog.view(t("deadline"), content)}</div>`;
   }
 
   #moving() {
     const hint = t("correct.deadline.hint", { zone: zone() });
     const fields = html`${this.form.field("deadline", { label: t("correct.deadline.label"), hint, type: "datetime-local" })}
-      <p>${button(t("correct.deadline"), { type: "submit", busy: this.desk.busy })}</p>`;
+      <p>${button(t("correct.deadline"), { kind: "main", type: "submit", busy: this.desk.busy })}</p>`;
     return this.form.view(fields, ({ deadline }) => this.#move(deadline));
   }
 

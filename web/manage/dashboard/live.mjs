@@ -4,6 +4,7 @@
 import { api } from "../../ui/api.mjs";
 import { turnoutView } from "../../ui/charts/turnout.mjs";
 import { button, notice } from "../../ui/components.mjs";
+import { menuButton } from "../../ui/controls.mjs";
 import { correctionList } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -11,14 +12,13 @@ import { act } from "../codes/acts.mjs";
 import { lettersNote } from "../codes/notes.mjs";
 import { Component } from "../component.mjs";
 import { eventsOf } from "../events.mjs";
-import { screenTitle } from "../frame.mjs";
-import { hasEverybodyVoted } from "../next.mjs";
+import { electionActions, screenTitle } from "../frame.mjs";
+import { hasEverybodyVoted, isRunning } from "../next.mjs";
 import { heldCount, isCountHeld } from "../result/count-wait.mjs";
 import { lostKeys } from "../result/giving-up.mjs";
 import { Quorums } from "../roll/quorum.mjs";
 import { mayDraft } from "../stages.mjs";
 import { takesTurns } from "../trustee-keys.mjs";
-import { isRunning } from "./action.mjs";
 import { confirmStep } from "./confirmation.mjs";
 import { Corrections } from "./corrections.mjs";
 import { Deadline } from "./deadline.mjs";
@@ -108,19 +108,27 @@ export class Screen extends Component {
     const { desk } = this;
     const { election } = desk;
     const report = this.mail.view();
-    const actions = [this.reminders.view(), this.corrections.view(), this.deadline.view()];
     return html`<div class="dashboard">
       ${screenTitle(desk, t(`live.${election.status}`))}
-      ${lostKeys(election)} ${waitsForTrustees(election) ? this.#trustees() : nothing}
-      ${this.#ordered && isRunning(desk.election) ? notice({ kind: "good", text: t(this.#ordered) }) : nothing} ${desk.problems()}
-      ${figures(desk, this.mail)}
-      <div class="panels">
-        <div>${this.#turnout()} ${lettersNote(desk)} ${report === nothing ? nothing : html`<section class="card">${report}</section>`}</div>
-        ${actions.some((view) => view !== nothing) ? html`<section class="card action-list"><h2>${t("dashboard.actions")}</h2>${actions}</section>` : nothing}
+      ${lostKeys(election)} ${waitsForTrustees(election) ? this.#trustees() : nothing} ${this.corrections.outcome()}
+      ${this.#ordered && isRunning(election) ? notice({ kind: "good", text: t(this.#ordered) }) : nothing} ${desk.problems()}
+      <div class="with-side">
+        <div class="stack">${this.#turnout()} ${lettersNote(desk)}</div>
+        <div class="side stack">${this.#actions()}</div>
+        ${report === nothing ? nothing : html`<section class="panel"><div>${report}</div></section>`}
       </div>
       ${correctionList(election.corrections)}
-      ${election.replaces ? html`<p><a href="#${election.replaces}/live">${t("reissue.original")}</a></p>` : nothing}
+      ${election.replaces ? html`<p class="under"><a href="#${election.replaces}/live">${t("reissue.original")}</a></p>` : nothing}
     </div>`;
+  }
+
+  #actions() {
+    /** @param {unknown[]} views */
+    const panel = (views) =>
+      views.some((view) => view !== nothing) ? html`<div class="panel next">${views}</div>` : nothing;
+    return html`${panel([this.#nextStep(), this.#beforeTheStart()])}
+      ${panel([this.reminders.view(), this.corrections.view(), this.deadline.view()])}
+      ${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(this.desk)] })}`;
   }
 
   #trustees() {
@@ -132,11 +140,11 @@ export class Screen extends Component {
     const { id, status, cast, roll_size: roll, on_paper: onPaper } = this.desk.election;
     // The stream can miss the last votes before the close.
     const points = this.#points.map((point, at, all) => (at === all.length - 1 ? { ...point, cast } : point));
-    const waiting = html`<a class="button quiet" href="#${id}/voters/waiting">${t("roll.waiting")}</a>`;
-    return html`<section class="card">
-      ${turnoutView({ points: cast ? points : points.slice(-1), roll, onPaper })}
+    const waiting = html`<p><a href="#${id}/voters/waiting">${t("roll.waiting")}</a></p>`;
+    return html`<section class="panel">
+      ${figures(this.desk, this.mail)}
+      <div>${turnoutView({ points: cast ? points : points.slice(-1), roll, onPaper })} ${status === "open" ? waiting : nothing}</div>
       ${status === "open" ? this.quorums.view() : nothing}
-      <div class="actions">${this.#nextStep()} ${status === "open" ? waiting : this.#beforeTheStart()}</div>
     </section>`;
   }
 
@@ -169,7 +177,8 @@ export class Screen extends Component {
         this.#ordered = `live.${kind}.done`;
       });
     const step = { yes: t(`live.${kind}`), text: t(`live.${kind}.text`), mail: { kind }, onYes };
-    return button(step.yes, { kind: "main", busy: desk.busy, onClick: () => confirmStep(desk, step) });
+    return html`<h2>${t(`dashboard.next.${kind}`)}</h2>
+      ${button(step.yes, { kind: "main", busy: desk.busy, onClick: () => confirmStep(desk, step) })}`;
   }
 
   #beforeTheStart() {

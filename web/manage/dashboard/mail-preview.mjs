@@ -2,7 +2,8 @@
 // A mail as the voters will get it, and a test mail to the organiser.
 
 import { api } from "../../ui/api.mjs";
-import { button, notice } from "../../ui/components.mjs";
+import { notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Work } from "../../ui/work.mjs";
@@ -44,7 +45,7 @@ export class MailPreview extends Work {
     if (!this.#letter) return this.problems();
     const sendTest = () => this.try(async () => (this.#test = await api.post(`${this.path}/mail/test`, this.mail)));
     return html`${letterView(this.#letter)}
-      ${button(t("mail.test"), { kind: "quiet", busy: this.busy, onClick: sendTest })} ${this.#outcome()} ${this.problems()}`;
+      ${linkButton(t("mail.test"), sendTest)} ${this.#outcome()} ${this.problems()}`;
   }
 
   #outcome() {

@@ -3,11 +3,13 @@
 
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { moment, parts, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { fromField, isSkipped, toField } from "../clock.mjs";
+import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
-import { action, isRunning } from "./action.mjs";
+import { isRunning } from "../next.mjs";
 import { confirmStep } from "./confirmation.mjs";
 
 const DAY_MS = 86_400_000;
@@ -24,6 +26,7 @@ export class Reminders {
     const begins = Math.max(Date.now(), opens ? Date.parse(opens) : 0);
     const ends = closes ? Date.parse(closes) : begins + 4 * DAY_MS;
     this.desk = desk;
+    this.dialog = new Dialog(desk, "reminders");
     this.form = new Form(desk, "", `${id}:remind`, { remind: toField(Math.max(ends - DAY_MS, (begins + ends) / 2)) });
   }
 
@@ -43,20 +46,20 @@ export class Reminders {
     const [count, mayPlan] = [this.#planned.length, mails && !isObserver];
     const hint = count ? t("remind.planned", { count }) : t(mayPlan ? "remind.about" : "dashboard.share");
     const content = html`${mayPlan ? this.#planning() : nothing}
-      <p class="under">${parts("live.link", { link: html`<a href=${url}>${url}</a><br />` })}</p>
+      <p class="under lines">${parts("live.link", { link: html`<a href=${url}>${url}</a><br />` })}</p>
       ${button(t("dashboard.copy"), { onClick: () => this.#copy(url) })}
       <span role="status">${this.#copied && t(this.#copied)}</span>`;
-    return action("reminders", t("remind"), hint, content, this.form.isResumed);
+    return html`<div>${this.dialog.button(t("remind"))}<p class="hint">${hint}</p>${this.dialog.view(t("remind"), content)}</div>`;
   }
 
   #planning() {
     /** @param {string} time */
     const line = (time) => {
       const onClick = () => this.#plan((planned) => planned.filter((other) => other !== time));
-      return html`<li><div>${moment(time)}</div>${button(t("remove"), { kind: "quiet", onClick })}</li>`;
+      return html`<li><div>${moment(time)}</div>${linkButton(t("remove"), onClick)}</li>`;
     };
     const fields = html`${this.form.field("remind", { label: t("remind.label"), type: "datetime-local" })}
-      ${button(t("remind.add"), { type: "submit", busy: this.desk.busy })}`;
+      ${button(t("remind.add"), { kind: "main", type: "submit", busy: this.desk.busy })}`;
     return html`${this.#planned.length ? html`<ul class="people">${this.#planned.map(line)}</ul>` : nothing}
       ${this.form.view(fields, ({ remind }) => this.#add(remind))}`;
   }

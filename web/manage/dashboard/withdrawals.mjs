@@ -7,9 +7,10 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
+import { Dialog } from "../dialog.mjs";
 import { submitting } from "../form.mjs";
+import { isRunning } from "../next.mjs";
 import { readSecrecy, secrecyNotice } from "../secrecy.mjs";
-import { isRunning } from "./action.mjs";
 import { readConcession } from "./concession.mjs";
 import { confirmStep } from "./confirmation.mjs";
 
@@ -53,16 +54,17 @@ export class Withdrawals {
     this.desk = desk;
     this.onChange = onChange;
     this.vote = vote;
+    this.dialog = new Dialog(desk, "withdrawals");
   }
 
   get #election() {
     return this.vote?.() ?? this.desk.election;
   }
 
-  /** The form, folded away for a meeting's chair. */
+  /** Draws the link to the form, for a meeting's chair. */
   view() {
     if (this.desk.isObserver || !isRunning(this.#election) || !electsPeople(this.#election)) return nothing;
-    return html`<details class="rare" id="withdrawals"><summary>${t("withdraw")}</summary>${this.form()}</details>`;
+    return html`<div class="aside">${this.dialog.link(t("withdraw"))}${this.dialog.view(t("withdraw"), this.form())}</div>`;
   }
 
   form() {
@@ -89,7 +91,7 @@ export class Withdrawals {
     const gone = candidates.filter(({ isWithdrawn }) => isWithdrawn).map(({ label }) => label);
     return html`<form novalidate @submit=${submit}>
       ${gone.length ? html`<p>${t("withdraw.done")} ${asWritten(gone.join(", "))}</p>` : nothing} ${who}
-      ${button(t(chosen?.isWithdrawn ? "withdraw.undo" : "withdraw.go"), { type: "submit", busy: desk.busy })}</form>`;
+      ${button(t(chosen?.isWithdrawn ? "withdraw.undo" : "withdraw.go"), { kind: "main", type: "submit", busy: desk.busy })}</form>`;
   }
 
   /** @param {Candidate} candidate */

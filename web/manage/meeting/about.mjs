@@ -2,6 +2,7 @@
 
 import { api } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
+import { backLink, moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox, menu } from "../choices.mjs";
@@ -60,17 +61,21 @@ export class Screen {
     const [place, ...officers] = DETAILS.map((name) =>
       form.field(name, { label: t(`agenda.${name}`), maxlength: 200 }),
     );
-    const content = html`
+    const options = [
+      textField(this, "description", { lines: true, maxlength: 5000 }),
+      audienceField(this),
+      languageField(this),
+    ];
+    const content = html`<div class="card">
       ${textField(this, "title", { label: t("chair.title"), hint: t("chair.title.hint") })} ${date} ${place} ${this.#quorum()}
       ${textField(this, "organised_by")} ${textField(this, "contact")}
       ${checkbox("one_office", t("seating.one_office"), Boolean(draft.one_office), setOneOffice, t("chair.one_office"))}
-      <details class="rare" id="details" ?open=${form.isResumed}><summary>${t("agenda.details")}</summary>${officers}</details>
-      <details class="rare"><summary>${t("chair.more")}</summary>
-        ${textField(this, "description", { lines: true, maxlength: 5000 })} ${audienceField(this)} ${languageField(this)}
-      </details>
+      ${moreFields({ id: "details", label: t("agenda.details"), content: officers, isOpen: form.isResumed })}
+      ${moreFields({ id: "more-options", label: t("chair.more"), content: options })}</div>
       ${desk.problems()}
       <div class="actions">${button(t("save"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
     return html`<div class=${desk.meeting ? "" : "list"}>
+      ${desk.meeting ? nothing : backLink("#", t("manage.elections"))}
       <h1>${t(desk.meeting ? "stage.meeting" : "chair.new")}</h1>
       ${this.#typed ? html`<p class="lead">${t("simple.meeting.kept")}</p>` : nothing}
       ${desk.meeting && form.isResumed ? notice({ kind: "warn", text: t("chair.unsaved") }) : nothing}

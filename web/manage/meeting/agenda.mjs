@@ -104,7 +104,7 @@ export class Screen extends Component {
     const path = isVote ? `/api/elections/${id}` : `${desk.meetingPath}/items/${id}`;
     const onYes = () => desk.try(() => api.delete(path).finally(this.#reload));
     const text = t(isVote ? "chair.drop.text" : "agenda.item.drop");
-    confirmStep(desk, { title: t("chair.drop.of", { title }), text, kind: "danger", yes: t("chair.drop"), onYes });
+    confirmStep(desk, { title: t("chair.drop.of", { title }), text, yes: t("chair.drop"), onYes });
   }
 
   /** These come first. If the agenda is no longer the one that is shown, the newer one is shown instead. */

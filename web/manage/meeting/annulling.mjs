@@ -10,6 +10,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
 import { candidatesOf } from "../dashboard/withdrawals.mjs";
+import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
 import { keyed } from "../keyed.mjs";
 
@@ -39,6 +40,7 @@ export class Annulling {
   /** @param {import("./controls.mjs").Controls} controls */
   constructor(controls) {
     this.controls = controls;
+    this.dialog = new Dialog(controls.desk, "annul");
   }
 
   /** @param {Schemas["ElectionView"]} vote @param {Schemas["RulingView"][]} rulings */
@@ -56,7 +58,7 @@ export class Annulling {
       ${vote.status === "tallied" && !isNamed(vote) ? notice({ kind: "warn", text: t("secrecy.counted") }) : nothing}
       ${form.field("reason", { label: t("agenda.annul.reason"), hint: t("agenda.annul.reason.hint"), maxlength: 1000 })}
       ${gone.length ? reinstating : nothing}
-      <p>${button(t("agenda.annul.yes"), { kind: "danger", type: "submit", busy: desk.busy })}</p>`;
+      <p>${button(t("agenda.annul.yes"), { kind: "main", type: "submit", busy: desk.busy })}</p>`;
     const annul = form.view(content, async ({ reason, reinstate }) => {
       if (!reason.trim()) return form.refuse("reason", t("agenda.reason.missing"));
       this.isUnderWay = true;
@@ -64,13 +66,14 @@ export class Annulling {
         if (vote.status === "open" && vote.way !== "mail") await act(desk, "cancel", {}, vote);
         await act(desk, "annul", { reason, repeat: null, ...(gone.length > 0 && { reinstate }) }, vote);
         form.clear();
+        this.dialog.close();
       });
       this.isUnderWay = false;
       desk.page.update();
     });
     return keyed(
       vote.id,
-      html`<details class="rare" id="annul" ?open=${form.isResumed}><summary>${t("agenda.annul")}</summary>${annul}</details>`,
+      html`<div class="aside">${this.dialog.link(t("agenda.annul"))}${this.dialog.view(t("agenda.annul"), annul)}</div>`,
     );
   }
 }

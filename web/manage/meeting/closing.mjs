@@ -3,6 +3,7 @@
 
 import { api } from "../../ui/api.mjs";
 import { ask, asWritten, button, dialog, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { awaitsNames, someOf } from "../codes/names.mjs";
@@ -32,11 +33,8 @@ export class Closing {
       await this.hands.whileClosing(() => this.#begin(id, byHand));
       if (document.getElementById("closing")) ask("closing");
     };
-    return button(t(byHand ? "hands.all" : "chair.close"), {
-      kind: byHand ? "quiet" : "main",
-      busy: this.desk.busy,
-      onClick,
-    });
+    if (byHand) return linkButton(t("hands.all"), onClick);
+    return button(t("chair.close"), { kind: "main", busy: this.desk.busy, onClick });
   }
 
   /** @param {string} id @param {boolean} byHand */

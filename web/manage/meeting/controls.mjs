@@ -2,12 +2,13 @@
 // The buttons of the room. Each does its work and then reads the meeting again. An observer gets none.
 
 import { ask, button, dialog } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { html, nothing } from "../../ui/page.mjs";
+import { nothing } from "../../ui/page.mjs";
 
 /**
  * @typedef {() => Promise<unknown>} Task
- * @typedef {"main" | "plain" | "quiet"} Kind
+ * @typedef {"main" | "plain"} Kind
  */
 
 export class Controls {
@@ -29,19 +30,21 @@ export class Controls {
   }
 
   /**
-   * A button that asks first. Its label is the message `key`.
-   * @param {string} key @param {unknown} text @param {Task} work
-   * @param {{kind?: Kind, yes?: string, isFinal?: boolean}} [options]
+   * Draws a button that asks first. Its label is the message `key`.
+   * @param {string} key @param {unknown} text @param {Task} work @param {Kind} [kind]
    */
-  confirmed(key, text, work, { kind, yes = t(key), isFinal = true } = {}) {
-    const [title, onYes] = [t(key), () => this.run(work)];
-    const asking = dialog({ id: key, title, text, kind: isFinal ? "danger" : "main", yes, no: t("chair.back"), onYes });
-    return this.desk.isObserver
+  confirmed(key, text, work, kind) {
+    const { isObserver, busy } = this.desk;
+    return isObserver
       ? nothing
-      : [button(title, { kind, busy: this.desk.busy, onClick: () => ask(key) }), asking];
+      : [button(t(key), { kind, busy, onClick: () => ask(key) }), this.question(key, text, work)];
+  }
+
+  /** Draws the question that `ask(key)` shows. @param {string} key @param {unknown} text @param {Task} work */
+  question(key, text, work, yes = t(key)) {
+    return dialog({ id: key, title: t(key), text, yes, no: t("chair.back"), onYes: () => this.run(work) });
   }
 }
 
-/** A small button in a row of a list. Screen readers hear what it is for. @param {string} label @param {string} subject @param {() => unknown} onClick */
-export const rowButton = (label, subject, onClick) =>
-  html`<button type="button" class="button quiet" aria-label="${label}: ${subject}" @click=${onClick}>${label}</button>`;
+/** Draws a link in a row of a list. Screen readers hear what it is for. @param {string} label @param {string} subject @param {() => unknown} onClick */
+export const rowButton = (label, subject, onClick) => linkButton(label, onClick, { name: `${label}: ${subject}` });

@@ -3,11 +3,13 @@
 
 import { api } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkboxes } from "../choices.mjs";
 import { awaitsNames } from "../codes/names.mjs";
 import { Component } from "../component.mjs";
+import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
 import { keyed } from "../keyed.mjs";
 import { nameIn, readProxies } from "../roll/proxy-list.mjs";
@@ -18,7 +20,7 @@ import { waiting } from "./votes.mjs";
 
 /**
  * @import { Schemas } from "#api"
- * @typedef {{form: Form<{members: string[], reason: string}>, list: MemberList}} Entry
+ * @typedef {{form: Form<{members: string[], reason: string}>, list: MemberList, dialog: Dialog}} Entry
  */
 
 export class Exclusions extends Component {
@@ -26,7 +28,7 @@ export class Exclusions extends Component {
   #all = [];
   /** @type {Schemas["ProxyView"][]} */
   #proxies = [];
-  /** Read when a form is unfolded. @type {Schemas["VoterView"][]} */
+  /** Read when a form is opened. @type {Schemas["VoterView"][]} */
   #roll = [];
   /** By vote. @type {Record<string, Entry>} */
   #entries = {};
@@ -55,7 +57,7 @@ export class Exclusions extends Component {
     const line = ({ member, reason }) => {
       const lift = () =>
         desk.try(() => api.delete(`/api/elections/${vote}/exclusions/${member.id}`).then(() => this.load()));
-      const tool = desk.isObserver ? nothing : button(t("agenda.exclude.lift"), { kind: "quiet", onClick: lift });
+      const tool = desk.isObserver ? nothing : linkButton(t("agenda.exclude.lift"), lift);
       return notice({ title: t("agenda.excluded", { name: name(member) }), text: html`${asWritten(reason)} ${tool}` });
     };
     const lost = this.#proxies
@@ -71,8 +73,9 @@ export class Exclusions extends Component {
     this.#entries[vote] ??= {
       form: new Form(desk, `exclude-${vote}-`, vote, { members: /** @type {string[]} */ ([]), reason: "" }),
       list: new MemberList(desk, `exclude-${vote}-members`),
+      dialog: new Dialog(desk, `exclude-${vote}`),
     };
-    const { form, list } = this.#entries[vote];
+    const { form, list, dialog } = this.#entries[vote];
     const { members: ticked } = form.values;
     /** @param {Schemas["VoterView"]} member */
     const row = (member) =>
@@ -82,8 +85,8 @@ export class Exclusions extends Component {
       ${list.rows(this.#roll, row, (member) => chosen.includes(member))}
       ${chosen.length && list.query ? html`<p>${t("agenda.sign.excluded")} ${asWritten(chosen.map(nameOf).join(", "))}</p>` : nothing}
       ${form.field("reason", { label: t("agenda.exclude.why"), hint: t("agenda.exclude.why.hint"), maxlength: 1000 })}
-      ${button(t("agenda.exclude.save"), { type: "submit", busy: desk.busy })}`;
-    const exclude = form.view(content, ({ reason }, element) => {
+      ${button(t("agenda.exclude.save"), { kind: "main", type: "submit", busy: desk.busy })}`;
+    const exclude = form.view(content, ({ reason }) => {
       if (!chosen.length) return form.refuse("members", t("agenda.exclude.tick"));
       if (!reason.trim()) return form.refuse("reason", t("agenda.reason.missing"));
       return desk.try(async () => {
@@ -91,16 +94,17 @@ export class Exclusions extends Component {
           await api.put(`/api/elections/${vote}/exclusions/${id}`, { reason });
         form.clear();
         list.query = "";
-        element.closest("details")?.removeAttribute("open");
+        dialog.close();
         await this.load();
       });
     });
-    const onToggle = (/** @type {{target: HTMLDetailsElement}} */ { target }) => target.open && this.#readRoll();
-    return html`<details class="rare" ?open=${form.isResumed} @toggle=${onToggle}><summary>${t("agenda.exclude")}</summary>${exclude}</details>`;
+    const open = () => this.#readRoll().then(() => desk.problem || dialog.open());
+    return html`<div class="aside">${linkButton(t("agenda.exclude"), open)}${dialog.view(t("agenda.exclude"), exclude)}</div>`;
   }
 
   async #readRoll() {
     const { desk } = this;
+    desk.problem = null;
     if (awaitsNames(desk)) await desk.try(() => desk.codes.need());
     await wholeRoll(desk).then((roll) => (this.#roll = roll), desk.report);
     desk.page.update();

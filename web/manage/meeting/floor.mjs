@@ -3,6 +3,7 @@
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
+import { moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
@@ -11,6 +12,7 @@ import { ContestForm, NO_ROLL } from "../contests/form.mjs";
 import { majorityFields } from "../contests/majority.mjs";
 import { answerFields } from "../contests/parts.mjs";
 import { tidyContest } from "../contests/tidy.mjs";
+import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
 import { blankMotion } from "./editor.mjs";
 import { itemsOf } from "./items.mjs";
@@ -19,6 +21,7 @@ import { held, putFirst, waiting } from "./votes.mjs";
 export class Floor extends Component {
   /** `amends` is the id of the motion that it amends, or "". */
   form = new Form(this.desk, "", `floor:${this.desk.election.id}`, { motion: null, amends: "" });
+  dialog = new Dialog(this.desk, "floor");
 
   get #motion() {
     return this.form.values.motion ?? blankMotion(this.desk.meeting);
@@ -31,11 +34,11 @@ export class Floor extends Component {
   }
 
   /** It suggests the motion that the room is shown, or else the one that the last vote was to amend. */
-  #opened() {
+  #open() {
     const { desk } = this;
     const last = itemsOf(desk).find(({ id }) => id === held(desk.meeting).at(-1)?.id);
     if (!this.#motion.text) this.form.set({ amends: desk.meeting.agenda?.debated ?? last?.amends });
-    document.getElementById("motion").focus();
+    this.dialog.open();
   }
 
   /** @param {number | undefined} decimals The decimal places of the members' weights. */
@@ -56,10 +59,13 @@ export class Floor extends Component {
       ${form.field("motion", { label: t("chair.floor.text"), value: motion.text, maxlength: 2000, onInput })}
       ${options.length > 1 ? form.field("amends", { label: t("chair.floor.amends"), value: amends ?? "", options }) : nothing}
       ${majorityFields(contest, motion.rules, (rules) => contest.set(rules))}
-      <details class="rare"><summary>${t("chair.floor.answers", { words })}</summary>${answerFields(contest)}</details>
-      ${button(t("chair.floor.add"), { type: "submit", busy: desk.busy })}`;
-    return html`<details class="card" id="floor" @toggle=${({ target }) => target.open && this.#opened()}>
-      <summary><strong>${t("chair.floor")}</strong></summary>${form.view(content, () => this.#add(motion, amends))}</details>`;
+      ${moreFields({ id: "floor-answers", label: t("chair.floor.answers", { words }), content: answerFields(contest) })}
+      ${button(t("chair.floor.add"), { kind: "main", type: "submit", busy: desk.busy })}`;
+    const fields = form.view(content, () => this.#add(motion, amends));
+    return [
+      button(t("chair.floor"), { id: "open-floor", onClick: () => this.#open() }),
+      this.dialog.view(t("chair.floor"), fields),
+    ];
   }
 
   async #add(motion, amends) {
@@ -70,7 +76,7 @@ export class Floor extends Component {
     await desk.try(async () => {
       const vote = await api.post(`${desk.meetingPath}/votes`, { contests: [tidyContest(motion)], amends });
       form.clear();
-      document.getElementById("floor")?.removeAttribute("open");
+      this.dialog.close();
       await putFirst(desk, [vote]);
     });
     if (!desk.problem) document.querySelector(".now .main")?.scrollIntoView({ block: "center" });

@@ -5,6 +5,7 @@
 import { sortedById } from "../../lists/mixing.mjs";
 import { api, NoAnswer } from "../../ui/api.mjs";
 import { asWritten, button, choice, notice, progress } from "../../ui/components.mjs";
+import { linkButton, moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
@@ -178,7 +179,7 @@ export class Hands {
     const onClick = () => tick(isTicked ? "none" : "slip");
     return html`<fieldset class="hand">${this.#legend(member)}
       ${ticked === "slip" ? html`<span class="tag good">${t("slips.ticked")}</span>` : answers}
-      ${hasButton ? button(t(isTicked ? "paper.untick" : "slips.tick"), { kind: "quiet", onClick }) : nothing}
+      ${hasButton ? linkButton(t(isTicked ? "paper.untick" : "slips.tick"), onClick) : nothing}
       <p role="status">${this.#doubt(form, member, isOpen)}</p></fieldset>`;
   }
 
@@ -288,8 +289,8 @@ export class Hands {
     const kind = form.votes.state.voters.some(({ slip }) => slip) ? "slips" : "hands";
     const record = html`<div class="actions next-action">${button(t(`${kind}.enter`), { kind: "main", busy: desk.busy, onClick })}</div>`;
     // For a box that has more or fewer slips than were ticked off.
-    const corrections = html`<details class="rare" id="correct-hands"><summary>${t("hands.correct")}</summary>
-      <p class="hint">${t("hands.correct.hint")}</p>${this.#members(form, false)}</details>`;
+    const list = html`<p class="hint">${t("hands.correct.hint")}</p>${this.#members(form, false)}`;
+    const corrections = moreFields({ id: "correct-hands", label: t("hands.correct"), content: list });
     return html`<div id="hands"><p>${t(isTeller ? "teller.lead" : `${kind}.enter.lead`)}</p>
       ${this.#lost.length ? notice({ kind: "warn", title: this.#lost.map(memberName).join(", "), text: t("hands.lost") }) : nothing}
       ${isTeller ? nothing : [comparisonView(form, this.#reports), this.#forAllOthers(form)]} ${form.view()}

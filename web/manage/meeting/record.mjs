@@ -6,6 +6,7 @@ import { inNumberedOrder } from "../../meeting/order.mjs";
 import { api } from "../../ui/api.mjs";
 import { storiesOf, summary } from "../../ui/charts.mjs";
 import { button, notice } from "../../ui/components.mjs";
+import { menuButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
@@ -62,17 +63,40 @@ export class Screen extends Component {
       <div class="no-print">
         ${screenTitle(desk, t("stage.minutes"))}
         ${isWhole(record) ? nothing : notice({ kind: "warn", text: t("chair.minutes.early") })}
-        <p class="lead">${t("chair.minutes")}</p>
-        <p class="actions">${minutes.buttons("main")}</p> ${desk.problems()}
-        ${checkbox("people", t("agenda.minutes.people"), minutes.attendance ?? attended <= LISTED, listPeople)}
-        ${this.notes.view()} ${minutes.remarks.view(votes)}
-        <p class="actions">${button(t("chair.came.save"), { onClick: () => desk.try(() => saveAttendance(desk)) })}
-          <a class="button" href="/check/#${meeting.id}">${t("chair.check")}</a></p>
-        ${isWhole(record) ? destroyNote(desk) : nothing} ${this.#decisions(record)} ${heldList(held(meeting))}
-        ${meeting.state === "ended" && !desk.isObserver ? html`<p><a class="back" href=${desk.addressOf("tidy")}>${t("stage.tidy")}</a></p>` : nothing}
+        ${desk.problems()}
+        <div class="with-side">
+          <div>
+            ${this.#decisions(record)} ${heldList(held(meeting))} ${this.notes.view()} ${isWhole(record) ? destroyNote(desk) : nothing}
+          </div>
+          <div class="side stack">
+            <div class="panel next">
+              <p class="soft">${t("chair.minutes")}</p>
+              ${checkbox("people", t("agenda.minutes.people"), minutes.attendance ?? attended <= LISTED, listPeople)}
+              ${button(t("results.print"), { kind: "main", busy: desk.busy, onClick: minutes.print })}
+            </div>
+            ${this.#menu(record)}
+          </div>
+        </div>
+        ${minutes.remarks.dialogView(votes)}
       </div>
       ${minutes.view()}
     `;
+  }
+
+  /** @param {Record} record */
+  #menu({ meeting }) {
+    const { desk, minutes } = this;
+    const records = [
+      { label: t("chair.came.save"), onClick: () => desk.try(() => saveAttendance(desk)) },
+      { label: t("chair.check"), href: `/check/#${meeting.id}` },
+    ];
+    const tidying = meeting.state === "ended" &&
+      !desk.isObserver && { label: t("more.tidy"), href: desk.addressOf("tidy") };
+    return menuButton({
+      id: "more",
+      label: t("menu.more"),
+      groups: [[minutes.remarks.menuItem, ...minutes.menuItems], records, [tidying]],
+    });
   }
 
   /** With or without a vote, in the order of the agenda. @param {Record} record */

@@ -3,11 +3,13 @@
 import { isNamed } from "../../lib/scheme/name.mjs";
 import { voteAnnouncement } from "../../meeting/announcements.mjs";
 import { api, shortForm } from "../../ui/api.mjs";
-import { button, notice } from "../../ui/components.mjs";
+import { ask, notice } from "../../ui/components.mjs";
+import { linkButton, menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { newElection } from "../contests/contest.mjs";
+import { Dialog } from "../dialog.mjs";
 import { prepareOpening } from "../draft/opening.mjs";
 import { isAllUnopposed } from "../next.mjs";
 import { ballotPaper, sheetWords } from "../paper/sheet.mjs";
@@ -48,6 +50,7 @@ export class Screen extends Component {
   floor = new Floor(this.desk);
   notes = new Notes(this.desk);
   tellers = new Tellers(this.desk);
+  addresses = new Dialog(this.desk, "addresses");
   classes = new WeightClasses(this.desk);
 
   async load() {
@@ -161,7 +164,8 @@ export class Screen extends Component {
       <p class="lead">${t("chair.planned", figures)}</p>
       ${presence.members ? nothing : notice({ kind: "warn", text: html`<a href=${address(desk.election.id, "voters")}>${t("next.voters")}</a>` })}
       ${this.obstacles.view()} ${this.classes.secrecy()} <p>${t("chair.begin.text")}</p> ${desk.problems()}
-      <div class="actions">${this.controls.button(t("chair.begin"), this.#step("begin"), "main")}</div>
+      <div class="actions">${this.controls.button(t("chair.begin"), this.#step("begin"), "main")}
+        ${this.tellers.dialog.button(this.tellers.label)}</div>
       <section class="card addresses">${this.#addresses()} ${this.#projector()}</section> ${this.tellers.view()}
     `;
   }
@@ -173,15 +177,13 @@ export class Screen extends Component {
     const { roll } = this.members;
     const withoutPhone = vote ? this.voting.hands.withoutPhone(roll, this.#printSlips(vote)) : nothing;
     const warnings = html`${this.obstacles.confirmation()} ${this.obstacles.holder(vote)} ${withoutPhone} ${this.members.warnings()} ${exposed}`;
-    const elect = () => this.#edit(newVote(desk.meeting, [newElection()]));
-    const election = button(t("chair.floor.election"), { kind: "quiet", onClick: elect });
     const mayAdd = !(desk.isObserver || this.#editor) && desk.meeting.state === "running";
     const current = desk.meeting.agenda?.debated ?? held(desk.meeting).at(-1)?.id;
     const mayEnd = mayAdd && !(this.voting.isOpen || this.voting.hands.count);
     const isEndNext = mayEnd && this.voting.isFinished && !desk.meeting.adjourned_at;
     const atHand = () => this.#recess() ?? this.voting.view(warnings, this.obstacles.unconfirmed.includes(vote));
     return html`${this.#slip}<div class="room">
-      <div class="room-head">${this.#presence()}</div>
+      ${this.#presence()}
       <section class="room-vote" aria-label=${t("chair.vote")}><div class="scrolls" tabindex="0">
         ${offline} ${this.#editor ? this.#amending() : html`${desk.problems()} ${atHand()}`}
         ${isEndNext ? this.#ending(true) : nothing}
@@ -191,12 +193,25 @@ export class Screen extends Component {
       </section>
       <section class="room-agenda scrolls" tabindex="0" aria-label=${t("stage.agenda")}>
         ${runningOrder(desk, this.voting.isOpen)} ${this.notes.viewOne(current)}
-        ${mayAdd ? html`${this.floor.view(this.classes.decimals)} <p>${election}</p>` : nothing}
-        ${this.tellers.view()}
-        <details class="card addresses"><summary><strong>${t("chair.addresses")}</strong></summary>${this.#addresses()}</details>
-        <p>${this.#projector("quiet")}</p> ${this.#lostFile()} ${mayEnd && !isEndNext ? this.#ending(false) : nothing}
+        <p>${this.#projector()}</p>
+        <div class="room-actions">${mayAdd ? this.floor.view(this.classes.decimals) : nothing} ${this.#menu(mayAdd)}</div>
+        ${this.#lostFile()} ${mayEnd && !isEndNext ? this.#ending(false) : nothing}
       </section>
     </div>`;
+  }
+
+  /** @param {boolean} mayAdd */
+  #menu(mayAdd) {
+    const { desk, tellers, addresses } = this;
+    const elect = () => this.#edit(newVote(desk.meeting, [newElection()]));
+    const items = [
+      mayAdd && { label: t("chair.floor.election"), onClick: elect },
+      tellers.dialog.menuItem(tellers.label),
+      addresses.menuItem(t("chair.addresses")),
+      this.#mayReportLostFile && { label: t("chair.lost"), onClick: () => ask("chair.lost") },
+    ];
+    return html`${menuButton({ id: "more", label: t("menu.more"), groups: [items] })} ${tellers.view()}
+      ${addresses.view(t("chair.addresses"), html`<div class="addresses">${this.#addresses()}</div>`)}`;
   }
 
   #printSlips(vote) {
@@ -209,7 +224,7 @@ export class Screen extends Component {
       addEventListener("afterprint", putAway, { once: true });
       print();
     };
-    return button(t("slips.print"), { kind: "quiet", onClick });
+    return linkButton(t("slips.print"), onClick);
   }
 
   #presence() {
@@ -238,19 +253,22 @@ export class Screen extends Component {
     ];
   }
 
-  #projector(kind = "") {
-    return html`<a class="button ${kind}" href="/meeting/screen/#${this.desk.election.id}" target="_blank">${t("chair.projector")}</a>`;
+  #projector() {
+    return html`<a href="/meeting/screen/#${this.desk.election.id}" target="_blank">${t("chair.projector")}</a>`;
   }
 
-  /** It is offered only while the file is not open on this page. */
+  /** Only while the file is not open on this page. */
+  get #mayReportLostFile() {
+    const { meeting, codes, isObserver } = this.desk;
+    return !(meeting.way === "mail" || meeting.code_file_lost_at || codes.file || isObserver);
+  }
+
   #lostFile() {
-    const { desk } = this;
-    const { way, code_file_lost_at: lost } = desk.meeting;
+    const { code_file_lost_at: lost } = this.desk.meeting;
     if (lost) return notice({ kind: "warn", text: t("chair.lost.done", { time: moment(lost) }) });
-    if (way === "mail" || desk.codes.file) return nothing;
+    if (!this.#mayReportLostFile) return nothing;
     const text = ["text", "public"].map((part) => html`<p>${t(`chair.lost.${part}`)}</p>`);
-    const options = { kind: /** @type {const} */ ("quiet"), yes: t("chair.lost.yes") };
-    return html`<div>${this.controls.confirmed("chair.lost", text, this.#step("code-file-lost"), options)}</div>`;
+    return this.controls.question("chair.lost", text, this.#step("code-file-lost"), t("chair.lost.yes"));
   }
 
   /** Null while the meeting is in session. */
@@ -276,10 +294,8 @@ export class Screen extends Component {
     const { controls, desk } = this;
     const count = waiting(desk.meeting).length;
     const text = html`<p>${t("chair.end.text")} ${count ? t("chair.end.left", { count }) : ""}</p>${this.#unopposed()}`;
-    const end = controls.confirmed("chair.end", text, this.#step("end"), { kind: isNext ? "main" : "plain" });
-    const adjourn = controls.confirmed("chair.adjourn", t("chair.adjourn.text"), this.#step("adjourn"), {
-      isFinal: false,
-    });
+    const end = controls.confirmed("chair.end", text, this.#step("end"), isNext ? "main" : "plain");
+    const adjourn = controls.confirmed("chair.adjourn", t("chair.adjourn.text"), this.#step("adjourn"));
     return html`<div class="actions ${isNext ? "next-action" : ""}">${end}${desk.meeting.adjourned_at ? nothing : adjourn}</div>`;
   }
 }

@@ -2,12 +2,13 @@
 // The tab "Prepare": a meeting in the same few rows as the draft of an election.
 
 import { asWritten, button } from "../../ui/components.mjs";
+import { menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { amount } from "../../ui/rules.mjs";
 import { Component } from "../component.mjs";
 import { Report } from "../dashboard/mail.mjs";
-import { deleting } from "../draft/deleting.mjs";
+import { deletingItem } from "../draft/deleting.mjs";
 import { keptList } from "../draft/keep.mjs";
 import { readersRow, readReaders } from "../draft/readers.mjs";
 import { documentsRow, secrecyRow, summaryRows, votersRow } from "../draft/summary-rows.mjs";
@@ -62,9 +63,9 @@ export class Screen extends Component {
       if (!this.#has(row.screen)) return { ...row, screen: "" };
       return this.#mayChange ? row : { ...row, action: t("chair.view") };
     });
-    return html`<div class="draft-summary">
-      ${summaryRows(desk, rows, faults)} ${this.#extras(rows)} ${desk.problems()}
-      ${this.#isPlanning ? this.#nextStep(faults) : nothing} <div class="tools">${deleting(desk)}</div>
+    return html`${desk.problems()}<div class="draft-summary with-side">
+      <div>${summaryRows(desk, rows, faults)}</div>
+      <div class="side stack">${this.#isPlanning ? this.#nextStep(faults) : nothing} ${this.#menu(rows)}</div>
     </div>`;
   }
 
@@ -143,14 +144,13 @@ export class Screen extends Component {
   }
 
   /** What most meetings do without. @param {Row[]} rows */
-  #extras(rows) {
+  #menu(rows) {
     const { desk } = this;
     const screens = ["committee"];
     if (this.#mayChange || desk.election.proxies) screens.unshift("proxies");
     if (this.#mayChange && !rows.some(({ screen }) => screen === "nominations")) screens.unshift("nominations");
-    return html`<ul class="extras" aria-label=${t("simple.more")}>
-      ${screens.map((screen) => html`<li><a href=${desk.addressOf(screen)}>${t(`stage.${screen}`)}</a></li>`)}
-    </ul>`;
+    const links = screens.map((screen) => ({ label: t(`stage.${screen}`), href: desk.addressOf(screen) }));
+    return menuButton({ id: "more", label: t("menu.more"), groups: [links, [deletingItem(desk)]] });
   }
 
   /** @param {Step[]} faults */
@@ -158,6 +158,6 @@ export class Screen extends Component {
     const whenReady = this.#has("invite") && !this.#invitations ? "invite" : "room";
     const label = t(fault ? "onward" : `chair.go.${whenReady}`);
     const onClick = () => this.desk.go(fault?.screen ?? whenReady);
-    return html`<div class="actions">${button(label, { kind: "main", onClick })}</div>`;
+    return button(label, { kind: "main", onClick });
   }
 }

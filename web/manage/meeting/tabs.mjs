@@ -26,4 +26,7 @@ export const usualScreen = ({ meeting }) =>
   meeting ? { planned: "summary", running: "room", ended: "minutes" }[meeting.state] : "results";
 
 /** Lists the screens that are tabs. @param {Desk} desk */
-export const meetingTabs = (desk) => meetingScreens(desk).filter((screen) => !desk.meeting || TABS.includes(screen));
+export function meetingTabs(desk) {
+  const screens = meetingScreens(desk);
+  return desk.meeting ? TABS.filter((tab) => screens.includes(tab)) : screens;
+}

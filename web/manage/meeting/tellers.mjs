@@ -6,6 +6,7 @@ import { asWritten, button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
+import { Dialog } from "../dialog.mjs";
 import { IN_TAB } from "../draft/keep.mjs";
 import { Form } from "../form.mjs";
 import { rowButton } from "./controls.mjs";
@@ -16,9 +17,15 @@ export class Tellers extends Component {
   /** @type {Teller[]} */
   #tellers = [];
   form = new Form(this.desk, "teller-", this.desk.election.id, { email: "", name: "" }, IN_TAB);
+  dialog = new Dialog(this.desk, "tellers");
 
   async load() {
     this.#tellers = (await api.get(`${this.desk.path}/committee`)).tellers ?? [];
+  }
+
+  get label() {
+    const count = this.#tellers.length;
+    return count ? t("tellers.count", { count }) : t("tellers");
   }
 
   view() {
@@ -37,15 +44,13 @@ export class Tellers extends Component {
     };
     const fields = html`${form.field("email", { label: t("tellers.email"), type: "email", inputmode: "email" })}
       ${form.field("name", { label: t("tellers.name"), maxlength: 200 })}
-      ${button(t("tellers.add"), { type: "submit", busy: desk.busy })}`;
+      ${button(t("tellers.add"), { kind: "main", type: "submit", busy: desk.busy })}`;
     const link = new URL(`/teller/#${desk.election.id}`, document.baseURI).href;
     const list = html`<ul class="people">${this.#tellers.map(row)}</ul>
       <p class="addresses">${t("tellers.address")}<br /><a href=${link} target="_blank" translate="no">${link}</a></p>`;
-    const count = this.#tellers.length;
-    return html`<details class="card" id="tellers" ?open=${form.isResumed}>
-      <summary><strong>${count ? t("tellers.count", { count }) : t("tellers")}</strong></summary>
-      <p class="hint">${t("tellers.about")} ${desk.election.way === "mail" ? "" : t("tellers.file")}</p>
-      ${count ? list : nothing} ${desk.isObserver ? nothing : form.view(fields, () => desk.tryAt("teller-email", appoint))}
-    </details>`;
+    const content = html`<p class="soft">${t("tellers.about")} ${desk.election.way === "mail" ? "" : t("tellers.file")}</p>
+      ${this.#tellers.length ? list : nothing}
+      ${desk.isObserver ? nothing : form.view(fields, () => desk.tryAt("teller-email", appoint))}`;
+    return this.dialog.view(this.label, content);
   }
 }

@@ -58,6 +58,6 @@ export function heldList(votes) {
     <li><div><a href=${address(vote.id, "results")}>${asWritten(vote.title)}</a></div><span class="tag">${stateOf(vote)}</span></li>
   `;
   return votes.length
-    ? html`<section class="roll"><h2>${t("chair.held")}</h2><ul class="people">${votes.map(line)}</ul></section>`
+    ? html`<section class="card held"><h2>${t("chair.held")}</h2><ul class="people">${votes.map(line)}</ul></section>`
     : nothing;
 }

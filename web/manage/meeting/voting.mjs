@@ -5,6 +5,7 @@ import { api } from "../../ui/api.mjs";
 import { roundChangeNotices } from "../../ui/charts/rounds.mjs";
 import { verdictsView } from "../../ui/charts/verdicts.mjs";
 import { asWritten, button, notice, progress } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { annulment } from "../../ui/corrections.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -31,15 +32,6 @@ const hasCandidates = ({ questions, question_ids: ids }) =>
   questions.some(({ method }, at) => !traitsOf(method).isMotion || ids?.[at]?.nominee);
 
 const isCarried = (results) => results.decision?.[0].verdict === "carried";
-
-/** On a laptop, the form is below the verdict and out of sight. */
-function toRuling() {
-  const onClick = () => {
-    document.getElementById("rulings").scrollIntoView();
-    document.getElementById("ruling-chosen")?.focus();
-  };
-  return html`<div class="actions next-action">${button(t("chair.tie"), { kind: "main", onClick })}</div>`;
-}
 
 const toWarnings = () => document.querySelector(".now .notice.warn")?.scrollIntoView({ block: "nearest" });
 
@@ -212,10 +204,10 @@ export class Voting {
     const amending = t(hasCandidates(vote) ? "chair.amend.candidates" : "chair.amend");
     const amend = desk.isObserver
       ? nothing
-      : html`<p>${button(amending, { kind: "quiet", onClick: () => this.amend(vote) })}</p>`;
+      : html`<p class="aside">${linkButton(amending, () => this.amend(vote))}</p>`;
     // Where the buttons stay in sight while the card scrolls, they say what they are for.
     const reminder = html`<p class="reminder" data-title="${t("chair.next")} · ${vote.title}">
-      <button type="button" class="tag warn" @click=${toWarnings}>${t("chair.warnings")}</button></p>`;
+      ${linkButton(t("chair.warnings"), toWarnings)}</p>`;
     const mayOpen = present && !desk.isObserver && !isUnconfirmed && !this.#review?.nearMatchIn(vote);
     return this.#card(
       "chair.next",
@@ -250,7 +242,12 @@ export class Voting {
     if (vote.id !== this.#counted.id) return this.#card("chair.last", vote, this.#uncounted(vote));
     const { results } = this.#counted;
     return html`${verdictsView(results)} ${leavesSeatOpen(results) ? this.#secondRound(vote) : nothing}
-      ${this.rulings.view(results, vote)} ${this.#unsettled === "tie" ? toRuling() : nothing}`;
+      ${this.rulings.view(results, vote)} ${this.#unsettled === "tie" ? this.#toRuling() : nothing}`;
+  }
+
+  #toRuling() {
+    const onClick = () => this.rulings.open();
+    return html`<div class="actions next-action">${button(t("chair.tie"), { kind: "main", onClick })}</div>`;
   }
 
   #uncounted(vote) {

@@ -2,8 +2,9 @@
 // The nominations in one table, and for each position its figures and who belongs to which limit.
 
 import { limitsOf, profileOf, seeksSupport, stateKey, stateTag } from "../../nominate/profile.mjs";
-import { asWritten, button, table } from "../../ui/components.mjs";
-import { t } from "../../ui/i18n.mjs";
+import { asWritten, notice, table } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
+import { parts, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { sameKey } from "../contests/people.mjs";
 import { hasDepartures } from "./departures.mjs";
@@ -33,7 +34,7 @@ export function nominationsTable(list, open) {
     (a, b) => rank(a) - rank(b) || order.indexOf(a.position) - order.indexOf(b.position),
   );
   const rows = sorted.map((own) => [
-    button(asWritten(own.name || t("committee.erased")), { kind: "quiet", onClick: () => open(own.id) }),
+    linkButton(asWritten(own.name || t("committee.erased")), () => open(own.id)),
     asWritten(positions[own.position].title),
     html`${stateTag(own, t(stateKey(own, list)))} ${hasDepartures(own, list) ? html`<span class="tag warn">${t("nominations.check")}</span>` : nothing}`,
   ]);
@@ -56,7 +57,21 @@ export function positionSummary({ call, nominations }, number) {
         ? html`<div class="card field limits"><ul>${groups.map(line)}</ul>
       <p class="hint">${t("nominations.groups.hint")}</p></div>`
         : nothing
-    }`;
+    } ${spellingWarnings(groups)}`;
+}
+
+/** Points at groups whose answers differ only in accents, spaces or punctuation. @param {{title: string}[]} groups */
+function spellingWarnings(groups) {
+  const { compare } = new Intl.Collator("en", { sensitivity: "base", ignorePunctuation: true });
+  const titles = groups.map(({ title }) => title);
+  return titles.flatMap((first, index) => {
+    const second = titles.slice(index + 1).find((title) => compare(first, title) === 0);
+    if (!second) return [];
+    return notice({
+      kind: "warn",
+      text: parts("nominations.groups.alike", { first: asWritten(first), second: asWritten(second) }),
+    });
+  });
 }
 
 /** @param {import("#api").Schemas["Detail"]} detail @param {Position} position @param {Nomination[]} accepted */

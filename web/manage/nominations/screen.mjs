@@ -3,6 +3,7 @@
 
 import { api, causeText, Refused } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
+import { menuButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { unopposedView } from "../../ui/unopposed.mjs";
@@ -25,7 +26,7 @@ import { verdictForm } from "./verdict-form.mjs";
  * `title`, `label` and `done` name messages. An action `opens` a form, or has work to `run`, which may return the next
  * `Opener`.
  * @typedef {import("#api").Schemas["NominationList"]} List
- * @typedef {{label: string, opens?: Opener, run?: () => Promise<unknown>, done?: string, isQuiet?: boolean}} Action
+ * @typedef {{label: string, opens?: Opener, run?: () => Promise<unknown>, done?: string, isSecondary?: boolean}} Action
  * @typedef {{title: string, form: import("../form.mjs").Form<any>, view: () => unknown, actions: Action[]}} Step
  * @typedef {(desk: import("../desk.mjs").Desk, list: List) => Step | null | Promise<Step | null>} Opener
  */
@@ -101,8 +102,8 @@ export class Screen extends Component {
     throw new Stopped(causeText(error) || t("nominations.refused", { detail: error.message }));
   }
 
-  /** @param {Action} action @param {"main" | "plain" | "quiet"} [kind] */
-  #button = (action, kind = "quiet") =>
+  /** @param {Action} action @param {"main" | "plain"} [kind] */
+  #button = (action, kind = "plain") =>
     button(t(`nominations.${action.label}`), { kind, busy: this.desk.busy, onClick: () => this.#act(action) });
 
   /** @param {string} screen @param {string} label */
@@ -132,14 +133,14 @@ export class Screen extends Component {
 
   /** @param {Step} step @param {unknown} done */
   #stepView({ title, form, view, actions }, done) {
-    const main = actions.find(({ isQuiet }) => !isQuiet);
+    const main = actions.find(({ isSecondary }) => !isSecondary);
     const others = actions.filter((action) => action !== main).map((action) => this.#button(action));
     const content = html`${view()} ${this.desk.problems()}
       <div class="actions">
         ${main ? button(t(`nominations.${main.label}`), { kind: "main", type: "submit", busy: this.desk.busy }) : nothing}
         ${others} ${this.#list?.call.closes_at ? this.#button({ label: "back" }) : nothing}
       </div>`;
-    return html`<h1>${t(`nominations.${title}`)}</h1>${done}${form.view(content, () => main && this.#act(main))}`;
+    return html`${screenTitle(this.desk, t(`nominations.${title}`))}${done}${form.view(content, () => main && this.#act(main))}`;
   }
 
   /** A sentence about where things stand, and the buttons for the next step. @param {List | null} list @param {string} editor */
@@ -190,13 +191,15 @@ export class Screen extends Component {
     const question = (/** @type {string} */ label, /** @type {Action["run"]} */ run) => {
       const [yes, text] = [t(`nominations.${label}`), t(`nominations.${label}.text`)];
       const step = { yes, text, onYes: () => this.#act({ label, run }) };
-      return button(yes, { kind: "quiet", onClick: () => confirmStep(this.desk, { ...step, kind: "danger" }) });
+      return { label: yes, onClick: () => confirmStep(this.desk, step) };
     };
-    const forms = [
-      this.#button({ label: "paper", opens: paperForm }, "plain"),
-      this.#button({ label: "edit", opens: callForm }),
+    const mayEdit = this.#mayChange && this.#hasPositions;
+    const items = [
+      mayEdit && { label: t("nominations.edit"), onClick: () => this.#act({ label: "edit", opens: callForm }) },
+      call.period === "open" && question("end", end),
+      question("erase_all", () => api.delete(this.path)),
     ];
-    return html`<div class="actions position">${this.#mayChange && this.#hasPositions ? forms : nothing}
-      ${call.period === "open" ? question("end", end) : nothing} ${question("erase_all", () => api.delete(this.path))}</div>`;
+    return html`<div class="actions position">${mayEdit ? this.#button({ label: "paper", opens: paperForm }) : nothing}
+      ${menuButton({ id: "more", label: t("menu.more"), groups: [items] })}</div>`;
   }
 }

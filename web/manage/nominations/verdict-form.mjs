@@ -63,8 +63,8 @@ export const verdictForm = (id, mayChange) => (desk, list) => {
   const actions = [
     mayDecide && accepting ? { label: accepting, run: decide(true) } : [],
     isOffered && state !== "withdrawn" ? { label: state === "proposed" ? "consented" : "correct", opens: correct } : [],
-    mayDecide && stands ? { label: "reject", run: decide(false), isQuiet: true } : [],
-    mayChange && !stands ? { label: "erase", run: () => api.delete(path), isQuiet: true } : [],
+    mayDecide && stands ? { label: "reject", run: decide(false), isSecondary: true } : [],
+    mayChange && !stands ? { label: "erase", run: () => api.delete(path), isSecondary: true } : [],
   ].flat();
   return { title: "review", form, view, actions };
 };

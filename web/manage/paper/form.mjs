@@ -5,6 +5,7 @@ import { isFor } from "../../lib/counting/conditions.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { normalForm, textsFit } from "../../lib/definitions/names.mjs";
 import { asWritten, button, choice, field } from "../../ui/components.mjs";
+import { linkButton, moreFields } from "../../ui/controls.mjs";
 import { plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { forget, keep, kept } from "../draft/keep.mjs";
@@ -192,7 +193,7 @@ export class PaperForm {
     /** @param {Answer | null} answer @param {number} at */
     const line = (answer, at) => {
       const onClick = () => this.change(part, { ballots: typed.ballots.filter((_, place) => place !== at) });
-      return html`<li>${asWritten(ballotLine(question, answer))} ${button(t("paper.remove"), { kind: "quiet", onClick })}</li>`;
+      return html`<li>${asWritten(ballotLine(question, answer))} ${linkButton(t("paper.remove"), onClick)}</li>`;
     };
     /** @type {[string, string][] | undefined} */
     const grades = question.grades.length ? [["", "–"], ...Object.entries(question.grades)] : undefined;
@@ -201,8 +202,8 @@ export class PaperForm {
       <div class="totals">${this.#marks(part).map(([cell, label]) => this.#cell(part, cell, label, grades))}</div>
       <div class="actions">
         ${button(t("paper.add"), { type: "submit" })}
-        ${button(t("paper.add.blank"), { kind: "quiet", onClick: () => add([]) })}
-        ${button(t("paper.add.spoilt"), { kind: "quiet", onClick: () => add(null) })}
+        ${button(t("paper.add.blank"), { onClick: () => add([]) })}
+        ${button(t("paper.add.spoilt"), { onClick: () => add(null) })}
       </div></form>`;
     const figures = { found: typed.ballots.length, count: pile.voters.length };
     return html`<p role="status"><strong>${t("paper.entered.of", figures)}</strong></p>
@@ -220,8 +221,9 @@ export class PaperForm {
       form.reset();
       this.change(part, { names: [...part.typed.names, written] });
     });
-    return html`<details class="rare"><summary>${t("paper.written")}</summary><form novalidate @submit=${add}>
+    const content = html`<form novalidate @submit=${add}>
       ${field({ name, label: t("paper.written.name"), error: this.desk.errorAt(name) })}
-      ${button(t("paper.written.add"), { type: "submit" })}</form></details>`;
+      ${button(t("paper.written.add"), { type: "submit" })}</form>`;
+    return moreFields({ id: `${name}-form`, label: t("paper.written"), content });
   }
 }

@@ -3,12 +3,14 @@
 
 import { smallSets } from "../../lib/anonymity.mjs";
 import { button, notice } from "../../ui/components.mjs";
+import { linkButton, moreFields } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { screenTitle } from "../frame.mjs";
+import { isRunning } from "../next.mjs";
 import { isCountHeld } from "../result/count-wait.mjs";
 import { RollList } from "../roll/roll-list.mjs";
 import { PaperForm } from "./form.mjs";
@@ -44,9 +46,8 @@ export class Screen extends Component {
 
   view() {
     const { desk } = this;
-    const isRunning = ["scheduled", "open"].includes(desk.election.status);
     const content = () =>
-      html`${isRunning ? this.#printing() : this.#afterTheClose()} ${desk.problems()} ${this.#ticking()}`;
+      html`${isRunning(desk.election) ? this.#printing() : this.#afterTheClose()} ${desk.problems()} ${this.#ticking()}`;
     return html`<div class="no-print paper">${screenTitle(this.desk, t("stage.paper"))}
         ${lacksNames(desk) ? html`${openFirst(desk, () => this.roll.load())}${desk.problems()}` : content()}</div>
       ${ballotPaper(desk.election, this.#words, this.votes.classes)}`;
@@ -70,9 +71,7 @@ export class Screen extends Component {
       <p role="status">${t("paper.ticked", { count: voters.length })}</p>
       ${status === "open" ? this.#secrecy() : nothing} ${this.roll.view(this.#tick)}`;
     if (status === "scheduled" || !changeable) return nothing;
-    return status === "open"
-      ? list
-      : html`<details class="rare"><summary>${t("hands.correct")}</summary>${list}</details>`;
+    return status === "open" ? list : moreFields({ id: "correct-ticks", label: t("hands.correct"), content: list });
   }
 
   /** @param {Schemas["VoterView"]} voter @param {string} name */
@@ -81,7 +80,7 @@ export class Screen extends Component {
     if (desk.isObserver || (status === "began" && !isTicked)) return nothing;
     const label = t(isTicked ? "paper.untick" : "paper.tick");
     const onClick = () => desk.try(() => votes.tick([id], isTicked).finally(() => this.roll.load()));
-    return html`<button type="button" class="button quiet" aria-label="${label}: ${name}" @click=${onClick}>${label}</button>`;
+    return linkButton(label, onClick, { name: `${label}: ${name}` });
   };
 
   #secrecy() {

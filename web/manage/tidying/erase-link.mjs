@@ -14,7 +14,7 @@ const isAdmin = () => api.user?.roles.includes("admin");
 /** @param {Schemas["ElectionView"]} election @param {Schemas["VoterView"]} voter @param {string} name */
 export function eraseLink(election, voter, name) {
   if (!hasErasableVoters(election) || voter.erased || !isAdmin()) return nothing;
-  return html`<a class="button quiet no-print" href="/ops/erase/#person=${voter.id}&from=${election.id}"
+  return html`<a class="no-print" href="/ops/erase/#person=${voter.id}&from=${election.id}"
     aria-label=${`${t("erase.row")}: ${name}`}>${t("erase.row")}</a>`;
 }
 

@@ -10,6 +10,7 @@ import { awaitsNames } from "../codes/names.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
+import { holdsTheOnlyKey } from "../next.mjs";
 import { saveRoll } from "../roll/roll-file.mjs";
 
 /** @typedef {import("#api").Schemas["VotersErasurePreview"]} Preview */
@@ -32,10 +33,10 @@ export class Screen extends Component {
 
   view() {
     return html`<div class="no-print">
-        <h1>${t("stage.tidy")}</h1>
+        <h1>${t("more.tidy")}</h1>
         ${this.desk.problems()}
-        <h2>${t("archive")}</h2>${this.#archive()}
-        <h2>${t("tidy.erase")}</h2>${this.#preview ? this.#erasure(this.#preview) : nothing}
+        <section class="card"><h2>${t("archive")}</h2>${this.#archive()}</section>
+        <section class="card"><h2>${t("tidy.erase")}</h2>${this.#preview ? this.#erasure(this.#preview) : nothing}</section>
       </div>
       ${this.#minutes?.view() ?? nothing}`;
   }
@@ -70,7 +71,7 @@ export class Screen extends Component {
     const { desk } = this;
     const others = desk.meeting ? [] : elections.filter(({ id }) => id !== desk.election.id);
     const lines = others.map(({ id, title }) => html`<li><a href="#${id}/voters">${asWritten(title)}</a></li>`);
-    const losers = html`<details class="rare"><summary>${t("tidy.losing", { count: losing.length })}</summary>
+    const losers = html`<details><summary>${t("tidy.losing", { count: losing.length })}</summary>
       <p>${asWritten(losing.join(", "))}</p></details>`;
     return html`${lines.length ? html`<p>${t("tidy.related")}</p><ul>${lines}</ul>` : nothing}
       ${losing.length ? losers : nothing}
@@ -80,7 +81,7 @@ export class Screen extends Component {
         ${this.#minutes?.buttons("plain") ?? nothing}
         ${button(t("tidy.save.list"), { onClick: () => desk.try(() => this.#saveList()) })}
       </p>
-      <p>${button(t("tidy.erase"), { kind: "danger", busy: desk.busy, onClick: () => this.#confirm() })}</p>`;
+      <p>${button(t("tidy.erase"), { busy: desk.busy, onClick: () => this.#confirm() })}</p>`;
   }
 
   async #saveList() {
@@ -94,7 +95,8 @@ export class Screen extends Component {
       this.#preview = await askPatiently("POST", `${desk.path}/erasure`, {});
       await this.#minutes?.refresh();
     };
-    const text = html`<p><strong>${asWritten(desk.election.title)}</strong></p><p>${t("tidy.sure")}</p>`;
-    return confirmStep(desk, { yes: t("tidy.erase"), kind: "danger", text, onYes: () => desk.try(erase) });
+    const hasTrustees = !holdsTheOnlyKey(desk.election) && desk.election.trustees.some(({ node }) => !node);
+    const text = html`<p><strong>${asWritten(desk.election.title)}</strong></p><p>${t("tidy.sure")} ${hasTrustees ? t("tidy.sure.trustees") : ""}</p>`;
+    return confirmStep(desk, { yes: t("tidy.erase"), text, onYes: () => desk.try(erase) });
   }
 }

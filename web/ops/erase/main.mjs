@@ -5,9 +5,10 @@ import { listed, previewView, titleOf, withWords } from "../../erase/preview.mjs
 import { askPatiently } from "../../erase/request.mjs";
 import { api, isSignedOut } from "../../ui/api.mjs";
 import { asWritten, button, field, notice, progress } from "../../ui/components.mjs";
+import { openConsolePage } from "../../ui/console-page.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { joinOtherTabs } from "../../ui/other-tabs.mjs";
-import { html, nothing, openPage, replaceHash } from "../../ui/page.mjs";
+import { html, nothing, replaceHash } from "../../ui/page.mjs";
 import { SignIn } from "../../ui/signin.mjs";
 import { Work } from "../../ui/work.mjs";
 
@@ -118,10 +119,9 @@ class Erasure extends Work {
 /** @type {Erasure | null} */
 let erasure = null;
 await joinOtherTabs(() => erasure?.load());
-const page = await openPage({
+const page = await openConsolePage({
   areas: ["erase", "tidying"],
   guide: "/help/guide/erasing#erase-a-person",
-  languages: ["en", "de", "fr"],
   view: () => html`<h1>${t("erase.person")}</h1>${erasure?.view()}`,
 });
 erasure = new Erasure(page);

@@ -3,6 +3,7 @@
 import { duty, honest, keyForm, making, startOver } from "../../../../trustee/forms.mjs";
 import { lostView } from "../../../../trustee/lost.mjs";
 import { ask, asWritten, dialog, notice } from "../../../../ui/components.mjs";
+import { moreFields } from "../../../../ui/controls.mjs";
 import { moment, parts, t } from "../../../../ui/i18n.mjs";
 import { html, nothing } from "../../../../ui/page.mjs";
 
@@ -52,7 +53,7 @@ function releasing(office) {
   return html`
     <p>${election.count_waits ? t("trustee.count.waits") : closes}</p>
     <p class="soft">${t("trustee.print")} <code translate="no">${office.own.fingerprint.slice(0, 16)}</code></p>
-    <details><summary>${t("trustee.retest")}</summary>${keyForm(office, "test", () => office.test())}</details>
+    ${moreFields({ id: "retest", label: t("trustee.retest"), content: keyForm(office, "test", () => office.test()) })}
   `;
 }
 

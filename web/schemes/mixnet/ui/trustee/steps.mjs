@@ -4,6 +4,7 @@
 import { duty, honest, keyForm, making, startOver } from "../../../../trustee/forms.mjs";
 import { lostView } from "../../../../trustee/lost.mjs";
 import { asWritten, button, notice } from "../../../../ui/components.mjs";
+import { moreFields } from "../../../../ui/controls.mjs";
 import { fingerprintView } from "../../../../ui/fingerprint.mjs";
 import { moment, parts, t } from "../../../../ui/i18n.mjs";
 import { keyAdvice } from "../../../../ui/key-advice.mjs";
@@ -116,7 +117,7 @@ function count(session) {
   const when = election.count_waits ? t("trustee.count.waits") : closes;
   const early = meeting
     ? unlock(session)
-    : html`<details><summary>${t("trustee.retest")}</summary>${unlock(session)}</details>`;
+    : moreFields({ id: "retest", label: t("trustee.retest"), content: unlock(session) });
   return html`
     <p>${meeting ? t("mix.meeting.wait") : counts.size ? t("mix.count.held") : when}</p>
     ${keyFile.key ? notice({ kind: "good", text: t("mix.count.ready") }) : early}
