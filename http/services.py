@@ -140,15 +140,15 @@ class Services:
         row = await self.ask(queries.election, election) if election else None
         return NO_HEAD if row is None or row.eid is None else letterhead(decode_draft(row.draft or b""))
 
-    async def record(self, command: Command, *, receipt: bool = False) -> Answer:
+    async def record(self, command: Command, *, receipt: bool = False, tables: bool = True) -> Answer:
         """Records a command. Raises Unavailable, and Refused with the name from `voting`.
 
-        A receipt is made from the log alone, so it does not wait for the tables.
+        A receipt is made from the log alone, so it does not wait for the tables. Without `tables` it does not either.
         """
         await self.access.require_in_scope(command)
         encoded = encode_command(attributed(command))
         for pause_s in PENDING_PAUSES_S:
-            answer = await self.deps.ledger.submit(encoded, receipt=receipt, tables=not receipt)
+            answer = await self.deps.ledger.submit(encoded, receipt=receipt, tables=tables and not receipt)
             if answer.refusal != PENDING:
                 break
             await asyncio.sleep(pause_s)

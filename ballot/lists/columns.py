@@ -35,6 +35,8 @@ class Chosen(msgspec.Struct, frozen=True, kw_only=True):
     Two more questions about lines need no answer. `ineligible`: which have a vote although the column `eligible` does
     not give them one; otherwise a line is left out if it clearly says no. `per_group`: which get a ballot for each of
     their groups; otherwise a member has one ballot.
+
+    `eligible_values` lists the entries of the column `eligible` that give a vote, like "paid,waived". `*` is any entry.
     """
 
     email: str = ""
@@ -52,6 +54,7 @@ class Chosen(msgspec.Struct, frozen=True, kw_only=True):
     eligible: str = ""
     ineligible: str = ""
     per_group: str = ""
+    eligible_values: str = ""
 
 
 class Column(msgspec.Struct, frozen=True):

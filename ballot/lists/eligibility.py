@@ -4,11 +4,14 @@
 ({'No': 'no', 'pending': 'unclear'}, {'x': 'no'})
 """
 
+import csv
 import re
+from collections import Counter
 from collections.abc import Collection
 from typing import Literal
 
 from .cells import is_number
+from .columns import UnclearColumns
 from .headings import means
 from .members import folded
 from .words import ANSWERS
@@ -16,6 +19,8 @@ from .words import ANSWERS
 Doubt = Literal["no", "unclear"]
 HEADINGS = "eligible", "ineligible", "status"
 """What the heading of such a column may mean."""
+ANY_VALUE = "*"
+_MOST_VALUES_NAMED = 8
 _ANSWERS = {answer: re.compile(words) for answer, words in ANSWERS.items()}
 
 
@@ -51,3 +56,36 @@ def doubtful_cells(heading: str, cells: Collection[str]) -> dict[str, Doubt]:
         for cell in answers
         if cell in denied or (affirmed and cell not in affirmed)
     }
+
+
+def require_answers(heading: str, cells: Collection[str]) -> None:
+    """Raises UnclearColumns if a column that somebody chose says neither yes nor no, and so would leave nobody out."""
+    values = set(cells)
+    has_answer = any(_answer(cell) or means(cell, "eligible") or means(cell, "ineligible") for cell in values)
+    if not (has_answer or means(heading, "ineligible")):
+        raise UnclearColumns(f"the column {heading!r} has no yes or no, but {_in_words(cells)}", "eligible_values")
+
+
+def cells_without_vote(heading: str, cells: Collection[str], values: str) -> dict[str, Doubt]:
+    """Returns the cells that are none of the `values`, which are written as a line of CSV. Raises UnclearColumns.
+
+    >>> cells_without_vote("Rent", ["Paid", "owing", "waived"], "paid, waived")
+    {'owing': 'no'}
+    >>> cells_without_vote("Fee paid", ["2027-01-04", ""], "*")
+    {'': 'no'}
+    """
+    wanted = set(map(folded, next(csv.reader([" ".join(values.split())], skipinitialspace=True), [])))
+    distinct = set(cells)
+    giving = {cell for cell in distinct if folded(cell) in wanted or (cell and ANY_VALUE in wanted)}
+    if not giving:
+        raise UnclearColumns(f"the column {heading!r} has none of these, but {_in_words(cells)}", "eligible_values")
+    return dict.fromkeys(distinct - giving, "no")
+
+
+def _in_words(cells: Collection[str]) -> str:
+    """Lists the most common values with their counts."""
+    counts = Counter(cells)
+    named = [
+        f"{repr(cell[:40]) if cell else 'empty'} ({count})" for cell, count in counts.most_common(_MOST_VALUES_NAMED)
+    ]
+    return ", ".join(named) + (" and others" if len(counts) > len(named) else "")

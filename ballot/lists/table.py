@@ -11,7 +11,7 @@ from ..voting.weight import Weight
 from .cells import bare, error_words, is_blank, is_error, name_beside, one_line, unescaped
 from .columns import NONE, Chosen, Column, Listing, Role, UnclearColumns, has_at, names_addresses
 from .doubts import LineQuestion
-from .eligibility import Doubt, doubtful_cells
+from .eligibility import Doubt, cells_without_vote, doubtful_cells, require_answers
 from .headings import means
 from .likeness import HOUSEHOLD, are_alike, name_key
 from .members import RollMember, differ, folded
@@ -40,7 +40,8 @@ class TableReader:
         self._remarks = find_remarks(list(map(self._line, suspects)))
         self._keep = LineQuestion("keep", chosen.keep, "could be a member, or a total or a note")
         self._apart = LineQuestion("apart", chosen.apart, "could be the member of an earlier line, or another person")
-        self._ineligible = LineQuestion("ineligible", chosen.ineligible, "may have no vote, as the list says")
+        exceptions = chosen.ineligible or (NONE if chosen.eligible_values else "")
+        self._ineligible = LineQuestion("ineligible", exceptions, "may have no vote, as the list says")
         self._per_group = LineQuestion("per_group", chosen.per_group, "may put a member into several groups")
         self._without_vote = self._doubts_about_votes()
         self._several_groups = _several_groups(self._groups.values(), chosen.groups)
@@ -76,9 +77,18 @@ class TableReader:
         self._upload.label_groups()
 
     def _doubts_about_votes(self) -> dict[str, Doubt]:
+        values = self._chosen.eligible_values
         if (place := self._places.get("eligible")) is None:
+            if values:
+                raise UnclearColumns("it is not clear in which column the values that give a vote are", "eligible")
             return {}
-        return doubtful_cells(self._listing.heading(place), [row.cell(place) for row in self._listing.rows])
+        heading = self._listing.heading(place) or str(place + 1)
+        cells = [row.cell(place) for row in self._listing.rows]
+        if values:
+            return cells_without_vote(heading, cells, values)
+        if self._chosen.eligible:
+            require_answers(heading, cells)
+        return doubtful_cells(heading, cells)
 
     def _has_vote(self, row: Row) -> bool:
         if not (doubt := self._without_vote.get(row.cell(self._places.get("eligible")))):

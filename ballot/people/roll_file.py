@@ -32,6 +32,7 @@ _HOW = {
     "apart": "--keep-apart all, none, or the lines that are other persons, like 5,9",
     "distinct": "--distinct all, none, or the lines that are other persons, like 5,9",
     "ineligible": "--keep-ineligible all, none, or the lines that have a vote anyway, like 5,9",
+    "eligible_values": "--eligible-values and those that give a vote, like paid,waived, or '*' for any entry",
     "per_group": "--per-group all, none, or the lines that get a ballot for each group, like 5,9",
 }
 _OPTIONAL = {
@@ -59,7 +60,7 @@ _COLUMNS = {
     "name": "The column with the names or the last names, or `none`.",
     "first_name": "The column with the first names, or `none`.",
     "group": "The column with the groups, or `none`. The group is known of every ballot.",
-    "eligible": "The column that says with yes or no who may vote, or `none`.",
+    "eligible": "The column that says who may vote, or `none`.",
 }
 
 encoding_option = click.option("--encoding", default="", help="FILE's encoding if it is not UTF-8, like windows-1252.")
@@ -67,6 +68,12 @@ list_options = with_options(
     *(
         click.option(f"--{role.replace('_', '-')}-column", default="", metavar="COLUMN", help=words)
         for role, words in _COLUMNS.items()
+    ),
+    click.option(
+        "--eligible-values",
+        default="",
+        metavar="VALUES",
+        help="What gives a vote in that column, if it has no yes or no: like paid,waived, or `*` for any entry.",
     ),
     click.option("--decimal", type=click.Choice(list(MARKS)), help="The decimal mark in weights such as 1,250."),
     click.option("--sheet", default="", metavar="NAME", help="The sheet of a workbook."),
@@ -109,7 +116,9 @@ def chosen_by(options: dict[str, Any]) -> Chosen:
     columns = {role: options.pop(f"{role}_column") for role in _COLUMNS}
     lines = {"keep": options.pop("keep_lines"), "apart": options.pop("keep_apart"), "distinct": options.pop("distinct")}
     lines |= {"ineligible": options.pop("keep_ineligible"), "per_group": options.pop("per_group")}
-    return Chosen(**columns, **lines, decimal=options.pop("decimal") or "", sheet=options.pop("sheet"))
+    values = options.pop("eligible_values", "")
+    decimal = options.pop("decimal") or ""
+    return Chosen(**columns, **lines, eligible_values=values, decimal=decimal, sheet=options.pop("sheet"))
 
 
 class NobodyAdded(Exception):

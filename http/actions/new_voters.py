@@ -74,16 +74,21 @@ def refuse_names(draft: ElectionDraft, what: str) -> None:
         raise Refused("NoNames", f"with the way code, no number, name or address may be on a server: {what}")
 
 
-async def record_voters(services: Services, row: queries.ElectionRow, command: c.AddVoters | c.EditRoll) -> Answer:
-    """The caller has found that the draft of `row` allows these voters' names. Raises Refused, Unavailable."""
+async def record_voters(
+    services: Services, row: queries.ElectionRow, command: c.AddVoters | c.EditRoll, *, tables: bool = True
+) -> Answer:
+    """Records voters whose names the caller has found to be allowed by the draft of `row`.
+
+    `tables` is as in `Services.record`. Raises Refused, Unavailable.
+    """
     if keys := [new.key for new in command.voters if new.key]:
         command = replace(command, key_holders=await services.ask(code_keys.last_holders, row.election, keys))
     if not any(new.tag for new in command.voters):
-        return await services.record(command)
+        return await services.record(command, tables=tables)
 
     async def attempt(current: queries.ElectionRow) -> Answer:
         if current is not row:
             refuse_names(await services.ask(services.draft, current), "the way was changed meanwhile")
-        return await services.record(replace(command, draft_version=current.draft_changes))
+        return await services.record(replace(command, draft_version=current.draft_changes), tables=tables)
 
     return await under_current_draft(services, row, attempt)

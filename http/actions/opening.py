@@ -85,10 +85,19 @@ async def list_roll(
 
 
 async def open_election(
-    services: Services, req: Request, user: bytes, election: bytes, version: int | None, *, may_merge: bool = False
+    services: Services,
+    req: Request,
+    user: bytes,
+    election: bytes,
+    version: int | None,
+    *,
+    may_merge: bool = False,
+    seen_roll: int | None = None,
 ) -> None:
     """Opens an election that needs no order. Raises as `prepare`, and what the leader refuses."""
     row = await services.ask(own_election, election, user)
+    if seen_roll is not None and row.meeting is not None:
+        raise Refused("MalformedBody", "a meeting's vote opens for those who are present: leave out roll_version")
     is_repeated = await _was_asked(services, req, user, row)
     try:
         make, leaves = await prepare(
@@ -99,6 +108,7 @@ async def open_election(
             is_signed=False,
             may_merge=may_merge,
             unasked=is_earlier_client(req) and not may_merge,
+            seen_roll=seen_roll,
         )
 
         async def record() -> None:
@@ -148,11 +158,12 @@ async def prepare(
     is_signed: bool,
     may_merge: bool,
     unasked: bool = False,
+    seen_roll: int | None = None,
 ) -> tuple[Callable[[], Awaitable[OpeningCommand]], Leaves]:
     """Does all that an opening needs. Returns what makes its command, with the keys that are free then, and the roll.
     `version` is that of the draft which was reviewed. Nothing of the roll is recorded before all checks have passed.
     `may_merge`: the program with the code file, if there is one, can sign for a roll whose classes are merged.
-    `unasked`: the client knows nothing of merging.
+    `unasked`: the client knows nothing of merging. `seen_roll` is the version of the roll that was reviewed.
 
     Raises Refused (NotADraft, AlreadyOpened, DraftChanged, OrderMissing, RollEmpty, RollChanged, TrusteeMissing,
     BadDefinition, CodesMissing, KeysNotReady, and as `call_roll`), DefinitionError, Unavailable.
@@ -170,13 +181,10 @@ async def prepare(
     if drafted.way and not is_signed and not await _is_code_file_lost(services, row):
         raise Refused("OrderMissing", "with voting codes the opening is prepared first, and signed with the code file")
     if row.meeting is None and row.status is DRAFT:
-        await keep_those_asked(services, row, user, drafted)
-        if may_merge or not drafted.organiser_key:
-            await merge_as_planned(services, row, user, drafted, unasked=unasked)
-        else:
-            await merge_classes(services, row, user, {})
+        await _current_roll_version(services, row, seen_roll)
+        await _settle_classes(services, row, user, drafted, may_merge=may_merge, unasked=unasked)
     # Read before the leaves, so that these are not older.
-    roll_version = None if called or drafted.way else await services.ask(rolls.version, row.election)
+    roll_version = None if called or drafted.way else await _current_roll_version(services, row, seen_roll)
     leaves = called.leaves if called else await _own_leaves(services, row)
     voters = await check_opening(services, row, drafted, leaves.franchises, leaves.keyed)
     add_keys = await actions_of(drafted.scheme).prepare_keys(services, row.election, drafted, sorted(voters))
@@ -199,6 +207,26 @@ async def prepare(
         return called.command(opening) if called else opening
 
     return make, leaves
+
+
+async def _settle_classes(
+    services: Services, row: queries.ElectionRow, user: bytes, drafted: ElectionDraft, *, may_merge: bool, unasked: bool
+) -> None:
+    """Leaves out the groups that have no question, and merges the classes that are too small."""
+    await keep_those_asked(services, row, user, drafted)
+    if may_merge or not drafted.organiser_key:
+        await merge_as_planned(services, row, user, drafted, unasked=unasked)
+    else:
+        await merge_classes(services, row, user, {})
+
+
+async def _current_roll_version(services: Services, row: queries.ElectionRow, seen: int | None) -> int:
+    """Returns the version that the leader will insist on. Raises Refused if the roll was edited since it was `seen`."""
+    async with services.reading() as connection:
+        version = await rolls.version(connection, row.election)
+        if seen is None or row.eid is not None or await rolls.is_unedited(connection, row.election, seen, version):
+            return version
+    raise Refused("RollChanged", "the roll has changed meanwhile: look at it and open again")
 
 
 async def _own_leaves(services: Services, row: queries.ElectionRow) -> Leaves:

@@ -119,17 +119,25 @@ class RollEditor:
             await check_franchises(self._services, self._row, plan.franchises)
         newest, eid = version, self._row.eid or b""
         key = self._services.deps.vault.mixing_key(self._derive_id("order"))
-        for number, part in enumerate(await asyncio.to_thread(plan.parts, additions, key)):
-            edits = await self._with_earlier_ids(part)
+        parts = await self._with_earlier_ids(await asyncio.to_thread(plan.parts, additions, key))
+        for number, edits in enumerate(parts):
             name = self._derive_id(f"edit {number}")
             expected = None if version is None else newest
             command = c.EditRoll(
                 from_list(name) if is_list else name, self._election, self._user, edits, eid, expected, order
             )
-            answer = await record_voters(self._services, self._row, command)
-            newest = min(answer.index, await self._services.ask(rolls.version, self._election))
+            newest = await self._record(command, is_last=number == len(parts) - 1)
             await self._invite([edit.new.voter for edit in edits if edit.new and edit.new.tag in plan.new_addresses])
         return newest or 0
+
+    async def _record(self, command: c.EditRoll, *, is_last: bool) -> int:
+        """Records one part, and returns the roll's version afterwards."""
+        # The last entry of additions always changes the roll, so the next part need not wait for the tables.
+        only_adds = not is_last and all(edit.old is None for edit in command.edits)
+        answer = await record_voters(self._services, self._row, command, tables=not only_adds)
+        if only_adds:
+            return answer.index
+        return min(answer.index, await self._services.ask(rolls.version, self._election))
 
     async def was_applied(self) -> bool:
         """Whether this request has changed the roll before."""
@@ -203,15 +211,18 @@ class RollEditor:
         if any((one.tag or b"") != chosen[one.voter] for one in earlier):
             raise Refused("BadVoter", WAS_ANOTHER)
 
-    async def _with_earlier_ids(self, edits: list[c.VoterEdit]) -> list[c.VoterEdit]:
-        """A spelling belongs to one id for ever."""
-        tags = [Tags(edit.new.tag) for edit in edits if edit.new and edit.new.tag]
+    async def _with_earlier_ids(self, parts: list[list[c.VoterEdit]]) -> list[list[c.VoterEdit]]:
+        """Gives each voter the id that their spelling has had before, because it belongs to one id for ever."""
+        tags = [Tags(edit.new.tag) for edits in parts for edit in edits if edit.new and edit.new.tag]
         known = await self._services.ask(rolls.known, self._election, tags, []) if tags else []
-        ids = {one.tag: one.voter for one in known}
-        return [
-            replace(edit, new=replace(edit.new, voter=ids[edit.new.tag])) if edit.new and edit.new.tag in ids else edit
-            for edit in edits
-        ]
+        ids = {voter.tag: voter.voter for voter in known}
+
+        def with_earlier_id(edit: c.VoterEdit) -> c.VoterEdit:
+            if edit.new and edit.new.tag in ids:
+                return replace(edit, new=replace(edit.new, voter=ids[edit.new.tag]))
+            return edit
+
+        return [list(map(with_earlier_id, edits)) for edits in parts]
 
     async def _invite(self, voters: Sequence[bytes]) -> None:
         """Only if the others have their invitation, which the leader knows."""

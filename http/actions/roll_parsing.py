@@ -27,6 +27,7 @@ PART_LINES = 100
 _HOW = {
     "email": "?email=COLUMN, or ?email=all if each address is a voter",
     "decimal": "?decimal=point or ?decimal=comma",
+    "eligible_values": "the values that give a vote, like ?eligible_values=paid,waived, or * for any entry",
     "keep": "?keep=all, ?keep=none, or the lines that are members, like ?keep=5,9",
     "apart": "?apart=all, ?apart=none, or the lines that are other persons, like ?apart=5,9",
     "distinct": "?distinct=all, ?distinct=none, or the lines that are other persons, like ?distinct=5,9",

@@ -193,8 +193,9 @@ class VoteWriter:
             if change.values["number"] == count.round:
                 yield TextBlock(worded(words, change))
         if results.annulled or count.round == len(decision.rounds):
+            names_lot = any(tie.decisive and tie.broken_by == "lot" for tie in count.outcome.ties)
             yield TextBlock(verdict, "decision")
-            yield from paragraph(*reasons)
+            yield from paragraph(*(reason for reason in reasons if not names_lot or reason != words("decision.by_lot")))
         else:
             yield TextBlock(worded(words, interim_statement(count, decision)))
         statements = []

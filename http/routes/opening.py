@@ -15,6 +15,7 @@ from ..actions.texts import tidy_text
 from ..plumbing.describe import ELECTION, route
 from ..plumbing.order_parameter import OrderParameter, order_in
 from ..plumbing.parse import B64, Flag, Input, Nothing
+from ..plumbing.problems import Refused
 from ..services import Routes
 from ..views.elections import ElectionView, election_view
 
@@ -36,10 +37,11 @@ class PrepareBody(Input, frozen=True):
 
 class OpenBody(PrepareBody, frozen=True):
     """`eid`: of the definition that was prepared, where the opening needs an order. Otherwise `version` is that of the
-    draft which was reviewed, and the opening is refused if it has changed since.
+    draft which was reviewed, and `roll_version` that of the roll. The opening is refused if either has changed since.
     """
 
     eid: B64 | None = None
+    roll_version: Version | None = None
 
 
 class OpeningAndClosing(Routes):
@@ -89,9 +91,13 @@ class OpeningAndClosing(Routes):
         the preparation, for an election that has a code file and opens without an order.
         """
         if body.eid is not None or order is not UNSET:
+            if body.roll_version is not None:
+                raise Refused("MalformedBody", "the eid stands for the roll already: leave out roll_version")
             await open_prepared(self._services, user, election, bytes(body.eid or b""), order_in(order))
         else:
-            await open_election(self._services, req, user, election, body.version, may_merge=merge == "1")
+            await open_election(
+                self._services, req, user, election, body.version, may_merge=merge == "1", seen_roll=body.roll_version
+            )
         return await election_view(self._services, election, user)
 
     @route(f"POST {ELECTION}/close", "organiser", "NotOpen", appends=True, by_limited_key=True)

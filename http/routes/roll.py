@@ -54,6 +54,7 @@ class Roll(Routes):
         apart: Text = "",
         distinct: Text = "",
         eligible: Text = "",
+        eligible_values: Text = "",
         ineligible: Text = "",
         per_group: Text = "",
         order: OrderParameter = UNSET,
@@ -73,7 +74,9 @@ class Roll(Routes):
         other persons although they look like an earlier line: `all` that are in doubt, `none`, or like `5,9`.
 
         `eligible` chooses the column that says who may vote. Lines that it marks with a no are left out with the cause
-        `ineligible`, unless `ineligible` names them; with an answer there, so are all others that lack a yes.
+        `ineligible`, unless `ineligible` names them; with an answer there, so are all others that lack a yes. A column
+        without any yes or no needs `eligible_values`, which lists what gives a vote: like `paid,waived`, or `*` for any
+        entry.
         `per_group` names the lines that put a member into a further group, and get a ballot for it. Each of that
         member's entries then has the group after its name and number.
 
@@ -84,6 +87,7 @@ class Roll(Routes):
         """
         columns = {"email": email, "weight": weight, "number": number, "name": name, "first_name": first_name}
         answers = {"group": group, "decimal": decimal or "", "sheet": sheet, "keep": keep, "apart": apart}
-        answers |= {"eligible": eligible, "ineligible": ineligible, "per_group": per_group}
+        answers |= {"eligible": eligible, "eligible_values": eligible_values}
+        answers |= {"ineligible": ineligible, "per_group": per_group}
         chosen, is_preview = Chosen(**columns, **answers, distinct=distinct, groups=frozenset()), check is not UNSET
         return await self._importer.add(req, user, election, chosen, order_in(order), is_preview=is_preview)

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from psycopg.rows import tuple_row
 
+from ...ledger.format.entry import decode_map
 from ...voting.election.addresses import Tags
 from ...voting.weight import Weight, joined
 from ..db.rows import Connection, column, select
@@ -99,6 +100,25 @@ async def having_voted(connection: Connection, election: bytes, voters: Iterable
 async def version(connection: Connection, election: bytes) -> int:
     """The entry that changed the roll last. 0 if none has."""
     return max(await column(connection, "select at from roll_versions where election = %b", (election,)), default=0)
+
+
+async def is_unedited(connection: Connection, election: bytes, since: int, until: int) -> bool:
+    """Tells whether only an opening has changed the roll between these two versions.
+
+    An opening merges classes and leaves out groups. Its entries have no `command`, unlike those of an edit.
+    """
+    if since >= until:
+        return since == until
+    query = """select kind, public from ledger_entry
+               where index > %b and index <= %b and position(%b in public) > 0
+                 and kind in ('VotersAdded', 'VoterChanged', 'CodesGiven', 'GuestMarked') order by index desc"""
+    async with connection.transaction(), connection.cursor("edits", row_factory=tuple_row) as cursor:
+        await cursor.execute(query, (since, until, election), binary=True)
+        async for kind, public in cursor:
+            event = decode_map(public)
+            if event["election"] == election and (kind != "VoterChanged" or "command" in event):
+                return False
+    return True
 
 
 async def everybody(connection: Connection, election: bytes) -> AsyncIterator[list[Listed]]:

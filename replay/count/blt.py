@@ -9,9 +9,12 @@ party.
 """
 
 import re
+from array import array
 from collections import Counter
 from decimal import Decimal
+from typing import NamedTuple
 
+from ...lists.sheet import MAX_LINES
 from ...voting.counting.method import Form
 from ...voting.definitions.definition import MAX_OPTIONS
 from ...voting.definitions.looks import trimmed
@@ -24,8 +27,17 @@ _QUOTED = re.compile(r'"([^"]*)"\s*(?:#.*)?|"([^#]*)"')
 """A name, perhaps with a comment, or a name that contains quotes."""
 _DOUBLED = re.compile(r'"((?:[^"]|"")*""(?:[^"]|"")*)"')
 """A line that a spreadsheet has saved as one cell."""
+_LINE = re.compile("([^\r\n]*)(?:\r\n|\n|\r)")
 _SHARE = re.compile(r"[0-9]+\.[0-9]+")
 _WITH_PARTY = re.compile(r'(".+"|[^"]+)\s+"([^"]*)"')
+
+
+class _Kind(NamedTuple):
+    """What all lines with the same words say."""
+
+    tiers: Tiers
+    weight: Weight
+    first_line: int
 
 
 def is_blt(text: str) -> bool:
@@ -39,13 +51,19 @@ def read_blt(text: str, form: Form, *, keeps_withdrawn: bool = False) -> BallotF
     lines = _Lines(text)
     candidates, seats = _header(*lines.next("the numbers of candidates and seats"))
     withdrawn: set[int] = set()
-    ballots: list[tuple[Tiers, Weight, int]] = []
+    # Equal lines are read once, so that millions fit.
+    kinds: dict[str, _Kind] = {}
+    ballots: list[_Kind] = []
+    line_numbers = array("L")
     while (line := lines.next("the 0 that ends the ballots"))[1] != ["0"]:
         number, words = line
         if not ballots and all(word.startswith("-") and word != "-" for word in words):
             withdrawn |= {_candidate(number, word[1:], candidates) for word in words}
         else:
-            ballots.append((*_ballot(number, words, candidates), number))
+            if (key := " ".join(words)) not in kinds:
+                kinds[key] = _Kind(*_ballot(number, words, candidates), number)
+            ballots.append(kinds[key])
+            line_numbers.append(number)
     named = [lines.name(f"the name of candidate {place + 1}") for place in range(candidates)]
     namesakes = Counter(name for name, _ in named)
     names = [f"{name} ({party})" if party and namesakes[name] > 1 else name for name, party in named]
@@ -55,14 +73,16 @@ def read_blt(text: str, form: Form, *, keeps_withdrawn: bool = False) -> BallotF
     contest.withdrawn = withdrawn if keeps_withdrawn else set()
     left = [option for option in range(candidates) if keeps_withdrawn or option not in withdrawn]
     contest.options = [names[option] for option in left]
-    contest.decimals = max((split(count)[1] for _, count, _ in ballots), default=0)
-    for tiers, count, number in ballots:
+    contest.decimals = max((split(kind.weight)[1] for kind in kinds.values()), default=0)
+    answers = {}
+    for tiers, count, number in kinds.values():
         kept = [
             [left.index(option) for option in tier if option not in withdrawn] or tier[:1]
             for tier in tiers
             if keeps_withdrawn or set(tier) - withdrawn or not tier
         ]
-        contest.given.append((answer_of(number, kept, form, len(left)), in_units(count, contest.decimals), number))
+        answers[number] = answer_of(number, kept, form, len(left)), in_units(count, contest.decimals)
+    contest.given += ((*answers[kind.first_line], number) for kind, number in zip(ballots, line_numbers, strict=True))
     return contest
 
 
@@ -70,7 +90,9 @@ class _Lines:
     """The lines with their numbers, without empty ones and comments."""
 
     def __init__(self, text: str) -> None:
-        lines = enumerate(map(trimmed, re.split("\r\n|\n|\r", text)), 1)
+        if max(text.count("\n"), text.count("\r")) > MAX_LINES:
+            raise BallotFileError(0, f"the file has more than {MAX_LINES} lines: put equal ballots on one line")
+        lines = enumerate((trimmed(found[1]) for found in _LINE.finditer(text + "\r")), 1)
         self._lines = ((number, line) for number, line in lines if line and not line.startswith("#"))
         self._last = 0
 

@@ -1,6 +1,7 @@
 """What the words in a table of ballots mean, where they are not the names of candidates."""
 
 import re
+from typing import NamedTuple
 
 from ...lists.remarks import says_total
 from ...voting.definitions.looks import look
@@ -9,8 +10,12 @@ COUNT = "count"
 SKIPS = frozenset(("", "undervote", "under vote", "under-vote", "undervoted"))
 NO_OPINION = "no opinion"
 OVERVOTES = frozenset(("overvote", "over vote", "over-vote", "overvoted"))
-MARKS = frozenset(("x", "1", "yes", "y", "true", "ja", "✓", "✔"))
-NO_MARKS = frozenset(("", "0", "no", "n", "false", "nein"))
+_AS_EMOJI = "\ufe0f"
+TICKS = frozenset(sign + style for sign in "✓✔☑✅" for style in ("", _AS_EMOJI))
+CROSSES = frozenset(sign + style for sign in "✗✘✖❌" for style in ("", _AS_EMOJI))
+"""Beside ticks they mean no. Alone they could be votes."""
+MARKS = TICKS | {"x", "1", "yes", "y", "true", "ja"}
+NO_MARKS = CROSSES | {"", "0", "no", "n", "false", "nein", "☐"}
 _UNCLEAR = re.compile(
     r"blank|skip(ped)?( rank)?|no (vote|choice|preference|selection|answer)|none|exhausted|invalid|spoil(ed|t)|void"
     r"|under|over|unranked|not ranked|empty|#?n/a|na|nan|null|0|-1|total|sum|\W+"
@@ -24,6 +29,11 @@ _ORDINALS = "first second third fourth fifth sixth seventh eighth ninth tenth".s
 _PLACE = r"(?:choice|rank(?:ing)?|pref(?:erence)?|place|mark|vote|option|candidate|answer|wahl|rang|platz|choix)s?"
 _NUMBERED = re.compile(
     rf"(?:{_PLACE}[ _-]?)?#?(\d{{1,4}}|{'|'.join(_ORDINALS)})(?:st|nd|rd|th|\.0?)?(?:[ _-]?{_PLACE})?"
+)
+_GERMAN_ORDINALS = "erste zweite dritte vierte fünfte sechste siebte achte neunte zehnte".split()  # noqa: SIM905
+_NUMBERS = {word: number for words in (_ORDINALS, _GERMAN_ORDINALS) for number, word in enumerate(words, 1)}
+_IN_A_SENTENCE = re.compile(
+    rf"\b(?:(\d{{1,4}}|{'|'.join(_NUMBERS)})(?:st|nd|rd|th|r|\.)?[ _-]?{_PLACE}|{_PLACE}[ _-]?#?(\d{{1,4}}))\b"
 )
 _RATIO = re.compile(r"\b\d:\d\b")
 _OPTION = re.compile(r"option[ _-]?\d+")
@@ -47,6 +57,29 @@ def rank_in(text: str) -> int | None:
     """
     found = _NUMBERED.fullmatch(text.casefold())
     return found and (_ORDINALS.index(found[1]) + 1 if found[1] in _ORDINALS else int(found[1]))
+
+
+class Place(NamedTuple):
+    """`question` is the rest of the heading, which the places of one ranking share."""
+
+    question: str
+    rank: int
+
+
+def place_in(heading: str) -> Place | None:
+    """Finds the place in a ranking that a heading names, perhaps among other words.
+
+    >>> place_in("Your second choice"), place_in("2nd"), place_in("Chair")
+    (Place(question='your', rank=2), Place(question='', rank=2), None)
+    """
+    if (rank := rank_in(heading)) is not None:
+        return Place("", rank)
+    text = heading.casefold()
+    if not (found := _IN_A_SENTENCE.search(text)):
+        return None
+    number = found[1] or found[2]
+    question = " ".join(re.findall(r"\w+", f"{text[: found.start()]} {text[found.end() :]}"))
+    return Place(question, _NUMBERS.get(number) or int(number))
 
 
 def is_place(heading: str) -> bool:

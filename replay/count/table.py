@@ -23,8 +23,9 @@ from ...voting.harmless import from_cell
 from ...voting.weight import Weight, in_units, split
 from . import labels
 from .contest import MOST_BALLOTS, BallotFile, BallotFileError, answer_of, checked_name, whole_number
+from .ranking import CHOOSE as CHOOSE
+from .ranking import column_order, names_in
 
-CHOOSE = "name the columns of the ballot with --column"
 DECLARE = "name every candidate with --option"
 LOWEST_IS_BEST = "The numbers were read as ranks: 1 is the best. If the highest is the best, add --highest-is-best."
 HIGHEST_IS_BEST = "The highest number was read as the best."
@@ -202,10 +203,14 @@ def _weights(lines: list[int], counts: list[str]) -> dict[str, Weight]:
     return weights
 
 
+def _entries(headings: list[str], papers: list[_Paper]) -> list[set[str]]:
+    """Returns the different entries of each column, in lower case."""
+    return [{paper.cells[at].casefold() for paper in papers} - labels.SKIPS for at in range(len(headings))]
+
+
 def _filled(headings: list[str], papers: list[_Paper]) -> list[tuple[str, set[str]]]:
-    """The columns that have something in them, with their cells in lower case."""
-    cells = [{paper.cells[at].casefold() for paper in papers} - labels.SKIPS for at in range(len(headings))]
-    return [(heading, found) for heading, found in zip(headings, cells, strict=True) if found]
+    """The columns that have something in them, with their entries."""
+    return [(heading, found) for heading, found in zip(headings, _entries(headings, papers), strict=True) if found]
 
 
 # -- a column for each candidate
@@ -244,6 +249,8 @@ def _read_grid(headings: list[str], papers: list[_Paper], form: Form, hints: Hin
     marks = labels.MARKS | labels.NO_MARKS
     are_marks = not hints.is_ranked and all(cells <= marks for _, cells in _filled(headings, papers))
     contest.is_ordered = not are_marks
+    if are_marks:
+        _check_crosses(set().union(*_entries(headings, papers)))
     for paper in papers:
         if are_marks:
             answer = tuple(option for option, cell in enumerate(paper.cells) if cell.casefold() in labels.MARKS)
@@ -258,6 +265,16 @@ def _read_grid(headings: list[str], papers: list[_Paper], form: Form, hints: Hin
     if form is Form.LIST and (equal := [line for answer, _, line in contest.given if OVERVOTED in answer]):
         contest.notes.append(f"Lines that give one rank to several candidates: {len(equal)}, first line {equal[0]}.")
     return contest
+
+
+def _check_crosses(entries: set[str]) -> None:
+    """Refuses a cross that could mean either. People vote with a cross, but beside ticks it says no."""
+    if entries & labels.TICKS:
+        unclear = entries & {"x"}
+    else:
+        unclear = set() if entries & labels.MARKS - {"x"} else entries & labels.CROSSES
+    if unclear:
+        raise BallotFileError(0, f"{min(unclear)!r} may be a vote or a no: write yes or no in its place")
 
 
 def _ranks(paper: _Paper, headings: list[str], hints: Hints) -> list[int]:
@@ -313,19 +330,21 @@ def _read_names(headings: list[str], papers: list[_Paper], form: Form, hints: Hi
     listed = _listed(papers)
     if not hints.options or any(name.endswith(WITHDRAWN) for name in listed):
         hints = replace(hints, options=listed)
+    notes = []
     if len(headings) == 1:
-        papers = [_Paper(paper.line, paper.count, _names_in(paper.cells[0], hints)) for paper in papers]
-    elif not hints.columns:
-        _check_places(headings, papers)
-    ranks = [labels.rank_in(heading) or 0 for heading in headings]
-    if len(headings) > 1 and all(ranks):
-        order = sorted(range(len(ranks)), key=ranks.__getitem__)
-        papers = [_Paper(paper.line, paper.count, [paper.cells[at] for at in order]) for paper in papers]
+        papers = [
+            _Paper(paper.line, paper.count, names_in(paper.line, paper.cells[0], hints.options)) for paper in papers
+        ]
+    else:
+        order = column_order(headings, _entries(headings, papers), are_chosen=bool(hints.columns))
+        if order != list(range(len(headings))):
+            papers = [_Paper(paper.line, paper.count, [paper.cells[at] for at in order]) for paper in papers]
+        notes.append(f"The choices were read in this order: {', '.join(headings[at] for at in order)}.")
     lines = {cell: paper.line for paper in reversed(papers) for cell in paper.cells}
     options, codes = _options(dict(sorted(lines.items(), key=lambda found: found[1])), len(headings), hints)
     if not options:
         raise BallotFileError(0, "no ballot names a candidate")
-    contest = BallotFile("", options, 0)
+    contest = BallotFile("", options, 0, notes=notes)
     for paper in papers:
         answer = [codes[cell] for cell in paper.cells]
         while answer and answer[-1] == SKIPPED:
@@ -336,24 +355,6 @@ def _read_names(headings: list[str], papers: list[_Paper], form: Form, hints: Hi
             answer = list(answer_of(paper.line, [[mark] for mark in answer if mark != SKIPPED], form, len(options)))
         contest.given.append((tuple(answer), paper.count, paper.line))
     return contest
-
-
-def _names_in(cell: str, hints: Hints) -> list[str]:
-    """A comma or a > may be part of a name, so they part names only where the candidates are known."""
-    if hints.options and look(cell) in map(look, hints.options):
-        return [cell]
-    between = next((sign for sign in (";>," if hints.options else "") if sign in cell), ";")
-    return [trimmed(name) for name in cell.split(between)]
-
-
-def _check_places(headings: list[str], papers: list[_Paper]) -> None:
-    """Refuses a column of wards or comments, whose cells would become candidates."""
-    filled = _filled(headings, papers)
-    has_places = any(map(labels.is_place, headings))
-    for heading, cells in reversed(filled):
-        others = [found for _, found in filled if found is not cells]
-        if not labels.is_place(heading) if has_places else others and all(map(cells.isdisjoint, others)):
-            raise BallotFileError(0, f"the column {heading!r} may not be part of the ballot: delete it, or {CHOOSE}")
 
 
 def _options(lines: dict[str, int], columns: int, hints: Hints) -> tuple[list[str], dict[str, int]]:

@@ -35,6 +35,8 @@ def conditions(question: Question) -> Iterator[str]:
         yield f"Quorum: {least}."
     if rule_of(question, "ties") == "open":
         yield "In a tie, the seat stays open."
+    elif rule_of(question, "ties") == "lot" and not traits_of(question.method).is_motion:
+        yield "In a tie, the computer draws lots."
     yield from _further_rules(question)
 
 

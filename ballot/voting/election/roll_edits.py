@@ -116,8 +116,9 @@ def _edit_rows(cmd: EditRoll) -> list[Place]:
         places += map(t.Done.place, _keys(cmd, edit))
         for voter in edit.ids:
             places += rows_for(ChangeVoter(cmd.command, cmd.election, cmd.organiser, voter, 0, cmd.eid))
-            places += rows_for(MarkAttendance(cmd.command, cmd.election, cmd.organiser, voter, True))
-    return places
+            if edit.old:
+                places += rows_for(MarkAttendance(cmd.command, cmd.election, cmd.organiser, voter, True))
+    return list(dict.fromkeys(places))
 
 
 @decision(_edit_rows)

@@ -96,3 +96,58 @@ def test_a_workbook_is_read_like_its_csv(tmp_path):
         book.active.append(line.split(","))
     book.save(tmp_path / "answers.xlsx")
     assert "elected: Joon   margin: 1" in auditing.run("count", tmp_path / "answers.xlsx", "--method", "irv").output
+
+
+TWO_OFFICES = "Timestamp,Chair,Treasurer\nt,Ines,Kai\nt,Ines,Kai\nt,Ines,Kai\nt,Jan,Jan\nt,Jan,Kai\nt,,Jan\nt,,Jan\n"
+OUT_OF_ORDER = "Timestamp,Your second choice,Your first choice\n" + 4 * "t,Jan,Ines\n" + 2 * "t,Ines,Jan\n"
+TICKS = "Name,Ines,Jan,Kai\nAnn,✔,❌,✔\nBo,❌,✔,✔\ufe0f\nCy,❌,❌,✔\nDi,✔,❌,❌\n"
+BOATS = "Boats, oars and trailers"
+PROJECTS = f'Timestamp,Which?\nt,"New roof, {BOATS}"\nt,"{BOATS}"\nt,New roof\nt,"{BOATS}, Sauna"\n'
+
+
+def options(*names):
+    return [word for name in names for word in ("--option", name)]
+
+
+@pytest.mark.parametrize(
+    ("text", "arguments", "winner"),
+    [
+        (TWO_OFFICES, ["plurality", "--column", "Chair"], "Ines"),
+        (OUT_OF_ORDER, ["irv"], "Ines"),
+        ("count,second,first,remarks\n4,Jan,Ines,\n2,Ines,Jan,\n", ["irv"], "Ines"),
+        ("count,Ihre zweite Wahl,Ihre erste Wahl\n4,Jan,Ines\n2,Ines,Jan\n", ["irv"], "Ines"),
+        ("count,choice,choice\n4,Ines,Jan\n2,Jan,Ines\n", ["irv"], "Ines"),
+        (TICKS, ["approval"], "Kai"),
+        (PROJECTS, ["approval", *options("New roof", BOATS, "Sauna")], BOATS),
+    ],
+)
+def test_a_form_elects_whom_its_voters_chose(count, text, arguments, winner):
+    done = count(text, *arguments)
+    assert done.exit_code == 0 and f"elected: {winner} " in done.output, done.output
+
+
+@pytest.mark.parametrize(
+    ("text", "arguments", "reason"),
+    [
+        (TWO_OFFICES, ["plurality"], "'Chair', 'Treasurer' do not name the places of one ranking"),
+        ("count,Chair: 1st choice,Treasurer: 2nd choice\n1,Jan,Kai\n1,Kai,Jan\n", ["irv"], "with --column"),
+        ("count,first,1st choice\n1,Jan,Kai\n1,Kai,Jan\n", ["irv"], "do not name the places of one ranking"),
+        ("count,Ines,Jan\n2,✗,\n1,,✗\n", ["approval"], "'✗' may be a vote or a no"),
+        ("count,Ines,Jan\n2,✔,x\n1,x,✔\n", ["approval"], "'x' may be a vote or a no"),
+        ('count,Which?\n1,"A, B, C"\n', ["approval", *options("A", "B", "C", "A, B")], "can be read in several ways"),
+    ],
+)
+def test_a_form_that_has_two_readings_is_refused(count, text, arguments, reason):
+    done = count(text, *arguments)
+    assert done.exit_code == 1 and reason in done.output, done.output
+
+
+def test_it_says_in_which_order_it_read_the_columns(count):
+    assert "read in this order: Your first choice, Your second choice." in count(OUT_OF_ORDER, "irv").output
+
+
+def test_a_blt_file_has_the_same_limit_of_lines_as_a_table(count, monkeypatch):
+    monkeypatch.setattr("ballot.replay.count.blt.MAX_LINES", 8)
+    end = '0\n"Ada"\n"Bo"\n"Chair"\n'
+    assert "elected: Ada" in count("2 1\n" + 3 * "1 1 0\n" + end, "irv").output
+    assert "more than 8 lines" in count("2 1\n" + 4 * "1 1 0\n" + end, "irv").output
