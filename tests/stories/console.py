@@ -9,6 +9,7 @@ from playwright.async_api import Locator, Page, expect
 
 from tests.stories.people import Person, confirm, press, says
 from tests.support.paper import poppler
+from tests.web.controls import choose_from_menu
 
 SEND = ".review [type=submit]"
 
@@ -38,9 +39,20 @@ def election_on(page: Page) -> str:
 
 
 async def go(page: Page, screen: str) -> None:
-    link = page.get_by_role("navigation").get_by_role("link").filter(has=page.get_by_text(screen))
-    await link.click()
-    await link.and_(page.locator("[aria-current=page]")).wait_for()
+    """Follows a tab or an item of "More actions". From a page that has no tabs, it goes back first."""
+    await page.wait_for_selector(".frame a.back", state="attached")
+    if not await page.locator("nav.tabs").count():
+        await page.click("a.back")
+    await page.wait_for_selector("nav.tabs")
+    tab = page.locator("nav.tabs a").filter(has_text=screen)
+    if await tab.count():
+        await tab.click()
+        await tab.and_(page.locator("[aria-current=page]")).wait_for()
+        return
+    if not await page.locator("#more").count():
+        await page.locator("nav.tabs a").first.click()
+    await choose_from_menu(page, "more", screen)
+    await page.locator("nav.tabs").wait_for(state="detached")
 
 
 async def to_summary(page: Page) -> None:
@@ -53,8 +65,12 @@ async def to_summary(page: Page) -> None:
 async def change(page: Page, screen: str) -> None:
     """Follows the summary's link to this screen of a draft, such as "voters"."""
     await to_summary(page)
-    await page.click(f".draft-summary a[href$='/{screen}']")
-    await page.wait_for_selector("a.back")
+    link = page.locator(f".draft-summary a[href$='/{screen}']").first
+    await link.wait_for(state="attached")
+    if not await link.is_visible():
+        await page.click("#more")
+    await link.click()
+    await page.wait_for_selector("a.back[href$='/summary']")
 
 
 async def save(page: Page) -> None:
@@ -70,7 +86,7 @@ async def review(page: Page) -> None:
 
 
 async def begin(page: Page, title: str, organisation: str, contact: str) -> None:
-    await page.get_by_role("link", name="New election").click()
+    await page.get_by_role("link", name="New vote").click()
     await press(page, "More options")
     await page.get_by_label("Name of the election").fill(title)
     await page.get_by_label("Who organises it").fill(organisation)
@@ -201,7 +217,7 @@ async def send_and_follow(page: Page) -> None:
 
 
 async def close(page: Page, signed_with: CodeFile | None = None, warning: str = "") -> None:
-    await page.click("#deadline-action summary")
+    await page.click("#open-deadline-action")
     await press(page, "Close the vote now")
     await expect(page.get_by_role("dialog")).to_contain_text(warning)
     await confirm(page, "Close the vote now")

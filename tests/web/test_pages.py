@@ -35,7 +35,7 @@ async def gallery(pages: Pages, place: str) -> AsyncIterator[Page]:
 
 
 @pytest.mark.cluster
-@pytest.mark.parametrize("place", ["", "results/"], ids=["components", "results"])
+@pytest.mark.parametrize("place", ["", "console.html", "results/"], ids=["components", "controls", "results"])
 async def test_everything_fits_every_screen_and_axe_finds_nothing(pages: Pages, place: str) -> None:
     async with gallery(pages, place) as page:
         for size in SIZES.values():

@@ -47,7 +47,7 @@ class BrandingForm extends Work {
       onInput: (value) => this.#type({ name: value }),
     });
     return html`
-      <form novalidate @submit=${(/** @type {Event} */ event) => this.#save(event)}>
+      <form class="card" novalidate @submit=${(/** @type {Event} */ event) => this.#save(event)}>
         ${nameField} ${this.#logoField(logo)} ${this.#colourField(colour)}
         ${this.problem?.field ? nothing : this.problems()}
         ${this.isSaved ? notice({ kind: "good", text: t("branding.saved") }) : nothing}
@@ -129,7 +129,7 @@ signIn = new SignIn(page, () => form?.load(), "");
 await form.load();
 
 function view() {
-  const heading = html`<h1>${t("branding.title")}</h1><p>${t("branding.about")}</p>`;
+  const heading = html`<h1>${t("branding.title")}</h1><p class="lead">${t("branding.about")}</p>`;
   if (!api.user) return html`${heading}${signIn?.view()}`;
   if (!api.user.roles.includes("admin")) return html`${heading}${notice({ text: t("branding.admins") })}`;
   return html`${heading}${form?.view()}`;

@@ -46,9 +46,10 @@ export class Dialog {
     return linkButton(label, this.open, { id: `open-${this.id}` });
   }
 
-  /** @param {unknown} title @param {unknown} content */
+  /** @param {unknown} title @param {unknown} content It may be a function, which is called only while the dialog is open. */
   view(title, content) {
-    const shown = this.isOpen ? [content, this.desk.problems({ isInDialog: true })] : nothing;
+    const fields = () => (typeof content === "function" ? content() : content);
+    const shown = this.isOpen ? [fields(), this.desk.problems({ isInDialog: true })] : nothing;
     return formDialog({ id: this.id, title, content: shown, onClose: this.close });
   }
 }

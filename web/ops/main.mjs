@@ -102,10 +102,12 @@ function view() {
     <h1>${t("ops.title")}</h1>
     ${alarms.length ? alarms : notice({ kind: "good", title: t("ops.well"), text: t("ops.well.about") })}
     <p><a href="/branding/">${t("branding.title")}</a> · <a href="/ops/erase/">${t("erase.person")}</a></p>
-    ${host.view()} ${servers()} ${roles.view()} ${successors.view()} ${locks()} ${drills.view()}
+    ${card(host.view(), servers())} ${card(roles.view(), successors.view())} ${card(locks())} ${card(drills.view())}
     <p class="soft small">${t("ops.asof", { time: state.at.toLocaleTimeString(locale()) })}</p>
   `;
 }
+
+const card = (...parts) => html`<section class="card">${parts}</section>`;
 
 const alarm = ([name, number]) =>
   notice({

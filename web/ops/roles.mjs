@@ -63,7 +63,7 @@ export class Roles extends Work {
         <fieldset><legend>${t("roles.role")}</legend>${OFFERED.map((role) => this.#offer(role))}</fieldset>
         ${this.problems()}
         ${this.#said ? notice({ kind: "good", text: this.#said }) : nothing}
-        <div class="actions">${button(t("roles.give"), { type: "submit", busy: this.busy })}</div>
+        <div class="actions">${button(t("roles.give"), { kind: "main", type: "submit", busy: this.busy })}</div>
       </form>
     `;
   }

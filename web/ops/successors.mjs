@@ -2,7 +2,7 @@
 
 import { api } from "../ui/api.mjs";
 import { ask, button, dialog, field, notice } from "../ui/components.mjs";
-import { formDialog, openDialog } from "../ui/controls.mjs";
+import { formDialog, linkButton, openDialog } from "../ui/controls.mjs";
 import { t } from "../ui/i18n.mjs";
 import { html, nothing } from "../ui/page.mjs";
 import { Work } from "../ui/work.mjs";
@@ -25,7 +25,7 @@ export class Successors extends Work {
     const content = html`<p>${t("successor.why")}</p>
       ${this.#elections.length ? this.#form() : html`<p>${this.busy ? t("ops.loading") : t("successor.none")}</p>`}
       ${this.problems()} ${this.#said ? notice({ kind: "good", text: this.#said }) : nothing}`;
-    return html`<p>${button(t("successor.title"), { onClick: open })}</p>
+    return html`<div class="actions">${linkButton(t("successor.title"), open)}</div>
       ${formDialog({ id: "successors", title: t("successor.title"), content })}`;
   }
 
