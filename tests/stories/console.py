@@ -226,9 +226,16 @@ async def close(page: Page, signed_with: CodeFile | None = None, warning: str = 
     await says(page, "No more votes can be cast.")
 
 
+async def _press_or_choose(page: Page, label: str) -> None:
+    """Presses the button with this label, or chooses it from "More actions"."""
+    item = page.locator("#more-items").get_by_text(label, exact=True)
+    await page.get_by_role("button", name=label, exact=True).or_(item).first.wait_for(state="attached")
+    await (choose_from_menu(page, "more", label) if await item.count() else press(page, label))
+
+
 async def download(page: Page, button: str, path: Path) -> Path:
     async with page.expect_download() as saved:
-        await press(page, button)
+        await _press_or_choose(page, button)
     await (await saved.value).save_as(path)
     return path
 
@@ -236,7 +243,7 @@ async def download(page: Page, button: str, path: Path) -> Path:
 async def printed(page: Page, button: str, pdf: Path) -> list[str]:
     """The words on each sheet of A4 that the button prints."""
     await page.evaluate("window.isPrinted = false; window.print = () => (window.isPrinted = true); null")
-    await press(page, button)
+    await _press_or_choose(page, button)
     await page.wait_for_function("() => window.isPrinted")
     await page.pdf(path=pdf, format="A4", prefer_css_page_size=True)
     return [" ".join(sheet.split()) for sheet in poppler("pdftotext", "-layout", pdf, "-").split("\f")[:-1]]
