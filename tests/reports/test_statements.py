@@ -303,6 +303,18 @@ def test_totals_of_several_ticks_do_not_tell_the_votes_for_withdrawn_candidates_
     assert sentences(decided(contest(question, [((0, 2), 3), ((1,), 3)], [1])), "count") == ["Withdrawn: Bo."]
 
 
+@pytest.mark.parametrize("language", ["es", "it", "pt"])
+def test_a_verdict_gives_the_winner_no_gender(language):
+    [verdict] = sentences(decided(lettered("plurality", "AB", "2 A 1 B")), "verdict", language=language)
+    assert verdict.startswith("A ") and not re.search(r"(elegid|elett|eleit)[oa]", verdict)
+
+
+def test_papers_that_could_decide_are_no_warning_and_hands_belong_to_meetings(generated):
+    for record, statements, _ in generated:
+        assert not only(only(statements, "paper"), "warning")
+        assert record.in_meeting or "by hand" not in worded(ENGLISH, *statements)
+
+
 def test_no_browser_may_translate_a_name():
     [port] = ported([decided(contest(Question("Who?", "plurality", ["Rose", "Bo"], 1), [((0,), 3)]))])
     assert port["card"].count("Rose") == port["card"].count('translate="no">Rose<') == 2

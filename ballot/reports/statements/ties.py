@@ -16,25 +16,28 @@ TIE_BREAKS = {"majority_value": "grades", "earlier_round": "earlier"}
 
 def tie_statements(
     record: ResultRecord, number: int, count: DecidingCount, *, has_shares: bool
-) -> Iterator[ResultStatement]:
+) -> list[ResultStatement]:
     """Names every tie that decided a seat, and every lot. The decision states the ties that are left to a ruling."""
-    question = count.question
+    statements = list(_settled(count, has_decision=bool(record.decision), has_shares=has_shares))
+    if for_runoff := _lot_for_runoff(record, number, count):
+        statements.append(state("reason", "count", for_runoff))
     decision = record.decision_of(number)
-    has_lot = decision.by_lot and count.round >= len(decision.rounds)
+    lots = [at for at, told in enumerate(statements) if told.role == "reason" and told.key.startswith("charts.tie.lot")]
+    if lots or (decision.by_lot and count.round >= len(decision.rounds)):
+        statements.insert(max(lots, default=-1) + 1, state("reason", "count", phrase("charts.lot.computer")))
+    return statements
+
+
+def _settled(count: DecidingCount, *, has_decision: bool, has_shares: bool) -> Iterator[ResultStatement]:
+    question = count.question
     for tie in count.outcome.ties:
-        if tie.broken_by in ("open", "ruling") and record.decision:
+        if tie.broken_by in ("open", "ruling") and has_decision:
             continue
         has_loser = tie.leaves or not set(tie.options).issubset(count.outcome.winners)
-        is_drawn_out = has_loser and _is_drawn(question, tie)
-        has_lot |= is_drawn_out
-        if tie.decisive or tie.broken_by == "open" or is_drawn_out:
+        if tie.decisive or tie.broken_by == "open" or (has_loser and _is_drawn(question, tie)):
             yield state("reason", "count", _tie(question, tie, has_shares))
         elif tie.broken_by == "lot":
             yield state("figure", "method", _tie(question, tie, has_shares))
-    if for_runoff := _lot_for_runoff(record, number, count):
-        yield state("reason", "count", for_runoff)
-    if has_lot or for_runoff:
-        yield state("reason", "count", phrase("charts.lot.computer"))
 
 
 def _is_drawn(question: Question, tie: Tie) -> bool:

@@ -17,22 +17,28 @@ const TIE_BREAKS = { majority_value: "grades", earlier_round: "earlier" };
  * Names every tie that decided a seat, and every lot. The decision states the ties that are left to a ruling.
  * @param {ResultRecord} record @param {number} number @param {Count} count @param {boolean} hasShares
  */
-export function* tieStatements(record, number, count, hasShares) {
-  const { question, outcome } = count;
+export function tieStatements(record, number, count, hasShares) {
+  const statements = [...settled(count, Boolean(record.decision), hasShares)];
+  const forRunoff = lotForRunoff(record, number, count);
+  if (forRunoff) statements.push(state("reason", "count", forRunoff));
   const decision = decisionOf(record, number);
-  let hasLot = decision.by_lot && count.round >= roundsHeld(decision);
+  const lots = statements.flatMap(({ role, key }, at) =>
+    role === "reason" && key.startsWith("charts.tie.lot") ? [at] : [],
+  );
+  if (lots.length || (decision.by_lot && count.round >= roundsHeld(decision)))
+    statements.splice(Math.max(-1, ...lots) + 1, 0, state("reason", "count", phrase("charts.lot.computer")));
+  return statements;
+}
+
+/** @param {Count} count @param {boolean} hasDecision @param {boolean} hasShares */
+function* settled({ question, outcome }, hasDecision, hasShares) {
   for (const tie of outcome.ties) {
-    if (["open", "ruling"].includes(tie.broken_by) && record.decision) continue;
+    if (["open", "ruling"].includes(tie.broken_by) && hasDecision) continue;
     const hasLoser = tie.leaves || tie.options.some((option) => !outcome.winners.includes(option));
-    const isDrawnOut = hasLoser && isDrawn(question, tie);
-    hasLot ||= isDrawnOut;
-    if (tie.decisive || tie.broken_by === "open" || isDrawnOut)
+    if (tie.decisive || tie.broken_by === "open" || (hasLoser && isDrawn(question, tie)))
       yield state("reason", "count", tiePhrase(question, tie, hasShares));
     else if (tie.broken_by === "lot") yield state("figure", "method", tiePhrase(question, tie, hasShares));
   }
-  const forRunoff = lotForRunoff(record, number, count);
-  if (forRunoff) yield state("reason", "count", forRunoff);
-  if (hasLot || forRunoff) yield state("reason", "count", phrase("charts.lot.computer"));
 }
 
 /** Whether a lot settled the tie. The option "none of these" wins one by rule. @param {Question} question @param {Tie} tie */

@@ -23,7 +23,7 @@ export function onPaper({ language, organisation, title, date, page, body, annex
   const closing = isShort(parts.at(-1) ?? []) ? parts.splice(-1) : [];
   return html`
     <section class="minutes" lang=${language} translate="no">
-      <p class="letterhead">${logo()}<bdi>${organisation}</bdi><span>${date}</span></p>
+      <div class="letterhead">${logo()}<p><bdi>${organisation}</bdi></p><span>${date}</span></div>
       <h1>${title}</h1>
       ${parts.map(partView)}
       <div class="closing">${closing.map(partView)}${body.slice(-1).map(blockView)}</div>
@@ -81,7 +81,10 @@ function tableView(table) {
   const rowView = (cells, kind, mark = "") => {
     const note = mark ? html` <span class="mark">${mark}</span>` : nothing;
     const texts = cells.map((cell) => (typeof cell === "string" ? cell : cell.text));
-    return html`<tr class=${kind}>${texts.map((text, at) => html`<td class=${side(at)}><bdi>${text}</bdi>${at ? nothing : note}</td>`)}</tr>`;
+    /** @param {string} text @param {number} at */
+    const cellView = (text, at) =>
+      html`<td class=${side(at)}><bdi>${columns[at].sentences ? withVerdict(text) : text}</bdi>${at ? nothing : note}</td>`;
+    return html`<tr class=${kind}>${texts.map(cellView)}</tr>`;
   };
   const body = rows.map((cells, number) => {
     const mark = marks.find(({ row }) => row === number);
@@ -94,4 +97,10 @@ function tableView(table) {
       <tbody>${body}${total.length ? rowView(total, "total") : nothing}</tbody>
     </table>
   `;
+}
+
+/** Stresses the first line, which is the verdict. @param {string} decision */
+function withVerdict(decision) {
+  const [verdict] = decision.split("\n");
+  return html`<strong>${verdict}</strong>${decision.slice(verdict.length)}`;
 }

@@ -5,7 +5,7 @@ import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";
 import { menuButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { html, nothing } from "../../ui/page.mjs";
+import { html } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { electionActions, screenTitle } from "../frame.mjs";
@@ -45,10 +45,10 @@ export class Screen extends Component {
         ${screenTitle(desk, t("stage.results"))} ${this.#rulings.status(results)}
         <div class="with-side">
           ${this.#verdicts.view(results)}
-          <aside class="stack">
-            ${this.#nextStep()} ${this.#rulings.dialog.isOpen ? nothing : desk.problems()}
+          <div class="side stack">
+            ${this.#nextStep()} ${desk.problems()}
             ${menuButton({ id: "more", label: t("menu.more"), groups })}
-          </aside>
+          </div>
         </div>
         ${this.#rulings.dialogView(results, desk.election)}
       </div>

@@ -10,9 +10,9 @@ import { storiesOf } from "../../ui/charts.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { saveFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { html } from "../../ui/page.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
-import { Dialog } from "./dialog.mjs";
+import { Dialog } from "../dialog.mjs";
 import { resultSheet } from "./files.mjs";
 
 /** @typedef {import("#api").Schemas["ResultsView"]} Results */
@@ -23,7 +23,7 @@ export class Downloads extends Component {
 
   /** @param {Results} results */
   view(results) {
-    return this.dialog.view(t("results.files"), () => this.#content(results));
+    return this.dialog.view(t("results.files"), this.dialog.isOpen ? this.#content(results) : nothing);
   }
 
   /** @param {Results} results */
@@ -39,7 +39,6 @@ export class Downloads extends Component {
       <div id="pictures">${storiesOf(results).map((story, number) => pictureLine(results, story, number))}</div>
       <h3>${t("decision.ballots")}</h3>
       <div id="ballot-files">${this.#ballotFiles.lines(id, results.questions)}</div>
-      ${this.desk.problems()}
     `;
   }
 

@@ -2,15 +2,14 @@
 // Keys that are lost, and the end of an election that cannot be counted.
 
 import { button, notice } from "../../ui/components.mjs";
-import { linkButton } from "../../ui/controls.mjs";
 import { moment, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { act } from "../codes/acts.mjs";
 import { destroyNote } from "../codes/notes.mjs";
 import { Component } from "../component.mjs";
+import { Dialog } from "../dialog.mjs";
 import { Form } from "../form.mjs";
 import { holdsTheOnlyKey } from "../next.mjs";
-import { Dialog } from "./dialog.mjs";
 
 /** Who has lost a key, and what follows from that. @param {import("#api").Schemas["ElectionView"]} election */
 export function lostKeys({ trustees, countable, status }) {
@@ -36,7 +35,7 @@ export class GivingUp extends Component {
     const { status, give_up_from: from, keys_missing: missing } = desk.election;
     if (status === "cancelled") return destroyNote(desk);
     if (this.#isPossible) {
-      return html`<p>${linkButton(t("giveup"), this.dialog.open)}</p>${this.dialog.view(t("giveup.title"), () => this.#form())}`;
+      return html`<p>${this.dialog.link(t("giveup"))}</p>${this.dialog.view(t("giveup.title"), this.#form())}`;
     }
     if (!from || !missing || desk.isObserver || holdsTheOnlyKey(desk.election)) return nothing;
     return html`<p class="soft">${t("giveup.from", { time: moment(from) })}</p>`;

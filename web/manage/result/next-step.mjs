@@ -32,7 +32,9 @@ export function furtherRoundStep(desk, results, openRulings) {
   const { id, meeting, second_round: next, second_round_status: status } = desk.election;
   const kind = roundKind(results);
   const title = t(`second.title${kind}`);
-  const ruling = awaitsRuling(results) ? button(t("rulings.tie"), { onClick: openRulings }) : nothing;
+  const ruling = awaitsRuling(results)
+    ? html`<div>${button(t("rulings.tie"), { onClick: openRulings })}</div>`
+    : nothing;
   if (status === "draft") {
     const link = html`<a class="button main" href="#${next}">${t("second.open")}</a>`;
     return nextStep(title, t("results.next.drafted"), [withdrawalButton(results), link, ruling]);

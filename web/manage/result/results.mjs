@@ -12,12 +12,12 @@ import { destroyNote } from "../codes/notes.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { Report } from "../dashboard/mail.mjs";
+import { Dialog } from "../dialog.mjs";
 import { leavesSeatOpen } from "../draft/copy.mjs";
 import { eventsOf } from "../events.mjs";
 import { electionActions } from "../frame.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
 import { namedVotesOf, whoVotedHow } from "../questions/naming.mjs";
-import { Dialog } from "./dialog.mjs";
 import { Downloads } from "./downloads.mjs";
 import { GivingUp, lostKeys } from "./giving-up.mjs";
 import { furtherRoundStep, nextStep } from "./next-step.mjs";
@@ -41,6 +41,11 @@ export class Screen extends Component {
   #givingUp = new GivingUp(this.desk);
   #rulings = new Rulings(this.desk, () => this.#read().then(() => this.#minutes.refreshSoon()));
 
+  /** The frame reads from them whether the count is final. */
+  get results() {
+    return this.#results;
+  }
+
   async load() {
     await this.#read();
     if (!this.#results.tally && this.desk.election.status !== "cancelled") this.#listen();
@@ -54,7 +59,7 @@ export class Screen extends Component {
   }
 
   async #checkMail() {
-    this.#isMailOutdated = (await api.get(`${this.desk.path}/result-mail`)).outdated;
+    this.#isMailOutdated = Boolean((await api.get(`${this.desk.path}/result-mail`)).outdated);
   }
 
   /** The count comes by itself. */
@@ -76,16 +81,15 @@ export class Screen extends Component {
     const { desk } = this;
     const results = this.#results;
     if (!results.tally) return this.#beforeCount();
-    const dialogs = [this.#rulings.dialog, this.#minutes.remarks.dialog, this.#downloads.dialog, this.#delivery];
     return html`
       <div class="no-print">
         ${uncertaintyNotice(results)} ${earlierRulesNotice(results)} ${this.#rulings.status(results)}
         ${this.#isMailOutdated ? notice({ kind: "warn", text: t("results.outdated") }) : nothing}
         <div class="with-side">
           <div class="stack">${this.#verdicts.view(results)} ${whoVotedHow(desk, results, this.#namedVotes)}</div>
-          <aside class="stack">
-            ${this.#nextStep()} ${dialogs.some(({ isOpen }) => isOpen) ? nothing : desk.problems()} ${this.#menu()}
-          </aside>
+          <div class="side stack">
+            ${this.#nextStep()} ${desk.problems()} ${this.#menu()}
+          </div>
         </div>
         <div class="result-notes">
           ${this.#undelivered()} ${destroyNote(desk, leavesSeatOpen(results) || Boolean(results.in_open_round?.length))}
@@ -93,7 +97,7 @@ export class Screen extends Component {
         </div>
         ${this.#rulings.dialogView(results, desk.election)} ${this.#downloads.view(results)}
         ${desk.election.meeting ? nothing : this.#minutes.remarks.dialogView([{ id: desk.election.id, results }])}
-        ${this.#delivery.view(t("results.delivery"), () => [this.#mail.view(), desk.problems()])}
+        ${this.#delivery.view(t("results.delivery"), this.#mail.view())}
       </div>
       ${this.#minutes.view()}
     `;
@@ -106,7 +110,7 @@ export class Screen extends Component {
         ${lostKeys(desk.election)} ${waitingView(desk)} ${correctionList(desk.election.corrections)}
         ${this.#givingUp.view()} ${desk.problems()}
       </div>
-      <aside class="stack">${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(desk)] })}</aside>
+      <div class="side stack">${menuButton({ id: "more", label: t("menu.more"), groups: [electionActions(desk)] })}</div>
     </div>`;
   }
 

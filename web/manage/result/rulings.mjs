@@ -12,8 +12,8 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox, checkboxes, menu, radioButtons } from "../choices.mjs";
 import { act } from "../codes/acts.mjs";
+import { Dialog } from "../dialog.mjs";
 import { Form, submitting } from "../form.mjs";
-import { Dialog } from "./dialog.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -99,7 +99,7 @@ export class Rulings {
       this.open();
       document.getElementById("ruling-who")?.focus();
     };
-    return html`<div @withdrawal=${withdraw}>${this.dialog.view(item.label, () => this.#content(results))}</div>`;
+    return html`<div @withdrawal=${withdraw}>${this.dialog.view(item.label, this.#content(results))}</div>`;
   }
 
   /** Drops what was typed or previewed for another election or decision. @param {Results} results @param {{id: string}} election */
@@ -146,7 +146,6 @@ export class Rulings {
         ${ruling.tie ? this.#tied(ruling.tie) : nothing}
         ${ruling.freesSeat ? newVote : nothing} ${reason}
         ${this.#preview ? notice({ kind: "warn", title: t("rulings.preview.title"), text: this.#preview }) : nothing}
-        ${this.desk.problems()}
         <div class="actions">${button(t(this.#preview ? "rulings.record" : "rulings.preview"), { kind: "main", type: "submit", busy: this.desk.busy })}</div>
       </form>
     `;

@@ -75,7 +75,9 @@ const heading = (subject, statements) =>
 const labelledPicture = (count) => html`${count.label ? html`<h3>${count.label}</h3>` : nothing}${countPicture(count)}`;
 
 /** It begins with what a phone has folded away. @param {Story} story */
-const questionFigures = (story) => html`<section class="question-figures">
+const questionFigures = (
+  story,
+) => html`<section class="question-figures ${story.label || story.result.pairwise ? "" : "uncaptioned"}">
   <h2>${asWritten(story.question.text)}</h2>
   ${only(story.statements, "lead", "method").map(remark)}
   <div class="unfolded">${only(story.statements, "threshold", "rounds").map(remark)} ${story.counts?.map(labelledPicture)}</div>

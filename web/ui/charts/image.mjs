@@ -107,7 +107,7 @@ function standing(height, content) {
     font-family=${FONT}>${content}</svg>`,
     holder,
   );
-  return holder.firstElementChild;
+  return /** @type {Element} */ (holder.firstElementChild);
 }
 
 /** Gives the picture to the reader as a file. @param {Element} picture @param {"svg" | "png"} kind */
