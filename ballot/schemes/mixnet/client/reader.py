@@ -1,7 +1,6 @@
 """Follows one mix-net election through the log, by the same rules as a node. It trusts no server."""
 
 import asyncio
-import threading
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from hashlib import sha256
@@ -31,8 +30,6 @@ from ..voting.record import DecidedStep, MixRecord
 from ..voting.turns import opened_election
 
 BATCH = 500
-_DECODING = threading.Lock()
-"""Before 0.23, msgspec can crash the process if two threads decode a type for the first time at once."""
 
 
 class ElectionReader:
@@ -102,9 +99,9 @@ class ElectionReader:
         async for entry in self._log.after(self._newest, max(self._api.index, self._newest.index)):
             batch.append(entry)
             if len(batch) == BATCH:
-                await asyncio.to_thread(self._apply_alone, batch)
+                await asyncio.to_thread(self._apply, batch)
                 batch = []
-        await asyncio.to_thread(self._apply_alone, batch)
+        await asyncio.to_thread(self._apply, batch)
         if affecting := self._unreadable.affecting(self._election):
             raise UpdateNeeded(affecting[0].detail)
 
@@ -135,11 +132,6 @@ class ElectionReader:
         if shown["first_round"]:
             found.append((unb64(shown["first_round"]), "second_round"))
         return found
-
-    def _apply_alone(self, entries: list[Entry]) -> None:
-        """Applies the entries while no other reader in this process does."""
-        with _DECODING:
-            self._apply(entries)
 
     def _apply(self, entries: list[Entry]) -> None:
         for entry in entries:
