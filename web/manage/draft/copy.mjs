@@ -2,7 +2,7 @@
 
 import { DEFAULT_SCHEME } from "../../lib/scheme/name.mjs";
 import { api } from "../../ui/api.mjs";
-import { asWritten, button, notice } from "../../ui/components.mjs";
+import { button, notice } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
@@ -11,18 +11,9 @@ import { patiently } from "../codes/acts.mjs";
 import { Component } from "../component.mjs";
 import { Form } from "../form.mjs";
 import { holdsTheOnlyKey } from "../next.mjs";
-import {
-  hasSeveral,
-  nextRoundNumber,
-  roundBody,
-  roundFields,
-  roundKind,
-  undecidedQuestions,
-  withdrawalButton,
-} from "../result/next-round.mjs";
+import { undecidedQuestions } from "../result/next-round.mjs";
 import { asList, canListVoters, votersOf } from "../roll/earlier-voters.mjs";
 import { address, NEW } from "../route.mjs";
-import { mayDraft } from "../stages.mjs";
 import { countCopiedVoters } from "./copied-voters.mjs";
 import { draftOf } from "./draft.mjs";
 import { keep, keepList, kept } from "./keep.mjs";
@@ -102,27 +93,3 @@ const fitsSimpleForm = (election) =>
   !(election.paper || election.proxies || election.epochs || election.count_waits || election.meeting);
 
 export const leavesSeatOpen = (results) => undecidedQuestions(results).length > 0;
-
-/** The offer of a second round, if the result leaves something for it to decide. */
-export function secondRound(desk, results) {
-  const { first_round: first, second_round: second, second_round_status: status } = desk.election;
-  const link = (id, label) => (id ? html`<a class="button" href="#${id}">${t(label)}</a>` : nothing);
-  const links =
-    first || second
-      ? html`<p class="actions no-print">${link(second, "second.open")}${link(first, "second.first")}</p>`
-      : nothing;
-  if (desk.isObserver || !leavesSeatOpen(results) || results.annulled) return links;
-  if (status === "draft") return html`${links}<div class="no-print">${withdrawalButton(results)}</div>`;
-  const draft = () => desk.try(() => draftFrom(desk, "second-round", roundBody(desk.election.id)));
-  const number = nextRoundNumber(results);
-  const subjects = undecidedQuestions(results).map((at) => results.questions[at].text);
-  const label = t(number > 2 ? "second.go.numbered" : "second.go", { number });
-  return html`${links}
-    <section class="card no-print"><h2>${t(`second.title${roundKind(results)}`)}</h2>
-      ${hasSeveral(results) ? html`<p><strong>${asWritten(subjects.join(" · "))}</strong></p>` : nothing}
-      <p>${t(`second.text${roundKind(results)}`)}</p>
-      ${roundFields(desk, desk.election.id, results)}
-      ${desk.election.meeting || mayDraft() ? button(label, { busy: desk.busy, onClick: draft }) : html`<p>${t("second.ask")}</p>`}
-    </section>
-  `;
-}

@@ -10,6 +10,7 @@ import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { address } from "../route.mjs";
+import { jsonFault } from "./json-fault.mjs";
 
 /**
  * @import { Schemas } from "#api"
@@ -33,7 +34,10 @@ function read(text) {
   try {
     found = JSON.parse(text);
   } catch {
-    throw new Stopped(t("file.wrong"));
+    const fault = text.trimStart().startsWith("{") && jsonFault(text);
+    throw new Stopped(
+      fault ? t(`file.json.${fault.cause}`, { line: String(fault.line), text: fault.text }) : t("file.wrong"),
+    );
   }
   const { trustees = [], ...fields } = found ?? {};
   const areNamed = Array.isArray(trustees) && trustees.every((trustee) => trustee?.name && trustee.email);

@@ -37,7 +37,7 @@ export const forget = IN_BROWSER.forget;
 
 /**
  * A list of voters that is not sent yet: its text or file, and the answers to the questions about it.
- * @typedef {{source: import("../../lists/roll.mjs").Source, file: string, chosen: import("../../lists/columns.mjs").Chosen}} List
+ * @typedef {import("../roll/unsent-list.mjs").Kept} List
  */
 
 /** The list of a new election moves from screen to screen with it, even if it is a file. @type {Map<string, List>} */

@@ -1,0 +1,89 @@
+"""What a tie will do is said before the vote, and a new election does not leave it to the lot unasked."""
+
+import json
+
+from ballot.voting.counting.words import conditions
+from ballot.voting.definitions.question import Question
+from tests.support.page_modules import run_in_page
+
+EDITOR = """
+    const { byMethod, newElection, newMotion, ofKind, typedContest, withSeats } =
+      await import("./web/manage/contests/contest.mjs");
+    const { ContestForm } = await import("./web/manage/contests/form.mjs");
+    const { tidyContest } = await import("./web/manage/contests/tidy.mjs");
+    const edit = (contest) => {
+      const form = new ContestForm({ draft: {} }, contest, 0, (apply) => apply());
+      const shown = () => answer(tidyContest(contest).rules.ties);
+      shown();
+      return {
+        method: (name) => shown(form.change(byMethod(contest, name))),
+        seats: (count) => shown(form.change(withSeats(contest, count))),
+        kind: (kind) => shown(form.change(ofKind(contest, kind))),
+        majority: (needs) => shown(form.set({ needs })),
+        choose: (ties) => shown(form.change({ hasChosenTies: true, rules: { ...contest.rules, ties } })),
+      };
+    };
+"""
+
+
+def rules_after(steps):
+    """Returns the rule for ties that would be saved at first, and after each step."""
+    return run_in_page(EDITOR + steps, "contests")
+
+
+def test_the_default_follows_the_method_and_the_majority():
+    steps = """const { method, majority, seats } = edit(newElection());
+        majority(">1/2"); majority(undefined); method("irv"); majority(">1/2"); majority(undefined);
+        seats(3); method("meek"); method("approval"); method("schulze");"""
+    assert rules_after(steps) == ["decide", "open", "decide", None, "open", None, None, None, "decide", "decide"]
+
+
+def test_a_chosen_rule_stays_even_where_it_meets_the_default():
+    steps = """const { choose, majority, method } = edit(newElection());
+        choose("open"); majority(">1/2"); majority(undefined); method("irv");"""
+    assert rules_after(steps) == ["decide", "open", "open", "open", "open"]
+
+
+def test_a_copy_keeps_the_lot_and_a_saved_draft_still_follows_the_default():
+    copy = """edit(typedContest({ method: "plurality" })).method("approval");"""
+    saved = """edit(typedContest({ method: "plurality", rules: { ties: "decide" } })).majority(">1/2");"""
+    assert rules_after(copy + saved) == [None, None, "decide", "open"]
+
+
+def test_a_motion_gets_no_rule_for_ties():
+    steps = """const { kind } = edit(newMotion()); kind("people"); kind("motion");"""
+    assert rules_after(steps) == [None, "decide", None]
+
+
+def question(method, **rules):
+    return {"method": method, "options": ["Yes", "No", "Abstain"], "max_choices": 1, "rules": rules}
+
+
+def test_the_review_says_what_a_tie_does_under_every_question():
+    cases = [
+        (question("plurality"), "The computer draws lots among those who are level."),
+        (question("irv"), "also for who drops out."),
+        (question("plurality", ties="decide"), "You settle it after the count"),
+        (question("plurality", ties="open"), "you hold a second ballot."),
+        (question("motion"), "The motion fails."),
+        (question("motion", needs=">=1/2"), "The motion fails."),
+        (question("motion", ties="decide"), "casting vote"),
+        (question("motion", needs=">=2/3"), "Exactly 2/3 is enough."),
+        (question("motion", needs=">2/3"), "Exactly 2/3 is not enough."),
+        (question("motion", conditions=[{"needs": ">=1/2"}], half_suffices=True), "passes if it meets the rule"),
+        (question("motion", needs=">=1/4", of="roll"), "passes if it meets the rule"),
+    ]
+    script = f"""const {{ announcedRules }} = await import("./web/manage/review/announced-rules.mjs");
+        for (const [question] of {json.dumps(cases)}) answer(Object.fromEntries(announcedRules(question, false)));"""
+    for (_, sentence), rules in zip(cases, run_in_page(script, "review", "contests", "election"), strict=True):
+        assert sentence in rules["If tied"]
+
+
+def test_a_ballot_announces_the_lot_on_the_page_and_at_the_terminal():
+    sentence = "In a tie, the computer draws lots."
+    questions = [question("plurality"), question("stv", ties="lot"), question("irv", ties="open"), question("motion")]
+    script = f"""const {{ conditions }} = await import("./web/ui/rules.mjs");
+        for (const question of {json.dumps(questions)}) answer(conditions(question));"""
+    on_page = [sentence in text for text in run_in_page(script)]
+    at_terminal = [sentence in conditions(Question("?", **fields)) for fields in questions]
+    assert on_page == at_terminal == [True, True, False, False]
