@@ -10,7 +10,7 @@ import { ANSWERS } from "./words.mjs";
 export const HEADINGS = ["eligible", "ineligible", "status"];
 
 /** A key of `ANSWERS`, or "" for any other text. @param {string} cell */
-function answerIn(cell) {
+export function answerIn(cell) {
   const text = folded(cell).replace(/(\.|\ufe0f)+$/, "");
   return Object.keys(ANSWERS).find((answer) => new RegExp(`^(?:${ANSWERS[answer]})$`).test(text)) ?? "";
 }

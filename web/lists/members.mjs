@@ -10,6 +10,7 @@
 
 export const LONGEST_NUMBER = 64;
 export const LONGEST_NAME = 200;
+export const LONGEST_GROUP = 200;
 
 /** The same for all spellings of a name or a number that differ only in case, such as Strauß and STRAUSS. */
 export const folded = (text) => text.normalize("NFKC").toUpperCase().toLowerCase().replaceAll("i\u0307", "i");

@@ -35,7 +35,7 @@ const ascending = (first, second) => first - second;
 const detailsOf = ({ number, name, email }) => [email.toLowerCase() || nameKey(name), unpadded(number)].filter(Boolean);
 
 /** The places of members who resemble each other, directly or through others. @param {Named[]} members */
-function familiesOf(members) {
+export function familiesOf(members) {
   const details = members.map(detailsOf);
   /** @type {Map<string, number>} */
   const uses = new Map();

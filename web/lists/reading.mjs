@@ -2,7 +2,7 @@
 
 import { bare, normalAddress, oneLine } from "./cells.mjs";
 import { areAlike, HOUSEHOLD } from "./likeness.mjs";
-import { differ, folded, LONGEST_NAME, LONGEST_NUMBER, labelOf, Register } from "./members.mjs";
+import { differ, folded, LONGEST_GROUP, LONGEST_NAME, LONGEST_NUMBER, labelOf, Register } from "./members.mjs";
 import { normalWeight, sumOf } from "./weights.mjs";
 
 /**
@@ -18,7 +18,6 @@ import { normalWeight, sumOf } from "./weights.mjs";
  */
 
 const MOST_SHOWN = 200;
-const LONGEST_GROUP = 200;
 
 /** While it is `unclear`, there are no members. */
 export class Reading {

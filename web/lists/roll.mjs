@@ -43,8 +43,11 @@ export function readRoll(source, chosen = {}) {
   return reading;
 }
 
-/** @param {Reading} reading @param {Source} source @param {Chosen} chosen @returns {Sheet} */
-function sheetOf(reading, source, chosen) {
+/**
+ * Returns the rows of the list, and notes in `reading` which sheet and encoding it took. Throws Unclear.
+ * @param {{sheet: string, assumed: string}} reading @param {Source} source @param {Chosen} chosen @returns {Sheet}
+ */
+export function sheetOf(reading, source, chosen) {
   if (typeof source === "string") return textSheet(source);
   if (source instanceof Map) {
     reading.sheet = chosen.sheet || chooseSheet(source);

@@ -144,7 +144,7 @@ export class TableReader {
       number: this.hasFloats ? number.replace(/\.0$/, "") : number,
       name: (this.#name(row) || this.#nameBeside(written)).normalize(),
       weight: this.#weight(row),
-      postal: this.#postalAddress(row),
+      postal: postalAddress(row, this.postal),
       unit: weight ? this.#cell(row, "unit") : "",
     };
     const whole = this.groups.get(this.#cell(row, "group")) ?? "";
@@ -174,22 +174,13 @@ export class TableReader {
 
   /** @param {Row} row */
   #name(row) {
-    const [first, infix, last] = [this.#cell(row, "first_name"), this.#cell(row, "infix"), this.#cell(row, "name")];
-    const name = infix && !` ${folded(last)} `.includes(` ${folded(infix)} `) ? `${infix} ${last}`.trim() : last;
-    if (first && !folded(name).startsWith(`${folded(first)} `)) return `${first} ${name}`.trim();
+    const name = wholeName(this.#cell(row, "first_name"), this.#cell(row, "infix"), this.#cell(row, "name"));
     return name || this.#cell(row, "other_name");
   }
 
   /** @param {string} written */
   #nameBeside(written) {
     return this.chosen.name === NONE ? "" : nameBeside(written);
-  }
-
-  /** @param {Row} row */
-  #postalAddress({ cells }) {
-    /** @param {number[]} places */
-    const text = (places) => places.map((at) => (isError(cells[at] ?? "") ? "" : unescaped(cells[at] ?? ""))).join(" ");
-    return this.postal.flatMap((places) => text(places).split("\n").map(oneLine)).filter(Boolean);
   }
 
   /** Takes one recipient, such as `Ann Lee <a@x.org>`. @param {Row} row @param {string} cell */
@@ -250,11 +241,24 @@ export class TableReader {
   }
 }
 
+/** Joins the parts of a name, without repeating one that `last` has already. @param {string} first @param {string} infix @param {string} last */
+export function wholeName(first, infix, last) {
+  const name = infix && !` ${folded(last)} `.includes(` ${folded(infix)} `) ? `${infix} ${last}`.trim() : last;
+  return first && !folded(name).startsWith(`${folded(first)} `) ? `${first} ${name}`.trim() : name;
+}
+
+/** Returns the lines of a row's postal address. @param {Row} row @param {number[][]} lines As `postalLines` gives them. */
+export function postalAddress({ cells }, lines) {
+  /** @param {number[]} places */
+  const text = (places) => places.map((at) => (isError(cells[at] ?? "") ? "" : unescaped(cells[at] ?? ""))).join(" ");
+  return lines.flatMap((places) => text(places).split("\n").map(oneLine)).filter(Boolean);
+}
+
 /**
  * Whether the names are alike, or each word of one begins a word of the other, as an address book may have it.
  * @param {string} name @param {string} other
  */
-function mayBeOne(name, other) {
+export function mayBeOne(name, other) {
   const [these, those] = [name, other].map((one) => [...(folded(one).match(/[\p{L}\p{N}]+/gu) ?? [])]);
   /** @param {string[]} shorter @param {string[]} longer */
   const begin = (shorter, longer) => shorter.every((short) => longer.some((long) => long.startsWith(short)));
@@ -265,7 +269,7 @@ function mayBeOne(name, other) {
  * The group that each cell means. Of spellings that differ in case or by a full stop, it is a question's, or the usual one.
  * @param {string[]} cells @param {string[]} named
  */
-function spellings(cells, named) {
+export function spellings(cells, named) {
   /** @type {Map<string, number>} */
   const counts = new Map();
   for (const cell of cells) counts.set(cell, (counts.get(cell) ?? 0) + 1);
@@ -280,7 +284,7 @@ function spellings(cells, named) {
  * The parts of each group such as "1a, 3b", if one of them is a group by itself and no question names the whole.
  * @param {string[]} groups @param {string[]} named
  */
-function severalGroups(groups, named) {
+export function severalGroups(groups, named) {
   const known = new Map([...groups, ...named].map((group) => [folded(group), group]));
   /** @type {Map<string, string[]>} */
   const found = new Map();
@@ -299,7 +303,7 @@ function severalGroups(groups, named) {
  * The places of the cells in each line of a postal address. A house joins its street, a postcode its town.
  * @param {import("./columns.mjs").Column[]} columns
  */
-function postalLines(columns) {
+export function postalLines(columns) {
   const streets = columns.filter(({ heading }) => means(heading, "street")).map(({ number }) => number);
   /** @type {Map<string | number, number[]>} */
   const lines = new Map();

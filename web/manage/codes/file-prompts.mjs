@@ -44,7 +44,7 @@ export function askForFile(desk, wanted, fresh) {
       html`<p>${t(`${message}.text`)}</p>${locked.view(work)} ${fresh ? nothing : [lost(desk), safer()]}`,
     yes: t(message),
     onYes: () => locked.open(read),
-    more: fresh && button(t("codes.save.again"), { kind: "quiet", onClick: fresh.save }),
+    more: fresh && button(t("codes.save.again"), { onClick: fresh.save }),
   });
 }
 

@@ -3,10 +3,12 @@
 
 import { searchFor } from "../../lists/members.mjs";
 import { asWritten, button, field, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { radioButtons } from "../choices.mjs";
 import { Component } from "../component.mjs";
+import { screenTitle } from "../frame.mjs";
 import { compared } from "./compared.mjs";
 import { openFirst, someOf } from "./names.mjs";
 import { savedNote } from "./notes.mjs";
@@ -52,7 +54,7 @@ export class Screen extends Component {
   }
 
   view() {
-    return html`<h1>${t("stage.letters")}</h1>${this.desk.problems()}${this.#content()}`;
+    return html`${screenTitle(this.desk, t("stage.letters"))}${this.desk.problems()}${this.#content()}`;
   }
 
   #content() {
@@ -63,7 +65,7 @@ export class Screen extends Component {
       ${this.#roll.doubt ? notice({ kind: "warn", text: this.#roll.doubt }) : nothing}
       ${desk.election.status === "draft" ? html`<p>${t(desk.meeting ? "letters.meeting" : "letters.draft")}</p>` : nothing}
       ${this.#batches.invitation.length ? this.#all() : nothing} ${this.#members(this.#roll.holders)} ${savedNote(desk)}
-      <div class="actions">${button(t("codes.save.copy"), { kind: "quiet", onClick: () => desk.try(() => desk.codes.save()) })}</div>
+      <div class="actions">${button(t("codes.save.copy"), { onClick: () => desk.try(() => desk.codes.save()) })}</div>
     `;
   }
 
@@ -150,8 +152,7 @@ export class Screen extends Component {
   #line(holder) {
     const name = someOf([holder.member]);
     /** @param {string} key @param {() => unknown} onClick */
-    const tool = (key, onClick) =>
-      html`<button type="button" class="button quiet" aria-label=${t(`${key}.of`, { name })} @click=${onClick}>${t(key)}</button>`;
+    const tool = (key, onClick) => linkButton(t(key), onClick, { name: t(`${key}.of`, { name }) });
     const replace = () =>
       offerNewCode(this.desk, holder.id, name, () => this.#read().then(() => this.#choose({ replaced: holder.id })));
     const tools = html`<span class="tools">${holder.code ? tool("letters.again", () => this.#print([holder], "invitation")) : nothing}

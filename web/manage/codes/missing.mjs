@@ -18,9 +18,13 @@ export class MissingCodes extends Component {
     const mayGet = size && !this.desk.isObserver && ["draft", "scheduled", "open"].includes(status);
     const voters = mayGet ? await wholeRoll(this.desk, way === "mail" ? { has_email: "no" } : {}) : [];
     this.#voters = voters.filter(({ key, status }) => !(key && hasFile) && status !== "began");
+    this.unaddressed = way === "mail" ? voters.length : 0;
     this.#unreachable = way === "both" ? voters.filter(({ email }) => !email).length : 0;
     if (this.#voters.length) await loadCodeTools();
   }
+
+  /** How many of a draft's voters have no address, where the others are invited by mail. */
+  unaddressed = 0;
 
   get count() {
     return this.#voters.length;
@@ -69,10 +73,17 @@ export class MissingCodes extends Component {
         await (await loadCodeTools()).giveCodes(desk, this.#voters);
         await this.load();
       });
-    const offer = html`<div class="actions">${button(t("codes.missing.go", { count }), { busy: desk.busy, onClick: give })}</div>`;
-    const instead = html`<p>${t("codes.missing.paper")}</p>
-      <details class="rare"><summary>${t("codes.missing.online")}</summary><p>${t(`${words}.text`)}</p>${offer}</details>`;
-    const votesOnPaper = desk.election.paper && desk.election.way === "mail" && !desk.meeting;
-    return votesOnPaper ? instead : html`<p>${t(`${words}.text`)}</p>${offer}`;
+    const { paper, way, status } = desk.election;
+    const hasChoice = way === "mail" && !desk.meeting;
+    const allowPaper = () => {
+      desk.type({ paper: true });
+      return desk.try(() => desk.save());
+    };
+    const offersPaper = hasChoice && !paper && status === "draft";
+    return html`<p>${t(hasChoice && paper ? "codes.missing.paper" : `${words}.text`)}</p>
+      <div class="actions">
+        ${button(t("codes.missing.go", { count }), { busy: desk.busy, onClick: give })}
+        ${offersPaper ? button(t("codes.missing.allow"), { id: "allow-paper", busy: desk.busy, onClick: allowPaper }) : nothing}
+      </div>`;
   }
 }

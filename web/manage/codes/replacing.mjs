@@ -30,7 +30,7 @@ export function offerNewCode(desk, id, name, onReplaced = () => showCode(desk, i
   const warning = notice({ kind: "warn", text: t("letters.replace.meeting") });
   const text = html`<p>${t("letters.replace.text")}</p>${desk.meeting?.state === "running" ? warning : nothing}`;
   const [title, yes] = [t("letters.replace.of", { name }), t("letters.replace")];
-  return confirmStep(desk, { title, text, yes, kind: "danger", onYes: () => desk.try(replace) });
+  return confirmStep(desk, { title, text, yes, onYes: () => desk.try(replace) });
 }
 
 /** Puts a member's code on the screen. Throws Stopped, Refused, NoAnswer. @param {Desk} desk @param {string} id @param {string} name */

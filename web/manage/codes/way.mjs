@@ -3,6 +3,7 @@
 import { traitsOf } from "../../schemes/index.mjs";
 import { api } from "../../ui/api.mjs";
 import { button, choice, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
@@ -10,34 +11,57 @@ import { confirmStep } from "../dashboard/confirmation.mjs";
 
 const WAYS = ["mail", "code", "both"];
 
-/** @param {import("../desk.mjs").Desk} desk @param {() => Promise<unknown>} onChosen */
-export function wayQuestion(desk, onChosen) {
-  const { way, organiser_key: key } = desk.election;
-  const choose = async (chosen) => {
+export class WayQuestion {
+  #isOpen = false;
+
+  /** @param {import("../desk.mjs").Desk} desk @param {() => Promise<unknown>} onChosen */
+  constructor(desk, onChosen) {
+    this.desk = desk;
+    this.onChosen = onChosen;
+  }
+
+  view() {
+    const toggle = this.desk.updating(() => (this.#isOpen = !this.#isOpen));
+    const label = t(this.#isOpen ? "codes.way.done" : "open.change");
+    const link = linkButton(label, toggle, { id: "change-way", name: `${label}: ${t("codes.way.question")}` });
+    return html`<section class="panel" id="way">
+      <div class="split"><p>${t("codes.way")} <strong>${t(`codes.way.${this.desk.election.way}`)}</strong></p>${link}</div>
+      ${this.#isOpen ? this.#fields() : nothing}
+    </section>`;
+  }
+
+  #fields() {
+    const { desk } = this;
+    const { way, organiser_key: key, roll_size: size } = desk.election;
+    // In some ballot schemes, the way also decides who could learn a vote.
+    const trust = traitsOf(desk.election).trust.couldLearn ? "absent" : "trust";
+    const line = (value) => {
+      const label = t(`codes.way.${value}`);
+      const about = html`${t(`codes.way.${value}.text`)} <span class="trust">${t(`codes.way.${value}.${trust}`)}</span>`;
+      const state = { checked: value === way, disabled: !mayTurnTo(desk.election, value) };
+      return choice({ name: "sign-in", value, label, about, ...state, onChange: () => this.#choose(value) });
+    };
+    return html`<div>
+      <fieldset><legend class="unseen">${t("codes.way.question")}</legend>${WAYS.map(line)}</fieldset>
+      ${way === "code" ? nothing : mailedCodeChoice(desk)}
+      ${size ? html`<p class="hint">${t(way === "code" ? "codes.way.stays" : "codes.way.late")}</p>` : nothing}
+      ${key && way !== "code" ? notice({ kind: "warn", text: t("codes.way.reprint") }) : nothing}
+      ${key && !(way === "code" && size) && !isInSession(desk) ? anotherFile(desk, this.onChosen) : nothing}
+    </div>`;
+  }
+
+  /** @param {string} way */
+  async #choose(way) {
+    const { desk } = this;
     await desk.try(async () => {
-      await desk.codes.chooseWay(chosen);
-      await onChosen();
+      await desk.codes.chooseWay(way);
+      await this.onChosen();
     });
     // After a refusal the browser's mark goes back to what holds.
-    /** @type {HTMLInputElement} */ (document.querySelector(`[name=sign-in][value=${desk.election.way}]`)).checked =
-      true;
-  };
-  // In some ballot schemes, the way also decides who could learn a vote.
-  const trust = traitsOf(desk.election).trust.couldLearn ? "absent" : "trust";
-  const line = (value) => {
-    const [label, checked, disabled] = [t(`codes.way.${value}`), value === way, !mayTurnTo(desk.election, value)];
-    const about = html`${t(`codes.way.${value}.text`)} <span class="trust">${t(`codes.way.${value}.${trust}`)}</span>`;
-    return choice({ name: "sign-in", value, label, about, checked, disabled, onChange: () => choose(value) });
-  };
-  return html`
-    <details class="card" id="way"><summary>${t("codes.way")} <strong>${t(`codes.way.${way}`)}</strong></summary>
-      <fieldset class="under"><legend>${t("codes.way.question")}</legend>${WAYS.map(line)}</fieldset>
-      ${way === "code" ? nothing : mailedCodeChoice(desk)}
-      ${desk.election.roll_size ? html`<p class="hint">${t(way === "code" ? "codes.way.stays" : "codes.way.late")}</p>` : nothing}
-      ${key && way !== "code" ? notice({ kind: "warn", text: t("codes.way.reprint") }) : nothing}
-      ${key && !(way === "code" && desk.election.roll_size) && !isInSession(desk) ? anotherFile(desk, onChosen) : nothing}
-    </details>
-  `;
+    /** @type {HTMLInputElement | null} */
+    const current = document.querySelector(`[name=sign-in][value=${desk.election.way}]`);
+    if (current) current.checked = true;
+  }
 }
 
 /** Without it, the link in each member's mail signs them in. @param {import("../desk.mjs").Desk} desk */
@@ -62,7 +86,7 @@ function anotherFile(desk, onChosen) {
       await onChosen();
     });
   const step = { yes: t("codes.anew"), text: t("codes.anew.text"), onYes: drop };
-  return html`<p>${button(step.yes, { kind: "quiet", onClick: () => confirmStep(desk, { ...step, kind: "danger" }) })}</p>`;
+  return html`<p>${button(step.yes, { onClick: () => confirmStep(desk, step) })}</p>`;
 }
 
 /** The nodes either have the names and addresses of a roll, or they do not. */

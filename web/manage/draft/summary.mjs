@@ -8,7 +8,7 @@ import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { missing, needsNoVote } from "../next.mjs";
 import { enrol } from "../review/sending.mjs";
-import { ListField } from "../roll/list-field.mjs";
+import { UnsentList } from "../roll/unsent-list.mjs";
 import { address, NEW } from "../route.mjs";
 import { mayDraft } from "../stages.mjs";
 import { deletingItem } from "./deleting.mjs";
@@ -53,15 +53,15 @@ export class Screen extends Component {
     if (location.hash === screen) desk.redirect(saved ? "summary" : "questions");
   }
 
-  /** The list from the short form was confirmed there. Only letters and refused lines still need the organiser. */
+  /** Stores the list from the short form, unless its table or its letters still need the organiser. */
   async #enrolCarriedList() {
     const { desk } = this;
     const { election } = desk;
     if (!isCarried(election.id) || election.roll_size || election.way !== "mail") return;
-    const { voters, reading } = new ListField(desk);
-    if (!voters.length || voters.some(({ email }) => !email)) return;
-    const refused = await enrol(desk, election, voters);
-    if (!refused.length && !reading.refused.length) forgetList(election.id);
+    const { voters, needsLook } = new UnsentList(desk);
+    if (needsLook || !voters.length || voters.some(({ email }) => !email)) return;
+    await enrol(desk, election, voters);
+    forgetList(election.id);
     if (desk.election?.id === election.id) await desk.reload();
   }
 

@@ -2,7 +2,8 @@
 // A list of members with a search field, for attendance, exclusions and raised hands.
 
 import { searchFor } from "../../lists/members.mjs";
-import { button, field } from "../../ui/components.mjs";
+import { field } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { nameIn } from "../roll/proxy-list.mjs";
@@ -41,7 +42,7 @@ export class MemberList {
     const found = roll.filter(isSearching ? searchFor(this.query) : isListed);
     const shown = new Set(this.#showsAll ? found : found.slice(0, SHOWN));
     const showAll = this.desk.updating(() => (this.#showsAll = true));
-    const more = button(t("chair.show.rest", { count: found.length }), { kind: "quiet", onClick: showAll });
+    const more = linkButton(t("chair.show.rest", { count: found.length }), showAll);
     return html`<ul class="people">${roll.map((member) => (shown.has(member) ? html`<li>${row(member)}</li>` : nothing))}</ul>
       ${isSearching && !found.length ? html`<p>${t("chair.find.nobody")}</p>` : nothing}
       ${shown.size < found.length ? html`<p>${more}</p>` : nothing}`;

@@ -43,7 +43,7 @@ export class SubstituteForm {
       ${form.field("name", { label: t("chair.substitute.name"), maxlength: 200 })}
       ${desk.mails ? form.field("email", { label: t("chair.substitute.email"), inputmode: "email" }) : nothing}
       <p>${button(t("chair.substitute.save"), { type: "submit", busy: desk.busy })}
-        ${button(t("cancel"), { kind: "quiet", onClick: cancel })}</p></div>`;
+        ${button(t("cancel"), { onClick: cancel })}</p></div>`;
     return form.view(content, ({ name, email }) =>
       desk.tryAt("substitute-name", () => this.#seat(member, name.trim(), email.trim())),
     );

@@ -8,7 +8,6 @@ import { asWritten, field } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, replaceHash } from "../../ui/page.mjs";
 import { checkbox } from "../choices.mjs";
-import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
 import { wasInvited } from "../dashboard/invitations.mjs";
 import { Forecast } from "../dashboard/mail.mjs";
@@ -16,20 +15,19 @@ import { forgetList, hasBegunSending, noteSending } from "../draft/keep.mjs";
 import { prepareOpening } from "../draft/opening.mjs";
 import { laterOpening } from "../draft/summary-rows.mjs";
 import { holdsTheOnlyKey, missing, trusteesWithoutKey } from "../next.mjs";
-import { ListField } from "../roll/list-field.mjs";
-import { firstItems, refusals } from "../roll/list-preview.mjs";
+import { isAboutVoters } from "../roll/roll-sending.mjs";
+import { leftOutSentences } from "../roll/table/words.mjs";
+import { UnsentList } from "../roll/unsent-list.mjs";
 import { address, NEW } from "../route.mjs";
 import { OwnKey } from "../simple/own-key.mjs";
-import { enrol, openAndInvite } from "./sending.mjs";
+import { enrol, openAndInvite, shownRollVersion } from "./sending.mjs";
 
 const MAX_LISTED = 500;
 const KEY_MAKING = ["enrol", "deal", "confirm"];
 
 export class Opening extends Component {
-  /** The short form's list, until it is on the roll. @type {ListField | null} */
+  /** The short form's list, until it is on the roll. @type {UnsentList | null} */
   #list = null;
-  /** The lines that the nodes refused, although this page accepted them. @type {import("../../lists/reading.mjs").Refused[]} */
-  #refused = [];
   #invites = this.desk.mails;
   /** Whether everybody is mailed the dates; null where nobody was invited with others. @type {boolean | null} */
   #mailsDates = null;
@@ -42,7 +40,7 @@ export class Opening extends Component {
   ownKey = new OwnKey(this.desk);
   forecast = new Forecast(this.desk);
 
-  /** @param {import("../desk.mjs").Desk} desk @param {{count: number}} [codeless] Those with neither an address nor a code. */
+  /** @param {import("../desk.mjs").Desk} desk @param {{count: number, unaddressed: number}} [codeless] Those with neither an address nor a code. */
   constructor(desk, codeless) {
     super(desk);
     this.codeless = codeless;
@@ -52,7 +50,7 @@ export class Opening extends Component {
     const { desk } = this;
     const { election, draft, path } = desk;
     if (election.id === NEW || hasBegunSending(election.id)) {
-      this.#list = new ListField(desk);
+      this.#list = new UnsentList(desk);
       this.offersKey = !isNamed(draft) && !election.trustees.length;
     }
     if (election.id === NEW) {
@@ -67,7 +65,7 @@ export class Opening extends Component {
   }
 
   get #voterCount() {
-    return this.#list ? this.#list.voters.length - this.#refused.length : this.desk.election.roll_size;
+    return this.#list ? this.#list.voters.length : this.desk.election.roll_size;
   }
 
   /** @returns {import("../next.mjs").Step[]} */
@@ -99,11 +97,22 @@ export class Opening extends Component {
   }
 
   voters() {
-    const count = t("open.voters", { count: this.#voterCount });
-    if (!this.#list) return html`<strong class="voters">${count}</strong>`;
-    const names = firstItems(this.#list.voters, MAX_LISTED, (voter) => asWritten(labelOf(voter)));
-    return html`<details class="voters"><summary>${count}</summary><ul tabindex="0">${names}</ul></details>
-      ${refusals([...this.#list.reading.refused, ...this.#refused], true)}`;
+    const count = html`<strong>${t("list.count", { count: this.#voterCount })}</strong>`;
+    if (!this.#list) return html`<div class="voters">${count}${this.#ways()}</div>`;
+    const { voters, result } = this.#list;
+    const names = voters.slice(0, MAX_LISTED).map((voter) => html`<li>${asWritten(labelOf(voter))}</li>`);
+    const rest = voters.length - names.length;
+    return html`<details class="voters"><summary>${count}</summary>
+        <ul tabindex="0">${names}${rest ? html`<li class="soft">${t("voters.rest", { count: rest })}</li>` : nothing}</ul>
+      </details>${leftOutSentences(result)}`;
+  }
+
+  /** Says how many get no mail, if any. */
+  #ways() {
+    const others = this.codeless?.unaddressed;
+    if (!others) return nothing;
+    const isPaper = this.desk.election.paper && others === this.codeless?.count;
+    return html`<br />${t(isPaper ? "list.ways.paper" : "list.ways", { byMail: this.#voterCount - others, others })}`;
   }
 
   fields() {
@@ -141,12 +150,15 @@ export class Opening extends Component {
   async send() {
     const { desk } = this;
     const isAllByMail = this.#isAllByMail;
+    const size = this.#voterCount;
     const shown = await this.#record();
     const current = await api.get(`/api/elections/${shown.id}?consistency=linearizable`);
-    await this.#enrolList(current);
+    const list = await this.#enrolList(current);
+    if (list.isRefused) return address(shown.id, "voters");
     await this.ownKey.enrol(current);
     if (!current.eid && !this.ownKey.isChosen) await desk.trusteeKeys.requireCompared(shown);
-    const opened = await openAndInvite(desk, current.eid ? current : shown, { invites: this.#invites });
+    const version = current.eid ? undefined : await shownRollVersion(desk, shown, size, list.version);
+    const opened = await openAndInvite(desk, current.eid ? current : shown, { invites: this.#invites, version });
     if (this.#mailsDates) await api.post(`/api/elections/${shown.id}/mail`, { kind: "dates" });
     forgetList(shown.id);
     return address(shown.id, isAllByMail && opened.status === "open" ? "sent" : "live");
@@ -172,12 +184,20 @@ export class Opening extends Component {
     return saved;
   }
 
-  /** Nobody is left out without the organiser seeing it. @param {import("../desk.mjs").Election} election */
+  /**
+   * Stores the short form's list. If the nodes refuse somebody, it notes that for the table.
+   * @param {import("../desk.mjs").Election} election @returns {Promise<{version?: number, isRefused?: boolean}>}
+   */
   async #enrolList(election) {
-    if (!this.#list) return;
-    const known = this.#refused.length;
-    this.#refused = await enrol(this.desk, election, this.#list.voters);
-    if (this.#refused.length > known) throw new Stopped(t("simple.refused"));
+    const { desk } = this;
+    if (!this.#list || election.status !== "draft") return {};
+    try {
+      return { version: await enrol(desk, election, this.#list.voters) };
+    } catch (error) {
+      if (!isAboutVoters(error)) throw error;
+      new UnsentList(desk, election).noteRefusal(desk.explain(error).text);
+      return { isRefused: true };
+    }
   }
 }
 

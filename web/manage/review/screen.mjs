@@ -15,7 +15,7 @@ import { unelectableNotice } from "../contests/unelectable.mjs";
 import { readersRow, readReaders } from "../draft/readers.mjs";
 import { changeLink, datesRow } from "../draft/summary-rows.mjs";
 import { submitting } from "../form.mjs";
-import { ListField } from "../roll/list-field.mjs";
+import { UnsentList } from "../roll/unsent-list.mjs";
 import { NEW } from "../route.mjs";
 import { obstacleIn } from "../simple/obstacle.mjs";
 import { ballotPanel } from "./ballot.mjs";
@@ -54,8 +54,8 @@ export class Screen extends Component {
     const { desk } = this;
     if (desk.isCorrecting && firstFault(desk.draft.contests)) return desk.redirect("summary");
     if (desk.election.id === NEW) {
-      const { voters } = new ListField(desk);
-      if (!voters.length || !desk.draft.contests.length || firstFault(desk.draft.contests))
+      const { voters, needsLook } = new UnsentList(desk);
+      if (needsLook || !voters.length || !desk.draft.contests.length || firstFault(desk.draft.contests))
         return desk.redirect("start");
       if (obstacleIn(voters)) {
         const saved = await desk.save();

@@ -1,10 +1,13 @@
 // @ts-check
 // From a saved draft to sent invitations. Every step can be repeated, so after a failure all of them are simply run again.
 
+import { folded } from "../../lists/members.mjs";
 import { api } from "../../ui/api.mjs";
+import { t } from "../../ui/i18n.mjs";
 import { inviteTheRest, scheduleResultMail } from "../dashboard/invitations.mjs";
 import { openVote } from "../draft/opening.mjs";
-import { addVoters, areInvited, nothingSent } from "../roll/roll-sending.mjs";
+import { wholeRoll } from "../roll/roll-pages.mjs";
+import { addVoters, areInvited, nothingSent, refusedAs, rollVersion } from "../roll/roll-sending.mjs";
 
 /**
  * @typedef {import("../../lists/members.mjs").Member} Member
@@ -16,23 +19,48 @@ import { addVoters, areInvited, nothingSent } from "../roll/roll-sending.mjs";
 const deskFor = ({ page }, election) =>
   /** @type {Desk} */ ({ page, election, path: `/api/elections/${election.id}`, mails: true, meeting: null });
 
-/** Returns the lines that the nodes refuse. Throws Refused, NoAnswer. @param {Desk} desk @param {Election} election @param {Member[]} members */
+/** @param {{number: string | null, name: string | null, email: string | null, weight: number, group: string}} voter */
+const keyOf = ({ number, name, email, weight, group }) => folded([number, name, email, weight, group].join("\n"));
+
+/**
+ * Makes a draft's roll equal these members, and returns its version then. It adds those whom an earlier attempt has
+ * not, and refuses a roll that has anybody else. Throws Stopped, Refused, NoAnswer.
+ * @param {Desk} desk @param {Election} election @param {Member[]} members
+ */
 export async function enrol(desk, election, members) {
-  const sent = nothingSent(members.length);
-  if (election.status === "draft") await addVoters(deskFor(desk, election), members, sent);
-  return sent.refused;
+  const standIn = deskFor(desk, election);
+  const version = await rollVersion(standIn);
+  const storedKeys = new Set((await wholeRoll(standIn)).map(keyOf));
+  const missingMembers = members.filter((member) => !storedKeys.has(keyOf(member)));
+  if (storedKeys.size + missingMembers.length !== members.length) throw refusedAs("AlreadyOnRoll", t("list.differs"));
+  const sent = nothingSent(missingMembers.length);
+  await addVoters(standIn, missingMembers, sent, version);
+  return sent.version;
+}
+
+/**
+ * Returns the version of a draft's roll, if that has the size that was shown. Throws Stopped, Refused, NoAnswer.
+ * @param {Desk} desk @param {Election} election @param {number} size
+ * @param {number} [knownVersion] That which sending the list has made.
+ */
+export async function shownRollVersion(desk, election, size, knownVersion) {
+  const standIn = deskFor(desk, election);
+  const version = knownVersion ?? (await rollVersion(standIn));
+  if ((await api.get(standIn.path)).roll_size !== size) throw refusedAs("RollChanged");
+  return version;
 }
 
 /**
  * Returns the opened election. Throws Stopped, Refused, NoAnswer.
  * @param {Desk} desk @param {Election} election As it was shown, unless an earlier attempt has opened it.
- * @param {{invites?: boolean, reason?: string}} options `reason` says why a vote was corrected.
+ * @param {{invites?: boolean, reason?: string, version?: number}} options `reason` says why a vote was corrected.
+ *   `version` is that of the roll which was shown.
  * @returns {Promise<Election>}
  */
-export async function openAndInvite(desk, election, { invites = true, reason = "" }) {
+export async function openAndInvite(desk, election, { invites = true, reason = "", version }) {
   const standIn = deskFor(desk, election);
   if (election.eid) await desk.trusteeKeys.requireSameKey(election, election);
-  const opened = election.eid ? election : await openVote(desk, election);
+  const opened = election.eid ? election : await openVote(desk, election, version);
   if (!invites || (election.eid && (await areInvited(standIn)))) return opened;
   await scheduleResultMail(standIn.path, opened);
   await inviteTheRest(standIn.path, reason);

@@ -4,6 +4,7 @@
 import { called } from "../../lists/naming.mjs";
 import { api } from "../../ui/api.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
+import { closeDialog, formDialog, linkButton, openDialog } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { awaitsNames } from "../codes/names.mjs";
@@ -18,6 +19,8 @@ import { wholeRoll } from "./roll-pages.mjs";
  * @typedef {import("../desk.mjs").Desk} Desk
  * @typedef {import("#api").Schemas["VoterView"]} Person
  */
+
+const DIALOG = "guests";
 
 /** Those on the list with this number, name, address or id. @param {Desk} desk @param {string} typed @returns {Promise<Person[]>} */
 async function peopleNamed(desk, typed) {
@@ -51,7 +54,7 @@ export class Guests extends Component {
     const line = (/** @type {Person} */ guest) => {
       const undo = () => this.#change(() => api.delete(`${desk.meetingPath}/guests/${guest.id}`));
       return html`<li><div>${asWritten(nameIn(desk.codes.file, guest))}</div><span class="tag">${t("agenda.guest")}</span>
-        ${mayChange ? html`<span class="tools">${button(t("agenda.guest.undo"), { kind: "quiet", onClick: undo })}</span>` : nothing}</li>`;
+        ${mayChange ? html`<span class="tools">${linkButton(t("agenda.guest.undo"), undo)}</span>` : nothing}</li>`;
     };
     return html`${mayChange ? this.#form() : nothing}
       ${this.#guests.length ? html`<ul class="people guests">${this.#guests.map(line)}</ul>` : nothing}`;
@@ -64,9 +67,12 @@ export class Guests extends Component {
     const content = html`<p>${t("agenda.guest.text")} ${mayAdd ? "" : t("agenda.guest.codes")}</p>
       ${form.field("name", { label: t("agenda.guest.name") })}
       ${mayAdd ? form.field("email", { label: t("agenda.guest.email"), type: "email", hint: t("agenda.guest.email.hint") }) : nothing}
-      <p>${button(t("agenda.guest.save"), { type: "submit", busy: desk.busy })}</p>`;
-    return html`<details class="rare" id="guests"><summary>${t("agenda.guest.add")}</summary>
-      ${form.view(content, () => this.#change(() => this.#add()))}</details>`;
+      ${desk.problems()}
+      <div class="actions">${button(t("agenda.guest.save"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
+    const save = async () => (await this.#change(() => this.#add())) && closeDialog(DIALOG);
+    const title = t("agenda.guest.add");
+    return html`<p>${button(title, { id: "add-guest", onClick: () => openDialog(DIALOG) })}</p>
+      ${formDialog({ id: DIALOG, title, content: form.view(content, save) })}`;
   }
 
   async #add() {

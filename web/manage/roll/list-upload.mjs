@@ -6,9 +6,9 @@ import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { ListField } from "./list-field.mjs";
-import { refusals } from "./list-preview.mjs";
 import { RollComparison } from "./roll-comparison.mjs";
-import { changeRoll, nothingSent } from "./roll-sending.mjs";
+import { changeRoll, isAboutVoters, nothingSent } from "./roll-sending.mjs";
+import { leftOutSentences, sentences } from "./table/words.mjs";
 
 const MAX_VOTERS = 1_000_000;
 const MAX_MEMBERS = 10_000;
@@ -26,12 +26,13 @@ export class ListUpload {
     this.onChanged = onChanged;
     this.list = new ListField(desk);
     this.comparison = new RollComparison(desk, this.list);
+    if (this.list.kept.refusal) this.list.prepareTable();
   }
 
   /** The roll was read again. @param {string[]} groups */
   follow(groups) {
     this.comparison.forget();
-    this.list.expectGroups(groups);
+    this.list.follow(groups);
   }
 
   result = () => this.#result;
@@ -44,10 +45,27 @@ export class ListUpload {
     return (this.#isAskedFor ||= !this.list.isEmpty) || !this.desk.election.roll_size;
   }
 
+  /** Whether the table takes the place of the screen. */
+  get showsTable() {
+    return this.list.isTableOpen && !this.#isSending;
+  }
+
   open() {
     this.#isAskedFor = true;
     this.desk.page.update();
     document.getElementById("roll")?.focus();
+  }
+
+  /** An empty roll needs no comparison, so its list is sent straight from the table. */
+  table() {
+    const { desk, list } = this;
+    const size = desk.election.roll_size;
+    if (size)
+      return list.table({
+        note: list.kept.refusal ? html`<p>${t("list.stored.count", { count: size })}</p>` : nothing,
+      });
+    const label = t("voters.send", { count: list.voters.length });
+    return list.table({ label, onContinue: () => this.#send({ add: list.voters, change: [], remove: [] }) });
   }
 
   view() {
@@ -56,9 +74,15 @@ export class ListUpload {
     if (this.#isSending) return progress({ label: t("voters.sending", { done, count }), value: done, max: count });
     return html`${desk.mails ? nothing : html`<p>${t("codes.local")}</p>`}
       <section class="card">
-        ${list.view({ label: t(desk.mails ? "voters.paste" : "codes.paste"), hint: t("voters.hint"), isDetailed: true })}
-        ${list.voters.length ? [this.comparison.view(), this.#actions()] : nothing}
+        ${list.view({ label: t(desk.mails ? "voters.paste" : "codes.paste"), hint: t("voters.hint") })}
+        ${list.isEmpty ? nothing : this.#nextStep()}
       </section>`;
+  }
+
+  #nextStep() {
+    const { list } = this;
+    if (!list.needsLook) return [this.comparison.view(), this.#actions()];
+    return html`<div class="actions">${button(t("list.continue"), { kind: "main", onClick: () => list.openTable() })}</div>`;
   }
 
   /** To add is the usual thing, unless the list looks like a whole roll. */
@@ -85,42 +109,58 @@ export class ListUpload {
       </div>`;
   }
 
-  /** After a failure the list stays in its field, and the comparison shows what is left to do. @param {import("./roll-sending.mjs").Changes} changes */
+  /**
+   * After a failure the list stays, and the comparison shows what is left to do. If the nodes refused a voter, the
+   * table comes first.
+   * @param {import("./roll-sending.mjs").Changes} changes
+   */
   async #send(changes) {
     const { desk, list } = this;
     const { add, change, remove } = changes;
     if (desk.election.roll_size + add.length - remove.length > (desk.meeting ? MAX_MEMBERS : MAX_VOTERS))
       return desk.refuse("", t("refused.RollTooLarge"));
-    const { members, refused } = list.reading;
+    const { voters, result } = list;
     const sent = nothingSent(add.length + change.length + remove.length);
     sent.already = this.comparison.unchanged;
-    const withheld = members.length - add.length - sent.already;
-    desk.codes.listed = members.filter(({ postal }) => postal.length);
-    [this.#sent, this.#result, this.#isSending] = [sent, nothing, true];
+    const withheld = voters.length - add.length - sent.already;
+    desk.codes.listed = voters.filter(({ postal }) => postal.length);
+    this.#sent = sent;
+    this.#result = nothing;
+    this.#isSending = true;
+    list.closeTable();
     await desk.try(async () => {
-      await changeRoll(desk, changes, sent).catch(async (error) => {
+      try {
+        await changeRoll(desk, changes, sent);
+      } catch (error) {
         await this.onChanged().catch(() => {}); // Without a connection, the same button can be pressed again.
-        throw error;
-      });
+        if (!isAboutVoters(error)) throw error;
+        return list.noteRefusal(desk.explain(error).text);
+      }
       list.fill("");
       this.#isAskedFor = false;
-      this.#result = outcome({ ...sent, refused: [...refused, ...sent.refused] }, withheld);
+      this.#result = outcome(sent, withheld, leftOutSentences(result));
       await this.onChanged();
     });
     this.#isSending = false;
-    desk.page.update();
+    if (list.kept.refusal) list.openTable();
+    else if (desk.problem) desk.page.update();
+    else desk.page.turn();
   }
 }
 
-/** @param {import("./roll-sending.mjs").Sent} sent @param {number} withheld How many lines the comparison has left out. */
-function outcome({ accepted, already, changed, removed, isInvited, refused }, withheld) {
+/**
+ * @param {import("./roll-sending.mjs").Sent} sent
+ * @param {number} withheld How many rows the comparison has left out.
+ * @param {string} leftOut What the table has left out.
+ */
+function outcome({ accepted, already, changed, removed, isInvited }, withheld, leftOut) {
   const isReplaced = changed + removed > 0;
-  const sentences = [
+  const text = sentences([
     isReplaced && t("compare.done.text", { added: accepted, changed, removed }),
-    !isReplaced && already && t("voters.already", { count: already }),
-    !isReplaced && withheld && t("compare.withheld", { count: withheld }),
+    !isReplaced && already > 0 && t("voters.already", { count: already }),
+    !isReplaced && withheld > 0 && t("compare.withheld", { count: withheld }),
+    leftOut,
     isInvited && t("voters.invited"),
-  ];
-  const title = isReplaced ? t("compare.done") : t("voters.sent", { count: accepted });
-  return [notice({ kind: "good", title, text: sentences.filter(Boolean).join(" ") }), refusals(refused)];
+  ]);
+  return notice({ kind: "good", title: isReplaced ? t("compare.done") : t("voters.sent", { count: accepted }), text });
 }

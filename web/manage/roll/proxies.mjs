@@ -6,6 +6,7 @@ import { giving, takingBack } from "../../lib/format/proxy.mjs";
 import { called } from "../../lists/naming.mjs";
 import { api } from "../../ui/api.mjs";
 import { asWritten, button, notice } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { has, plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { shortId } from "../../ui/short-id.mjs";
@@ -14,6 +15,7 @@ import { Stopped } from "../codes/prompt.mjs";
 import { Component } from "../component.mjs";
 import { IN_TAB } from "../draft/keep.mjs";
 import { Form } from "../form.mjs";
+import { screenTitle } from "../frame.mjs";
 import { Guests, onlyMatch } from "./guests.mjs";
 import { nameIn } from "./proxy-list.mjs";
 
@@ -23,6 +25,7 @@ export class Screen extends Component {
   /** As GET …/proxies answers. */
   #shown;
   #said = "";
+  #asksInstructions = false;
   guests = new Guests(this.desk);
   /** @type {Form<Record<string, string>>} */
   form = new Form(
@@ -50,7 +53,7 @@ export class Screen extends Component {
     const { most, proxies, offers } = this.#shown;
     const rule = html`<p>${most ? t("proxies.most", { count: most }) : t("proxies.off")}</p>`;
     return html`
-      <h1>${t("stage.proxies")}</h1>
+      ${screenTitle(desk, t("stage.proxies"))}
       <p class="lead">${t(desk.election.meeting ? "proxies.why.meeting" : "proxies.why")}</p>
       ${this.#mayChange && desk.election.status === "draft" ? this.#cap() : rule}
       ${this.#said ? notice({ kind: "good", text: this.#said }) : nothing} ${desk.problems()}
@@ -85,11 +88,22 @@ export class Screen extends Component {
     };
     const content = html`<h2>${t("proxies.add.title")}</h2>
       ${form.field("member", { label: t("proxies.member"), hint: t("proxies.named") })} ${form.field("holder", { label: t("proxies.holder") })}
-      <details class="rare"><summary>${t("agenda.instructions")}</summary>
-        ${form.field("instructions", { label: t("agenda.instructions.label"), hint: t("agenda.instructions.hint"), lines: true, maxlength: 1000 })}
-      </details>
+      ${this.#instructions()}
       ${button(t("proxies.add"), { kind: "main", type: "submit", busy: desk.busy })}`;
     return html`<div class="card">${form.view(content, record)}</div>`;
+  }
+
+  #instructions() {
+    const { desk, form } = this;
+    const show = () => {
+      this.#asksInstructions = true;
+      desk.page.update();
+      document.getElementById("instructions").focus();
+    };
+    if (!this.#asksInstructions && !form.values.instructions)
+      return html`<p>${linkButton(t("agenda.instructions"), show)}</p>`;
+    const words = { label: t("agenda.instructions.label"), hint: t("agenda.instructions.hint") };
+    return form.field("instructions", { ...words, lines: true, maxlength: 1000 });
   }
 
   /** A proxy that counts, or without `by` one that its holder has not accepted yet. */
@@ -108,7 +122,7 @@ export class Screen extends Component {
       <div><strong>${member}</strong><br /><span class="soft">${t("proxies.through")} ${holder}</span>
         ${desk.election.way === "code" && desk.codes.file ? html`<br /><span class="soft">${t("proxies.id", { id: shortId(proxy.member.id) })}</span>` : nothing}</div>
       ${tags.map((tag) => html`<span class="tag">${t(`proxies.${tag}`)}</span>`)}
-      ${isFixed ? nothing : html`<span class="tools">${button(t(proxy.by ? "proxies.remove" : "proxies.confirm"), { kind: "quiet", onClick })}</span>`}
+      ${isFixed ? nothing : html`<span class="tools">${linkButton(t(proxy.by ? "proxies.remove" : "proxies.confirm"), onClick)}</span>`}
     </li>`;
   };
 

@@ -5,6 +5,7 @@ import { compare } from "../../lists/comparison.mjs";
 import { labelOf } from "../../lists/members.mjs";
 import { numberOf, planNumbers } from "../../lists/renumbering.mjs";
 import { asWritten, button, choice, notice, progress } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { locale, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { menu, radioButtons } from "../choices.mjs";
@@ -22,6 +23,7 @@ import { rollVersion } from "./roll-sending.mjs";
 const MAX_COMPARED_UNASKED = 10_000;
 /** More than these can be answered all at once. */
 const FEW_QUESTIONS = 5;
+const FIRST_LINES = 20;
 const DETAILS = ["number", "name", "email"];
 
 export class RollComparison {
@@ -29,15 +31,16 @@ export class RollComparison {
   #roll = null;
   /** It stays after a failure, so that only a button tries again. @type {{hasFailed?: boolean} | null} */
   #attempt = null;
-  /** By the members of a reading. @type {WeakMap<Member[], Comparison>} */
+  /** By the voters of a list. @type {WeakMap<Member[], Comparison>} */
   #compared = new WeakMap();
   /** The keys of what is not ticked. @type {Set<string>} */
   #declined = new Set();
   /** For each line that resembles a voter, by its label: whether it is another person. @type {Map<string, boolean>} */
   #answers = new Map();
-  #shown = 20;
+  /** How many lines of each part are shown, once more were asked for. @type {Map<string, number>} */
+  #shown = new Map();
 
-  /** @param {import("../desk.mjs").Desk} desk @param {import("./list-field.mjs").ListField} list */
+  /** @param {import("../desk.mjs").Desk} desk @param {import("./unsent-list.mjs").UnsentList} list */
   constructor(desk, list) {
     this.desk = desk;
     this.list = list;
@@ -69,10 +72,10 @@ export class RollComparison {
 
   /** With the answers applied. `open` has the doubts without one. Null until the roll is read. */
   get #found() {
-    const { voters: members, reading } = this.list;
+    const { voters: members, result } = this.list;
     if (!this.#roll) return null;
     const found =
-      this.#compared.get(members) ?? compare(this.#roll.voters, members, Boolean(reading.roles.weight), reading.faulty);
+      this.#compared.get(members) ?? compare(this.#roll.voters, members, result.hasWeights, result.faultyTexts);
     this.#compared.set(members, found);
     const apart = found.changed.filter((change) => change.isGuess && this.#isAnother(change));
     const others = [...found.doubts.filter(this.#isAnother), ...apart].map(({ member }) => ({
@@ -98,8 +101,7 @@ export class RollComparison {
   /** What replacing the roll would do. Null while that needs the roll or an answer. @returns {import("./roll-sending.mjs").Changes | null} */
   get changes() {
     const found = this.#found;
-    const size = this.desk.election.roll_size;
-    if (!found) return size && size <= MAX_COMPARED_UNASKED ? null : { add: this.list.voters, change: [], remove: [] };
+    if (!found) return this.desk.election.roll_size ? null : { add: this.list.voters, change: [], remove: [] };
     if (found.open.length) return null;
     const { add, change, remove } = this.#accepted(found);
     return { version: this.#roll?.version, add, change, remove };
@@ -189,19 +191,20 @@ export class RollComparison {
     if (!this.#attempt && desk.election.roll_size <= MAX_COMPARED_UNASKED && !lacksNames(desk))
       this.#load().then(update, update);
     if (this.#attempt && !this.#attempt.hasFailed) return progress({ label: t("compare.reading") });
-    return html`<p>${button(t("compare.go"), { busy: desk.busy, onClick: () => desk.try(() => this.#load()) })}</p>`;
+    return html`<p>${button(t("compare.go"), { kind: "main", busy: desk.busy, onClick: () => desk.try(() => this.#load()) })}</p>`;
   }
 
   /** @template T @param {string} name @param {T[]} items @param {boolean} isOpen @param {(item: T) => unknown} line */
   #part(name, items, isOpen, line) {
     if (!items.length) return nothing;
-    const more = this.desk.updating(() => (this.#shown *= 5));
-    return html`<details id="compare-${name}" ?open=${isOpen}>
-      <summary>${t(`compare.${name}`, { count: items.length })}</summary>
-      ${name === "new" ? nothing : html`<p class="hint">${t(`compare.${name}.hint`)}</p>`}
-      ${items.slice(0, this.#shown).map(line)}
-      ${items.length > this.#shown ? button(t("roll.more"), { kind: "quiet", onClick: more }) : nothing}
-    </details>`;
+    const count = this.#shown.get(name) ?? (isOpen ? FIRST_LINES : 0);
+    const more = this.desk.updating(() => this.#shown.set(name, 5 * count || FIRST_LINES));
+    const link = items.length > count ? linkButton(t(count ? "roll.more" : "compare.show"), more) : nothing;
+    return html`<div id="compare-${name}">
+      <div class="split"><h3>${t(`compare.${name}`, { count: items.length })}</h3>${count ? nothing : link}</div>
+      ${name === "new" || !count ? nothing : html`<p class="hint">${t(`compare.${name}.hint`)}</p>`}
+      ${items.slice(0, count).map(line)} ${count ? link : nothing}
+    </div>`;
   }
 
   /** @param {ChangedMember} doubt */

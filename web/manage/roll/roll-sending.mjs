@@ -3,8 +3,10 @@
 
 import { mixed, sortedById } from "../../lists/mixing.mjs";
 import { api } from "../../ui/api.mjs";
+import { t } from "../../ui/i18n.mjs";
 import { act } from "../codes/acts.mjs";
 import { loadCodeTools } from "../codes/loading.mjs";
+import { Stopped } from "../codes/prompt.mjs";
 import { inviteTheRest, wasInvited } from "../dashboard/invitations.mjs";
 
 /**
@@ -13,14 +15,21 @@ import { inviteTheRest, wasInvited } from "../dashboard/invitations.mjs";
  * @typedef {import("../../lists/members.mjs").Member} Member
  * @typedef {Member & {id?: string, key?: string, isBack?: boolean}} Voter With what a code file adds.
  * @typedef {{count: number, done: number, accepted: number, already: number, changed: number, removed: number,
- *   isInvited: boolean, refused: import("../../lists/reading.mjs").Refused[]}} Sent How far it has come.
+ *   isInvited: boolean, version?: number}} Sent How far it has come. `version` is that of the roll afterwards.
  * @typedef {import("../../lists/comparison.mjs").Entry} Entry
  * @typedef {{entry: Entry, fields: Record<string, string | number>}} Correction
  * @typedef {{version?: number, add: Member[], change: Correction[], remove: Entry[]}} Changes `version` is that of the
- *   roll with which the list was compared, if it was.
+ *   roll with which the list was compared. Without it, the roll must be empty.
  */
 
 const PIECE = 500;
+const ABOUT_VOTERS = ["AlreadyOnRoll", "MayBeOnRoll", "WasCorrected", "BadVoter", "BadAddress"];
+
+/** Whether the nodes refused somebody on the list, so that the same request would fail again. @param {any} error */
+export const isAboutVoters = (error) => ABOUT_VOTERS.includes(error.refusal);
+
+/** Returns an error that is handled like the nodes' refusal of that name. @param {string} refusal */
+export const refusedAs = (refusal, text = t(`refused.${refusal}`)) => Object.assign(new Stopped(text), { refusal });
 
 /** @param {number} count @returns {Sent} */
 export const nothingSent = (count) => ({
@@ -31,7 +40,6 @@ export const nothingSent = (count) => ({
   changed: 0,
   removed: 0,
   isInvited: false,
-  refused: [],
 });
 
 /** Read it before the voters, so that none of them is older. @param {Desk} desk @returns {Promise<number>} */
@@ -41,13 +49,18 @@ export const rollVersion = async (desk) => (await api.get(`${desk.path}/roll?lim
 const pieces = (items) =>
   Array.from({ length: Math.ceil(items.length / PIECE) }, (_, at) => items.slice(at * PIECE, (at + 1) * PIECE));
 
-/** Adds those who are not on the roll yet. Throws Stopped, Refused, NoAnswer. @param {Desk} desk @param {Member[]} members @param {Sent} sent */
-export async function addVoters(desk, members, sent) {
+/**
+ * Adds all these members, or throws Stopped, Refused or NoAnswer. Only a code file may pass over those whom it has on
+ * the roll already.
+ * @param {Desk} desk @param {Member[]} members @param {Sent} sent
+ * @param {number} version Of the roll with which they were compared.
+ */
+export async function addVoters(desk, members, sent, version) {
   const { way, status } = desk.election;
-  // Only the code file knows who these are, so they are added only to the roll with which it was compared.
-  const version = way === "code" && status === "draft" ? await rollVersion(desk) : null;
+  sent.version = version;
+  if (!members.length) return;
   /** @type {Voter[]} */
-  const listed = way === "mail" || !members.length ? members : await (await loadCodeTools()).withCodes(desk, members);
+  const listed = way === "mail" ? members : await (await loadCodeTools()).withCodes(desk, members);
   const voters = mixed(listed);
   sent.already += members.length - voters.length;
   sent.done += members.length - voters.length;
@@ -55,30 +68,27 @@ export async function addVoters(desk, members, sent) {
   const samples = new Map(voters.map((voter) => [`${voter.weight} ${voter.group}`, voter]));
   if (voters.length > PIECE)
     await api.post(`${desk.path}/roll?check=1`, { voters: linesOf(desk, [...samples.values()]) });
-  if (version !== null) return sendChanges(desk, version, { add: linesOf(desk, voters) }, sent);
-  // An order puts back one voter at a time.
-  /** @param {Voter} voter */
-  const isAlone = (voter) => voter.isBack && status !== "draft";
-  for (const piece of pieces(voters.filter((voter) => !isAlone(voter)))) await sendPiece(desk, piece, sent);
-  for (const voter of voters.filter(isAlone)) await sendPiece(desk, [voter], sent);
-  sent.refused.sort((first, second) => first.line - second.line);
-  if (sent.accepted) sent.isInvited = await areInvited(desk);
-  if (sent.accepted && sent.isInvited) await inviteTheRest(desk.path);
+  const isSigned = way !== "mail" && status !== "draft";
+  if (isSigned) await sendOrders(desk, voters, sent);
+  else await sendChanges(desk, version, { add: linesOf(desk, voters) }, sent);
+  sent.isInvited = sent.accepted > 0 && voters.some(({ email }) => email) && (await areInvited(desk));
+  // The nodes invite by themselves whoever comes as a change.
+  if (sent.isInvited && isSigned) await inviteTheRest(desk.path);
 }
 
-/** @param {Desk} desk @param {Member[]} piece @param {Sent} sent */
-async function sendPiece(desk, piece, sent) {
-  /** @type {Schemas["RollAnswer"]} */
-  const { accepted, already, refused } = await act(desk, "roll", { voters: linesOf(desk, piece) });
-  sent.done += piece.length;
-  sent.accepted += accepted;
-  sent.already += already;
-  // A browser knows fewer rules for international domains than the nodes.
-  for (const { line, value, cause } of /** @type {Required<Schemas["RefusedLine"]>[]} */ (refused)) {
-    if (cause !== "already")
-      sent.refused.push({ line: piece[line - 1].line, value, cause: cause === "differs" ? "taken" : cause });
+/** An order puts back one voter at a time. @param {Desk} desk @param {Voter[]} voters @param {Sent} sent */
+async function sendOrders(desk, voters, sent) {
+  const newcomers = voters.filter(({ isBack }) => !isBack);
+  for (const piece of [...pieces(newcomers), ...voters.filter(({ isBack }) => isBack).map((voter) => [voter])]) {
+    /** @type {Schemas["RollAnswer"]} */
+    const { accepted, already, refused } = await act(desk, "roll", { voters: linesOf(desk, piece) });
+    sent.done += piece.length;
+    sent.accepted += accepted;
+    sent.already += already;
+    desk.page.update();
+    const line = refused.find(({ cause }) => cause !== "already");
+    if (line) throw refusedAs("BadVoter", t("list.refused.voter", { name: line.value }));
   }
-  desk.page.update();
 }
 
 /** Whether the voters have been sent their invitations. @param {Desk} desk */
@@ -110,7 +120,7 @@ export async function correctVoters(desk, changes, send) {
  * @param {Desk} desk @param {Changes} changes @param {Sent} sent
  */
 export async function changeRoll(desk, { version, add, change, remove }, sent) {
-  if (version === undefined) return addVoters(desk, add, sent);
+  if (version === undefined) return addVoters(desk, add, sent, await emptyRollVersion(desk));
   const { way, status } = desk.election;
   const needsOrders = way !== "mail" && status !== "draft";
   const addsAtOnce = way === "mail" && add.length <= PIECE && change.length + remove.length > 0;
@@ -129,8 +139,15 @@ export async function changeRoll(desk, { version, add, change, remove }, sent) {
     sent.removed += 1;
     sent.done += 1;
   }
-  if (!addsAtOnce) await addVoters(desk, add, sent);
+  if (!addsAtOnce) await addVoters(desk, add, sent, sent.version ?? version);
   else if (add.some(({ email }) => email)) sent.isInvited = await areInvited(desk);
+}
+
+/** Throws Stopped if somebody is on the roll after all, as after an answer that was lost. @param {Desk} desk */
+async function emptyRollVersion(desk) {
+  const { version, voters } = await api.get(`${desk.path}/roll?limit=1`);
+  if (voters.length) throw refusedAs("RollChanged");
+  return version;
 }
 
 /**
@@ -139,14 +156,14 @@ export async function changeRoll(desk, { version, add, change, remove }, sent) {
  */
 async function sendChanges(desk, version, changes, sent) {
   const steps = Object.entries(changes).flatMap(([kind, items]) => items.map((item) => ({ kind, item })));
-  let newest = version;
+  sent.version = version;
   for (const piece of steps.length ? pieces(steps) : [[]]) {
     /** @type {Record<string, unknown[]>} */
     const body = { remove: [], change: [], add: [] };
     for (const { kind, item } of piece) body[kind].push(item);
     /** @type {Schemas["ChangesAnswer"]} */
-    const answer = await api.post(`${desk.path}/roll/changes`, { version: newest, ...body });
-    newest = answer.version;
+    const answer = await api.post(`${desk.path}/roll/changes`, { version: sent.version, ...body });
+    sent.version = answer.version;
     sent.done += piece.length;
     sent.accepted += answer.added;
     sent.changed += answer.changed;

@@ -17,7 +17,7 @@ import { confirmStep } from "../dashboard/confirmation.mjs";
 import { IN_TAB } from "../draft/keep.mjs";
 import { Form } from "../form.mjs";
 import { wholeRoll } from "./roll-pages.mjs";
-import { addVoters, areInvited, correctVoters, linesOf, nothingSent } from "./roll-sending.mjs";
+import { addVoters, areInvited, correctVoters, linesOf, nothingSent, rollVersion } from "./roll-sending.mjs";
 
 /**
  * @import { Voter } from "./roll-list.mjs"
@@ -36,6 +36,12 @@ function mayNameAnother(form, voter) {
   const after = { number: "", name: form.text("name"), email: form.text("email") };
   if (!before.name || !after.name || isRecognised(before, after)) return false;
   return hasMoved(before, after) || !mayBeSame(before, after);
+}
+
+/** Returns the key of the words for a refusal of this person, and throws any other. @param {{refusal: string}} error */
+function personRefusal(error) {
+  if (!["AlreadyOnRoll", "WasCorrected", "MayBeOnRoll"].includes(error.refusal)) throw error;
+  return `person.${error.refusal}`;
 }
 
 export class VoterForm {
@@ -99,7 +105,7 @@ export class VoterForm {
     if (desk.isObserver || !(mayRemove || mayMail)) return nothing;
     const [form, isOpen] = [this.#formOf(voter), this.opened.values.id === voter.id];
     const words = t(mayRemove ? "roll.change" : "roll.invitation");
-    const toggle = html`<button type="button" class="button quiet" aria-label="${words}: ${label}" aria-expanded=${isOpen}
+    const toggle = html`<button type="button" class="link" aria-label="${words}: ${label}" aria-expanded=${isOpen}
       @click=${() => this.toggle(voter)}>${words}</button>`;
     // For the nodes another name or address is another voter, and after the opening that needs another code.
     const mayCorrect = mayRemove && !(voter.key && !isDraft && desk.mails);
@@ -117,7 +123,7 @@ export class VoterForm {
       <div class="actions">
         ${mayCorrect ? button(t("save"), { type: "submit", busy: desk.busy }) : nothing}
         ${mayMail ? button(t(voter.status === "added" ? "roll.invite" : "roll.mail"), { busy: desk.busy, onClick: mail }) : nothing}
-        ${mayRemove ? button(t("roll.remove"), { kind: "quiet", onClick: () => confirmStep(desk, { ...removal, kind: "danger" }) }) : nothing}
+        ${mayRemove ? button(t("roll.remove"), { onClick: () => confirmStep(desk, removal) }) : nothing}
       </div>`;
     if (isOpen) return [toggle, form.view(content(), () => this.#save(form, voter, isDraft))];
     return [toggle, isUnsaved(form) ? html`<span class="tag warn">${t("roll.unsaved")}</span>` : nothing];
@@ -202,16 +208,15 @@ export class VoterForm {
 
   /** Returns the key of a refusal, or "". @param {import("../../lists/members.mjs").Member} member */
   #addByMail(member) {
-    const refused = (/** @type {{refusal: string}} */ error) =>
-      ["AlreadyOnRoll", "WasCorrected", "MayBeOnRoll"].includes(error.refusal)
-        ? `person.${error.refusal}`
-        : Promise.reject(error);
-    return api.post(`${this.desk.path}/roll/changes`, { add: linesOf(this.desk, [member]) }).then(() => "", refused);
+    return api
+      .post(`${this.desk.path}/roll/changes`, { add: linesOf(this.desk, [member]) })
+      .then(() => "", personRefusal);
   }
 
   /** The same. The nodes may know no names, so the page asks what the leader would. @param {import("../../lists/members.mjs").Member} member */
   async #addWithCode(member) {
     const { desk } = this;
+    const version = await rollVersion(desk);
     if (!member.distinct && desk.election.roll_size) {
       if (lacksNames(desk)) await desk.codes.need();
       const { changed, doubts } = compare(await wholeRoll(desk), [member]);
@@ -219,8 +224,7 @@ export class VoterForm {
         return "person.MayBeOnRoll";
     }
     const sent = nothingSent(1);
-    await addVoters(desk, [member], sent);
-    if (sent.accepted) return "";
-    return sent.refused.length ? `voters.refused.${sent.refused[0].cause}` : "person.AlreadyOnRoll";
+    const refusal = await addVoters(desk, [member], sent, version).then(() => "", personRefusal);
+    return refusal || (sent.accepted ? "" : "person.AlreadyOnRoll");
   }
 }

@@ -7,10 +7,10 @@ import { html, nothing } from "../../ui/page.mjs";
 import { MissingCodes } from "../codes/missing.mjs";
 import { lacksNames } from "../codes/names.mjs";
 import { lettersNote, savedNote } from "../codes/notes.mjs";
-import { wayQuestion } from "../codes/way.mjs";
+import { WayQuestion } from "../codes/way.mjs";
 import { Component } from "../component.mjs";
+import { screenTitle } from "../frame.mjs";
 import { unusedGroups } from "../questions/groups.mjs";
-import { readRoute } from "../route.mjs";
 import { readRoundSecrecy } from "../secrecy.mjs";
 import { ListUpload } from "./list-upload.mjs";
 import { saveRoll } from "./roll-file.mjs";
@@ -28,6 +28,12 @@ export class Screen extends Component {
   upload = new ListUpload(this.desk, () => this.#changed());
   person = new VoterForm(this.desk, this.roll, (message) => this.#changed(message));
   codeless = new MissingCodes(this.desk);
+  way = new WayQuestion(this.desk, () => this.load());
+
+  /** The table has a heading of its own, and needs the whole width. */
+  get isAlone() {
+    return this.upload.showsTable;
+  }
 
   load = async () => {
     const { desk, roll, upload } = this;
@@ -45,17 +51,18 @@ export class Screen extends Component {
 
   view() {
     const { desk, upload } = this;
-    const { eid, status, title, late_voters: isLate, roll_size: size, issued, on_paper: onPaper } = desk.election;
+    if (upload.showsTable) return upload.table();
+    const { eid, status, late_voters: isLate, roll_size: size } = desk.election;
     const mayPrepare = status === "draft" && !desk.isObserver;
     const mayAdd = mayPrepare || (isLate && status === "open" && !desk.isObserver && !desk.election.meeting);
     const next = () => desk.go("summary");
-    const onward = button(t("onward"), { kind: upload.list.voters.length ? "plain" : "main", onClick: next });
+    const onward = button(t("onward"), { kind: upload.list.isEmpty ? "main" : "plain", onClick: next });
     return html`
-      <h1>${t(eid ? "stage.voters" : "voters")}</h1>
-      ${eid ? html`<p class="lead"><bdi>${title}</bdi>: ${t("attendance.count", { count: issued + onPaper, roll: size })}</p>` : nothing}
+      ${screenTitle(desk, t(eid ? "stage.voters" : "voters"))}
+      ${eid ? this.#printedHeading() : nothing}
       <div class="no-print">
         ${upload.result()} ${savedNote(desk)} ${this.codeless.view()} ${upload.hasSent || this.#message ? lettersNote(desk) : nothing}
-        ${mayPrepare ? [this.#doubleVotes, unusedGroups(desk, this.roll.groups), wayQuestion(desk, this.load)] : nothing}
+        ${mayPrepare ? [this.#doubleVotes, unusedGroups(desk, this.roll.groups), this.way.view()] : nothing}
         ${this.#roundSecrecy} ${mayAdd ? this.#adding() : nothing} ${desk.problems()}
         ${this.#message ? notice({ kind: "good", text: this.#message }) : nothing}
       </div>
@@ -66,9 +73,14 @@ export class Screen extends Component {
     `;
   }
 
+  #printedHeading() {
+    const { title, issued, on_paper: onPaper, roll_size: size } = this.desk.election;
+    return html`<p class="lead roll-heading"><bdi>${title}</bdi>: ${t("attendance.count", { count: issued + onPaper, roll: size })}</p>`;
+  }
+
   #adding() {
     const { upload, person } = this;
-    if (upload.list.voters.length) return upload.view();
+    if (!upload.list.isEmpty) return upload.view();
     return html`${upload.isOpen ? upload.view() : nothing}
       <div class="actions">
         ${upload.isOpen ? nothing : button(t("voters.upload"), { onClick: () => upload.open() })}
@@ -88,11 +100,10 @@ export class Screen extends Component {
       const checked = Boolean(desk.draft[name]);
       return choice({ name, value: name, type: "checkbox", label: t(key), about: t(`${key}.hint`), checked, onChange });
     };
-    return html`${setting("late_voters", "voters.late")}
-      <details class="rare" id="on-paper" ?open=${desk.election.paper || readRoute(location.hash).part === "on-paper"}>
-        <summary>${t("stage.paper")}</summary>${setting("paper", "paper.allow")}
-      </details>
-      <p><a class="button quiet" href="#${desk.election.id}/proxies">${t("stage.proxies")}</a></p>`;
+    return html`<div class="roll-settings">
+      ${setting("late_voters", "voters.late")} <div id="on-paper">${setting("paper", "paper.allow")}</div>
+      <p><a href="#${desk.election.id}/proxies">${t("stage.proxies")}</a></p>
+    </div>`;
   }
 
   #exports() {

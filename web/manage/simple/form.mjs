@@ -66,11 +66,14 @@ export class Screen {
     const [last, own] = [this.#last, api.user?.email];
     const count = this.#lastVoterCount;
     if (list.isEmpty && last && count) {
-      const fill = () => desk.try(async () => list.fill(asList(await votersOf(last))));
+      const fill = () => desk.try(async () => list.paste(asList(await votersOf(last))));
       return linkButton(t("simple.voters.same", { count }), fill);
     }
     if (!own || !list.isAppendable || list.voters.some(({ email }) => email === own)) return nothing;
-    return linkButton(t("simple.voters.me"), () => list.append(own));
+    return linkButton(
+      t("simple.voters.me"),
+      desk.updating(() => list.append(own)),
+    );
   }
 
   get #isEmpty() {
@@ -79,6 +82,7 @@ export class Screen {
 
   view() {
     const { desk } = this;
+    if (this.list.isTableOpen) return this.list.table();
     const obstacle = obstacleIn(this.list.voters);
     const voters = { label: t("simple.voters"), hint: t("simple.voters.hint"), error: desk.errorAt("roll") };
     return html`<div class="simple">
@@ -171,14 +175,13 @@ export class Screen {
   #review() {
     const { desk, list } = this;
     const { contests, title } = desk.draft;
-    const noVoters = t(list.reading.unclear ? "simple.voters.unclear" : "simple.voters.missing");
     const fault = [
       firstFault(contests),
       !title.trim() && { field: "title", text: t("about.title.missing") },
-      !list.voters.length && { field: "roll", text: noVoters },
+      list.isEmpty && { field: "roll", text: t("simple.voters.missing") },
       this.deadline.fault,
     ].find(Boolean);
     if (fault) desk.refuse(fault.field, fault.text);
-    else desk.go("review");
+    else list.afterLook(() => desk.go("review"));
   }
 }

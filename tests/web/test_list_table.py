@@ -1,0 +1,92 @@
+"""The table in which a list is checked: what it shows is what is stored."""
+
+import pytest
+from playwright.async_api import Route, expect
+
+from ballot.ledger.format.base64url import unb64
+from tests.stories.console import election_on, open_vote
+from tests.stories.people import look, press, says
+from tests.support.lists import ROLLS
+from tests.web.console import Console
+from tests.web.list_table import NEXT_STEP, answer, leave_table, row_in, use_column
+from tests.web.shots import SMALL
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+FORM = "new/start"
+PLOTS = ROLLS.parent / "lists" / "plots.csv"
+
+
+async def stored_voters(console: Console, election: str) -> list[dict]:
+    return [voter async for voter in console.town.organiser.voters(unb64(election))]
+
+
+async def test_the_allotments_need_one_upload(console: Console) -> None:
+    async with console.at(FORM) as sue:
+        page = sue.page
+        await page.fill("#text-0", "Shall rule 9 allow four hens on a plot?")
+        await page.set_input_files("input[type=file]", PLOTS)
+        await says(page, "plots.csv has 47 rows, with headings in row 3.")
+        await use_column(page, "Rent", "eligible")
+        await says(page, "0 will get a vote")
+        await answer(page, "values", "paid")
+        await answer(page, "values", "waived")
+        await says(page, "2 rows need your answer.")
+        await look(page, "list-table")
+        await leave_table(page)
+        await expect(page.locator("#list-sameName .band input").first).to_be_focused()
+        await answer(page, "sameName", "One person, one vote")
+        await answer(page, "sameNumber", "One vote between them")
+        await row_in(page, "noAddress", "Cleo Cole").get_by_role("button", name="Add an address").click()
+        await page.keyboard.type("cleo@plots.example\n")
+        await press(page, "Show all 48 rows")
+        await page.fill("#list-find", "crane")
+        await row_in(page, "all", "Rent: owing").get_by_role("checkbox").check()
+        await says(page, "40 will get a vote", "38 by email and 2 on paper or by letter. 5 rows are left out.")
+        size = page.viewport_size
+        await page.set_viewport_size(SMALL["viewport"])
+        await page.emulate_media(color_scheme="dark")
+        await look(page, "list-table-answered")
+        await page.set_viewport_size(size)
+        await page.emulate_media(color_scheme="light")
+        await leave_table(page)
+        await look(page, "list-in-the-form")
+        await page.click(".simple [type=submit]")
+        await press(page, "Put 40 voters on the roll")
+        await press(page, "Let them vote on paper")
+        await says(page, "They can vote on paper.")
+        await look(page, "list-stored")
+        election = election_on(page)
+        await sue.show(f"{election}/review")
+        await says(page, "40 will get a vote", "38 by email, 2 on paper")
+    voters = {voter["number"]: (voter["name"], voter["email"]) for voter in await stored_voters(console, election)}
+    assert voters.keys() == {str(plot) for plot in range(1, 46)} - {"13", "17", "20", "38", "41"}
+    assert (voters["22"], voters["23"]) == (("Vic Vane", "vanes@plots.example"), ("Wendy Vane", "vanes@plots.example"))
+    assert (voters["26"][1], voters["35"][1]) == ("cleo@plots.example", "leo@plots.example")
+
+
+async def test_a_refusal_leads_back_to_the_table_and_opens_nothing(console: Console) -> None:
+    async def add_a_rival_first(route: Route) -> None:
+        path = route.request.url.partition("/api/")[2]
+        await console.town.organiser_account.api.ask("POST", f"/api/{path}", {"add": [{"email": "cy@rival.example"}]})
+        await route.continue_()
+
+    async with console.at(FORM) as sue:
+        page = sue.page
+        await page.fill("#text-0", "Shall we race?")
+        await page.fill("#roll", "To: ann@rival.example, bo@rival.example, ann@rival.example")
+        await says(page, "2 will get a vote", "1 repeated entry adds no vote.")
+        await look(page, "list-clean")
+        await press(page, "Review")
+        await page.route("**/roll/changes", add_a_rival_first, times=1)
+        await open_vote(page)
+        await says(page, "Somebody changed the roll meanwhile.")
+        await press(page, "Review it again")
+        await open_vote(page)
+        await says(page, "Your list was not stored in full", "1 voter is on the roll now.")
+        await look(page, "list-refused")
+        await page.click(NEXT_STEP)
+        await says(page, "New: 2", "Not in your list: 1")
+        await look(page, "list-compared")
+        election = election_on(page)
+    assert (await console.town.organiser.election(unb64(election)))["status"] == "draft"

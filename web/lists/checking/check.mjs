@@ -1,0 +1,100 @@
+// @ts-check
+// Turns a list and the organiser's choices into voters. The table, the count and the request all come from this result.
+
+import { MOST_WEIGHTS } from "../roll.mjs";
+import { EntryReader } from "./entries.mjs";
+import { readGrid } from "./grid.mjs";
+import { valuesOf } from "./marks.mjs";
+import { CAUSES, decide } from "./outcomes.mjs";
+import { isAnswered, propose } from "./uses.mjs";
+
+/**
+ * @import { Source } from "../roll.mjs"
+ * @import { Unclear } from "../sheet.mjs"
+ * @import { Setting } from "./entries.mjs"
+ * @import { Grid, Layout } from "./grid.mjs"
+ * @import { Answers, Cause, Outcome } from "./outcomes.mjs"
+ * @import { Proposal, Uses } from "./uses.mjs"
+ * @typedef {Layout & Answers & {columns?: Uses, decimal?: string, values?: Record<string, boolean>}} Choices `values`:
+ *   which of those under "May vote" give a vote.
+ * @typedef {{source: Source | Unclear, keys: string[], grid: Grid, proposal: Proposal, reader: EntryReader}} Stages
+ * @typedef {ReturnType<typeof checkList>} CheckedList
+ */
+
+/** A list with no other problems than these is clean. @type {Cause[]} */
+const HARMLESS = ["sameAddress", "repeated", "namesakes"];
+/** A row that is left out for these may still name a voter of the roll. @type {Cause[]} */
+const UNREAD = ["faulty", "badAddress", "remark"];
+
+/**
+ * @param {Source | Unclear} source Or why a file cannot be read.
+ * @param {Choices} choices
+ * @param {Setting} setting
+ * @param {Stages} [earlier] Of an earlier result. It only saves time.
+ */
+export function checkList(source, choices, setting, earlier) {
+  const stages = stagesOf(source, choices, setting, earlier);
+  const { grid, proposal, reader } = stages;
+  const { entries, sharing, uses, places, doubtfulWeight, postalColumns } = reader;
+  const markColumn = grid.columns.find(({ number }) => uses[number] === "eligible");
+  const values = markColumn ? valuesOf(markColumn.heading, marksIn(entries, choices), choices.values ?? {}) : null;
+  const hasHeadings = grid.headingLine > 0;
+  const { outcomes, voters, problems } = decide(entries, choices, { values, hasHeadings, sharing });
+  const counts = countsOf(outcomes, voters);
+  const doubts = proposal.doubts.map((doubt) => ({ ...doubt, isOpen: !isAnswered(doubt, choices.columns ?? {}) }));
+  const openQuestions = [grid.doubt, doubtfulWeight && !choices.decimal, ...doubts.map(({ isOpen }) => isOpen)];
+  const hasOpenQuestion = openQuestions.some(Boolean);
+  const hasTooManyWeights = counts.classes > MOST_WEIGHTS;
+  const isSettled = !hasOpenQuestion && !counts.undecided && !hasTooManyWeights;
+  const isClean =
+    isSettled &&
+    !proposal.isGuessed &&
+    !["weight", "group", "eligible"].some((use) => use in places) &&
+    problems.every(({ cause }) => HARMLESS.includes(cause));
+  return {
+    ...{ stages, grid, uses, places, doubts, doubtfulWeight, postalColumns, markColumn, values },
+    ...{ outcomes, voters, problems, counts, hasOpenQuestion, hasTooManyWeights, isSettled, isClean },
+    hasWeights: "weight" in places,
+    faultyTexts: outcomes.filter(({ kind, cause }) => kind === "out" && UNREAD.includes(cause)).map(textOf),
+  };
+}
+
+/** Reads again only what a choice has changed. @param {Source | Unclear} source @param {Choices} choices @param {Setting} setting @param {Stages} [earlier] @returns {Stages} */
+function stagesOf(source, choices, setting, earlier) {
+  const { sheet, encoding, headingLine, isEveryAddress, columns, decimal } = choices;
+  const inputs = [[sheet, encoding, headingLine, isEveryAddress], setting, [columns, decimal]];
+  const keys = inputs.map((_, stage) => JSON.stringify(inputs.slice(0, stage + 1)));
+  /** @param {number} stage */
+  const reusable = (stage) => (earlier?.source === source && earlier.keys[stage] === keys[stage] ? earlier : undefined);
+  const grid = reusable(0)?.grid ?? readGrid(source, choices);
+  const proposal = reusable(1)?.proposal ?? propose(grid, setting.groups);
+  const reader = reusable(2)?.reader ?? new EntryReader(grid, proposal, choices, setting);
+  return { source, keys, grid, proposal, reader };
+}
+
+/** Returns the cells under "May vote", without those of totals and hidden rows that stay out. @param {EntryReader["entries"]} entries @param {Choices} choices */
+function marksIn(entries, { ticks, answers }) {
+  /** @param {Cause} cause @param {string} id */
+  const isKept = (cause, id) => ticks?.[cause]?.[id] ?? answers?.[cause] ?? CAUSES[cause];
+  return entries
+    .filter(({ id, row, isRemark }) => (!row.isHidden || isKept("hidden", id)) && (!isRemark || isKept("remark", id)))
+    .map(({ mark }) => mark);
+}
+
+/** @param {Outcome[]} outcomes @param {import("../members.mjs").Member[]} voters */
+function countsOf(outcomes, voters) {
+  const counts = { voter: 0, part: 0, out: 0, undecided: 0 };
+  for (const { kind } of outcomes) counts[kind] += 1;
+  const byMail = voters.filter(({ email }) => email).length;
+  return {
+    ...counts,
+    byMail,
+    classes: new Set(voters.map(({ weight, group }) => (group ? `${weight} ${group}` : weight))).size,
+  };
+}
+
+/** Returns what a row says about a person. That is all of it if its cells may be out of place. @param {Outcome} outcome */
+function textOf({ entry: { row, fault, number, name } }) {
+  const addresses = row.cells.filter((cell) => cell.includes("@"));
+  return (fault !== "cells" && [number, name, ...addresses].join(" ").trim()) || row.text;
+}

@@ -1,0 +1,111 @@
+// @ts-check
+// Lays a file or a pasted text out as headings and cells. The recipients of a mail get a row each.
+
+import { bare, isAddress, isAscii, nameBeside } from "../cells.mjs";
+import { columnsOf, divide, hasHeadings } from "../columns.mjs";
+import { areRecipients, recipients } from "../recipients.mjs";
+import { sheetOf } from "../roll.mjs";
+import { Unclear } from "../sheet.mjs";
+
+/**
+ * @import { Column, Listing } from "../columns.mjs"
+ * @import { Sheet, Source } from "../roll.mjs"
+ * @import { Row } from "../sheet.mjs"
+ */
+
+/**
+ * @typedef {object} Layout What the organiser has said about the file as a whole.
+ * @property {string} [sheet]
+ * @property {string} [encoding]
+ * @property {number} [headingLine] 0 if there are no headings.
+ * @property {boolean} [isEveryAddress] Each address is a voter, wherever it stands.
+ */
+
+/**
+ * @typedef {object} Grid
+ * @property {Column[]} columns
+ * @property {Row[]} rows All that could name a voter, even hidden ones and addresses above the headings.
+ * @property {Listing} listing Only the rows that a spreadsheet shows below the headings.
+ * @property {number} headingLine 0 if there are no headings.
+ * @property {Row[]} topRows Those that could have the headings.
+ * @property {boolean} isRecipients The columns were made here, of names and addresses that stood together.
+ * @property {string} sheet
+ * @property {string} assumed The encoding that was guessed, if the file is not UTF-8.
+ * @property {Unclear | null} doubt About the "sheet" or the "encoding", or why the "file" or its "size" is of no use.
+ */
+
+const MAX_TOP_ROWS = 20;
+
+/** @param {Source | Unclear} source @param {Layout} layout @returns {Grid} */
+export function readGrid(source, layout) {
+  const origin = { sheet: "", assumed: "" };
+  try {
+    if (source instanceof Unclear) throw source;
+    const grid = gridOf(sheetOf(origin, source, layout), layout);
+    const isGarbled = origin.assumed && grid.rows.some(hasSpecialAddress);
+    return { ...grid, ...origin, doubt: isGarbled ? new Unclear("encoding") : null };
+  } catch (error) {
+    if (!(error instanceof Unclear)) throw error;
+    return { ...gridOf({ rows: [] }, {}), ...origin, doubt: error };
+  }
+}
+
+/** @param {Row} row */
+const hasSpecialAddress = ({ cells }) => cells.some((cell) => isAddress(cell) && !isAscii(bare(cell)));
+
+/** @param {Sheet} sheet @param {Layout} layout */
+function gridOf(sheet, { headingLine, isEveryAddress }) {
+  const visibleRows = sheet.rows.filter(({ isHidden }) => !isHidden);
+  const topRows = visibleRows.slice(0, MAX_TOP_ROWS);
+  const isFromMail = () =>
+    sheet.isFromMail || (!hasHeadings(visibleRows) && areRecipients(visibleRows.map(({ text }) => text)));
+  if (isEveryAddress || (headingLine === undefined && isFromMail()))
+    return { ...recipientGrid(rowForEach(visibleRows)), topRows };
+  const listing = listingOf(visibleRows, sheet.hiddenColumns, headingLine);
+  const hiddenRows = sheet.rows.filter(({ isHidden }) => isHidden);
+  const hasOneColumn = listing.rows.every(({ cells }) => !cells.slice(1).some(Boolean));
+  if (!listing.headings.length && !hiddenRows.length && hasOneColumn)
+    return { ...recipientGrid(listing.rows), topRows };
+  const addressedTitles = listing.titles.filter(({ cells }) => cells.some(isAddress));
+  return {
+    columns: columnsOf(listing),
+    rows: [...addressedTitles, ...listing.rows, ...hiddenRows].sort((first, second) => first.line - second.line),
+    listing,
+    headingLine: listing.headings.length ? visibleRows[listing.titles.length].line : 0,
+    topRows,
+    isRecipients: false,
+  };
+}
+
+/** @param {Row[]} rows @param {Set<number> | undefined} hiddenColumns @param {number} [headingLine] @returns {Listing} */
+function listingOf(rows, hiddenColumns, headingLine) {
+  if (headingLine === undefined) return divide(rows, hiddenColumns);
+  const place = rows.findIndex(({ line }) => line === headingLine);
+  const titles = rows.slice(0, Math.max(place, 0));
+  return { titles, headings: rows[place]?.cells ?? [], rows: rows.slice(place + 1), hiddenColumns };
+}
+
+/** Gives each recipient a row, and numbers those, because a line may have many. @param {Row[]} rows @returns {Row[]} */
+const rowForEach = (rows) =>
+  rows.flatMap(({ text }) => recipients(text)).map((text, place) => ({ line: place + 1, text, cells: [text.trim()] }));
+
+/** Parts each recipient into a name and an address. Without any name there is one column. @param {Row[]} recipientRows */
+function recipientGrid(recipientRows) {
+  const pairs = recipientRows.map(({ cells, text }) => {
+    const cell = cells[0] ?? text.trim();
+    return cell.includes("@") ? [nameBeside(cell), bare(cell)] : [cell, ""];
+  });
+  const hasNames = pairs.some(([name]) => name);
+  const rows = recipientRows.map(({ line, text }, place) => ({
+    line,
+    text,
+    cells: pairs[place].slice(hasNames ? 0 : 1),
+  }));
+  const columns = (rows[0]?.cells ?? []).map((_, place) => ({
+    number: place + 1,
+    heading: "",
+    example: rows.find(({ cells }) => cells[place])?.cells[place] ?? "",
+    hidden: false,
+  }));
+  return { columns, rows, listing: { titles: [], headings: [], rows }, headingLine: 0, isRecipients: true };
+}

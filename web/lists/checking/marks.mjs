@@ -1,0 +1,60 @@
+// @ts-check
+// The values of a "May vote" column, and which of them give a vote.
+
+import { answerIn } from "../eligibility.mjs";
+import { means } from "../headings.mjs";
+import { folded } from "../members.mjs";
+
+/**
+ * @typedef {object} Value
+ * @property {string} key
+ * @property {string} text As its first cell has it.
+ * @property {number} count
+ * @property {boolean | undefined} givesVote Undefined until the organiser has said it.
+ */
+
+/** The key of all dates, so that a column such as "Fee paid on" has two values. No folded cell is in capitals. */
+export const ANY_DATE = "DATE";
+const DATE = /^(?:\d{4}-\d\d-\d\d|\d\d?[./-]\d\d?[./-]\d{2,4}|\d\d?\.?[ -]\p{L}{3,9}\.?[ -]\d{2,4})(?:[ T].*)?$/u;
+
+/** @param {string} cell */
+export const valueKey = (cell) => (DATE.test(cell) ? ANY_DATE : folded(cell));
+
+/**
+ * Counts the values, and lists the most frequent first.
+ * @param {string} heading @param {string[]} cells @param {Record<string, boolean>} chosen By the key.
+ * @returns {Map<string, Value>}
+ */
+export function valuesOf(heading, cells, chosen) {
+  /** @type {Map<string, Value>} */
+  const values = new Map();
+  for (const cell of cells) {
+    const key = valueKey(cell);
+    const value = values.get(key) ?? { key, text: cell, count: 0, givesVote: undefined };
+    value.count += 1;
+    values.set(key, value);
+  }
+  const meanings = plainMeanings(heading, [...values.values()]);
+  for (const value of values.values())
+    value.givesVote = Object.hasOwn(chosen, value.key) ? chosen[value.key] : meanings.get(value.key);
+  return new Map([...values].sort(([, first], [, second]) => second.count - first.count));
+}
+
+/** Finds the values that say yes or no. An empty cell says the opposite of those that are filled. @param {string} heading @param {Value[]} values */
+function plainMeanings(heading, values) {
+  const isNegative = means(heading, "ineligible");
+  const answers = values.map(({ text }) => answerIn(text));
+  const affirming = answers.includes("yes") ? "yes" : "cross"; // Beside a tick, a cross may mean no.
+  /** @type {Map<string, boolean>} */
+  const meanings = new Map();
+  for (const [place, { key, text }] of values.entries()) {
+    if (answers[place] === affirming) meanings.set(key, !isNegative);
+    else if (answers[place] === "no") meanings.set(key, isNegative);
+    else if (means(text, "ineligible")) meanings.set(key, false);
+    else if (means(text, "eligible")) meanings.set(key, true);
+  }
+  const isAnyAffirmed = [...meanings.values()].includes(true);
+  const areAllDenied = meanings.size > 0 && meanings.size === values.length - 1;
+  if (isNegative || isAnyAffirmed || areAllDenied) meanings.set("", isNegative || !isAnyAffirmed);
+  return meanings;
+}

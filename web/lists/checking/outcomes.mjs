@@ -1,0 +1,222 @@
+// @ts-check
+// Gives every row of a list one outcome: a voter, part of another voter, left out, or undecided.
+
+import { bare, normalAddress } from "../cells.mjs";
+import { normalWeight, sumOf } from "../weights.mjs";
+import { labelWithGroup, tellApart } from "./labels.mjs";
+import { valueKey } from "./marks.mjs";
+import { EarlierVoters } from "./repeats.mjs";
+
+/**
+ * @import { Member } from "../members.mjs"
+ * @import { Entry } from "./entries.mjs"
+ * @import { Value } from "./marks.mjs"
+ * @typedef {keyof typeof CAUSES} Cause
+ */
+
+/**
+ * @typedef {object} Outcome
+ * @property {Entry} entry With the address that was typed for it.
+ * @property {"voter" | "part" | "out" | "undecided"} kind
+ * @property {Cause} cause What keeps the row from a vote, or else the last doubt that it passed. Its tick answers this.
+ * @property {Member} [voter] The voter that it is, or is part of.
+ * @property {boolean} [isAdded] Its weight is part of the voter's.
+ */
+
+/**
+ * @typedef {object} Answers
+ * @property {Partial<Record<Cause, boolean>>} [answers] Whether the rows of each cause get votes of their own.
+ * @property {Partial<Record<Cause, Record<string, boolean>>>} [ticks] The exceptions, by the id of the entry.
+ * @property {Record<string, string>} [addresses] Those that were typed, by the id of the entry.
+ */
+
+/** Why a row needs a look, and whether it gets a vote of its own until the organiser says. Undefined: she must. */
+export const CAUSES = {
+  /** Its value under "May vote" decides. */
+  values: undefined,
+  /** The same name at the same address. */
+  sameName: undefined,
+  /** The same name, and no address or number that tells the two apart. */
+  namesake: undefined,
+  /** The same address or number without a name, while other cells differ. */
+  unnamed: undefined,
+  /** The same number with another name or address. */
+  sameNumber: undefined,
+  /** The same member in a further group. */
+  groups: undefined,
+  /** A further address in the same row. */
+  twoAddresses: false,
+  /** The same address with another name or number. */
+  sameAddress: true,
+  /** The same address or number again, and nothing new. */
+  repeated: false,
+  /** The same name at another address. */
+  namesakes: true,
+  noAddress: true,
+  badAddress: false,
+  /** It cannot be read, and so can get no vote. */
+  faulty: false,
+  /** A total, a note or a vacant place. */
+  remark: false,
+  hidden: false,
+  /** Nothing is the matter with it, but it can be unticked. */
+  plain: true,
+};
+
+/** Two such rows are two people, so unticking one does not give its weight to the other. @type {Cause[]} */
+const OF_OTHER_PEOPLE = ["sameAddress", "namesakes"];
+
+/** Whether the entry could be stored: it can be read, and says who it is. @param {Entry} entry */
+export const canVote = ({ fault, email, name, number }) => !fault && Boolean(email || name || number);
+
+/**
+ * Decides about each entry in turn. All voters that it returns differ for the nodes.
+ * @param {Entry[]} entries @param {Answers} choices
+ * @param {{values: Map<string, Value> | null, hasHeadings: boolean, sharing: Set<Entry>}} list Only the entries in
+ *   `sharing` are compared with each other.
+ */
+export function decide(entries, choices, { values, hasHeadings, sharing }) {
+  const decider = new Decider(choices, values, hasHeadings);
+  const typedAddresses = new Set(
+    Object.values(choices.addresses ?? {}).map((text) => normalAddress(bare(text.trim()))),
+  );
+  /** A text that ends in a bracket may equal the label that another voter gets. @param {Entry} entry */
+  const mayRepeat = (entry) =>
+    sharing.has(entry) ||
+    Boolean(entry.lack) ||
+    typedAddresses.has(entry.email) ||
+    entry.number.endsWith(")") ||
+    entry.name.endsWith(")");
+  const outcomes = entries.map((entry) => decider.take(entry, mayRepeat(entry)));
+  const voters = outcomes.filter(({ kind }) => kind === "voter").map(({ voter }) => /** @type {Member} */ (voter));
+  for (const voter of decider.groupBallots) labelWithGroup(voter);
+  tellApart(decider.comparedVoters, [...decider.suspects]);
+  return { outcomes, voters, problems: decider.problems() };
+}
+
+/** @typedef {{entry: Entry, outcome: Outcome, member: Member, shares: string[]}} Voter `entry` has what its further rows added. */
+
+class Decider {
+  /** @type {Member[]} */
+  comparedVoters = [];
+  /** The voters who are one of a member's ballots. @type {Set<Member>} */
+  groupBallots = new Set();
+  /** The voters who have something in common with another. @type {Set<Member>} */
+  suspects = new Set();
+  /** For each cause, its rows, each with those that repeat it. @type {Map<Cause, Map<Outcome, Outcome[]>>} */
+  #problems = new Map();
+  /** @type {EarlierVoters<Voter>} */
+  #earlier;
+
+  /** @param {Answers} choices @param {Map<string, Value> | null} values @param {boolean} hasHeadings */
+  constructor(choices, values, hasHeadings) {
+    this.choices = choices;
+    this.values = values;
+    this.#earlier = new EarlierVoters(hasHeadings);
+  }
+
+  /** Returns the rows of each cause, in the order of `CAUSES`. */
+  problems() {
+    return /** @type {Cause[]} */ (Object.keys(CAUSES)).flatMap((cause) => {
+      const families = [...(this.#problems.get(cause) ?? [])];
+      const outcomes = [...new Set(families.flatMap(([first, repeats]) => [first, ...repeats]))];
+      return outcomes.length ? { cause, outcomes, answer: this.choices.answers?.[cause] ?? CAUSES[cause] } : [];
+    });
+  }
+
+  /** @param {Entry} listed @param {boolean} mayRepeat @returns {Outcome} */
+  take(listed, mayRepeat) {
+    const entry = withAddress(listed, this.choices.addresses?.[listed.id]);
+    /** @type {Outcome} */
+    const outcome = { entry, kind: "out", cause: "plain" };
+    if (entry.row.isHidden && !this.#passes(outcome, "hidden")) return outcome;
+    if (entry.isRemark && !this.#passes(outcome, "remark")) return outcome;
+    const isMarked = this.values?.get(valueKey(entry.mark))?.givesVote;
+    if (this.values && !isMarked && !this.#passes(outcome, "values", isMarked)) return outcome;
+    if (entry.fault) return this.#note(outcome, "faulty");
+    // A row whose address was typed stays among the others that lacked one.
+    if (entry.lack && !this.#passes(outcome, entry.lack, entry.email ? true : undefined)) return outcome;
+    if (!canVote(entry)) return outcome;
+    if (this.#tick("plain", entry) === false) return this.#note(outcome, "plain");
+    if (mayRepeat) this.#compare(outcome);
+    else admit(outcome);
+    return outcome;
+  }
+
+  /** @param {Cause} cause @param {Entry} entry */
+  #tick(cause, { id }) {
+    return this.choices.ticks?.[cause]?.[id];
+  }
+
+  /** @param {Outcome} outcome @param {Cause} cause @param {Outcome} [first] The row that it repeats. */
+  #note(outcome, cause, first = outcome) {
+    const families = this.#problems.get(cause) ?? new Map();
+    this.#problems.set(cause, families);
+    if (!families.get(first)?.push(outcome)) families.set(first, [outcome]);
+    outcome.cause = cause;
+    return outcome;
+  }
+
+  /** Whether the row keeps its vote despite this cause. @param {Outcome} outcome @param {Cause} cause @param {boolean} [own] What holds for this row, unless it is ticked. */
+  #passes(outcome, cause, own, first = outcome) {
+    this.#note(outcome, cause, first);
+    const answer = this.#tick(cause, outcome.entry) ?? own ?? this.choices.answers?.[cause] ?? CAUSES[cause];
+    if (answer === undefined) outcome.kind = "undecided";
+    return answer === true;
+  }
+
+  /** @param {Outcome} outcome */
+  #compare(outcome) {
+    const { entry } = outcome;
+    const repeat = this.#earlier.find(entry);
+    if (repeat && !this.#passes(outcome, repeat.cause, undefined, repeat.voter.outcome)) {
+      const isUnticked = OF_OTHER_PEOPLE.includes(repeat.cause) && this.#tick(repeat.cause, entry) === false;
+      if (outcome.kind !== "undecided" && !isUnticked) this.#merge(outcome, repeat.voter);
+      return;
+    }
+    const member = admit(outcome);
+    this.comparedVoters.push(member);
+    this.#earlier.add({ entry, outcome, member, shares: [entry.share] });
+    if (repeat) this.suspects.add(repeat.voter.member).add(member);
+    if (repeat?.cause === "groups") this.groupBallots.add(repeat.voter.member).add(member);
+  }
+
+  /** Makes the row part of a voter, who gains its weight, and a name or an address that was missing. @param {Outcome} outcome @param {Voter} voter */
+  #merge(outcome, voter) {
+    const { entry } = outcome;
+    const { member, shares } = voter;
+    const isAdded = !shares.includes(entry.share) && outcome.cause !== "groups";
+    const weight = isAdded ? normalWeight(sumOf([member.weight, entry.weight])) : member.weight;
+    if (!weight) {
+      outcome.entry = { ...entry, fault: "weight" };
+      return;
+    }
+    Object.assign(outcome, { kind: "part", voter: member, isAdded });
+    member.weight = weight;
+    member.also.push(entry.row.line);
+    shares.push(entry.share);
+    const name = member.name ? {} : { name: entry.name };
+    const address = member.email || !entry.email ? {} : { email: entry.email, written: entry.written };
+    Object.assign(member, name, address);
+    voter.entry = { ...voter.entry, ...name, ...address, nameKey: voter.entry.nameKey || entry.nameKey };
+    // With these details the voter may now be the same as a third.
+    const third = this.#earlier.find(voter.entry, voter);
+    if (third) this.suspects.add(third.voter.member).add(member);
+    this.#earlier.add(voter);
+  }
+}
+
+/** Makes the row a voter, and returns that voter. @param {Outcome} outcome @returns {Member} */
+function admit(outcome) {
+  const { row, number, name, email, written, weight, group, postal } = outcome.entry;
+  outcome.kind = "voter";
+  outcome.voter = { line: row.line, number, name, email, written: email && written, weight, group, postal, also: [] };
+  return outcome.voter;
+}
+
+/** @param {Entry} entry @param {string | undefined} typed @returns {Entry} */
+function withAddress(entry, typed) {
+  if (!typed) return entry;
+  const written = bare(typed.trim());
+  return { ...entry, written, email: normalAddress(written) };
+}

@@ -1,0 +1,123 @@
+// @ts-check
+// What each column is used for: the proposals of the reader and of the table, and above them the organiser's choices.
+
+import { hasAt, NONE } from "../columns.mjs";
+import { means } from "../headings.mjs";
+import { count } from "../members.mjs";
+import { assign, postalColumns } from "../roles.mjs";
+import { Unclear } from "../sheet.mjs";
+
+/**
+ * @import { Chosen, Column } from "../columns.mjs"
+ * @import { Roles } from "../roles.mjs"
+ * @import { Grid } from "./grid.mjs"
+ * @typedef {typeof USES[number]} Use
+ * @typedef {Record<number, Use>} Uses By the number of the column.
+ * @typedef {{use: Use, why: string, columns: Column[]}} ColumnDoubt One of the columns may have this use.
+ */
+
+/**
+ * @typedef {object} Proposal
+ * @property {Uses} uses
+ * @property {Roles} roles
+ * @property {ColumnDoubt[]} doubts
+ * @property {boolean} isGuessed A heading that the reader does not know was given a use.
+ */
+
+export const USES = /** @type {const} */ (["name", "email", "number", "group", "weight", "eligible", "none"]);
+
+/** @type {Record<string, Use>} */
+const USE_OF_ROLE = { first_name: "name", infix: "name", other_name: "name", unit: "none" };
+const NO_NAMES = ["group", "status", "eligible", "ineligible"];
+const NAME = /^[\p{Lu}\p{Lo}][^@\d]{1,100}$/u;
+const SAMPLE_ROWS = 1000;
+
+/** @param {string} role */
+const useOf = (role) => USE_OF_ROLE[role] ?? /** @type {Use} */ (role);
+
+/** @param {Grid} grid @param {string[]} groups Those that the questions or the roll have. @returns {Proposal} */
+export function propose(grid, groups) {
+  const { roles, doubts } = grid.isRecipients ? recipientRoles(grid) : readerRoles(grid, groups);
+  if (roles.other_name && !needsOtherName(grid, roles)) roles.other_name = undefined;
+  const takenColumns = [...Object.values(roles), ...doubts.flatMap(({ columns }) => columns)];
+  const freeColumns = postalFree(roles, grid).filter((column) => !takenColumns.includes(column));
+  /** @param {Use} use @param {keyof Roles} role */
+  const lacks = (use, role) => !roles[role] && !doubts.some((doubt) => doubt.use === use);
+  const names = grid.headingLine && lacks("name", "name") ? columnOfNames(grid, freeColumns) : undefined;
+  // Where nobody has a weight, each plot or flat has one vote, and so its number tells the voters apart.
+  const numbers = lacks("number", "number") && lacks("weight", "weight") ? roles.unit : undefined;
+  /** @type {Uses} */
+  const uses = {};
+  for (const [role, column] of Object.entries(roles)) if (column) uses[column.number] = useOf(role);
+  if (names) uses[names.number] = "name";
+  if (numbers) uses[numbers.number] = "number";
+  return { uses, roles, doubts, isGuessed: Boolean(names || numbers) };
+}
+
+/** @param {Grid} grid @returns {{roles: Roles, doubts: ColumnDoubt[]}} */
+const recipientRoles = ({ columns }) => ({ roles: { email: columns.at(-1), name: columns.at(-2) }, doubts: [] });
+
+/** Asks the reader again after each of its doubts, so that all of them are known at once. @param {Grid} grid @param {string[]} groups */
+function readerRoles({ listing, columns }, groups) {
+  /** @type {Chosen} */
+  const chosen = { groups };
+  /** @type {ColumnDoubt[]} */
+  const doubts = [];
+  for (;;) {
+    /** @type {Roles} */
+    const roles = {};
+    try {
+      // A column that may have the addresses or the numbers is nothing else meanwhile.
+      const freeColumns = columns.filter((column) => !doubts.some((doubt) => doubt.columns.includes(column)));
+      assign(roles, listing, freeColumns, chosen);
+      return { roles, doubts };
+    } catch (error) {
+      if (!(error instanceof Unclear)) throw error;
+      doubts.push({ use: useOf(error.what), why: error.why, columns: error.among });
+      Object.assign(chosen, { [error.what]: NONE });
+    }
+  }
+}
+
+/** Whether somebody has only that name, as a firm among people has. @param {Grid} grid @param {Roles} roles */
+function needsOtherName({ rows }, { name, first_name: firstName, other_name: otherName }) {
+  return rows.some(({ cells }) => {
+    const [last, first, other] = [name, firstName, otherName].map((column) => column && cells[column.number - 1]);
+    return other && !last && !first;
+  });
+}
+
+/** @param {Roles} roles @param {Grid} grid */
+function postalFree(roles, { columns }) {
+  const postal = postalColumns(roles, columns);
+  return columns.filter((column) => !column.hidden && !postal.includes(column));
+}
+
+/** Finds a column full of names: whole ones, or else single words that all differ. @param {Grid} grid @param {Column[]} columns */
+function columnOfNames({ listing }, columns) {
+  const sample = listing.rows.slice(0, SAMPLE_ROWS);
+  const rows = sample.some(hasAt) ? sample.filter(hasAt) : sample;
+  const candidates = columns
+    .filter(({ heading }) => !NO_NAMES.some((meaning) => means(heading, meaning)))
+    .map((column) => {
+      const cells = rows.map((row) => row.cells[column.number - 1] ?? "");
+      return { column, names: cells.filter((cell) => NAME.test(cell)) };
+    })
+    .filter(({ names }) => 5 * names.length > 4 * rows.length && 2 * new Set(names).size > names.length);
+  const whole = candidates.find(({ names }) => 2 * count(names, (name) => name.includes(" ")) >= names.length);
+  return (whole ?? candidates.find(({ names }) => names.length > 2 && new Set(names).size === names.length))?.column;
+}
+
+/**
+ * Returns the choices after one more. Only names can be in several columns, so any other use leaves its former column.
+ * @param {Uses} current What holds now. @param {Uses} chosen @param {number} number @param {Use} use @returns {Uses}
+ */
+export function withUse(current, chosen, number, use) {
+  const formerHolders =
+    use === "name" || use === "none" ? [] : Object.entries(current).filter(([, old]) => old === use);
+  return { ...chosen, ...Object.fromEntries(formerHolders.map(([holder]) => [holder, "none"])), [number]: use };
+}
+
+/** Whether one of its columns, or another, was chosen for the use, or all of them for something else. @param {ColumnDoubt} doubt @param {Uses} chosen */
+export const isAnswered = ({ use, columns }, chosen) =>
+  Object.values(chosen).includes(use) || columns.every(({ number }) => number in chosen);

@@ -1,0 +1,158 @@
+// @ts-check
+// The bands across the table. Each names a doubt, and has the one choice that settles it.
+
+import { ANY_DATE } from "../../../lists/checking/marks.mjs";
+import { MARKS } from "../../../lists/weights.mjs";
+import { asWritten } from "../../../ui/components.mjs";
+import { linkButton } from "../../../ui/controls.mjs";
+import { has, t } from "../../../ui/i18n.mjs";
+import { html, nothing } from "../../../ui/page.mjs";
+import { columnName } from "./words.mjs";
+
+/**
+ * @import { CheckedList } from "../../../lists/checking/check.mjs"
+ * @import { Value } from "../../../lists/checking/marks.mjs"
+ * @import { UnsentList } from "../unsent-list.mjs"
+ * @typedef {{label: unknown, isChecked: boolean, onChange: (isChecked: boolean) => void}} Option
+ * @typedef {{id: string, title: string, text?: unknown, isOpen: boolean, options: unknown[], rows?: unknown}} Band
+ */
+
+/** A column with more values than this is hardly one that says who may vote. */
+const MAX_VALUES = 100;
+/** The answers of the causes whose rows are not simply "left out" or given "a vote each". @type {Record<string, string[]>} */
+const ANSWERS = {
+  sameName: ["person", "people"],
+  namesake: ["person", "people"],
+  namesakes: ["person", "people"],
+  unnamed: ["person", "people"],
+  repeated: ["person", "people"],
+  sameNumber: ["shared", "each"],
+  sameAddress: ["shared", "each"],
+  twoAddresses: ["first", "each"],
+  groups: ["ballot", "ballots"],
+  noAddress: ["out", "paper"],
+  badAddress: ["out", "paper"],
+  faulty: [],
+  plain: [],
+};
+
+/** @param {"radio" | "checkbox"} type @param {string} name @param {Option} option @param {{label?: string, isDisabled?: boolean}} [more] */
+export function tick(type, name, { label, isChecked, onChange }, more = {}) {
+  /** @param {{target: HTMLInputElement}} event */
+  const change = ({ target }) => {
+    const isWanted = target.checked;
+    if (type === "checkbox") target.checked = isChecked; // The outcome decides what it shows next.
+    onChange(isWanted);
+  };
+  return html`<label class="list-tick"><input type=${type} name=${name} aria-label=${more.label ?? nothing} .checked=${isChecked}
+    ?disabled=${more.isDisabled} @change=${change} /><span>${label}</span></label>`;
+}
+
+/** @param {UnsentList} list @param {Band} band */
+function band({ result }, { id, title, text, isOpen, options, rows }) {
+  return html`<tbody id="list-${id}" class=${isOpen ? "asks" : ""}>
+    <tr class="band"><td colspan=${result.grid.columns.length + 2}><div role="group" aria-labelledby="list-${id}-title">
+      <p><b id="list-${id}-title">${title}</b> <span>${isOpen ? t("list.choose") : text}</span></p>
+      <div class="list-ticks ${options.length === 2 && id !== "values" ? "two-answers" : ""}">${options}</div>
+    </div></td></tr>
+    ${rows}
+  </tbody>`;
+}
+
+/** Draws the rows of one cause below their band. @param {UnsentList} list @param {CheckedList["problems"][number]} problem @param {unknown} rows */
+export function problemBand(list, { cause, outcomes, answer }, rows) {
+  const options = (ANSWERS[cause] ?? ["out", "each"]).map((word, place) => {
+    const givesVotes = place === 1;
+    const label = t(`list.answer.${word === "person" && list.result.hasWeights ? "summed" : word}`);
+    const onChange = () => list.answer(cause, givesVotes);
+    return tick("radio", `list-${cause}`, { label, isChecked: answer === givesVotes, onChange });
+  });
+  const isOpen = outcomes.some((outcome) => outcome.kind === "undecided" && outcome.cause === cause);
+  const isExplained = has(`list.about.${cause}`) && (cause !== "sameAddress" || answer);
+  const text = isExplained ? t(`list.about.${cause}`) : t("list.rows", { count: outcomes.length });
+  return band(list, { id: cause, title: t(`list.cause.${cause}`), text, isOpen, options, rows });
+}
+
+/** Asks which column has a use that the reader could not place. @param {UnsentList} list @param {CheckedList["doubts"][number]} doubt @param {number} place */
+export function doubtBand(list, { use, why, columns, isOpen }, place) {
+  const { uses, grid } = list.result;
+  const id = `doubt-${place}`;
+  /** @param {number} [chosenNumber] */
+  const choose = (chosenNumber) =>
+    list.chooseUses(
+      columns
+        .filter(({ number }) => number === chosenNumber || [use, "none"].includes(uses[number]))
+        .map(({ number }) => [number, number === chosenNumber ? use : "none"]),
+    );
+  const isSingle = columns.length === 1;
+  /** @type {Option[]} */
+  const options = columns.map((column) => ({
+    label: isSingle ? t("list.yes") : asWritten(columnName(column)),
+    isChecked: uses[column.number] === use,
+    onChange: () => choose(column.number),
+  }));
+  const isDeclined = !isOpen && !options.some(({ isChecked }) => isChecked);
+  options.unshift({ label: t(isSingle ? "list.no" : "list.none"), isChecked: isDeclined, onChange: () => choose() });
+  if (use === "email" && !grid.headingLine)
+    options.push({
+      label: t("list.every"),
+      isChecked: false,
+      onChange: () => list.chooseLayout({ isEveryAddress: true }),
+    });
+  const title = isSingle
+    ? t(`list.doubt.${why || "weight"}`, { name: columnName(columns[0]), use: t(`list.use.${use}`) })
+    : t("list.doubt.several", { use: t(`list.use.${use}`) });
+  return band(list, { id, title, isOpen, options: options.map((option) => tick("radio", `list-${id}`, option)) });
+}
+
+/** @param {UnsentList} list */
+export function decimalBand(list) {
+  const { doubtfulWeight } = list.result;
+  if (!doubtfulWeight) return nothing;
+  const { decimal } = list.kept.choices;
+  const options = Object.entries(MARKS).map(([name, mark]) => {
+    const label = t(doubtfulWeight.at(-4) === mark ? "list.decimal.fraction" : "list.decimal.thousands");
+    return tick("radio", "list-decimal", {
+      label,
+      isChecked: decimal === name,
+      onChange: () => list.choose({ decimal: name }),
+    });
+  });
+  return band(list, { id: "decimal", title: t("list.decimal", { weight: doubtfulWeight }), isOpen: !decimal, options });
+}
+
+/** Lists the values under "May vote". Once one is ticked or unticked, those without a tick give no vote. @param {UnsentList} list */
+export function valuesBand(list) {
+  const { values, markColumn, outcomes } = list.result;
+  if (!values || !markColumn) return nothing;
+  /** @param {Record<string, boolean>} change */
+  const choose = (change = {}) => {
+    const ticks = Object.fromEntries([...values].map(([key, { givesVote }]) => [key, givesVote === true]));
+    list.choose({ values: { ...ticks, ...change } });
+  };
+  const options = [...values.values()].slice(0, MAX_VALUES).map((value) => {
+    const label = html`${valueName(value)} <span class="soft">(${value.count})</span>`;
+    const onChange = (/** @type {boolean} */ isChecked) => choose({ [value.key]: isChecked });
+    return tick("checkbox", "list-values", { label, isChecked: value.givesVote === true, onChange });
+  });
+  const rows = outcomes.filter(({ cause, kind }) => cause === "values" && kind !== "voter");
+  const isOpen = rows.some(({ kind }) => kind === "undecided");
+  if (values.size > MAX_VALUES)
+    options.push(html`<span class="soft">${t("voters.rest", { count: values.size - MAX_VALUES })}</span>`);
+  if (isOpen && [...values.values()].some(({ givesVote }) => givesVote))
+    options.push(linkButton(t("list.values.only"), () => choose()));
+  const title = t("list.values", { name: columnName(markColumn) });
+  return band(list, {
+    id: "values",
+    title,
+    text: rows.length ? t("list.out", { count: rows.length }) : "",
+    isOpen,
+    options,
+  });
+}
+
+/** @param {Value} value */
+function valueName({ key, text }) {
+  if (key === ANY_DATE) return t("list.value.date");
+  return text ? asWritten(text) : t("list.value.empty");
+}

@@ -1,0 +1,56 @@
+// @ts-check
+// What the table and the list's field say about a checked list.
+
+import { sumOf } from "../../../lists/weights.mjs";
+import { t } from "../../../ui/i18n.mjs";
+
+/**
+ * @import { CheckedList } from "../../../lists/checking/check.mjs"
+ * @import { Column } from "../../../lists/columns.mjs"
+ */
+
+/** @param {Column} column */
+export const columnName = ({ number, heading }) => heading || t("list.column", { number });
+
+/** @param {CheckedList} result */
+export const countSentence = ({ voters }) => t("list.count", { count: voters.length });
+
+/** Says how many rows get no vote of their own, or "". @param {CheckedList} result */
+export function leftOutSentences({ counts: { out, part }, problems }) {
+  const repeats = problems.find(({ cause }) => cause === "repeated")?.outcomes.filter(isRepeat).length ?? 0;
+  return sentences([
+    out > 0 && t("list.out", { count: out }),
+    part > repeats && t("list.merged", { count: part - repeats }),
+    repeats > 0 && t("list.repeats", { count: repeats }),
+  ]);
+}
+
+/** @param {import("../../../lists/checking/outcomes.mjs").Outcome} outcome */
+const isRepeat = ({ kind, cause }) => kind === "part" && cause === "repeated";
+
+/** Says how many share a mailbox, or "". @param {CheckedList} result */
+export function sharingSentence({ problems }) {
+  const outcomes = problems.find(({ cause }) => cause === "sameAddress")?.outcomes ?? [];
+  const voters = outcomes.filter(({ kind }) => kind === "voter");
+  const count = voters.some(({ cause }) => cause === "sameAddress") ? voters.length : 0;
+  return count > 1 ? t("list.sharing", { count }) : "";
+}
+
+/** Says how the voters are reached and what they weigh, where that differs, or "". @param {CheckedList} result @param {boolean} mails */
+export function votersSentences({ voters, counts: { byMail }, hasWeights }, mails) {
+  const weights = hasWeights ? voters.map(({ weight }) => weight).sort((first, second) => first - second) : [];
+  const others = voters.length - byMail;
+  return sentences([
+    mails && others > 0 && t("list.ways", { byMail, others }),
+    weights.length > 0 && t("voters.weights", { least: weights[0], most: weights.at(-1), sum: sumOf(weights) }),
+  ]);
+}
+
+/** Says what still needs an answer, or "". @param {CheckedList} result */
+export function openSentence({ hasOpenQuestion, counts: { undecided } }) {
+  if (hasOpenQuestion) return t("list.open.question");
+  return undecided ? t("list.open.rows", { count: undecided }) : "";
+}
+
+/** @param {(string | false)[]} candidates */
+export const sentences = (candidates) => candidates.filter(Boolean).join(" ");
