@@ -11,6 +11,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from tests.stories.console import SEND, adding, change, done, retype
 from tests.stories.console import question as summary_of
 from tests.web.console import Console
+from tests.web.controls import choose_from_menu
 from tests.web.shots import SIZES, Pages, flaws
 from tests.web.test_console import Club
 
@@ -75,7 +76,7 @@ async def test_two_tabs_edit_one_draft_and_nobody_opens_what_they_have_not_read(
         await first.wait_for_selector(SEND)
         await organiser.amend(unb64(name), {"description": "Slipped in"})
         await first.locator(SEND).evaluate_all("(buttons) => buttons[0]?.click()")  # Unless the page has noticed.
-        await first.wait_for_selector(".trial >> text=Slipped in")
+        await first.wait_for_selector(".reviewed-ballot >> text=Slipped in")
         await expect(first.locator(SAVE)).to_have_text("Review it again")
     assert (await organiser.election(unb64(name)))["status"] == "draft"
 
@@ -111,7 +112,7 @@ async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_delet
         for text, outcome in (("name,email", "text=cannot be read as an election"), (json.dumps(fields), ".summary")):
             file.write_text(text)
             async with page.expect_file_chooser() as chooser:
-                await page.click("text=Open an election file")
+                await choose_from_menu(page, "menu", "Open an election file")
             await (await chooser.value).set_files(file)
             await page.wait_for_selector(outcome)
             if outcome != ".summary":
@@ -138,9 +139,9 @@ async def test_a_file_becomes_a_draft_whose_texts_are_not_cut_and_which_is_delet
         first, second = (await club.town.organiser.election(election))["questions"]
         assert (first["about"][0]["text"], second["rules"]) == ("I row.\n\nI steer.", {"quorum": "1/4"})
 
-        await page.click("text=Delete this draft")
-        await page.click("dialog[open] button.danger")
-        await page.wait_for_selector("text=Open an election file")
+        await choose_from_menu(page, "more", "Delete this draft")
+        await page.click("dialog[open] button.main")
+        await page.wait_for_selector("h1:text-is('Elections')")
         assert "From last year" not in await page.inner_text("main")
     assert (await club.town.organiser.election(election))["status"] == "cancelled"
 

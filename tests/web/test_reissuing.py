@@ -81,7 +81,8 @@ async def test_a_vote_that_is_secret_from_the_server_is_corrected_in_one_step(cl
         await page.fill("#text-0", "Shall we sell the baot?")
         await page.fill("#roll", email)
         await press(page, "Review")
-        await page.get_by_label("Keep votes secret from the server too").click()
+        await page.click("#change-secrecy")
+        await page.get_by_label("Hold the only key myself").click()
         await choose_a_passphrase(page)
         async with page.expect_download():
             await press(page, "Send 1 invitation")

@@ -1,0 +1,51 @@
+"""The short form and the review say what will decide each question."""
+
+import pytest
+from playwright.async_api import expect
+
+from tests.stories.people import press
+from tests.web.controls import choose_from_menu
+from tests.web.shots import flaws
+
+pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
+
+
+async def test_an_annual_vote_announces_each_rule_under_its_question_and_stores_it(console):
+    async with console.at("new/start") as sue:
+        page = sue.page
+        await page.get_by_role("radio", name="Annual vote").check()
+        await press(page, "Remove question 1")
+        await press(page, "Remove question 1")
+        await expect(page.get_by_role("radio", name="Annual vote")).to_be_checked()
+        await page.fill("#option-0-0", "Ada")
+        await page.fill("#option-0-1", "Bo")
+        await expect(page.locator(".tie-rule")).to_contain_text("You settle it after the count")
+        await press(page, "Add an election")
+        await page.fill("#text-1", "Who should be the secretary?")
+        await page.fill("#option-1-0", "Cy")
+        await page.fill("#option-1-1", "Di")
+        await page.select_option("#way-1", "irv")
+        await press(page, "Add a motion")
+        await page.fill("#text-2", "Shall we buy a shredder?")
+        await page.fill("#roll", "ann@review.example")
+        await press(page, "Review")
+        ties = ["You settle it after the count", "The computer draws lots", "The motion fails."]
+        await expect(page.locator(".reviewed-question .reviewed-rules")).to_contain_text(ties)
+        await press(page, "Try it as a voter")
+        await expect(page.locator("#question-1-rule")).to_contain_text("In a tie, the computer draws lots.")
+        assert await flaws(page) == []
+        await page.keyboard.press("Escape")
+        await press(page, "Send 1 invitation")
+        await page.wait_for_url("**/sent")
+        path = f"/api/elections/{page.url.partition('#')[2].removesuffix('/sent')}"
+    election = (await console.town.organiser_account.api.ask("GET", path)).json()
+    assert [question["rules"].get("ties") for question in election["questions"]] == ["decide", None, None]
+
+
+async def test_an_election_file_with_a_stray_comma_is_refused_with_its_line(console):
+    text = b'{\n  "title": "Chair",\n  "contests": [],\n}'
+    async with console.at() as sue:
+        async with sue.page.expect_file_chooser() as chooser:
+            await choose_from_menu(sue.page, "menu", "Open an election file")
+        await (await chooser.value).set_files({"name": "chair.json", "mimeType": "application/json", "buffer": text})
+        await expect(sue.page.locator(".notice.bad")).to_contain_text("Line 3 of this file has a comma too many.")
