@@ -19,8 +19,10 @@ from tests.stories.people import confirm, press, says
 from tests.stories.stage import Stage
 from tests.stories.test_parents import de
 from tests.support.town import refusal
+from tests.web.controls import go
+from tests.web.result import open_rulings
 from tests.web.shots import device, flaws
-from tests.web.test_console_codes import go, make_file, saved
+from tests.web.test_console_codes import make_file, saved
 from tests.web.test_desk_and_phones import LAPTOP, hears
 from tests.web.test_meeting import WALL
 from tests.web.test_voting_with_a_letter import typed
@@ -103,12 +105,13 @@ class Association:
     async def a_teller_is_appointed(self) -> str:
         await press(self.desk, de("chair.begin"))
         await expect(self.desk.locator(".room")).to_be_visible()
-        await self.desk.click("#tellers summary")
+        await self.desk.click("#more")
+        await self.desk.click("#open-tellers")
         await self.desk.get_by_label(de("tellers.email")).fill(address(TELLER))
         await press(self.desk, de("tellers.add"))
         await says(self.desk, de("tellers.count", count=1))
         await look(self.desk, "desk-tellers", checks=False)
-        await self.desk.click("#tellers summary")
+        await self.desk.keyboard.press("Escape")
         return await self.stage.link(address(TELLER), "teller")
 
     async def next_action(self, label: str) -> None:
@@ -131,7 +134,7 @@ class Association:
     async def one_has_forgotten_his_letter(self) -> None:
         await self.desk.fill("#find", FORGETFUL)
         await press(self.desk, f"{de('chair.code')}: {FORGETFUL}")
-        await saved(self.desk, self.desk.click("dialog[open] button.danger"))
+        await saved(self.desk, self.desk.click("dialog[open] button.main"))
         await expect(self.desk.locator("#new-code .qr")).to_be_in_viewport(ratio=1)
         await look(self.desk, "desk-code", checks=False)
         await typed(self.phone, await self.desk.inner_text("#new-code code"))
@@ -143,7 +146,7 @@ class Association:
         await press(self.desk, de("chair.item", title=REPORT))
         await says(self.wall, REPORT)
         notes = self.desk.locator("#notes")
-        await notes.locator("summary").click()
+        await self.desk.click("#open-notes")
         await notes.locator("textarea").fill(NOTES)
         await press(self.desk, f"{de('agenda.show')}: {FEE}")
         await says(self.wall, FEE)
@@ -205,7 +208,7 @@ class Association:
         await says(self.desk, de("rulings.recorded"))
 
     async def an_amendment_changes_the_motion(self) -> None:
-        await self.desk.click("#floor summary")
+        await self.desk.click("#open-floor")
         await self.desk.get_by_label(de("chair.floor.text"), exact=True).fill(AMENDMENT)
         await look(self.desk, "desk-floor", checks=False)
         await press(self.desk, de("chair.floor.add"))
@@ -247,7 +250,7 @@ class Association:
         await hears(self.phone, CLARA)
 
     async def the_winner_declines_and_another_is_elected(self) -> None:
-        await self.desk.click("#rulings summary")
+        await open_rulings(self.desk)
         await self.desk.select_option("#ruling-kind", "declined")
         await self.desk.get_by_label(de("rulings.new_vote")).check()
         await self.rules("Erklärung in der Versammlung")
@@ -255,7 +258,7 @@ class Association:
         await self.next_action(de("chair.further"))
         await expect(self.desk.locator(".now").last).to_contain_text(f"{ANNA} · {BERND}")
         await self.on_slips([BERND] * 5 + [ANNA] * 2, {BERND: 4, ANNA: 1})
-        await self.desk.click("#rulings summary")
+        await open_rulings(self.desk)
         await self.rules("Erklärung in der Versammlung")
         await expect(self.wall.locator(".winner")).to_contain_text(BERND)
         await look(self.wall, "wall-elected", checks=False)

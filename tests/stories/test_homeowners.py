@@ -9,6 +9,7 @@ from playwright.async_api import expect
 from tests.stories import console, crowd, golden
 from tests.stories.people import Person, press, says, vote
 from tests.stories.stage import Stage
+from tests.web.list_table import answer, use_column
 from tests.web.shots import PATIENCE_MS
 
 pytestmark = pytest.mark.cluster
@@ -58,8 +59,9 @@ class House:
             await console.save(page)
             await console.change(page, "voters")
             await page.get_by_label("Paste the email addresses").fill(the_managers_list())
-            await page.get_by_label("Column with the number of votes").select_option(label="Share")
-            await says(page, "1,000 in all", "9 members have several lines")
+            await use_column(page, "Share", "weight")
+            await answer(page, "sameName", "One person: add up the votes")
+            await says(page, "1,000 in all", "9 rows are counted with others")
             await press(page, "Put 111 voters on the roll")
             await says(page, "The roll: 111 voters")
             await console.change(page, "questions")

@@ -114,7 +114,6 @@ class Association:
         await page.get_by_label(de("voters.file")).set_input_files(self.excel_list(MEMBERS))
         await page.locator("main .card button.main").click()
         await says(page, de("voters.sent", count=len(MEMBERS)))
-        await page.locator("#on-paper summary").click()
         async with page.expect_response(lambda response: response.request.method == "PATCH"):
             await page.get_by_label(de("paper.allow")).check()
         await console.change(page, "documents")
@@ -178,7 +177,7 @@ class Association:
     async def the_secretary_closes_and_enters_the_papers_with_a_typo(self, page):
         await self.go(page, "live")
         await says(page, "10 von 11")
-        await page.click("#deadline-action summary")
+        await page.click("#open-deadline-action")
         await press(page, de("live.close"))
         await confirm(page, de("live.close"))
         await press(page, de("paper.go"))

@@ -17,6 +17,8 @@ from tests.stories.console import SEND
 from tests.support.lists import CASES, A, B, workbook
 from tests.support.waiting import PATIENCE_S, until
 from tests.web.console import LOADED, Console, Hands, signed_in
+from tests.web.list_table import NEXT_STEP, answer, row_in, use_column
+from tests.web.result import result_action
 from tests.web.shots import SMALL, Pages, flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -70,24 +72,25 @@ async def test_a_new_election_is_written_down(club: Club, console: Console) -> N
     fields = await club.town.organiser.election(unb64(name))
     (question,) = fields["questions"]
     assert (fields["title"], question["method"]) == ("Board of the rowing club", "approval")
-    assert (question["options"], question["rules"]) == (["Ada", "Grace", "Katherine"], {"seats": 2})
+    assert (question["options"], question["rules"]) == (["Ada", "Grace", "Katherine"], {"seats": 2, "ties": "decide"})
 
 
 async def test_voters_are_read_before_they_are_sent_and_can_be_mended(club: Club, console: Console) -> None:
     name = await club.draft()
     async with console.at(f"{name}/voters") as sue:
         await sue.write("#roll", "Ada <ada@example.org>\nnobody\ngrace@example.org\n-dot@example.org")
-        assert "2 voters found" in await sue.page.inner_text("main")
-        assert "No email address" in await sue.page.inner_text(".refusals")
+        assert "2 will get a vote" in await sue.page.inner_text("main")
+        for row in ("nobody", "-dot@example.org"):
+            await expect(row_in(sue.page, "badAddress", row)).to_contain_text("Left out")
         assert (await club.town.organiser.election(unb64(name)))["roll_size"] == 0
-        await sue.press("main .card button.main")
+        await sue.press(NEXT_STEP)
         await sue.page.wait_for_selector(".roll .people")
         assert "2 voters were added" in await sue.page.inner_text(".notice.good")
-        assert "-dot@example.org" in await sue.page.inner_text(".refusals"), "what was left out is still said"
+        assert "2 rows are left out" in await sue.page.inner_text(".notice.good"), "what was left out is still said"
         assert (await club.town.organiser.election(unb64(name)))["roll_size"] == 2
         await sue.press("[aria-label='Change: Ada']")
-        await sue.press(".people form .actions button.quiet")
-        await sue.press("dialog[open] button.danger")
+        await sue.press(".people form .actions button:last-child")
+        await sue.press("dialog[open] button.main")
         await sue.page.wait_for_selector("text=ada@example.org is off the roll")
         assert (await club.town.organiser.election(unb64(name)))["roll_size"] == 1
 
@@ -100,18 +103,19 @@ async def test_a_workbook_is_read_in_the_browser_and_its_columns_are_chosen_and_
     files = {"old.xlsx": CASES["a damaged workbook"].data}
     files["members.xlsx"] = workbook(Members=rows, Notes=[[f"note {number}"] for number in range(12_000)])
     async with console.at(f"{name}/voters") as sue:
-        for file, said in zip(files, ("cannot be read", "each person has: Shares"), strict=True):
+        for file, said in zip(files, ("cannot be read", "Does “Shares” say how many votes"), strict=True):
             await sue.page.set_input_files("input[type=file]", {"name": file, "mimeType": "", "buffer": files[file]})
             await sue.page.wait_for_selector(f"text={said}")
-            assert not await sue.page.locator(".card button.main").count()
+            await sue.press(NEXT_STEP)
+            await expect(sue.page.locator(NEXT_STEP)).to_have_text("Continue")
             if file == "old.xlsx":
-                await sue.press(".opened button")
-        await sue.page.select_option("#list-weight", "none")
-        await sue.page.wait_for_selector("text=Not read: Shares")
-        await sue.page.select_option("#list-weight", label="Shares")
+                await sue.press(".action-bar .actions button:first-child")
+        await answer(sue.page, "doubt-0", "No")
+        await expect(sue.page.locator(NEXT_STEP)).to_have_text("Put 2 voters on the roll")
+        await use_column(sue.page, "Shares", "weight")
         await sue.page.wait_for_selector("text=Each has from 3 to 12 votes, 15 in all.")
         assert await flaws(sue.page) == []
-        await sue.press("main .card button.main")
+        await sue.press(NEXT_STEP)
         await sue.press("[aria-label='Change: Bo']")
         await sue.page.fill("#person-weight", "4")
         await sue.press(".people [type=submit]")
@@ -139,7 +143,7 @@ async def test_a_draft_survives_a_reload_and_goes_on_on_another_computer(club: C
         await tuesday.write("#option-0-1", "Grace")
         await tuesday.page.clock.fast_forward(10_000)  # A pause saves it.
         await tuesday.page.wait_for_selector("text=are not saved yet", state="detached")
-        assert await tuesday.page.inner_text(".stages-title") == "Finished on Wednesday"
+        assert await tuesday.page.inner_text("a.back") == "Finished on Wednesday"
     fields = await club.town.organiser.election(unb64(name))
     assert (fields["title"], fields["questions"][0]["options"]) == ("Finished on Wednesday", ["Ada", "Grace"])
 
@@ -160,9 +164,9 @@ async def test_a_far_closing_date_is_asked_about_and_any_address_leads_to_a_scre
         await sue.page.get_by_label("close in the year 2207").check()
         await sue.press("main .actions button.main")
         await sue.press(".sent a.main")
-        await sue.page.wait_for_selector("h1:has-text('The vote is open')")
+        await sue.page.wait_for_selector(".status-line .tag:text-is('Open')")
         await sue.show(f"{name}/result")
-        await sue.page.wait_for_selector("h1:has-text('The result')")
+        await sue.page.wait_for_url("**/results")
 
 
 async def test_a_slow_screen_does_not_cover_the_one_that_was_asked_for_after_it(club: Club, console: Console) -> None:
@@ -206,13 +210,13 @@ async def test_a_roll_above_8_mib_goes_in_pieces_and_goes_on_after_a_lost_networ
         await (route.abort() if next(pieces) else route.continue_())
 
     async with console.at(f"{name}/voters") as sue:
-        await sue.page.route("**/roll", only_the_first)
+        await sue.page.route("**/roll/changes", only_the_first)
         await sue.page.set_input_files("input[type=file]", roll)
-        await sue.page.wait_for_selector("text=600 voters found")
+        await sue.page.wait_for_selector("text=600 will get a vote")
         await sue.press("main .card button.main")
         await sue.page.wait_for_selector("text=The roll: 500 voters")
         await sue.page.wait_for_selector("text=No connection")
-        await sue.page.unroute("**/roll")
+        await sue.page.unroute("**/roll/changes")
         await sue.page.click("text=Put 100 voters on the roll")
         await sue.page.wait_for_selector("text=The roll: 600 voters")
 
@@ -223,7 +227,7 @@ async def test_the_vote_opens_with_one_button_and_voters_can_be_reminded_at_once
         await sue.page.wait_for_selector(".letter")
         await sue.press(SEND)
         await sue.press(".sent a.main")
-        await sue.page.wait_for_selector("h1:has-text('The vote is open')")
+        await sue.page.wait_for_selector(".status-line .tag:text-is('Open')")
         assert await flaws(sue.page) == []
         await sue.page.wait_for_selector("text=Send a reminder")
         await sue.press("main .actions button.main")
@@ -295,13 +299,15 @@ async def tell(console: Console, name: str, folder: Path) -> None:
     async with console.at(f"{name}/results") as sue:
         assert "=Ada" in await sue.page.inner_text(".winner")
         assert await flaws(sue.page) == []
+        await result_action(sue.page, "Download figures or pictures")
         async with sue.page.expect_download() as download:
-            await sue.press(".files button")
+            await sue.page.get_by_role("button", name="All figures for a spreadsheet").press("Enter")
+        await sue.page.keyboard.press("Escape")
         await (await download.value).save_as(folder / "result.csv")
         rows = list(csv.reader((folder / "result.csv").read_text("utf-8-sig").splitlines()))
         assert "Points" in rows[0], "the ballot paper's instruction has a similar key"
         assert rows[1][2] == "'=Ada", "a spreadsheet would have run it"
-        await sue.press("main .actions button.main")
+        await sue.press("#next button.main")
         await sue.press("dialog[open] button.main")
         await sue.page.wait_for_selector("text=/The mails are on their way|The result was mailed/")
 
@@ -354,7 +360,7 @@ async def test_the_organiser_sees_how_long_the_mail_takes_what_it_says_and_gets_
         await sue.page.check("[name=closes_at][value=time]")
         await sue.page.fill("#closes_at", f"{datetime.now(UTC) + timedelta(days=4):%Y-%m-%dT%H:%M}")
         await sue.page.wait_for_selector(".notice.warn:has-text('5,000 invitations takes about 3 days')")
-        await sue.page.press("summary:has-text('Time zone')", "Enter")
+        await sue.page.press("#change-zone", "Enter")
         await sue.page.select_option("#time_zone", "Asia/Tokyo")
         assert await flaws(sue.page) == []
         await sue.press("main .actions button.main")

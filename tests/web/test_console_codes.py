@@ -5,6 +5,7 @@ import csv
 import io
 
 import pytest
+from playwright.async_api import expect
 
 from ballot.client.account import Account
 from ballot.client.api import Api
@@ -21,6 +22,8 @@ from tests.stories.console import change, open_vote, review
 from tests.support.coded import in_days
 from tests.support.paper import scanned
 from tests.support.town import FRUIT
+from tests.web.controls import go
+from tests.web.list_table import leave_table, use_column
 from tests.web.shots import flaws
 from tests.web.test_console import PASSPHRASE, Club
 from tests.web.test_single_file import made
@@ -83,25 +86,17 @@ async def make_file(page, done="Your code file is saved"):
 async def send_list(page, text):
     await page.locator("#roll").or_(page.get_by_role("button", name="Add a list")).click()
     await page.fill("#roll", text)
-    await page.select_option("#list-weight", label="Shares")
-    await page.wait_for_selector("text=Postal address, for letters only: Street, City")
-    await page.click("main .card button.main")
+    await use_column(page, "Shares", "weight")
+    await expect(page.locator(".chooser option:checked", has_text="For letters")).to_have_count(2)
+    is_compared = await page.get_by_role("button", name="Continue").count()
+    await leave_table(page)
+    if is_compared:
+        await page.click("main .card button.main")
 
 
 async def choose_way(page, way):
-    await page.click("#way summary")
+    await page.click("#change-way")
     await page.click(f"[name=sign-in][value={way}]")
-
-
-async def go(page, screen):
-    """By the menu, or else by a meeting's summary."""
-    await page.wait_for_selector(".stages, .tabs")
-    if await page.locator(".tabs").count() and screen not in ("summary", "room", "minutes"):
-        await change(page, screen)
-        return
-    link = f":is(.stages-wide, .tabs) a[href$='/{screen}']"
-    await page.click(link)
-    await page.wait_for_selector(f"{link}[aria-current=page]")
 
 
 async def links(page):
@@ -203,7 +198,7 @@ async def open_the_file_at_the_third_try(page, file):
 async def remind_and_replace_a_code(page, first):
     assert links_without(first, "Zofia Quist3") == await links(page)
     await page.click("[aria-label^='Replace the code of 7000']")
-    await page.click("dialog[open] button.danger")
+    await page.click("dialog[open] button.main")
     (letter,) = await print_letters(page, "text=Print the new letter")
     assert "Zofia Quist0" in letter and (await links(page))["Zofia Quist0"] != first["Zofia Quist0"]
 
@@ -220,14 +215,14 @@ async def add_a_late_voter(page):
 
 async def show_a_notice_and_close(page):
     await go(page, "live")
-    await page.click("#correct summary")
+    await page.click("#open-correct")
     await page.check("[name=remedy][value=notice]")
     await page.fill("#notice", "Cherry\twithdraws. ")
     await page.click("#correct button[type=submit]")
     await page.click("dialog[open] button.main")
-    await page.wait_for_selector("#correct .notice.good")
+    await page.wait_for_selector(".notice.good")
     assert await flaws(page) == []
-    await page.click("#deadline-action summary")
+    await page.click("#open-deadline-action")
     await page.click("#deadline-action >> text=Close the vote now")
     await page.click("dialog[open] button.main")
 
@@ -276,7 +271,7 @@ async def test_an_opening_that_is_not_what_was_shown_is_not_signed_and_a_correct
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await choose_way(page, "both")
-        await page.wait_for_selector("#way summary >> text=With both")
+        await page.wait_for_selector("#way strong >> text=With both")
         await send_list(page, LIST)
         await make_file(page)
         await page.wait_for_selector("text=2 members have no email address, and so cannot vote")
@@ -302,7 +297,7 @@ async def test_an_opening_that_is_not_what_was_shown_is_not_signed_and_a_correct
 async def take_one_off_and_correct_another(page):
     await page.click("[aria-label^='Change: 7000']")
     await page.click(".people >> text=Take off the roll")
-    await page.click("dialog[open] button.danger")
+    await page.click("dialog[open] button.main")
     await page.wait_for_selector("text=is off the roll")
     await page.click("[aria-label^='Change: 7001']")
     await page.fill("#person-email", "quist1@example.org")
@@ -340,7 +335,7 @@ async def test_a_member_who_is_added_again_with_another_address_has_that_one_and
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await choose_way(page, "both")
-        await page.wait_for_selector("#way summary >> text=With both")
+        await page.wait_for_selector("#way strong >> text=With both")
         for email in ("wrong@example.org", "right@example.org"):
             await send_list(page, f"{HEAD}7000;Zofia Quist;{email};Quay 0;Oxbridge;2\n")
             if not lines:
@@ -349,7 +344,7 @@ async def test_a_member_who_is_added_again_with_another_address_has_that_one_and
             lines += [one async for one in club.town.organiser.voters(unb64(name), consistency="linearizable")]
             await page.click("[aria-label^='Change: 7000']")
             await page.click(".people >> text=Take off the roll")
-            await page.click("dialog[open] button.danger")
+            await page.click("dialog[open] button.main")
             await page.wait_for_selector("[aria-label^='Change: 7000']", state="detached")
     wrong, right = lines
     assert right["email"] == "right@example.org" and right["key"] != wrong["key"]

@@ -12,8 +12,9 @@ from tests.stories.people import confirm, look, press, says
 from tests.support.lists import A
 from tests.support.waiting import until
 from tests.web.console import Console
+from tests.web.list_table import NEXT_STEP, answer, edit_text, row_in
 from tests.web.polls import Polls
-from tests.web.shots import Pages, flaws
+from tests.web.shots import Pages
 from tests.web.test_console import Club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -33,20 +34,24 @@ async def test_a_total_is_left_out_and_namesakes_are_kept_apart(pages: Pages, co
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await page.fill("#roll", f"Name;E-mail\nAda Berg;{A}\nBo Holt bo@example.org")
-        await expect(page.locator(".refusals")).to_contain_text("The address is not in the same column")
+        await expect(row_in(page, "badAddress", "Bo Holt bo@example.org")).to_contain_text("Left out")
+        await edit_text(page)
         await page.fill("#roll", LIST)
-        await expect(page.locator(".card .first")).to_contain_text("Line 5: Jumla")
-        assert not await page.locator(".card button.main").count()
-        await page.select_option("#list-keep", label="totals or notes")
-        await page.select_option("#list-apart", label="the same members again")
-        await page.wait_for_selector("text=Bo Holt (205 votes)")
-        await page.check("[name=list-apart-line]")
-        await page.wait_for_selector("text=A total, not a member")
-        assert await flaws(page) == []
-        await sue.press("main .card button.main")
+        await expect(row_in(page, "remark", "Jumla")).to_contain_text("Left out")
+        await expect(page.locator(NEXT_STEP)).to_have_text("Continue")
+        await answer(page, "namesake", "One person")
+        await expect(row_in(page, "namesake", "Ring 1")).to_contain_text("205 votes")
+        await row_in(page, "namesake", "Weg 9").get_by_role("checkbox").check()
+        await expect(row_in(page, "namesake", "Bo Holt")).to_contain_text(["as “Bo Holt (1)”", "as “Bo Holt (2)”"])
+        await look(page, "list-labels")
+        await sue.press(NEXT_STEP)
         await page.wait_for_selector("[aria-label='Change: Bo Holt (2)']")
     listed = (await club.town.organiser_account.api.ask("GET", f"/api/elections/{name}/roll")).json()["voters"]
-    assert {voter["name"]: voter["weight"] for voter in listed} == {"Bo Holt": 120, "Bo Holt (2)": 85, "Ada Berg": 50}
+    assert {voter["name"]: voter["weight"] for voter in listed} == {
+        "Bo Holt (1)": 120,
+        "Bo Holt (2)": 85,
+        "Ada Berg": 50,
+    }
 
 
 async def test_a_parent_votes_in_two_classes_online_and_on_paper(
@@ -63,8 +68,8 @@ async def test_a_parent_votes_in_two_classes_online_and_on_paper(
         page = sue.page
         await page.fill("#roll", PARENTS)
         await look(page, "list-ineligible")
-        await page.select_option("#list-ineligible", label="are left out")
-        await page.select_option("#list-per_group", label="a ballot for each group")
+        await expect(row_in(page, "all", "Bo Lind")).to_contain_text("Eligible to vote: No")
+        await answer(page, "groups", "One for each group")
         await look(page, "list-answered")
         await press(page, "Put 3 voters on the roll")
         await says(page, "1 member would vote more than once", "hold a separate vote: Outing?")

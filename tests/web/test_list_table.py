@@ -39,7 +39,7 @@ async def test_the_allotments_need_one_upload(console: Console) -> None:
         await answer(page, "sameNumber", "One vote between them")
         await row_in(page, "noAddress", "Cleo Cole").get_by_role("button", name="Add an address").click()
         await page.keyboard.type("cleo@plots.example\n")
-        await press(page, "Show all 48 rows")
+        await press(page, "Show all 47 rows")
         await page.fill("#list-find", "crane")
         await row_in(page, "all", "Rent: owing").get_by_role("checkbox").check()
         await says(page, "40 will get a vote", "38 by email and 2 on paper or by letter. 5 rows are left out.")

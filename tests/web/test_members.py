@@ -11,6 +11,7 @@ from tests.stories.people import look
 from tests.support.lists import ROLLS, A, B
 from tests.support.town import FRUIT
 from tests.web.console import Console
+from tests.web.list_table import NEXT_STEP, answer, row_in
 from tests.web.polls import HARBOUR, Polls, cast, choose
 from tests.web.shots import flaws
 from tests.web.test_console import Club
@@ -31,12 +32,11 @@ async def test_a_clubs_list_is_read_searched_filtered_and_corrected(club: Club, 
     async with console.at(f"{await club.draft()}/voters") as sue:
         page, people = sue.page, sue.page.locator(".people li")
         await page.set_input_files("input[type=file]", ROLLS / "rowing-club.csv")
-        await expect(page.locator("section.card")).to_contain_text("60 voters found")
-        await expect(page.locator("section.card")).to_contain_text("3 have no address")
-        await sue.press("section.card .columns summary")
-        await page.select_option("#list-group", "5")
+        await expect(page.locator(".action-bar")).to_contain_text("60 will get a vote")
+        await expect(page.locator(".action-bar")).to_contain_text("57 by email and 3 on paper or by letter")
+        await page.select_option("#column-5", "group")
         assert await flaws(page) == []
-        await sue.press(".card button.main")
+        await sue.press(NEXT_STEP)
         await page.select_option("#filter", "no_email")
         await expect(people).to_contain_text(["1031 Gül Haddad", "1042 Finn Rossi", "1053 Eva Dubois"])
         await page.select_option("#filter", "all")
@@ -63,9 +63,10 @@ async def test_the_page_asks_for_the_decimal_mark_and_shows_what_it_added_up(clu
     name = await club.draft()
     async with console.at(f"{name}/voters") as sue:
         await sue.write("#roll", f"Flat;Owner;E-mail;Votes\n1;Ada;{A};1,250\n2;Bo;{B};3\n3;Ada;{A};1,250")
-        await sue.page.select_option("#list-decimal", "comma")
-        await expect(sue.page.locator(".refusals")).to_contain_text(f"Ada {A} (2.5 votes)")
-        await sue.press(".card button.main")
+        await answer(sue.page, "decimal", "It has decimals")
+        await answer(sue.page, "sameName", "One person: add up the votes")
+        await expect(row_in(sue.page, "sameName", "Ada")).to_contain_text(["2.5 votes", "Added to row 2"])
+        await sue.press(NEXT_STEP)
         await sue.page.wait_for_selector(".people")
     assert {one["name"]: one["weight"] async for one in club.town.organiser.voters(unb64(name))} == {
         "Ada": 2.5,

@@ -8,6 +8,7 @@ from ballot.lists.members import RollMember
 from tests.cluster.test_erasure_keeps_the_record import erase
 from tests.stories.people import look, press, says
 from tests.support.town import FRUIT
+from tests.web.list_table import answer, leave_table, row_in
 from tests.web.test_console import club as club
 from tests.web.test_console_codes import make_file
 from tests.web.test_simple_vote import FORM
@@ -78,19 +79,19 @@ async def test_a_meeting_gets_its_first_code_only_between_votes(club, console):
     await town.organiser.close(votes[1])
 
 
-async def test_the_short_form_says_where_such_a_member_is_added(console):
+async def test_the_short_form_can_keep_such_a_member(console):
     async with console.at(FORM) as sue:
         page = sue.page
         await page.fill("#text-0", "Paint the boathouse?")
         await page.fill("#roll", "Ann Bell <ann@heron.example>\nFred Gull")
-        await expect(page.locator(".refusals")).to_contain_text("“More options” in the form, then “Voters”")
+        await expect(row_in(page, "badAddress", "Fred Gull")).to_contain_text("Left out")
+        await answer(page, "badAddress", "Paper or letter")
         await look(page, "no-address-short")
-        await press(page, "More options")
-        await page.get_by_role("link", name="Change: Voters").click()
-        await expect(page.locator(".refusals")).to_contain_text("Add one person")
+        await leave_table(page)
+        await press(page, "Go on")
+        await press(page, "Put 2 voters on the roll")
+        await expect(page.locator("#codeless")).to_contain_text("Fred Gull")
         await look(page, "no-address-voters")
-        await press(page, "Keep the roll as it is")
-        await expect(page.get_by_role("button", name="Add one person")).to_be_visible()
 
 
 async def test_a_correction_says_how_many_get_no_email(club, console):

@@ -6,6 +6,7 @@ from playwright.async_api import expect
 from ballot.ledger.format.base64url import unb64
 from ballot.lists.members import RollMember
 from tests.stories.people import look, press
+from tests.web.list_table import leave_table
 from tests.web.shots import flaws
 from tests.web.test_console import Club
 from tests.web.test_console_codes import choose_way, drafted, make_file
@@ -33,7 +34,8 @@ async def test_this_years_list_replaces_last_years_and_a_spouse_is_added(club, c
         page = sue.page
         await press(page, "Add a list, or replace the roll")
         await sue.write("#roll", "\n".join(["Name;E-mail", "Ada Berg;ada@new.example", *lines]))
-        await expect(page.locator(".comparison summary")).to_have_text(["New: 2", "Changed: 1", "Not in your list: 3"])
+        await leave_table(page)
+        await expect(page.locator(".comparison h3")).to_have_text(["New: 2", "Changed: 1", "Not in your list: 3"])
         await expect(page.locator(".comparison .notice", has_text="could not be read")).to_contain_text("Eva Holm")
         await page.get_by_label("Hal Ny").first.uncheck()
         await look(page, "roll-comparison")
@@ -77,7 +79,7 @@ async def test_a_stale_tab_does_not_put_back_whom_another_organiser_has_taken_of
         await club.town.caught_up()
         await add_one.click()
         await expect(page.get_by_text("Somebody changed the roll meanwhile")).to_be_visible()
-        await expect(page.locator(".comparison summary")).to_have_text(["New: 2"])
+        await expect(page.locator(".comparison h3")).to_have_text(["New: 2"])
     assert (await organiser.election(unb64(name)))["roll_size"] == 2
 
 
@@ -125,7 +127,7 @@ async def test_with_codes_alone_the_code_file_is_compared_and_corrected(club, co
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await choose_way(page, "code")
-        await expect(page.locator("#way summary")).not_to_contain_text("By email")
+        await expect(page.locator("#way strong")).not_to_contain_text("By email")
         await expect(page.locator("button.busy")).to_have_count(0)
         await page.fill("#roll", "Member no.;Name\n17;Ada Berg\n25;Bo Lind\n31;Cy Roth")
         await page.click(".card > .actions button.main")
@@ -153,7 +155,7 @@ async def test_a_newcomer_with_a_free_number_gets_nothing_of_the_member_who_had_
     async with console.at(f"{name}/voters") as sue:
         page = sue.page
         await choose_way(page, "code")
-        await expect(page.locator("#way summary")).not_to_contain_text("By email")
+        await expect(page.locator("#way strong")).not_to_contain_text("By email")
         await expect(page.locator("button.busy")).to_have_count(0)
         await page.fill("#roll", "Member no.;Name\n1;Paul Pine\n2;Cora Cedar")
         await page.click(".card > .actions button.main")

@@ -13,6 +13,8 @@ from tests.stories.trustees import agree_to_count
 from tests.support.town import PASSWORD, Town
 from tests.support.waiting import until
 from tests.web.console import Console
+from tests.web.controls import sign_out
+from tests.web.list_table import answer, leave_table, row_in
 from tests.web.shots import SMALL, flaws
 from tests.web.test_chair import look as look_at
 from tests.web.test_console import Club
@@ -57,23 +59,25 @@ async def test_lost_answers_a_reload_and_double_taps_leave_one_election_and_one_
         page = sue.page
         await page.fill("#text-0", "Shall we buy a piano?")
         await page.fill("#roll", f"Name;E-mail;Shares\nAnn;{voters[0]};3\nBo;{voters[1]};4\nCy;cy@;1")
-        await press(page, "Review")
-        await expect(page.locator("#roll-error")).to_contain_text("answer the question about your list")
+        await leave_table(page)
+        await expect(page.locator("#list-doubt-0 input").first).to_be_focused()
         await look(page, "unclear")
-        await page.select_option("#list-weight", "none")
+        await answer(page, "doubt-0", "No")
+        await expect(row_in(page, "badAddress", "cy@")).to_contain_text("Left out")
+        await leave_table(page)
         await press(page, "Review")
         await expect(page.locator("h1")).to_have_text("Ready to send?")
-        await expect(page.locator(".refusals")).to_contain_text("cy@")
+        await says(page, "1 row is left out.")
         await expect(page.locator(".letter")).to_contain_text("You are invited to vote on “Shall we buy a piano?”")
         await page.fill("#organised_by", "Piano Friends")
         await expect(page.locator(".letter dd").first).to_contain_text("Piano Friends <")
         await look_at(page, "confirmation")
         await lose_the_answer(page, r"/api/elections\?")
         await page.reload()
-        await page.get_by_role("link", name="Edit").click()
+        await page.get_by_role("link", name="Back to the draft").click()
         await page.fill("#text-0", question)
         await press(page, "Review")
-        await lose_the_answer(page, "/roll$")
+        await lose_the_answer(page, "/roll/changes$")
         await page.reload()
         await lose_the_answer(page, "/open$")
         await lose_the_answer(page, "/mail$")
@@ -111,7 +115,11 @@ async def test_starting_points_and_the_summary_lose_no_typing(club: Club, consol
         name = page.url.partition("#")[2].partition("/")[0]
     draft = (await club.town.organiser_account.api.ask("GET", f"/api/elections/{name}")).json()
     [question] = draft["questions"]
-    assert (draft["title"], question["method"], question["rules"]) == ("Who conducts?", "approval", {"seats": 2})
+    assert (draft["title"], question["method"], question["rules"]) == (
+        "Who conducts?",
+        "approval",
+        {"seats": 2, "ties": "decide"},
+    )
     assert (question["options"], draft["roll_size"]) == (["Ada", "Grace", "Katherine"], 2)
     assert draft["personal_links"]
 
@@ -124,7 +132,7 @@ async def test_a_list_with_weights_and_a_meeting_take_over_what_was_typed(club: 
         async def fill_in() -> None:
             await page.fill("#text-0", question)
             await page.fill("#roll", members)
-            await page.select_option("#list-weight", label="Votes")
+            await leave_table(page)
             await expect(page.locator("main")).to_contain_text("takes a few more steps")
 
         async def add_the_voters() -> str:
@@ -203,7 +211,7 @@ async def test_a_welcome_link_signs_in_once_and_the_login_follows_her_tabs_and_h
 
         second = await first.context.new_page()
         await second.goto(link)
-        await expect(second.get_by_role("button", name="Sign out")).to_be_visible()
+        await expect(second.locator("#sign-out")).to_be_attached()
         await second.wait_for_function("() => !sessionStorage.welcome")  # An unused one would undo a sign-out.
         await second.goto(f"{club.url}/manage/#")
         await expect(second.locator(".home")).to_be_visible()
@@ -217,20 +225,20 @@ async def test_a_welcome_link_signs_in_once_and_the_login_follows_her_tabs_and_h
             token = await tab.evaluate(renew)
             assert token, "a tab used a refresh token that the other had used"
             await other.wait_for_function("(token) => JSON.parse(sessionStorage.login).refresh === token", arg=token)
-        await second.click("header button")
+        await sign_out(second)
         await asyncio.gather(*(expect(tab.locator("#email")).to_be_visible() for tab in (first, second)))
 
         await press(elsewhere, "More options")
         await expect(elsewhere.get_by_role("alert")).to_contain_text("can no longer sign you in")
-        await elsewhere.get_by_label("This is my own computer").check()
+        await elsewhere.get_by_label("This is my own device").check()
         await look(elsewhere, "signin")
         await sign_in(elsewhere, town, email)
         await expect(elsewhere.locator("h1")).to_have_text("Typed elsewhere")
         next_day = await elsewhere.context.new_page()
         await elsewhere.close()
         await next_day.goto(f"{club.url}/manage/")
-        await expect(next_day.get_by_label("This is my own computer")).to_be_checked()
-        await next_day.click("header button")
+        await expect(next_day.get_by_label("This is my own device")).to_be_checked()
+        await sign_out(next_day)
         await expect(next_day.locator("#email")).to_be_visible()
         assert await next_day.evaluate("localStorage.length") == 0
 
@@ -243,7 +251,8 @@ async def test_one_tick_keeps_the_votes_secret_from_the_server_and_the_organiser
         await page.fill("#text-0", "Shall we sell the boat?")
         await page.fill("#roll", voter.account.email)
         await press(page, "Review")
-        await page.get_by_label("Keep votes secret from the server too").click()
+        await page.click("#change-secrecy")
+        await page.get_by_label("Hold the only key myself").click()
         await says(page, "If you lose the key or forget the passphrase, nobody can count the votes")
         await page.fill("#passphrase", passphrase)
         await press(page, "Send 1 invitation")

@@ -20,9 +20,8 @@ export function labelWithGroup(voter) {
  * Labels those who would be taken for one person as "(1)" and "(2)", and marks those who resemble each other as
  * `distinct`. It changes the voters.
  * @param {Member[]} voters
- * @param {Member[]} suspects Those among them who repeat another, or are repeated.
  */
-export function tellApart(voters, suspects) {
+export function tellApart(voters) {
   countOff(voters, "number", () => true);
   const households = groupedBy(voters, ({ email }) => email);
   for (const [email, household] of households) {
@@ -32,8 +31,8 @@ export function tellApart(voters, suspects) {
     if (email) numberThem(nameless(household), "name", new Set(household.map(({ name }) => folded(name))));
     if (email && household.length > HOUSEHOLD) for (const voter of household) voter.distinct = true;
   }
-  for (const family of familiesOf(suspects)) {
-    if (family.length > 1) for (const place of family) suspects[place].distinct = true;
+  for (const family of familiesOf(voters)) {
+    if (family.length > 1) for (const place of family) voters[place].distinct = true;
   }
 }
 

@@ -90,19 +90,17 @@ export function decide(entries, choices, { values, hasHeadings, sharing }) {
   const outcomes = entries.map((entry) => decider.take(entry, mayRepeat(entry)));
   const voters = outcomes.filter(({ kind }) => kind === "voter").map(({ voter }) => /** @type {Member} */ (voter));
   for (const voter of decider.groupBallots) labelWithGroup(voter);
-  tellApart(decider.comparedVoters, [...decider.suspects]);
+  tellApart(decider.comparedVoters);
   return { outcomes, voters, problems: decider.problems() };
 }
 
 /** @typedef {{entry: Entry, outcome: Outcome, member: Member, shares: string[]}} Voter `entry` has what its further rows added. */
 
 class Decider {
-  /** @type {Member[]} */
+  /** The voters who may have something in common with another. @type {Member[]} */
   comparedVoters = [];
   /** The voters who are one of a member's ballots. @type {Set<Member>} */
   groupBallots = new Set();
-  /** The voters who have something in common with another. @type {Set<Member>} */
-  suspects = new Set();
   /** For each cause, its rows, each with those that repeat it. @type {Map<Cause, Map<Outcome, Outcome[]>>} */
   #problems = new Map();
   /** @type {EarlierVoters<Voter>} */
@@ -177,7 +175,6 @@ class Decider {
     const member = admit(outcome);
     this.comparedVoters.push(member);
     this.#earlier.add({ entry, outcome, member, shares: [entry.share] });
-    if (repeat) this.suspects.add(repeat.voter.member).add(member);
     if (repeat?.cause === "groups") this.groupBallots.add(repeat.voter.member).add(member);
   }
 
@@ -199,9 +196,6 @@ class Decider {
     const address = member.email || !entry.email ? {} : { email: entry.email, written: entry.written };
     Object.assign(member, name, address);
     voter.entry = { ...voter.entry, ...name, ...address, nameKey: voter.entry.nameKey || entry.nameKey };
-    // With these details the voter may now be the same as a third.
-    const third = this.#earlier.find(voter.entry, voter);
-    if (third) this.suspects.add(third.voter.member).add(member);
     this.#earlier.add(voter);
   }
 }
@@ -216,7 +210,7 @@ function admit(outcome) {
 
 /** @param {Entry} entry @param {string | undefined} typed @returns {Entry} */
 function withAddress(entry, typed) {
-  if (!typed) return entry;
+  if (!typed || !entry.lack) return entry;
   const written = bare(typed.trim());
   return { ...entry, written, email: normalAddress(written) };
 }

@@ -59,16 +59,13 @@ export class EarlierVoters {
     }
   }
 
-  /**
-   * Returns the closest, and among those one with the same number and postal address.
-   * @param {Entry} entry @param {Voter} [itself] It is passed over.
-   */
-  find(entry, itself) {
+  /** Returns the closest, and among those one with the same number and postal address. @param {Entry} entry */
+  find(entry) {
     /** @type {{voter: Voter, cause: Repeat, distance: number} | undefined} */
     let closest;
     for (const detail of detailsOf(entry)) {
       for (const voter of this.#index.get(detail) ?? []) {
-        const cause = voter !== itself && this.#causeBetween(voter.entry, entry);
+        const cause = this.#causeBetween(voter.entry, entry);
         if (!cause) continue;
         const distance = 3 * REPEATS.indexOf(cause) + differences(voter.entry, entry);
         if (!closest || distance < closest.distance) closest = { voter, cause, distance };

@@ -2,7 +2,8 @@
 // The roll as a list, with a search and filters. The screen that shows it says what can be done with a voter.
 
 import { api, explain } from "../../ui/api.mjs";
-import { asWritten, button, field } from "../../ui/components.mjs";
+import { asWritten, field } from "../../ui/components.mjs";
+import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { lacksNames, openFirst } from "../codes/names.mjs";
@@ -90,7 +91,7 @@ export class RollList {
     const rows = this.#voters.slice(0, this.#rows).map((voter) => this.#row(voter, actions));
     return html`${this.#search()}
       ${rows.length ? html`<ul class="people">${rows}</ul>` : html`<p role="status">${t("roll.nobody")}</p>`}
-      ${this.#voters.length > rows.length ? html`<p>${button(t("roll.more"), { onClick: more })}</p>` : nothing}
+      ${this.#voters.length > rows.length ? html`<p>${linkButton(t("roll.more"), more)}</p>` : nothing}
       ${whoErases(desk.election)}`;
   }
 

@@ -2,6 +2,7 @@
 // The voters before, during and after the vote: the roll, who took part, and the ways to add more.
 
 import { button, choice, notice } from "../../ui/components.mjs";
+import { actionBar } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { MissingCodes } from "../codes/missing.mjs";
@@ -55,8 +56,9 @@ export class Screen extends Component {
     const { eid, status, late_voters: isLate, roll_size: size } = desk.election;
     const mayPrepare = status === "draft" && !desk.isObserver;
     const mayAdd = mayPrepare || (isLate && status === "open" && !desk.isObserver && !desk.election.meeting);
+    const count = desk.meeting?.presence.members ?? size; // Guests have no vote.
     const next = () => desk.go("summary");
-    const onward = button(t("onward"), { kind: upload.list.isEmpty ? "main" : "plain", onClick: next });
+    const onward = button(t("onward"), { kind: "main", onClick: next });
     return html`
       ${screenTitle(desk, t(eid ? "stage.voters" : "voters"))}
       ${eid ? this.#printedHeading() : nothing}
@@ -66,10 +68,10 @@ export class Screen extends Component {
         ${this.#roundSecrecy} ${mayAdd ? this.#adding() : nothing} ${desk.problems()}
         ${this.#message ? notice({ kind: "good", text: this.#message }) : nothing}
       </div>
-      ${size ? html`<section class="roll"><h2>${t("roll", { count: size })}</h2>${this.roll.view(this.person.actions)}</section>` : nothing}
+      ${size ? html`<section class="roll panel"><h2>${t("roll", { count: size })}</h2><div>${this.roll.view(this.person.actions)}</div></section>` : nothing}
       ${eid && !lacksNames(desk) ? this.#exports() : nothing}
       ${mayPrepare && !desk.meeting ? this.#settings() : nothing}
-      ${mayPrepare && size ? html`<div class="actions">${onward}</div>` : nothing}
+      ${mayPrepare && size && upload.list.isEmpty ? actionBar({ title: t("list.count", { count }), actions: onward }) : nothing}
     `;
   }
 

@@ -7,7 +7,7 @@ import { asWritten } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
 import { has, t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
-import { columnName } from "./words.mjs";
+import { columnName, rowCount } from "./words.mjs";
 
 /**
  * @import { CheckedList } from "../../../lists/checking/check.mjs"
@@ -69,7 +69,7 @@ export function problemBand(list, { cause, outcomes, answer }, rows) {
   });
   const isOpen = outcomes.some((outcome) => outcome.kind === "undecided" && outcome.cause === cause);
   const isExplained = has(`list.about.${cause}`) && (cause !== "sameAddress" || answer);
-  const text = isExplained ? t(`list.about.${cause}`) : t("list.rows", { count: outcomes.length });
+  const text = isExplained ? t(`list.about.${cause}`) : t("list.rows", { count: rowCount(outcomes) });
   return band(list, { id: cause, title: t(`list.cause.${cause}`), text, isOpen, options, rows });
 }
 

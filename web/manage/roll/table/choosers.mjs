@@ -40,6 +40,6 @@ function chooser(list, column) {
       <select id="column-${number}" aria-label=${t("list.use", { name })} @change=${onChange}>${USES.map(option)}</select>${icon("down")}
     </span>
     <b>${asWritten(name)}${hidden ? html` <span class="soft">${t("list.column.hidden")}</span>` : nothing}</b>
-    <span class="example">${asWritten(example)}</span>
+    <span class="first-cell">${asWritten(example)}</span>
   </th>`;
 }

@@ -9,7 +9,7 @@ import { linkButton } from "../../../ui/controls.mjs";
 import { t } from "../../../ui/i18n.mjs";
 import { html, nothing } from "../../../ui/page.mjs";
 import { tick } from "./bands.mjs";
-import { columnName } from "./words.mjs";
+import { columnName, rowCount } from "./words.mjs";
 
 /**
  * @import { Entry } from "../../../lists/checking/entries.mjs"
@@ -74,7 +74,7 @@ export class Rows {
       });
     const range = t("list.page", { first: page * PAGE + 1, last: page * PAGE + rows.length, count });
     const links = isFolded
-      ? link(t("list.all", { count }), 0)
+      ? link(t("list.all", { count: rowCount(outcomes) }), 0)
       : html`<span class="soft">${range}</span> ${page > 0 ? link(t("list.page.previous"), page - 1) : nothing}
           ${page < lastPage ? link(t("list.page.next"), page + 1) : nothing}`;
     return html`${rows.map((outcome) => this.#row(part, outcome, isFolded))}

@@ -110,7 +110,10 @@ export class ListTable {
     };
     return actionBar({
       title: countSentence(result),
-      text: facts || open ? html`${facts} ${open ? linkButton(open, () => this.#showOpenQuestion()) : nothing}` : "",
+      text:
+        facts || open
+          ? html`<span class="facts">${facts}</span> ${open ? linkButton(open, () => this.#showOpenQuestion()) : nothing}`
+          : "",
       actions: [
         button(t(list.kept.file ? "voters.other" : "list.edit"), { onClick: onLeave }),
         button((list.voters.length && label) || t("list.continue"), { kind: "main", busy: desk.busy, onClick: goOn }),

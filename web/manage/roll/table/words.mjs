@@ -6,11 +6,16 @@ import { t } from "../../../ui/i18n.mjs";
 
 /**
  * @import { CheckedList } from "../../../lists/checking/check.mjs"
+ * @import { Outcome } from "../../../lists/checking/outcomes.mjs"
  * @import { Column } from "../../../lists/columns.mjs"
  */
 
 /** @param {Column} column */
 export const columnName = ({ number, heading }) => heading || t("list.column", { number });
+
+/** Counts the rows of the file, of which some have several entries. @param {Outcome[]} outcomes */
+export const rowCount = (outcomes) =>
+  outcomes.filter(({ entry }, place) => entry.row !== outcomes[place - 1]?.entry.row).length;
 
 /** @param {CheckedList} result */
 export const countSentence = ({ voters }) => t("list.count", { count: voters.length });
@@ -25,7 +30,7 @@ export function leftOutSentences({ counts: { out, part }, problems }) {
   ]);
 }
 
-/** @param {import("../../../lists/checking/outcomes.mjs").Outcome} outcome */
+/** @param {Outcome} outcome */
 const isRepeat = ({ kind, cause }) => kind === "part" && cause === "repeated";
 
 /** Says how many share a mailbox, or "". @param {CheckedList} result */

@@ -1,0 +1,110 @@
+"""The console's table gives every row of a list one outcome, and guesses nothing that it does not show."""
+
+import json
+from itertools import combinations
+from typing import Any
+
+from ballot.voting.identity import Identity, is_same
+from tests.support import lists, node, pasted_lists, untidy_lists
+from tests.support.generated_lists import generated_list
+from tests.support.lists import A, B
+from tests.support.untidy_lists import file
+
+CASES = lists.CASES | untidy_lists.CASES | pasted_lists.CASES
+Result = dict[str, Any]
+
+
+def check_all(*lists_and_choices: tuple[str | bytes, dict[str, Any]]) -> list[Result]:
+    data = [
+        {"bytes": (content.encode() if isinstance(content, str) else content).hex(), "choices": choices}
+        for content, choices in lists_and_choices
+    ]
+    results = node.run("tests/lists/check.mjs", data=json.dumps(data))
+    assert len(results) == len(data)
+    return results
+
+
+def check(content: str | bytes, *all_choices: dict[str, Any]) -> list[Result]:
+    """Returns the result without any choice, and then one for each set of choices."""
+    return check_all(*((content, choices) for choices in ({}, *all_choices)))
+
+
+def labels(result: Result) -> list[str]:
+    return [" ".join(filter(None, (voter["number"], voter["name"], voter["email"]))) for voter in result["voters"]]
+
+
+def kinds(result: Result) -> list[str]:
+    return [row["kind"] for row in result["rows"]]
+
+
+def test_every_row_has_one_outcome_and_all_voters_differ_for_the_nodes() -> None:
+    generated = [generated_list(seed) for seed in range(1000)]
+    for seed, result in enumerate(check_all(*((item.text, item.choices) for item in generated))):
+        assert result["isSettled"], seed
+        assert [row["voter"] for row in result["rows"] if row["kind"] == "voter"] == [*range(len(result["voters"]))]
+        assert all((row["voter"] >= 0) == (row["kind"] != "out") for row in result["rows"]), seed
+        identities = [Identity.of(voter["number"], voter["name"], voter["email"]) for voter in result["voters"]]
+        assert all(map(any, identities)) and not any(is_same(*pair) for pair in combinations(identities, 2)), seed
+
+
+def test_a_clean_list_is_one_that_the_readers_take_alike_without_a_question() -> None:
+    results = check_all(*((case.data, {}) for case in CASES.values()))
+    clean = {name: result for name, result in zip(CASES, results, strict=True) if result["isClean"]}
+    assert len(clean) > 100
+    for name, result in clean.items():
+        case = CASES[name]
+        assert not case.asks, name
+        assert case.chosen or {voter["email"] for voter in result["voters"]} == case.voters.keys(), name
+
+
+def test_names_under_an_unknown_heading_are_proposed_and_a_couple_keeps_both_votes() -> None:
+    text = f"Plot\tTenant\tEmail\n1\tAda Ash\t{A}\n2\tVic Vane\t{B}\n3\tWendy Vane\t{B}"
+    unused = {"columns": {1: "none", 2: "none"}}
+    proposed, nameless, apart = check(text, unused, {**unused, "answers": {"unnamed": True}})
+    assert (proposed["uses"], proposed["isClean"]) == (["number", "name", "email"], False)
+    assert labels(proposed) == [f"1 Ada Ash {A}", f"2 Vic Vane {B}", f"3 Wendy Vane {B}"]
+    assert kinds(nameless) == ["voter", "voter", "undecided"]
+    assert labels(apart) == [A, f"(1) {B}", f"(2) {B}"]
+
+
+def test_a_vacant_plot_a_partner_and_a_second_address_get_no_vote_unasked() -> None:
+    text = f"Plot,Tenant,Email\n1,Ada Ash,{A}\n1,Al Ash,{A}\n2,VACANT,\n3,Bo Holt,{B}; c@example.org"
+    unasked, each = check(text, {"answers": {"sameNumber": True, "twoAddresses": True}})
+    assert kinds(unasked) == ["voter", "undecided", "out", "voter", "part"]
+    assert [voter["number"] for voter in each["voters"]] == ["1 (1)", "1 (2)", "3 (1)", "3 (2)"]
+
+
+def test_two_memberships_with_one_name_and_mailbox_are_asked_about() -> None:
+    unasked, one, two = check(file("two-memberships.csv"), *({"answers": {"sameName": it}} for it in (False, True)))
+    assert (kinds(unasked), unasked["isSettled"]) == (["voter", "undecided", "voter"], False)
+    assert (len(one["voters"]), len(two["voters"])) == (2, 3)
+
+
+def test_a_column_without_yes_or_no_gives_nobody_a_vote_until_its_values_are_ticked() -> None:
+    fee, status = {"columns": {3: "eligible"}}, {"columns": {4: "eligible"}}
+    _, by_fee, by_status, paid = check(file("fee-paid.csv"), fee, status, {**fee, "values": {"DATE": True, "": False}})
+    assert by_fee["values"] == [["DATE", 2, None], ["", 2, None]]
+    assert kinds(by_fee) == kinds(by_status) == ["undecided"] * 4
+    assert [voter["name"] for voter in paid["voters"]] == ["Ines Pohl", "Jan Eck"]
+
+
+def test_yes_and_no_are_preselected_and_other_values_are_not() -> None:
+    [result] = check(f"Email;Eligible\n{A};Yes\n{B};no\nc@example.org;pending\nd@example.org;")
+    assert kinds(result) == ["voter", "out", "undecided", "out"]
+
+
+def test_a_repeated_recipient_has_a_row_of_its_own_and_leaves_the_list_clean() -> None:
+    [result] = check(f"To: {A}, {B}, Ada <{A}>")
+    assert [(row["line"], row["kind"]) for row in result["rows"]] == [(1, "voter"), (2, "voter"), (3, "part")]
+    assert (labels(result), result["isClean"]) == ([f"Ada {A}", B], True)
+
+
+def test_a_tick_makes_an_exception_and_a_further_flat_goes_to_the_namesake_who_lives_there() -> None:
+    text = "Flat;Name;Street;Votes\n1;Bo;Ring 1;2\n2;Bo;Weg 2;3\n3;Bo;Weg 2;4"
+    _, result = check(text, {"answers": {"namesake": False}, "ticks": {"namesake": {"3": True}}})
+    assert [(voter["name"], voter["weight"]) for voter in result["voters"]] == [("Bo (1)", 2), ("Bo (2)", 7)]
+
+
+def test_unticking_one_of_a_couple_does_not_give_the_other_her_votes() -> None:
+    _, result = check(f"Name;Email;Votes\nVic;{A};2\nWendy;{A};3", {"ticks": {"sameAddress": {"3": False}}})
+    assert [(voter["name"], voter["weight"]) for voter in result["voters"]] == [("Vic", 2)]
