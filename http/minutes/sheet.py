@@ -223,7 +223,7 @@ class MinutesSheet(VoteWriter):
             entered = self._entered_by(vote)
             influence = self._influence({basis.paper for basis in results.basis})
             sentences = [entered, words("minutes.tellers.trust"), influence]
-            yield "charts.paper.label" if election.meeting else "minutes.paper", " ".join(sentences)
+            yield "charts.paper.label" if election.meeting else "charts.paper.only", " ".join(sentences)
         if any(warning.cause in ("repeat", "second_round") for warning in results.secrecy):
             yield "minutes.secrecy", words("minutes.exposed.repeat")
         found = {basis.unfinished for basis in results.basis}

@@ -160,10 +160,15 @@ function mainButton({ status, voters, replaced_by: replacement }) {
   return nothing;
 }
 
-function turnout({ cast, roll_size: roll, on_paper: onPaper }) {
+function turnout({ cast, roll_size: roll, on_paper: onPaper, meeting }) {
   const now = { at: new Date().toISOString(), cast };
   const points = state.turnout?.points.length ? state.turnout.points : [now];
-  return turnoutView({ points: state.election.status === "open" ? [...points, now] : points, roll, onPaper });
+  return turnoutView({
+    points: state.election.status === "open" ? [...points, now] : points,
+    roll,
+    onPaper,
+    inMeeting: Boolean(meeting),
+  });
 }
 
 /** When it really opened and closed, where it has; else when it will. */
@@ -195,9 +200,10 @@ function trustees({ trustees: holders, keys_needed: needed }) {
 function accounting({ roll, issued, cast, published, valid, invalid, unused, silent, on_paper }) {
   const unfinished = issued === cast ? {} : { unused, silent };
   const figures = { roll, issued: issued === cast ? null : issued, cast, published, valid, invalid, ...unfinished };
+  const label = (name) => (name === "on_paper" && !state.election.meeting ? "charts.paper.only" : `e.count.${name}`);
   const rows = Object.entries({ ...figures, on_paper: on_paper || null })
     .filter(([, count]) => count !== null)
-    .map(([name, count]) => [t(`e.count.${name}`), count.toLocaleString(locale())]);
+    .map(([name, count]) => [t(label(name)), count.toLocaleString(locale())]);
   const columns = [{ label: t("e.count.what") }, { label: t("e.count.many"), number: true }];
   return html`
     <details class="card"><summary>${t("e.count")}</summary>${table({ caption: t("e.count.caption"), columns, rows })}</details>
@@ -209,7 +215,7 @@ function questions({ questions: asked, withdrawn, statements = [], one_office: o
     const { text = "", link = "", photo } = question.about?.[at] ?? {};
     const late = statements.find((statement) => statement.question === number && statement.option === at);
     const texts = [text, late && `${t("e.statement.late")} ${late.text}`].filter(Boolean);
-    const title = link ? html`<a href=${link} rel="noopener noreferrer">${name}</a>` : name;
+    const title = link ? html`<a href=${link} rel="noopener noreferrer">${asWritten(name)}</a>` : asWritten(name);
     return html`<li>${photo ? html`<img class="photo" src=${photo} alt="" />` : nothing}<strong>${title}</strong>${withdrawn[number].includes(at) ? html` <span class="tag warn">${t("e.withdrawn")}</span>` : nothing}${texts.map((part) => html`<div>${prose(part)}</div>`)}</li>`;
   };
   const one = (question, number) => html`

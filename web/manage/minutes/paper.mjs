@@ -45,9 +45,10 @@ function partView(blocks) {
   const end = blocks.lastIndexOf(tables[tables.length - 1]) + 1;
   const figures = blocks.slice(first, end);
   const isNarrow = figures.every((block) => block.type === "table" && block.columns.length <= MOST_COLUMNS_BESIDE);
-  const isBeside = isNarrow && isShort(words, MOST_LINES_BESIDE);
+  const hasWording = words.some((block) => block.type === "text" && ["quote", "notice"].includes(block.style ?? ""));
+  const isBeside = isNarrow && !hasWording && isShort(words, MOST_LINES_BESIDE);
   return html`${blocks.slice(0, start).map(blockView)}
-    <div class="count ${isBeside ? "beside" : ""} ${isShort([...words, figures[0]]) ? "whole" : ""}">
+    <div class="count ${isBeside ? "beside" : ""} ${isShort([...words, figures[0]]) ? "unbroken" : ""}">
       <div>${words.map(blockView)}</div><div>${figures.map(blockView)}</div>
     </div>
     ${blocks.slice(end).map(blockView)}`;
@@ -88,10 +89,10 @@ function tableView(table) {
   };
   const body = rows.map((cells, number) => {
     const mark = marks.find(({ row }) => row === number);
-    return rowView(cells, mark?.is_winner ? "winner" : "", mark?.text);
+    return rowView(cells, mark?.is_winner ? "won" : "", mark?.text);
   });
   return html`
-    <table class="${isShort([table]) ? "" : "long"} ${columns.at(-1)?.sentences ? "summary" : ""}">
+    <table class="${isShort([table]) ? "" : "long"} ${columns.at(-1)?.sentences ? "minutes-summary" : ""}">
       ${caption ? html`<caption>${caption}</caption>` : nothing}
       <thead><tr>${columns.map(({ label }, at) => html`<th scope="col" class=${side(at)}>${label}</th>`)}</tr></thead>
       <tbody>${body}${total.length ? rowView(total, "total") : nothing}</tbody>

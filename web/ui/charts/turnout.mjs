@@ -10,14 +10,14 @@ import { figure, perCent } from "./words.mjs";
 
 /**
  * How the votes came in.
- * @param {{points: Point[], roll: number, onPaper?: number}} turnout `points` in order of their
+ * @param {{points: Point[], roll: number, onPaper?: number, inMeeting?: boolean}} turnout `points` in order of their
  *   time. The curve leaves out those who voted `onPaper`.
  */
-export function turnoutView({ points, roll, onPaper = 0 }) {
+export function turnoutView({ points, roll, onPaper = 0, inMeeting = false }) {
   const cast = (points.at(-1)?.cast ?? 0) + onPaper;
   const share = perCent(percent(cast, roll) ?? 0);
   const sentence = t("charts.turnout.sum", { count: cast, roll, share });
-  return html`<figure class="turnout"><figcaption>${sentence}${onPaper ? html`<br />${t("charts.paper.label")}: ${figure(onPaper)}` : nothing}</figcaption>${points.length > 1 ? curve(points, roll) : nothing}</figure>`;
+  return html`<figure class="turnout"><figcaption>${sentence}${onPaper ? html`<br />${t(inMeeting ? "charts.paper.label" : "charts.paper.only")}: ${figure(onPaper)}` : nothing}</figcaption>${points.length > 1 ? curve(points, roll) : nothing}</figure>`;
 }
 
 /** Its full height is the whole roll. @param {Point[]} points @param {number} roll */
