@@ -130,7 +130,7 @@ class House:
 
     async def the_report_is_heard(self) -> None:
         desk = self.desk
-        await desk.click("#notes summary")
+        await desk.click("#open-notes")
         await press(desk, f"Show it to the room: {REPORT}")
         for page in (self.wall, self.concerned):
             await says(page, "Under discussion", REPORT)

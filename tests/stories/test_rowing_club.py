@@ -164,7 +164,7 @@ class Club:
     async def the_treasurer_moves_the_deadline_by_a_day(self) -> None:
         async with self.treasurer.sitting("laptop", f"{self.console}#{self.id}") as page:
             await says(page, "4 of 60 voters have voted", "Voters still needed for the quorum: 11")
-            await page.click("#deadline-action summary")
+            await page.click("#open-deadline-action")
             await press(page, "Move the deadline")
             await confirm(page, "Move the deadline")
             await says(page, "The deadline was moved")

@@ -11,6 +11,7 @@ from tests.stories.stage import Stage
 from tests.support.links import mailed_link
 from tests.support.mail import text_of
 from tests.support.waiting import until
+from tests.web.controls import choose_from_menu
 from tests.web.shots import device
 
 pytestmark = pytest.mark.cluster
@@ -53,7 +54,7 @@ class Club:
         return console.election_on(page)
 
     async def she_pastes_the_recipients_and_sends_her_question(self, page: Page) -> str:
-        await page.get_by_role("link", name="New election").click()
+        await page.get_by_role("link", name="New vote").click()
         await self._ask(page, TYPO)
         await page.get_by_label("Who votes?").click()
         await page.keyboard.insert_text(TO_LINE)
@@ -90,7 +91,9 @@ class Club:
 
     async def she_closes_and_members_get_the_figures(self, page: Page) -> None:
         await page.get_by_role("link", name="Follow").click()
+        await press(page, "Deadline")
         await expect(page.get_by_label("Email the result to the voters")).to_be_checked()
+        await page.keyboard.press("Escape")
         await look(page, "dashboard")
         await console.close(page)
         for email in MEMBERS:
@@ -100,21 +103,21 @@ class Club:
     async def she_asks_the_same_people_again(self, page: Page) -> str:
         await page.get_by_role("link", name="Elections").click()
         await taps(page)
-        await page.get_by_role("link", name="New election").click()
+        await page.get_by_role("link", name="New vote").click()
         await self._ask(page, NEXT)
         await press(page, "The same people as last time (7)")
         return await self._send(page)
 
     async def she_hands_everything_over(self, page: Page, admin: str) -> None:
         await page.get_by_role("link", name="Elections").click()
-        await page.get_by_role("link", name="Hand over to a successor").click()
+        await choose_from_menu(page, "menu", "Hand over to a successor")
         await page.get_by_label("Your successor’s email address").fill(SUCCESSOR)  # noqa: RUF001
         await look(page, "hand-over")
         await press(page, "Hand everything over")
         await confirm(page, "Hand everything over")
         await says(page, f"Handed over to {SUCCESSOR}")
         await page.get_by_role("link", name="Elections").click()
-        await expect(page.get_by_role("link", name="New election")).to_have_count(0)
+        await expect(page.get_by_role("link", name="New vote")).to_have_count(0)
         assert SUCCESSOR in await self.mail(admin, f"{SECRETARY} has handed")
 
     async def her_successor_finds_everything(self, running: str) -> None:
@@ -122,7 +125,7 @@ class Club:
             await says(page, MEANT, NEXT)
             await expect(page.get_by_text(TYPO)).to_have_count(0)
             await look(page, "successor")
-            await page.get_by_role("link", name="New election").click()
+            await page.get_by_role("link", name="New vote").click()
             await expect(page.get_by_role("button", name="The same people as last time (7)")).to_be_visible()
         assert (await self.town.organiser.election(unb64(running)))["current_contact"] == SUCCESSOR
 

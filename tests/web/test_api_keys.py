@@ -5,6 +5,7 @@ import pytest
 from ballot.client.api import Api
 from tests.support.town import refusal
 from tests.web.console import signed_in
+from tests.web.controls import choose_from_menu
 from tests.web.shots import flaws
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -13,7 +14,8 @@ pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 async def test_a_key_is_shown_once_and_revoked(pages):
     town, script = pages.town, Api(pages.town.line)
     async with pages.at("/manage/", "phone", script=signed_in(town.organiser_account)) as page:
-        await page.click("text=API keys")
+        await choose_from_menu(page, "menu", "Your account")
+        await page.get_by_role("link", name="Manage").click()
         await page.click("text=Create the key")
         await page.wait_for_selector("text=Please give the key a name.")
         await page.fill("[name=name]", "Nightly <list>")

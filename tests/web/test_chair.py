@@ -17,12 +17,15 @@ from tests.cluster.test_meetings import KeysInMemory, called, motion
 from tests.stories.console import adding, changing, count_by, done, retype
 from tests.stories.console import question as summary_of
 from tests.support.waiting import PATIENCE_S
+from tests.web.controls import choose_from_menu, go
 from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
-from tests.web.test_console_codes import LATE, LIST, choose_way, give_file, go, make_file, saved, send_list
+from tests.web.test_console_codes import LATE, LIST, choose_way, give_file, make_file, saved, send_list
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
+CHANGING = "main button:not(#more, #open-notes, #open-tellers, #open-addresses, .dialog-close)"
+"""The buttons that do more than show something."""
 STATUTES, BOARD = "Shall the statutes change?", "Who shall chair?"
 
 
@@ -49,7 +52,7 @@ async def hold(page, members, options):
 
 
 async def annul(page):
-    await page.click("#annul summary")
+    await page.click("#open-annul")
     await page.fill("#annul-reason", "Something went wrong.")
     await page.click("#annul [type=submit]")
 
@@ -65,7 +68,7 @@ async def save_vote(page):
 
 
 async def prepare(page, voters):
-    await page.click("text=New meeting")
+    await choose_from_menu(page, "menu", "New meeting")
     await page.fill("#title", "General meeting")
     await page.fill("#opens_at", "2090-05-04T19:00")
     await page.fill("#organised_by", "Rowing club")
@@ -110,7 +113,7 @@ async def prepare(page, voters):
     await look(page, "editor")
     await save_vote(page)
     await page.click("[aria-label='Drop: Never asked?']")
-    await page.click("dialog[open] button.danger")
+    await page.click("dialog[open] button.main")
     await page.wait_for_selector(".agenda li:nth-child(3)", state="detached")
     await page.click(f"[aria-label='Earlier: {STATUTES}']")
     await page.wait_for_selector(f".agenda li:first-child:has-text('{STATUTES}')")
@@ -129,10 +132,10 @@ async def prepare(page, voters):
 
 
 async def end_and_print_the_minutes(page, tmp_path):
-    await page.click("#notes summary")
+    await page.click("#open-notes")
     await page.locator("#notes textarea").fill("A long debate")
     await page.click("button:visible:text('End the meeting')")
-    await page.click("dialog[open] button.danger")
+    await page.click("dialog[open] button.main")
     await page.wait_for_selector("text=Print the minutes")
     await page.wait_for_selector("text=These minutes are not complete", state="detached")
     assert await page.eval_on_selector(".field > .choice", "(box) => getComputedStyle(box).display") == "flex"
@@ -163,7 +166,7 @@ async def elect_in_two_rounds_from_which_one_withdraws(page, members):
     await look(page, "verdict")
     await page.click("text=Hold a second round next")
     await hold(page, members, [0, 0, 1])
-    await page.click("#withdrawals summary")
+    await page.click("#open-withdrawals")
     await page.select_option("#candidate", label="Grace")
     await page.click("button:visible:text('Record the withdrawal')")
     await page.click("dialog[open] button.main")
@@ -201,12 +204,12 @@ async def test_a_chair_prepares_a_meeting_holds_it_and_prints_its_minutes(club, 
         await take_a_motion_from_the_floor(page)
         await end_and_print_the_minutes(page, tmp_path)
 
-        sheet = await saved(page, page.click("text=Save who was present for a spreadsheet"))
+        sheet = await saved(page, choose_from_menu(page, "more", "Save who was present for a spreadsheet"))
         rows = csv.DictReader(io.StringIO(sheet.decode("utf-8-sig")))
         assert [row["Name"] + "*" * bool(row["Left at"]) for row in rows] == ["Ann", "Bob", "Cy", "Di*"]
-        await page.click("header >> text=Elections")
-        await page.wait_for_selector(f".elections a[href='#{name}']:has-text('Ended')")
-        assert STATUTES not in await page.inner_text(".elections")
+        await choose_from_menu(page, "menu", "Elections")
+        await page.wait_for_selector(f"section:has(h2:text-is('Finished')) a[href='#{name}']")
+        assert STATUTES not in await page.inner_text(".home")
         await look(page, "home")
     assert (await town.ask("GET", "/api/meetings?role=organiser", ann.voter.account)).json == {"meetings": []}
 
@@ -238,13 +241,13 @@ async def test_the_room_waits_for_trustees_and_an_observer_only_watches(club, co
         await both_say("Waiting for a key", "detached")
         await hold(sue.page, [ann], [0])
         await both_say("Voted: 1 of 1")
-        assert await observer.page.locator("main button").count() == 0
+        assert await observer.page.locator(CHANGING).count() == 0
         await sue.page.click("text=Close the vote")
         await both_say("Not released yet: Tess")
         await look(sue.page, "trustees")
         await attend("released")
         await observer.page.wait_for_selector(".winner")
-        assert await observer.page.locator("main button").count() == 0
+        assert await observer.page.locator(CHANGING).count() == 0
     await chair.end()
 
 

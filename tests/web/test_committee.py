@@ -11,6 +11,7 @@ from tests.web.test_signin import sign_in
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 OBSERVER = "watcher@example.org"
+READING = ("Print", "Save", "More actions", "Share the link")
 SECOND_ROUND = """async () => {
   const { render } = await importAsPage("ui/vendor/lit-html.js");
   const { secondRound } = await importAsPage("manage/draft/copy.mjs");
@@ -44,9 +45,8 @@ async def test_an_observer_is_added_on_the_page_signs_in_by_code_and_is_offered_
         offered = []
         for screen in ("live", "voters", "results", "committee"):
             await page.goto(f"{club.url}/manage/#{name}/{screen}")
-            await page.wait_for_selector(f".stages a[aria-current=page][href$={screen}]", state="attached")
-            await page.wait_for_selector("main h1")
-            offered += await page.locator("main button:visible").all_text_contents()
-        assert [label for label in offered if not label.startswith(("Print", "Save"))] == []
+            await page.wait_for_selector(f".tabs [aria-current][href$={screen}], h1:text-is('Committee and records')")
+            offered += await page.locator("main :is(button:visible, .menu-items button)").all_text_contents()
+        assert [label for label in offered if not label.strip().startswith(READING)] == []
         offer = await page.evaluate(SECOND_ROUND)  # As for an organiser of the committee who has no role either.
         assert "ask the organiser" in offer and "Prepare a second round" not in offer

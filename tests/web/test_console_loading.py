@@ -3,6 +3,7 @@
 import pytest
 
 from tests.web.console import LOADED
+from tests.web.controls import choose_from_menu
 from tests.web.test_console import Club
 from tests.web.test_console import club as club
 
@@ -27,11 +28,11 @@ async def test_typed_text_outlasts_a_lost_network_and_an_upgrade(club: Club) -> 
             "**/home.mjs", lambda route: route.fulfill(body=NEWER, content_type="text/javascript"), times=1
         )
         async with page.expect_event("load"):
-            await page.click("header a[href='#']")
-        await page.wait_for_selector("text=New meeting")
+            await choose_from_menu(page, "menu", "Elections")
+        await page.wait_for_selector(".home")
         await page.evaluate("location.hash = '#new/questions'")
         assert await page.text_content(".contest h2") == "Who shall chair?"
-        assert await page.text_content(".stages-title") == "Board of the rowing club"
+        assert await page.inner_text("a.back") == "Board of the rowing club"
 
 
 async def test_a_second_visit_to_the_desk_requests_no_file_again(club: Club) -> None:

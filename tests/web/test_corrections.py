@@ -7,6 +7,7 @@ import pytest
 from ballot.ledger.format import rsa
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.schemes.blind.client.trustee import Trustee
+from tests.stories.people import confirm, press
 from tests.support.waiting import PATIENCE_S
 from tests.web.polls import Polls
 from tests.web.shots import flaws
@@ -33,32 +34,33 @@ async def test_a_vote_is_scheduled_again_begun_at_once_and_made_longer(club, con
         page = sue.page
         assert await page.is_checked("[name=dates]") and await flaws(page) == []
         await page.click("text=Set it to open")
-        await page.wait_for_selector("h1:has-text('Everything is set')")
+        await page.wait_for_selector(".status-line .tag:text-is('Scheduled')")
         assert await flaws(page) == []
-        await page.click("section button:has-text('Open it now')")
+        await page.click(".next button:has-text('Open it now')")
         await page.click("dialog[open] button.main")
-        await page.wait_for_selector("h1:has-text('The vote is open')")
+        await page.wait_for_selector(".status-line .tag:text-is('Open')")
 
-        for summary, field, wrong, right in (
-            ("#reminders", "#remind", in_days(9), in_days(2)),
-            ("#deadline-action", "#deadline", in_days(2), in_days(6)),
+        for dialog, field, wrong, right in (
+            ("reminders", "#remind", in_days(9), in_days(2)),
+            ("deadline-action", "#deadline", in_days(2), in_days(6)),
         ):
-            await page.click(f"{summary} summary")
+            await page.click(f"#open-{dialog}")
             await page.fill(field, f"{wrong:%Y-%m-%d}T18:00")
-            await page.click(f"{summary} [type=submit]")
+            await page.click(f"#{dialog} [type=submit]")
             if field == "#remind":  # A node refuses it.
                 await page.click("dialog[open] button.main")
             await page.wait_for_selector(f"{field}-error")
             assert await page.input_value(field) == f"{wrong:%Y-%m-%d}T18:00"
             await page.fill(field, f"{right:%Y-%m-%d}T18:00")
-            await page.click(f"{summary} [type=submit]")
+            await page.click(f"#{dialog} [type=submit]")
             await page.click("dialog[open]:has(.letter) button.main")
             await page.wait_for_selector("text=1 reminder is planned")
         await page.wait_for_selector("text=The deadline was moved")
-        await page.click("#correct summary")
+        await page.click("#open-correct")
         await page.get_by_label("Voters should know something").check()
         await page.fill("#notice", NOTICE)
         await sue.show(f"{name}/live")
+        await page.click("#open-correct")
         await page.click("#correct [type=submit]")
         await page.wait_for_selector("dialog .letter:has-text('<b>Grace</b> has withdrawn.')")
         await page.click("dialog[open] button.main")
@@ -97,8 +99,9 @@ async def test_skipped_times_are_refused_and_a_colleagues_changes_are_shown_and_
         await organiser.open(election)
         await club.town.caught_up()
         await sue.show(f"{name}/live")
-        for summary, field in (("#deadline-action", "#deadline"), ("#reminders", "#remind")):
-            await page.click(f"{summary} summary")
+        for dialog, field in (("deadline-action", "#deadline"), ("reminders", "#remind")):
+            await page.keyboard.press("Escape")
+            await page.click(f"#open-{dialog}")
             await refused(field)
 
         await organiser.move_deadline(election, in_days(9))
@@ -133,11 +136,10 @@ async def test_a_trustee_loses_a_key_before_and_after_the_opening_and_the_vote_i
         assert await flaws(lou.page) == []
     await organiser.wait_for(election, ["published"], PATIENCE_S)
     async with console.at(f"{b64(election)}/results") as sue:
-        await sue.page.click(".ending summary")
-        await sue.page.click(".ending button")
+        await press(sue.page, "Give the election up")
+        await confirm(sue.page, "Give the election up")
         await sue.page.wait_for_selector("#reason-error")
         await sue.page.fill("#reason", "Lou's laptop sank.")
         assert await flaws(sue.page) == []
-        await sue.page.click(".ending button")
-        await sue.page.click("dialog[open] button.danger")
+        await confirm(sue.page, "Give the election up")
         await sue.page.wait_for_selector(".corrections >> text=Lou's laptop sank.")

@@ -12,9 +12,10 @@ from ballot.client.wallet import MemoryStore
 from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.members import RollMember
 from tests.support.waiting import until
+from tests.web.controls import choose_from_menu, go
 from tests.web.shots import flaws
 from tests.web.test_console import club as club
-from tests.web.test_console_codes import go, make_file, saved
+from tests.web.test_console_codes import make_file, saved
 from tests.web.test_meeting import RECORDED, WALL, arrive, called, look, motion, sign_in, vote, watch_for_the_ballot
 from tests.web.test_voting_with_a_letter import typed
 from tests.world.keys import quick_ballot_key
@@ -143,16 +144,17 @@ async def the_notes_save_themselves(town, chair, page):
         notes = await town.organiser_account.api.ask("GET", f"/api/meetings/{b64(chair.meeting)}/notes")
         return list(notes.json()["notes"].values()) == ["Otto asks about the roof."]
 
-    await page.click("#notes summary")
+    await page.click("#open-notes")
     await page.locator("#notes textarea").fill("Otto asks about the roof.")
     await until(are_saved)
     await page.wait_for_selector("#notes >> text=Saved.")
 
 
 async def the_vote_is_repeated(page):
-    await page.click("#annul summary")
+    await page.click("#open-annul")
     await page.fill("#annul-reason", "The sum was wrong.")
     await page.reload()
+    await page.click("#open-annul")
     await expect(page.locator("#annul-reason")).to_have_value("The sum was wrong.")
     await page.click("#annul [type=submit]")
     await expect(page.locator(".now", has_text="Next vote")).to_contain_text("It costs 54.")
@@ -162,7 +164,7 @@ async def the_vote_is_repeated(page):
 
 
 async def an_election_and_a_name_come_from_the_floor(page):
-    await page.click("text=An election from the floor")
+    await choose_from_menu(page, "more", "An election from the floor")
     await page.fill("#text-0", "Who shall audit?")
     for number, name in enumerate(("Ada", "Bo")):
         await page.fill(f"#option-0-{number}", name)
@@ -260,7 +262,7 @@ async def test_a_forgotten_letter_is_replaced_by_a_code_on_the_screen_and_the_ph
         await go(page, "room")
         await page.fill("#find", "otto")
         await page.click("[aria-label^='New code:']")
-        await saved(page, page.click("dialog[open] button.danger"))
+        await saved(page, page.click("dialog[open] button.main"))
         await expect(page.locator("#new-code .qr")).to_be_in_viewport(ratio=1)
         await look(page, "desk-new-code")
         await typed(phone, await page.inner_text("#new-code code"))
@@ -276,12 +278,12 @@ async def the_box_has_other_slips_than_were_ticked_off(page):
     await page.get_by_role("group", name="Otto").get_by_role("button", name="Hands in a paper slip").click()
     await page.click("text=Close the vote")
     await page.click("text=Close it now")
-    await page.click("#correct-hands summary")
+    await page.click("#open-correct-hands")
     await page.get_by_role("group", name="Rita").get_by_role("button", name="Hands in a paper slip").click()
     await expect(page.locator(".pile h2")).to_have_text(["Paper slips: 2 · weight 2"])
     await page.get_by_role("group", name="Otto").get_by_role("button").click()
     await expect(page.locator(".pile h2")).to_have_text(["Paper slips: 1 · weight 2"])
-    await page.click("#annul summary")
+    await page.click("#open-annul")
     await page.fill("#annul-reason", "A slip is missing.")
     await page.click("#annul [type=submit]")
 

@@ -14,8 +14,8 @@ from tests.support import node
 from tests.support.in_process import InProcessCluster
 from tests.support.town import Town, running_town
 from tests.web.console import signed_in
+from tests.web.controls import go
 from tests.web.test_chair import add_vote, annul, cast, hold, look, save_vote
-from tests.web.test_console_codes import go
 from tests.web.test_rounds import record
 from tests.world.rounds import motion, office
 
@@ -147,7 +147,7 @@ async def test_the_withdrawal_form_lets_a_candidate_concede_and_return(town, con
     await room.runoff(first)
     async with console.at(room.desk) as sue:
         page = sue.page
-        await page.click("#withdrawals summary")
+        await page.click("#open-withdrawals")
         for step, seats in (("concedes", {"Ada": "Speaker", "Bo": "Deputy"}), ("returns", {"Ada": None, "Bo": None})):
             await page.select_option("#candidate", "0-1")
             await page.click("#withdrawals [type=submit]")

@@ -105,7 +105,7 @@ async def test_the_chair_is_warned_before_hands_leave_one_phone_alone_and_before
         await page.get_by_role("textbox", name="Yes", exact=True).fill("5")
         await press(page, "Record the hands")
         await expect(page.locator(".winner")).to_contain_text("Carried")
-        await page.click("#annul summary")
+        await page.click("#open-annul")
         await says(page, "the two results can show how they voted")
         await look(page, "repeat-exposes")
 

@@ -18,12 +18,13 @@ from tests.cluster.test_attendance import coded_meeting
 from tests.support.coded import Coded
 from tests.support.node import audits
 from tests.support.town import Town, refusal
+from tests.web.controls import go
 from tests.web.test_booth import END_LOGIN
 from tests.web.test_chair import annul
 from tests.web.test_chair import look as look_at_console
 from tests.web.test_console import PASSPHRASE, Club
 from tests.web.test_console import club as club
-from tests.web.test_console_codes import give_file, go, links, saved
+from tests.web.test_console_codes import give_file, links, saved
 from tests.web.test_meeting import RECORDED, arrive, called, look, motion, sign_in, vote
 from tests.web.test_voting_with_a_letter import code_of, typed
 from tests.world.keys import quick_ballot_key
@@ -197,7 +198,7 @@ async def a_proxy_is_recorded_by_the_names_in_the_file(desk: Page, file: bytes) 
 async def replace_code(desk: Page, number: int) -> None:
     await desk.click(f"[aria-label^='Replace the code of {number}']")
     await desk.wait_for_selector("dialog[open]:has-text('neither code will work')")
-    await desk.click("dialog[open] button.danger")
+    await desk.click("dialog[open] button.main")
 
 
 async def list_with_code_file(town: Town, meeting: bytes) -> tuple[Coded, bytes]:

@@ -14,9 +14,10 @@ from tests.cluster.test_meetings import motion
 from tests.stories.console import download, printed
 from tests.support.minutes import minutes_text
 from tests.support.town import refusal
+from tests.web.controls import go
 from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
-from tests.web.test_console_codes import LIST, choose_way, give_file, go, make_file, saved, send_list
+from tests.web.test_console_codes import LIST, choose_way, give_file, make_file, saved, send_list
 from tests.web.test_minutes import folder_for, in_order
 from tests.web.test_record import roll_of, shot
 from tests.web.test_voting_with_a_letter import typed
@@ -68,7 +69,7 @@ class Hall:
 
 
 async def move_amendment(hall, page, text, motion_id):
-    await page.click("#floor > summary")
+    await page.click("#open-floor")
     await expect(page.get_by_label("It amends")).to_have_value(b64(motion_id))
     await page.fill("#motion", text)
     await shot(page, "desk-amendment")
@@ -118,7 +119,7 @@ async def test_amendments_repeats_and_substitutes_stand_where_the_chair_recorded
         await hall.hold(again, 6)
         await chair.end()
         await printed(page, "Print the minutes", folder_for(tmp_path) / "amended.pdf")
-        await download(page, "Save for Word or LibreOffice", folder_for(tmp_path) / "amended.docx")
+        await download(page, "Save the minutes for Word", folder_for(tmp_path) / "amended.docx")
 
     minutes = await minutes_text(hall.organiser, hall.id)
     in_order(

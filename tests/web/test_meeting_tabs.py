@@ -5,9 +5,9 @@ from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import unb64
 from tests.stories.people import press
+from tests.web.controls import go
 from tests.web.shots import SMALL, flaws
 from tests.web.test_chair import add_vote, save_vote
-from tests.web.test_console_codes import go
 from tests.web.test_meeting import called, motion
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -49,7 +49,6 @@ async def test_the_summary_says_what_holds_and_leads_to_what_is_missing(town, co
         await expect(row(page, "Agenda")).to_contain_text("The board 2 seats. Up to 2")
         await expect(page.get_by_text("To do")).to_have_count(0)
         await go(page, "trustees")
-        await page.click("#naming summary")
         await page.check("[name=named]")
         await page.wait_for_selector("text=A named vote needs no trustees")
         await sue.press("a.back")
@@ -62,16 +61,16 @@ async def test_the_summary_says_what_holds_and_leads_to_what_is_missing(town, co
         await expect(page.locator("main")).to_contain_text("once the meeting has begun")
 
 
-async def test_each_earlier_address_leads_to_a_screen_under_one_of_three_tabs(town, console):
+async def test_each_earlier_address_leads_to_a_screen_with_the_way_back(town, console):
     chair, meeting = await called(town, "ann@addresses.example,Ann")
     async with console.at(meeting) as sue:
         page = sue.page
         assert page.url.endswith("/summary")
         for screen in ("meeting", "voters", "trustees", "agenda", "invite", "nominations", "proxies", "committee"):
             await sue.show(f"{meeting}/{screen}")
-            await expect(page.locator(".tabs [aria-current=true]")).to_have_text("Prepare")
+            await expect(page.locator("a.back")).to_have_attribute("href", f"#{meeting}/summary")
             assert page.url.endswith(screen)
-            assert "/help/guide/" in await page.get_attribute("footer a[hreflang]", "href")
+            assert "/help/guide/" in await page.get_attribute("#help", "href")
         await chair.begin()
         await chair.end()
         await sue.show(f"{meeting}/room")
@@ -91,7 +90,7 @@ async def test_nothing_on_the_desk_is_clipped_or_covered_on_a_small_laptop(town,
     async with console.at(meeting) as sue:
         page = sue.page
         await page.set_viewport_size({"width": 1366, "height": 768})
-        parts = page.locator(".meeting-desk :is(.button, summary, h1, h2, .notice, .choice, .input, .tabs a):visible")
+        parts = page.locator("main :is(.button, .link, h1, h2, .notice, .choice, .input, .tabs a):visible")
         assert await parts.evaluate_all(OUT_OF_SIGHT) == []
         await press(page, "Open the vote for 2 members")
         await page.wait_for_selector(".hand")

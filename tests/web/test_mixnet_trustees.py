@@ -82,7 +82,7 @@ async def test_the_first_trustee_brings_the_mixnet_and_it_goes_with_the_last(clu
         await expect(sue.page.locator("#way")).not_to_contain_text("learn a vote")
         await sue.page.goto(f"{club.url}/manage/#{name}/trustees")
         await press(sue.page, "Remove")
-        await sue.page.click("dialog[open] button.danger")
+        await sue.page.click("dialog[open] button.main")
         await press(sue.page, "Go on without trustees")
         await sue.page.wait_for_url("**/summary")
     assert await scheme() == "blind"

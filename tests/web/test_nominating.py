@@ -123,7 +123,7 @@ async def test_the_call_asks_for_a_sender_shows_its_mail_and_offers_to_tell_a_ne
         await press(page, "Send this mail")
         await until(lambda: any("17 March 2099" in text_of(mail) for mail in club.town.letters(to=address)))
         await press(page, "Close nominations now")
-        await page.click("dialog[open] button.danger")
+        await page.click("dialog[open] button.main")
         await says(page, "Nominations have closed.")
 
 

@@ -53,9 +53,9 @@ async def test_the_desk_names_who_declined_and_the_count_that_a_result_waits_for
     async with console.at(f"{meeting}/room") as sue:
         page = sue.page
         await expect(page.locator("#annul")).to_contain_text("stand again: Lea Roth")
-        await page.click("#annul summary")
+        await page.click("#open-annul")
         await look(page, "annulling")
-        await page.click("#annul summary")
+        await page.click("#open-annul")
         await annul(page)
         await expect(page.locator(".now").last).to_contain_text("Ada · Bo")
         await expect(page.locator(".now").last).not_to_contain_text("Lea Roth")

@@ -9,6 +9,7 @@ from tests.stories.console import printed
 from tests.stories.effort import measure
 from tests.stories.people import confirm, press, says
 from tests.web.console import signed_in
+from tests.web.result import open_remarks
 from tests.web.test_console import club as club
 from tests.web.test_desk_and_phones import LAPTOP, fits_the_laptop, ids_of
 from tests.web.test_meeting import arrive, called, look, motion, sign_in
@@ -32,6 +33,7 @@ async def excluding_a_holder_names_the_giver_until_she_comes(chair, ids, desk, p
     await desk.get_by_role("checkbox", name="Ann").check()
     await desk.get_by_label("Why not?").fill("She is on the board.")
     await desk.reload()
+    await press(desk, "Somebody may not vote on this")
     await expect(desk.get_by_role("checkbox", name="Ann")).to_be_checked()
     await press(desk, "Exclude from this vote")
     await expect(desk.locator(".now .notice.warn")).to_contain_text("Gus gave Ann a proxy, and so has no vote on this")
@@ -115,7 +117,7 @@ async def test_a_show_of_hands_is_counted_by_two_tellers_and_recorded_by_the_cha
 
 
 async def notes_stay_with_their_item(chair, page, fees):
-    await page.click("#notes summary")
+    await page.click("#open-notes")
     await page.get_by_label("Item", exact=True).select_option(label="Raise the fee?")
     await page.get_by_label("Notes: Raise the fee?").click()
     await page.keyboard.type("Ben asks ")
@@ -142,14 +144,14 @@ async def test_typing_for_the_minutes_survives_other_peoples_changes_a_reload_an
         await notes_stay_with_their_item(chair, page, fees)
         theirs = {"text": "Ute was here.", "signatories": [{"name": "Ute Kern", "role": "Chair"}]}
         await office.ask("PUT", path, {"remarks": theirs, "version": 0})
-        await page.click("#minutes-remarks summary")
+        await open_remarks(page)
         await page.get_by_label("Remarks", exact=True).fill("Cy objected.")
         await expect(page.locator(".minutes")).to_contain_text("not saved yet: Cy objected.")
-        await press(page, "Print the minutes")
         await says(page, "Somebody else has meanwhile saved this: “Ute was here.”")
         await look(page, "remarks-conflict")
         await press(page, "Save mine")
         await page.get_by_label("Remarks", exact=True).fill("Cy objected. Ute was here.")
+        await press(page, "Done")
         minutes = " ".join(await printed(page, "Print the minutes", tmp_path / "minutes.pdf"))
     in_order(minutes, "Raise the fee? | Ben asks why. | Cy objected. Ute was here. | Ute Kern")
     assert "not saved yet" not in minutes

@@ -47,7 +47,7 @@ async def test_an_organiser_votes_without_the_password_and_sets_a_new_one_at_the
         assert await flaws(page) == []
         await page.get_by_label("Your new password").fill("nine herons cross the pond")
         await page.get_by_role("button", name="Continue").click()
-        await expect(page.get_by_role("button", name="Sign out")).to_be_visible()
+        await expect(page.get_by_role("heading", name="Elections")).to_be_visible()
         assert await page.evaluate("JSON.parse(sessionStorage.login).user.roles") == ["organiser"]
 
 
@@ -80,7 +80,7 @@ async def test_a_tab_that_has_missed_a_renewal_does_not_sign_the_others_out(page
     await pages.town.cluster.grant(email, "organiser")
     async with pages.at("/manage/", "phone") as working:
         await sign_in(working, pages.town, email)
-        await expect(working.get_by_role("button", name="Sign out")).to_be_visible()
+        await expect(working.get_by_role("heading", name="Elections")).to_be_visible()
         stale = json.loads(await working.evaluate("sessionStorage.login")) | {"until": 0}
         await working.evaluate(
             "sessionStorage.login = JSON.stringify({ ...JSON.parse(sessionStorage.login), until: 0 })"

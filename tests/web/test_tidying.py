@@ -11,6 +11,8 @@ from tests.cluster.test_meetings import motion
 from tests.cluster.test_tidying import server  # noqa: F401
 from tests.stories.people import confirm, look, press, says
 from tests.support.waiting import PATIENCE_S, until
+from tests.web.controls import choose_from_menu, go
+from tests.web.result import open_remarks
 from tests.web.shots import MISSING, PROGRAM, browser, device
 
 pytestmark = [pytest.mark.cluster, pytest.mark.skipif(PROGRAM is None, reason=MISSING)]
@@ -59,7 +61,7 @@ async def held_votes(town):
 
 
 async def the_admin_erases_by_address_and_on_the_roll(page, url, vote):
-    await follow(page, "Eine Person löschen")
+    await choose_from_menu(page, "menu", "Eine Person löschen")
     await page.fill("#email", "niemand@alumni.example")
     await press(page, "Person suchen")
     await says(page, "niemand diese Adresse")
@@ -74,20 +76,22 @@ async def the_admin_erases_by_address_and_on_the_roll(page, url, vote):
     await follow(page, "Zurück")
     await expect(page.locator(".people li")).to_contain_text(["Uta Lang", *["Gelöschtes Mitglied"] * 3])
     await look(page, "erase-roll")
-    await follow(page, "Aufräumen")
+    await go(page, "tidy")
     await says(page, "14 Tage", "[gelöscht] dankt.")
 
 
 async def the_secretary_tidies_her_test_away(page, url):
     await page.goto(f"{url}/manage/#")
     await follow(page, "Test 1")
-    await follow(page, "Aufräumen")
+    await go(page, "tidy")
     await says(page, "1 Adresse steht auf keiner anderen Liste")
     await look(page, "tidy")
     async with page.expect_download() as saving:
         await press(page, "Liste speichern")
     assert b"probe@alumni.example" in (await (await saving.value).path()).read_bytes()
     await press(page, "Daten der Stimmberechtigten löschen")
+    await expect(page.get_by_role("dialog")).to_contain_text("nicht rückgängig")
+    await expect(page.get_by_role("dialog")).not_to_contain_text("Version")
     await confirm(page, "Daten der Stimmberechtigten löschen")
     await says(page, "Stimmberechtigten wurden am")
     await press(page, "Ins Archiv verschieben")
@@ -113,14 +117,14 @@ async def she_concludes_an_unopposed_election(page, url, secretary):
     await look(page, "concluded")
     await page.goto(f"{url}/manage/#")
     await follow(page, "Nachwahl")
-    await follow(page, "Aufräumen")
+    await go(page, "tidy")
     await press(page, "Ins Archiv verschieben")
     await says(page, "Sie liegt im Archiv.")
 
 
 async def her_open_remarks_lose_an_erased_name(town, page, url, vote):
     await page.goto(f"{url}/manage/#{b64(vote)}/results")
-    await page.click("#minutes-remarks summary")
+    await open_remarks(page)
     remarks = page.locator("#minutes-remarks textarea")
     typed = await remarks.input_value()
     assert "Uta Lang" in typed
@@ -149,7 +153,7 @@ async def test_the_alumni_erase_tidy_up_and_hand_over(server):  # noqa: F811
             await her_open_remarks_lose_an_erased_name(server, page, url, vote)
             await she_concludes_an_unopposed_election(page, url, secretary)
             await page.goto(f"{url}/manage/#")
-            await follow(page, "An die Nachfolge übergeben")
+            await choose_from_menu(page, "menu", "Amt übergeben")
             await page.fill("#email", server.organiser_account.email)
             await press(page, "Alles übergeben")
             await confirm(page, "Alles übergeben")

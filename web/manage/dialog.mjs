@@ -48,8 +48,8 @@ export class Dialog {
 
   /** @param {unknown} title @param {unknown} content It may be a function, which is called only while the dialog is open. */
   view(title, content) {
-    const fields = () => (typeof content === "function" ? content() : content);
-    const shown = this.isOpen ? [fields(), this.desk.problems({ isInDialog: true })] : nothing;
-    return formDialog({ id: this.id, title, content: shown, onClose: this.close });
+    if (this.desk.dialog !== this) return nothing;
+    const parts = [typeof content === "function" ? content() : content, this.desk.problems({ isInDialog: true })];
+    return formDialog({ id: this.id, title, content: parts, onClose: this.close });
   }
 }

@@ -8,7 +8,6 @@ import { html, nothing } from "../ui/page.mjs";
 import { Component } from "./component.mjs";
 import { closing } from "./dashboard/figures.mjs";
 import { wasInvited } from "./dashboard/invitations.mjs";
-import { FromFile } from "./draft/from-file.mjs";
 import { kept } from "./draft/keep.mjs";
 import { electionList } from "./election-list.mjs";
 import { hasEverybodyVoted, holdsTheOnlyKey, isDeleted, nextStep, votesIn } from "./next.mjs";
@@ -33,7 +32,8 @@ export class Screen extends Component {
   #next = null;
   /** Of a cluster on one's own machine: an election to look at, and everybody's mail. */
   #local = null;
-  #fromFile = new FromFile(this.desk);
+  /** @type {import("./draft/from-file.mjs").FromFile | undefined} */
+  #fromFile;
 
   async load() {
     const [{ meetings }] = await Promise.all([api.get("/api/meetings?role=organiser"), this.#more("")]);
@@ -70,8 +70,9 @@ export class Screen extends Component {
   }
 
   /** Makes a draft of an election file. @param {File} file */
-  openFile(file) {
-    return this.#fromFile.open(file);
+  async openFile(file) {
+    const load = async () => (this.#fromFile ??= new (await import("./draft/from-file.mjs")).FromFile(this.desk));
+    if (await this.desk.try(load)) await this.#fromFile.open(file);
   }
 
   view() {

@@ -145,9 +145,9 @@ function closeAfterChoice(event) {
 /** @param {FocusEvent} event */
 function closeWhenLeft(event) {
   const menu = menuOf(event);
-  // Safari does not focus a button that is tapped, and moves the focus to <main> instead.
+  // Only the page itself focuses a heading or <main>, as Safari does when a button is tapped.
   const next = event.relatedTarget;
-  if (next instanceof Node && !menu.contains(next) && !next.contains(menu)) closeMenu(menu);
+  if (next instanceof HTMLElement && next.tabIndex >= 0 && !menu.contains(next)) closeMenu(menu);
 }
 
 /** @param {KeyboardEvent} event */

@@ -33,12 +33,17 @@ export async function confirmStep(desk, step) {
   let sendsMail = Boolean(preview);
   const choose = desk.updating((isChecked) => (sendsMail = isChecked));
   const close = desk.updating(() => (desk.prompt = null));
-  // The question takes the place of the form that led to it, and "no" leads back to that form.
-  let form = desk.dialog?.isOpen ? desk.dialog : null;
-  const agree = () => {
-    form = null;
+  // The question takes the place of the form that led to it. "No" leads back to that form, and so does a refusal.
+  const form = desk.dialog?.isOpen ? desk.dialog : null;
+  let isAgreed = false;
+  const agree = async () => {
+    isAgreed = true;
     close();
-    onYes(sendsMail);
+    await onYes(sendsMail);
+    const { problem } = desk;
+    if (!form || !problem || location.hash !== screen) return;
+    form.open();
+    desk.refuse(problem.field, problem.text);
   };
   const view = () => {
     const content = html`${typeof text === "string" ? html`<p>${text}</p>` : text}
@@ -51,5 +56,5 @@ export async function confirmStep(desk, step) {
   desk.prompt = { view, decline: close };
   desk.page.update();
   ask(ID);
-  document.getElementById(ID)?.addEventListener("close", () => form?.open(), { once: true });
+  document.getElementById(ID)?.addEventListener("close", () => isAgreed || form?.open(), { once: true });
 }

@@ -44,12 +44,13 @@ export class Reminders {
     if (!isRunning(election)) return nothing;
     const url = new URL(`/vote/#${election.id}`, document.baseURI).href;
     const [count, mayPlan] = [this.#planned.length, mails && !isObserver];
-    const hint = count ? t("remind.planned", { count }) : t(mayPlan ? "remind.about" : "dashboard.share");
+    const label = t(mayPlan ? "remind" : "dashboard.share");
+    const hint = count ? t("remind.planned", { count }) : mayPlan && t("remind.about");
     const content = html`${mayPlan ? this.#planning() : nothing}
       <p class="under lines">${parts("live.link", { link: html`<a href=${url}>${url}</a><br />` })}</p>
       ${button(t("dashboard.copy"), { onClick: () => this.#copy(url) })}
       <span role="status">${this.#copied && t(this.#copied)}</span>`;
-    return html`<div>${this.dialog.button(t("remind"))}<p class="hint">${hint}</p>${this.dialog.view(t("remind"), content)}</div>`;
+    return html`<div>${this.dialog.button(label)}${hint ? html`<p class="hint">${hint}</p>` : nothing}${this.dialog.view(label, content)}</div>`;
   }
 
   #planning() {
