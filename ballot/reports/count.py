@@ -63,7 +63,7 @@ class CountReport:
             return ""
         method = self._seats_and_method()
         if self._traits.marking == "some" and question.max_choices < len(question.options):
-            return f"{method} {words('rounds.rule.max_choices', number=question.max_choices)}."
+            return f"{method} {words('minutes.ticks', count=question.max_choices)}"
         quotas = [quota for entry in self.result["rounds"] if (quota := self._votes(entry["threshold"]))]
         if not quotas or not self._traits.quota:
             return method
@@ -131,7 +131,8 @@ class CountReport:
             yield from map(self._marked, tables)
             valid: Row = words("minutes.valid"), [self._votes(result["ballots"] - result["blank"])]
             label = words("charts.shares" if self.is_weighted else "minutes.ballots")
-            yield from self._split([label], [valid, *self._uncounted(1)], with_total=True, first="")
+            uncounted = self._uncounted(1)
+            yield from self._split([label], [valid, *uncounted], with_total=bool(uncounted), first="")
         if (written := result.get("write_ins")) and written["listed"]:
             rows: list[Row] = [(plain(name["name"]), [self._votes(name["votes"])]) for name in written["listed"]]
             rows += [(words("charts.other"), [self._votes(written["more"])])] if written["more"] else []

@@ -282,7 +282,7 @@ class ElectionSheet(MinutesSheet):
             period = words("charts.standing", label=words("minutes.vote.first"), figures=period)
         opening = paragraph(
             period,
-            words("minutes.cast.ballots" if has_groups else "minutes.took_part", share=self.took_part(first)),
+            words("minutes.cast.ballots" if has_groups else "minutes.turnout", share=self.took_part(first)),
             *self.turnout(first),
             self.papers_included(first),
             words("minutes.unasked", count=self.record.unasked) if self.record.unasked else "",

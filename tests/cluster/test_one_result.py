@@ -133,6 +133,8 @@ async def test_every_output_has_the_same_verdict_and_reasons(town, seed, weights
         reasons = [
             own["text"] for own in statements if own["role"] == "reason" and own["topic"] not in ("ruling", "history")
         ]
+        if any(own["key"].startswith("charts.tie.lot") for own in statements):  # That sentence says it, with names.
+            reasons = [reason for reason in reasons if reason != "A tie was decided by lot."]
         for text in (mail.json()["text"], item, audit, result_text(results), result_sheet(results).decode()):
             assert any(verdict in text for verdict in verdicts), text
             assert [reason for reason in reasons if reason not in text] == [], text

@@ -116,7 +116,7 @@ def test_the_minutes_state_the_ticks_and_the_limits_that_can_apply():
         {"name": "Students", "candidates": ["Cy"], "at_least": 1},
     ]
     board = report(Question("Board", "approval", ["Ada", "Bo", "Cy"], 2, {"seats": 2, "limits": limits}), [((0, 2), 3)])
-    assert board.method() == "2 seats, won by the most votes. Choices for each voter: 2."
+    assert board.method() == "2 seats, won by the most votes. Each voter had up to 2 votes."
     assert list(board.limits()) == ["Seats for Acme (Ada, Bo): at most 1.", "Seats for Students (Cy): at least 1."]
 
 

@@ -91,7 +91,7 @@ async def the_minutes_say_what_happened(club: Club) -> int:
     printed = {name: Printed(minutes, vote.last.vote["eid"], club.is_meeting) for name, vote in standing.items()}
     numbers = [printed[name].number for name, vote in standing.items() if not vote.last.vote["first_round"]]
     assert len(set(numbers)) == len(numbers), "two votes have one number"
-    decided = [row[0] for row in minutes.body[1].rows]
+    decided = [row[0] for row in next(block for block in minutes.body if isinstance(block, TableBlock)).rows]
     assert all(
         decided.count(printed[name].number) == 1 for name, it in standing.items() if not it.last.vote["first_round"]
     )
@@ -115,7 +115,7 @@ async def the_minutes_say_what_happened(club: Club) -> int:
 
 def compare_figures_and_actors(vote: Held, printed: Printed):
     assert all(printed.figures[name] == vote.votes[name] for name in standing_in(vote)), (printed.figures, vote.votes)
-    entered = printed.facts.get("On paper or by hand", "")
+    entered = printed.facts.get("On paper or by hand" if vote.last.vote["meeting"] else "On paper", "")
     ticked_by = {vote.notes.ticked_by[voter] for voter in vote.hands if vote.last.vote["meeting"]}
     assert bool(entered) == bool(vote.hands) and all(actor in entered for actor in (vote.notes.entered_by, *ticked_by))
 

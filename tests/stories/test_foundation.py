@@ -13,6 +13,7 @@ from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, says
 from tests.stories.stage import Stage
 from tests.support.waiting import until
+from tests.web.result import open_rulings
 from tests.web.shots import profile
 from tests.web.test_chair import look
 from tests.web.test_electing import picture
@@ -201,7 +202,7 @@ class Foundation:
         await console.close(page)
         await console.go(page, "Result")
         await says(page, "Ada (2 years), Cy (2 years), Di (2 years), Ed (1 year) and Flo (1 year) are elected")
-        await page.get_by_text("Record a ruling").click()
+        await open_rulings(page)
         form = page.locator("#rulings")
         await form.get_by_label("What happened?").select_option("resigned")
         await form.get_by_label("Who?").select_option("Cy")

@@ -12,6 +12,7 @@ from tests.stories import console, crowd, golden
 from tests.stories.people import press, says
 from tests.support.minutes import minutes_text
 from tests.web.console import signed_in
+from tests.web.result import open_rulings
 from tests.web.shots import profile
 from tests.web.test_chair import look
 
@@ -63,7 +64,7 @@ async def hold(stage, election, ballots):
 
 
 async def record_that_alice_declines(page):
-    await page.get_by_text("Consigner une acceptation, un refus ou une démission").click()
+    await open_rulings(page)
     await page.get_by_label("Quelle question").select_option(label="Bureau")
     await page.get_by_label("est-il passé").select_option(label="Refuse le poste")
     await page.locator("#ruling-who").select_option("Alice")

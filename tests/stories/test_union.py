@@ -172,7 +172,7 @@ class Union:
     async def nobody_has_a_majority_and_one_button_makes_the_second_round(self, page: Page) -> None:
         await console.close(page, self.code_file)
         await press(page, "See the result")
-        verdicts = ["The majority needed was not reached.", "are elected", "Mia wins", "Olga wins", "Rui wins"]
+        verdicts = ["The majority needed was not reached.", "are elected", "Mia is", "Olga is", "Rui is"]
         await expect(page.locator(".winner")).to_contain_text(verdicts)
         elected = await page.locator(".winner").nth(1).inner_text()
         assert [name for name in EXECUTIVE if name in elected] == EXECUTIVE[:7]
@@ -193,7 +193,8 @@ class Union:
         await self._others_vote([[[name]] for name in SECOND_ROUND[1:]])
         await console.close(office)  # The code file is still open.
         await press(office, "See the result")
-        await expect(office.locator(".winner")).to_contain_text("Boris wins with 13 votes")
+        await expect(office.locator(".winner")).to_have_text("Boris is elected.")
+        await expect(office.locator(".bars .elected")).to_contain_text("13")
 
 
 async def test_the_elections(stage: Stage, provider: LocalProvider) -> None:

@@ -121,10 +121,12 @@ async def test_a_shuffled_ballot_with_meek_and_star_is_cast_and_leads_to_a_secon
             [
                 "Nobody is elected. The majority needed was not reached.",
                 "Cy and Ada are elected.",
-                "Bo wins the final against Ada, 2 to 0.",
+                "Bo is elected.",
             ]
         )
-        await expect(page.locator(".result").first).to_contain_text("Needed to be elected")
+        await expect(page.locator(".verdict-row").first).to_contain_text("Needed to be elected")
+        await page.click("#figures summary")
+        await expect(page.locator("#figures")).to_contain_text("Bo wins the final against Ada, 2 to 0.")
         await expect(page.locator(".minutes")).to_contain_text("Votes needed to be elected:")
         await expect(page.locator(".minutes")).to_contain_text("One seat, by majority vote.")
         assert await flaws(page) == []

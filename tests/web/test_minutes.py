@@ -21,6 +21,7 @@ from tests.cluster.test_meetings import motion
 from tests.stories.console import download, printed
 from tests.support.minutes import minutes_text
 from tests.support.town import refusal
+from tests.web.result import close_dialog, open_remarks, result_action
 from tests.web.shots import SIZES, flaws
 from tests.web.test_console import club as club
 from tests.web.test_record import change, missing, roll_of, shot, vote
@@ -85,17 +86,18 @@ async def test_an_election_has_its_decisions_first_and_named_signatories_in_ever
 
     async with console.at(f"{b64(election)}/results") as sue:
         page = sue.page
-        await expect(page.locator(".decisions")).to_contain_text("Ben Okafor takes the place of Anna Müller.")
-        await page.click("#minutes-remarks summary")
+        await expect(page.locator(".verdicts")).to_contain_text("Ben Okafor takes the place of Anna Müller.")
+        await open_remarks(page)
         await page.get_by_label("Remarks", exact=True).fill(REMARKS)
         await page.get_by_label("The notice").select_option(label=QUESTIONS[3].text)
         await page.click("text=Add a signatory")
         await page.get_by_label("Signatory 1: name").fill("Sue Price")
-        await page.click("#ballot-files summary")
         await shot(page, "result-console")
         assert await flaws(page) == []
+        await close_dialog(page)
         sheets = await printed(page, "Print the minutes", folder / "election-en.pdf")
-        word = words_in(await download(page, "Save for Word or LibreOffice", folder / "election-en.docx"))
+        word = words_in(await download(page, "Save the minutes for Word", folder / "election-en.docx"))
+        await result_action(page, "Download figures or pictures")
         async with page.expect_download() as saved:
             await page.get_by_role("button", name="BLT").first.click()
         assert (await (await saved.value).path()).read_text().startswith('3 1\n2 1 0\n1 2 0\n0\n"Anna Müller"')
@@ -105,16 +107,17 @@ async def test_an_election_has_its_decisions_first_and_named_signatories_in_ever
         in_order(
             form,
             f"""
-            Minutes: Annual vote | Decisions | Ben Okafor is elected. | (2 years) | {closed:%Y, %H:%M} JST
-            3 of 5 (60%). 1 more voter began | 3 ballots may not have been secret
-            1. Who shall chair? | She moves. | Meek
+            Minutes: Annual vote | {closed:%Y, %H:%M} JST | 3 of 5 (60%). 1 more voter began
+            3 ballots may not have been secret | Decisions | Ben Okafor is elected. | (2 years)
+            1. Who shall chair? | Declined | She moves. | Meek
             3. Change the statutes? | five members | At least 2/3 was needed. | Total 3 | 4. Raise the fee
             {NOTICE} | Carried. | deadline was moved | {REMARKS} | Sue Price | Technical annex
             """,
         )
         assert form.count(NOTICE) == 2
     assert all(f"Page {number} / {len(sheets)}" in sheet for number, sheet in enumerate(sheets, 1))
-    assert sheets[-1].startswith("Rowing club · Minutes: Annual vote Technical annex") and REMARKS in sheets[-2]
+    assert all("Rowing club · Minutes: Annual vote" in sheet for sheet in sheets)
+    in_order(sheets[-1], f"{REMARKS} | Sue Price | Technical annex")
     await in_other_languages(town, election, {"de": ["Ben Okafor rückt für"], "fr": ["Relevé des décisions"]})
 
     stale = {"remarks": {"text": "Nothing."}, "version": 0}
@@ -177,11 +180,12 @@ async def test_a_meeting_follows_its_invitation_with_the_weights_of_the_time(clu
     assert await refusal(office.ask("PUT", f"{path}/remarks", unknown)) == "BadDefinition"
 
     async with console.at(f"{b64(chair.meeting)}/minutes") as sue:
-        await sue.page.click("#minutes-remarks summary")
+        await open_remarks(sue.page)
         await shot(sue.page, "meeting-console")
         assert await flaws(sue.page) == []
+        await close_dialog(sue.page)
         sheets = await printed(sue.page, "Print the minutes", folder / "meeting-en.pdf")
-        word = words_in(await download(sue.page, "Save for Word or LibreOffice", folder / "meeting-en.docx"))
+        word = words_in(await download(sue.page, "Save the minutes for Word", folder / "meeting-en.docx"))
     for form in (" ".join(sheets), word, await minutes_text(organiser, chair.meeting)):
         in_order(
             form,

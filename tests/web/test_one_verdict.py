@@ -69,9 +69,9 @@ async def test_the_voters_are_told_once_of_a_casting_vote_and_the_motion_fits_on
         await page.get_by_role("button", name="Tell the voters").click()
         await page.click("dialog[open] button.main")
         await expect(warning).to_be_hidden()
-        _, annex = await printed(page, "Print the minutes", folder / "motion.pdf")
-        word = await download(page, "Save for Word or LibreOffice", folder / "motion.docx")
-    assert "Technical annex" in annex
+        [sheet] = await printed(page, "Print the minutes", folder / "motion.pdf")
+        word = await download(page, "Save the minutes for Word", folder / "motion.docx")
+    assert "Technical annex" in sheet
     assert zipfile.ZipFile(word).read("word/document.xml").decode().count("<w:bidi/>") == 1
     await until(lambda: len(mails()) == 2)
     in_order(" ".join(mails()), "The result has changed | Carried. | The votes are counted | Not decided yet")
@@ -109,22 +109,22 @@ async def test_the_chart_and_the_table_show_the_recount_that_decided(club, conso
     election, _ = await hold_on_paper(town, council, [[0]] * 5 + [[1, 3]] * 3 + [[2]] * 2 + [[3]])
     async with console.at(f"{b64(election)}/results") as sue:
         page = sue.page
-        await expect(page.locator(".result > .bars .elected")).to_contain_text([ARABIC_NAME, "Di"])
-        await expect(page.locator(".result > .bars")).not_to_contain_text("Bo")
-        await page.click(".figures summary")
-        await expect(page.locator(".figures table").last).to_contain_text("An earlier count")
+        await expect(page.locator(".verdict-bars .bars .elected")).to_contain_text([ARABIC_NAME, "Di"])
+        await expect(page.locator(".verdict-bars .bars")).not_to_contain_text("Bo")
+        await page.click("#figures summary")
+        await expect(page.locator("#figures table").last).to_contain_text("An earlier count")
         for device in ("phone", "desktop"):
             await page.set_viewport_size(SIZES[device]["viewport"])
             await shot(page, f"recount-{device}")
         await expect(page.locator(".minutes-decision")).to_have_css("direction", "ltr")
         await printed(page, "Print the minutes", folder_for(tmp_path) / "recount.pdf")
-        await download(page, "Save for Word or LibreOffice", folder_for(tmp_path) / "recount.docx")
+        await download(page, "Save the minutes for Word", folder_for(tmp_path) / "recount.docx")
     async with club.at(f"/check/#{b64(election)}", "desktop") as page:
         await page.get_by_role("button", name="Check everything").click()
         await expect(page.locator(".result .bar-name")).to_contain_text([ARABIC_NAME, "Di", "Cy"])
         assert "Bo" not in await page.locator(".result .bars").inner_text()
     minutes = await minutes_text(town.organiser, election)
-    in_order(minutes, "1. Council | counted again without Bo. | Di 4 | Annex: other counts | Bo 3 | Di 1")
+    in_order(minutes, "1. Council | counted again without Bo. | Di (Elected) 4 | Annex: other counts | Bo 3 | Di 1")
     assert minutes.count("elected") == 2 and "Reserves" not in minutes
     in_order(await result_mail(town, election), f"Round 1 · Votes | {ARABIC_NAME}: 5 · Di: 4 · Cy: 2")
 
@@ -147,6 +147,38 @@ async def test_after_a_resignation_the_minutes_keep_the_count_that_seated_the_ot
         Before the ruling on Dan, the seats had gone to Dan and Ines. Finn was passed over
         """,
     )
+
+
+async def test_the_minutes_keep_the_reason_for_a_seat_after_somebody_declines(town):
+    names = ["Lucía", "Marta", "Nuria", "Diego", "Eva"]
+    limits = [{"name": "Spain", "candidates": names[:3], "at_most": 2}]
+    board = Question("Board", "approval", names, 3, {"seats": 3, "limits": limits})
+    election, _ = await hold_on_paper(town, board, [[0, 1, 2]] * 3 + [[0, 1, 3], [0, 3, 4]])
+    await town.organiser.make_ruling(election, Ruling(0, "declined", ["Lucía"]), "By letter.")
+    in_order(
+        await minutes_text(town.organiser, election),
+        """
+        1. Board | Diego has a seat because “Spain” could have no more seats | 3 seats, won by the most votes.
+        Lucía (Declined) 5 Marta (Elected) 4 Nuria (Took a vacant seat) 3 Diego (Elected) 2 Eva 1
+        """,
+    )
+    assert "5 ballots counted." in await result_mail(town, election)
+
+
+async def test_papers_and_a_lot_between_losers_are_each_stated_once(club):
+    town, chair = club.town, Question("Chair", "irv", ["Ada", "Bo", "Cy", "Di"], 4)
+    election, _ = await hold_on_paper(town, chair, [[0]] * 7 + [[1, 2]] * 3 + [[2, 3]] * 3 + [[3]] * 5)
+    minutes = await minutes_text(town.organiser, election)
+    assert f"the paper ballots, which were entered by {town.organiser_account.email}." in minutes
+    async with club.at(f"/e/#{b64(election)}", "phone") as page:
+        await page.wait_for_selector(".winner")
+        shown = await page.inner_text("main")
+    for text in (shown, minutes, await result_mail(town, election)):
+        in_order(text, "Bo and Cy were tied. By lot | The computer drew the lot.")
+        assert text.count("The figures include") == 1 and "by hand" not in text
+    async with club.at(f"/check/#{b64(election)}", "desktop") as page:
+        await page.get_by_role("button", name="Check everything").click()
+        await expect(page.locator(".limits")).to_contain_text("That the 18 votes on paper were entered correctly.")
 
 
 async def test_a_further_round_is_shown_with_its_own_wording_turnout_and_figures(club):

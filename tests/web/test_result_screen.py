@@ -8,12 +8,17 @@ from ballot.voting.definitions.question import Question
 from tests.cluster.test_statutes import enrolled
 from tests.stories.effort import LAPTOP_HEIGHT, measure
 from tests.voting.counting.test_conditions import HOUSES, NO, OWNERS, YES, motion, office
+from tests.web.console import signed_in
+from tests.web.result import close_dialog, open_rulings, result_action
 from tests.web.test_chair import look
 from tests.web.test_record import vote
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
 ADA, BO, CY = [0], [1], [2]
+TRANSLATABLE = """(name) => [...document.querySelectorAll("main *")]
+  .filter(({ translate, childNodes }) => translate && [...childNodes].some(({ data }) => data?.includes(name)))
+  .map(({ outerHTML }) => outerHTML)"""
 
 
 async def hold(town, election, voters, ballots):
@@ -41,7 +46,7 @@ async def prepare(page, label):
     return unb64(page.url.split("#")[1].split("/")[0])
 
 
-async def test_twelve_classes_fit_into_one_table_with_figures_on_request(town, console):
+async def test_twelve_classes_fit_into_one_panel_and_a_phone_folds_the_bars_away(town, console):
     classes = [f"{year}{letter}" for year in "1234" for letter in "abc"]
     rules = {"seats": 2, "seat_names": ["Representative", "Deputy"], "ties": "decide"}
     names = ["Petra Sommer", "Jonas Winter", "Aylin Demir"]
@@ -51,18 +56,22 @@ async def test_twelve_classes_fit_into_one_table_with_figures_on_request(town, c
     async with console.at(f"{b64(election)}/results") as sue:
         size = await measure(sue.page)
         await look(sue.page, "school")
-        rows = sue.page.locator(".decisions dl > div")
+        rows = sue.page.locator(".verdict-row")
         await expect(rows.first).to_contain_text("Petra Sommer (Representative) and Jonas Winter (Deputy) are elected.")
-        await expect(rows.last.locator("dd").first).to_contain_text("Tied: Aylin Demir and Jonas Winter.")
-        await expect(sue.page.locator(".bars:visible")).to_have_count(0)
-        await sue.press(".decisions summary")
-        await expect(sue.page.locator(".bars:visible")).to_have_count(1)
-        await look(sue.page, "school-figures")
+        await expect(rows.last).to_contain_text("Tied: Aylin Demir and Jonas Winter.")
+        await expect(sue.page.locator(".bars:visible")).to_have_count(12)
         await sue.page.set_viewport_size({"width": 320, "height": 640})
+        await expect(sue.page.locator(".bars:visible")).to_have_count(0)
+        await expect(rows.last.get_by_text("The tie will be settled next")).to_be_visible()
+        await sue.press("#figures summary")
+        await expect(sue.page.locator(".bars:visible")).to_have_count(12)
+        await look(sue.page, "school-figures")
         assert await sue.page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+        await open_rulings(sue.page)
         await sue.page.get_by_label("Reason").fill("Drawn in class")
         await sue.show(f"{b64(election)}/committee")
         await sue.show(f"{b64(election)}/results")
+        await open_rulings(sue.page)
         await expect(sue.page.get_by_label("Reason")).to_have_value("Drawn in class")
     assert size.height < 5 * LAPTOP_HEIGHT, size
 
@@ -95,7 +104,9 @@ async def test_a_bishop_needs_both_houses_in_every_round(town, console):
             [asked] = await hold(town, election, voters, ballots)
             assert asked["rules"]["conditions"] == question.rules["conditions"]
         await sue.show(f"{b64(election)}/results")
-        await expect(sue.page.locator(".winner")).to_contain_text("Bo wins against Ada, by 5 to 0 shares")
+        await expect(sue.page.locator(".winner")).to_have_text("Bo is elected.")
+        await sue.page.click("#figures summary")
+        await expect(sue.page.locator("#figures")).to_contain_text("Bo wins against Ada, by 5 to 0 shares")
 
 
 async def test_a_president_needs_two_thirds_and_then_half_while_the_last_drops_out(town, console):
@@ -115,13 +126,46 @@ async def test_a_president_needs_two_thirds_and_then_half_while_the_last_drops_o
             [asked] = await hold(town, election, voters, ballots)
             assert (", ".join(asked["options"]), asked["rules"]["needs"]) == (names, ">1/2")
         await sue.show(f"{b64(election)}/results")
-        await expect(sue.page.locator(".winner")).to_contain_text("Bo wins against Ada, by 7 to 6 shares")
+        await expect(sue.page.locator(".winner")).to_have_text("Bo is elected.")
+        await sue.page.click("#figures summary")
+        await expect(sue.page.locator("#figures")).to_contain_text("Bo wins against Ada, by 7 to 6 shares")
         await expect(sue.page.locator("main")).not_to_contain_text("The organiser changed")
 
 
-async def test_the_buttons_under_a_motion_keep_their_distance_from_the_next_box(town, console):
+async def test_there_is_one_next_step_and_the_menu_has_the_rest(town, console):
     election, _ = await first_round(town, [motion()], [(1, "")], [[YES]])
     async with console.at(f"{b64(election)}/results") as sue:
-        buttons = await sue.page.locator(".actions", has_text="Print the minutes").bounding_box()
-        box = await sue.page.locator("details", has_text="Remarks and signatories").bounding_box()
-        assert box["y"] - buttons["y"] - buttons["height"] >= 16
+        page = sue.page
+        await expect(page.locator("main .button:visible")).to_have_text(["Tell the voters", "More actions"])
+        await result_action(page, "Download figures or pictures")
+        async with page.expect_download() as saved:
+            await page.get_by_role("button", name="SVG").click()
+        assert "Carried." in (await (await saved.value).path()).read_text()
+        await close_dialog(page)
+        await result_action(page, "Tell the voters")
+        await page.click("dialog[open] button.main")
+        await expect(page.locator("main .button:visible")).to_have_text(["Print the minutes", "More actions"])
+
+
+async def test_no_name_in_a_result_is_offered_to_the_translator(town, console):
+    names = ["Rose", "Ivy", "Fern"]
+    questions = [
+        Question("Chair?", "irv", names, 3),
+        Question("Clerk?", "schulze", names, 3),
+        Question("Treasurer?", "plurality", names, 1, {"needs": ">1/2"}),
+    ]
+    ballots = [[[0], [1, 2, 3], [0]], [[1, 0], [1, 2, 3], [1]], [[2, 0], [2, 1, 3], [2]]]
+    election, _ = await first_round(town, questions, [(1, "")] * 3, ballots)
+    async with console.at(f"{b64(election)}/results") as sue:
+        page = sue.page
+        await page.click("#figures summary")
+        await open_rulings(page)
+        await page.get_by_label("Which question?").select_option(label="Clerk?")
+        await page.get_by_label("What happened?").select_option("declined")
+        await page.get_by_role("button", name="Show what would change").click()
+        await expect(page.locator("#rulings")).to_contain_text("Ivy is elected.")
+        await expect(page.locator(".minutes")).to_contain_text("Rose is elected.")
+        assert [await page.evaluate(TRANSLATABLE, name) for name in names] == [[]] * 3
+    async with console.pages.at(f"/e/#{b64(election)}", script=signed_in(town.organiser_account)) as page:
+        await expect(page.locator(".decisions")).to_contain_text("Rose is elected.")
+        assert [await page.evaluate(TRANSLATABLE, name) for name in names] == [[]] * 3

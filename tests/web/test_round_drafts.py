@@ -19,11 +19,11 @@ async def test_a_newcomer_is_asked_for_her_employer_and_only_she_can_be_removed(
     first = await tied_board(await Committee.of(town))
     async with console.at(first.id) as sue:
         page = sue.page
-        await page.click("#round summary")
+        await page.click("#round-change")
         await page.get_by_label("New candidates, one on each line").fill("Eve")
         await page.get_by_label("Employer: Eve").fill("Birch ")
         await look(page, "round-newcomer")
-        await page.locator("section:has(> #round) > button").click()
+        await page.click("#next .main")
         await page.wait_for_url(lambda url: first.id not in url)
         second = (await first.get())["second_round"]
         await page.evaluate("id => location.hash = `${id}/questions`", second)
@@ -49,16 +49,17 @@ async def test_a_newcomer_to_one_round_does_not_follow_to_that_of_another_office
     await first.count({"Ada": 3, "Bo": 3}, {"Ada": 4, "Cy": 2, "Di": 2})
     async with console.at(first.id) as sue:
         page = sue.page
-        await page.click("#round summary")
+        await page.click("#round-change")
         await page.fill("#round-names-0", "Eve")
-        await page.locator("section:has(> #round) > button").click()
+        await page.click("#next .main")
         await page.wait_for_url(lambda url: first.id not in url)
         runoff = Vote(committee, (await first.get())["second_round"])
         await runoff.open()
         await runoff.count({"Ada": 7})
         await page.evaluate("id => location.hash = id", first.id)
+        await page.click("#round-change")
         await expect(page.locator("#round-names-1")).to_be_attached()
-        await page.locator("section:has(> #round) > button").click()
+        await page.click("#next .main")
         await page.wait_for_url(lambda url: first.id not in url)
         [clerk] = await Vote(committee, page.url.partition("#")[2].partition("/")[0]).contests()
         assert [candidate["name"] for candidate in clerk["candidates"]] == ["Cy", "Di"]
@@ -96,7 +97,7 @@ async def test_typing_over_a_name_from_another_vote_asks_who_is_meant(town, cons
     await chair.open()
     async with console.at(f"{meeting}/room") as sue:
         page = sue.page
-        await page.click("#withdrawals summary")
+        await page.click("#open-withdrawals")
         await expect(page.locator("#withdrawals")).to_contain_text("The Yes/No vote on Lea cannot change")
         await look(page, "yes-no-withdrawal")
         await page.evaluate("id => location.hash = `${id}/agenda`", meeting)

@@ -8,6 +8,7 @@ from ballot.replay.audit.show import show_report
 from ballot.voting.seating.decision import Ruling
 from tests.support.auditing import audited
 from tests.support.exporting import as_bytes
+from tests.web.result import open_rulings
 from tests.web.test_chair import look
 from tests.web.test_meeting import sign_in
 from tests.web.test_record import vote
@@ -37,7 +38,7 @@ async def record(page, preview, picture):
     await expect(form).to_contain_text(preview)
     await look(page, picture)
     await form.get_by_role("button", name="Record the ruling").click()
-    await expect(form).to_contain_text("The ruling is recorded.")
+    await expect(page.locator("main")).to_contain_text("The ruling is recorded.")
 
 
 async def prepare_round(town, page, first):
@@ -50,6 +51,7 @@ async def test_a_ruling_gives_the_last_place_in_the_runoff_and_then_waits_for_it
     question = office("Chair?", "Ada Bo Cy", needs=">1/2", ties="decide")
     first, _ = await counted(town, [question], [(3, [[0]]), (2, [[1]]), (2, [[2]])])
     async with console.at(f"{b64(first)}/results") as sue:
+        await open_rulings(sue.page)
         await sue.page.get_by_role("group", name="Who goes on to the runoff?").get_by_label("Cy").check()
         await expect(sue.page.get_by_role("button", name="Prepare a second round")).to_have_count(0)
         await record(sue.page, "In the next round: Ada, Cy.", "runoff-place")
@@ -63,7 +65,7 @@ async def test_a_ruling_gives_the_last_place_in_the_runoff_and_then_waits_for_it
 async def test_a_majority_that_is_chosen_for_a_further_round_is_of_the_same_votes_as_before(town, console, base):
     first, _ = await counted(town, [office("Chair?", "Ada Bo", needs=">=2/3", of=base)], [(3, [[0]]), (2, [[1]])])
     async with console.at(f"{b64(first)}/results") as sue:
-        await sue.page.click("#round summary")
+        await sue.page.click("#round-change")
         await sue.page.get_by_label("How many votes does a winner need?").select_option(">1/2")
         [asked] = (await prepare_round(town, sue.page, first))["questions"]
     assert asked["rules"] == {"needs": ">1/2", "of": base}
@@ -78,7 +80,7 @@ async def test_a_vacancy_skips_an_officer_and_a_new_candidate_joins_the_reserved
     first, _ = await counted(town, questions, [(3, [[0, 2], [0]]), (2, [[1], [1]])], one_office=True)
     async with console.at(f"{b64(first)}/results") as sue:
         page = sue.page
-        await page.click("#rulings summary")
+        await open_rulings(page)
         await page.get_by_label("What happened?").select_option("resigned")
         await page.get_by_label("Who?").select_option("Lea")
         await record(page, "The vacancy skips Max, who holds “Treasurer?”.", "vacancy-skips")

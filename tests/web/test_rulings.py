@@ -11,6 +11,7 @@ from tests.stories.console import add_rule, adding, change, changing, review, sa
 from tests.stories.console import question as summary_of
 from tests.support.minutes import minutes_text
 from tests.support.nominating import NAMES, Society
+from tests.web.result import open_rulings
 from tests.web.test_chair import look
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -64,15 +65,17 @@ async def test_a_casting_vote_is_recorded_and_taken_back(town, console):
         form = sue.page.locator("#rulings")
 
         async def record(preview, reason):
+            await open_rulings(sue.page)
             await form.get_by_label("Reason").fill(reason)
             await form.get_by_role("button", name="Show what would change").click()
             await expect(form).to_contain_text(f"Raise the dues? → {preview}")
             await look(sue.page, "ruling")
             await form.get_by_role("button", name="Record the ruling").click()
             await expect(sue.page.locator("main")).to_contain_text(reason)
-            await expect(form).to_contain_text("The ruling is recorded.")
+            await expect(sue.page.locator("main")).to_contain_text("The ruling is recorded.")
             return (await town.organiser.results(election))["decision"][0]["verdict"]
 
+        await open_rulings(sue.page)
         await form.get_by_role("radio", name="Yes").check()
         assert await record("Carried.", "The casting vote of the chair.") == "carried"
         assert await record("Not decided yet: the votes are tied.", "The chair had left.") == "tied"
@@ -87,7 +90,7 @@ async def test_a_stale_page_records_nothing_and_a_seat_that_nobody_wants_gets_ne
     await town.counted(election)
     async with console.at(f"{b64(election)}/results") as sue:
         page, form = sue.page, sue.page.locator("#rulings")
-        await form.locator("summary").click()
+        await open_rulings(page)
         await form.get_by_label("What happened?").select_option("declined")
         await form.get_by_label("Reason").fill("She moves abroad.")
         await form.get_by_role("button", name="Show what would change").click()
@@ -121,17 +124,18 @@ async def test_an_unopposed_winner_declines_and_that_is_taken_back(town, console
     await town.vote(voter, await voter.fetch_election(election), [0])
     await town.counted(election)
     async with console.at(f"{b64(election)}/results") as sue:
-        form, decisions = sue.page.locator("#rulings"), sue.page.locator(".decisions")
+        form, decisions = sue.page.locator("#rulings"), sue.page.locator(".verdicts")
 
         async def record(kind, preview, reason):
+            await open_rulings(sue.page)
             await form.get_by_label("What happened?").select_option(kind)
             await form.get_by_label("Reason").fill(reason)
             await form.get_by_role("button", name="Show what would change").click()
             await expect(form).to_contain_text(f"Treasurer → {preview}")
             await form.get_by_role("button", name="Record the ruling").click()
+            await expect(form).to_be_hidden()
             await expect(decisions).to_contain_text(reason)
 
-        await form.locator("summary").click()
         await record("declined", "Nobody is elected.", "She moves abroad.")
         await expect(decisions).to_contain_text("Jo declined. 1 seat stays open.")
         await look(sue.page, "ruling-unopposed")
@@ -149,7 +153,7 @@ async def test_one_office_each_is_read_back_before_the_opening_and_on_the_public
     election = await town.organiser.draft("Club", questions, one_office=True, audience="everyone")
     await town.organiser.upload_roll(election, ["ada@example.org"])
     async with console.at(f"{b64(election)}/review") as sue:
-        await expect(sue.page.locator(".trial")).to_contain_text("Nobody can hold two offices")
+        await expect(sue.page.locator(".reviewed-ballot")).to_contain_text("Nobody can hold two offices")
     await town.organiser.open(election)
     async with console.pages.at(f"/e/#{b64(election)}") as page:
         await expect(page.locator("main")).to_contain_text("Nobody can hold two offices")
@@ -164,7 +168,7 @@ async def test_the_unopposed_treasurer_declines_where_nothing_was_opened(town, c
         await society.ask("POST", f"/api/meetings/{society.id}/{step}", {})
     async with console.at(f"{society.id}/{screen}") as sue:
         form = sue.page.locator("#rulings")
-        await sue.page.get_by_role("button", name="Record a ruling").click()
+        await open_rulings(sue.page)
         await form.get_by_label("What happened?").select_option("declined")
         await form.get_by_label("Reason").fill("She moves abroad.")
         await form.get_by_role("button", name="Show what would change").click()

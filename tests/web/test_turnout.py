@@ -18,7 +18,7 @@ async def test_the_turnout_after_the_close_has_votes_that_the_stream_missed(town
         page = sue.page
         await page.route("**/api/**/events*", lambda route: route.abort())
         await sue.show(f"{b64(election)}/live")
-        await page.click("#deadline-action summary")
+        await page.click("#open-deadline-action")
         await page.get_by_role("button", name="Close the vote now").click()
         await page.get_by_role("dialog").wait_for()
         await vote(town, voters[0], election, [[0]])

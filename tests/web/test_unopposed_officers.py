@@ -47,7 +47,7 @@ async def test_after_each_change_the_agenda_names_those_who_are_unopposed_now(cl
             await assert_elected(*elected)
         await press(page, "Drop: Treasurer")
         await confirm(page, "Drop")
-        await says(page, "Record a ruling")
+        await says(page, "Record who accepts or declines")
         await assert_elected(BO)
 
 
@@ -166,7 +166,7 @@ async def test_they_keep_their_place_on_the_desk_the_phones_and_in_the_decisions
         await sue.show(f"{meeting}/minutes")
         await expect(page.locator(".decisions dt")).to_have_text(["Secretary", "Treasurer"])
         await look(page, "order-decisions")
-        await page.locator(".decisions").get_by_role("button", name="Record a ruling").click()
+        await page.locator(".decisions").get_by_role("button", name="Record who accepts or declines").click()
         await look(page, "order-ruling")
 
 

@@ -147,7 +147,7 @@ def test_whoever_withdraws_no_vote_becomes_blank():
     blank = [outcome.blank for outcome in outcomes[0]]
     assert [left_blank(own.question, outcome) for own, outcome in zip(after, outcomes[1], strict=True)] == blank
     totals = page_sentences([record_of(own.question, own.result, poll=PollFacts()) for own in after], "total")
-    assert [sum(map(int, re.findall(r"(\d+) votes? (?:was|were) blank", said))) for [said] in totals] == blank
+    assert [sum(map(int, re.findall(r"(\d+) (?:vote|ballot)s? (?:was|were) blank", said))) for [said] in totals] == blank
 
 
 def test_a_round_that_is_shown_by_itself_marks_nobody_who_won_a_later_one():
@@ -170,6 +170,6 @@ def test_a_round_that_the_most_votes_win_says_so_before_it_speaks_of_further_rou
     questions = [{"method": "plurality", "rules": rules} for rules in (further, further | {"needs": ">1/2"}, {})]
     script = 'import { conditions } from "./web/ui/rules.mjs";' + SCRIPT.replace("SHOWN", "conditions(counted)")
     relative, absolute, plain = node.evaluate(script.replace("COUNTED", json.dumps(questions)))
-    assert relative.startswith("The most votes win. If another round is needed")
+    assert relative.startswith("The most votes win. In a tie, the computer draws lots. If another round is needed")
     assert "The most votes win." not in absolute
-    assert plain == ""
+    assert plain == "In a tie, the computer draws lots."

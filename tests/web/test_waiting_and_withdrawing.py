@@ -58,7 +58,7 @@ async def choose_that_the_count_waits(page):
 
 
 async def two_withdraw_and_ada_stands_again(page):
-    await page.click("#correct summary")
+    await page.click("#open-correct")
     await page.get_by_label("A candidate withdraws").check()
     await page.click("#correct [type=submit]")
     await page.wait_for_selector("#candidate-error")

@@ -82,11 +82,12 @@ async def repair(town: Town) -> None:
 
 async def close(sue: Page) -> None:
     await expect(sue.get_by_text("2 of 2 voters have voted")).to_be_visible()
-    await sue.click("#deadline-action summary")
+    await sue.click("#open-deadline-action")
     await sue.get_by_role("button", name="Close the vote now").click()
     await sue.get_by_role("dialog").get_by_role("button", name="Close the vote now").click()
     await sue.get_by_role("button", name="See the result").click()
-    await expect(sue.locator(".winner")).to_have_text(WINNER)
+    await sue.click("#figures summary")
+    await expect(sue.locator("#figures")).to_contain_text(WINNER)
 
 
 async def check(phone: Page) -> None:
