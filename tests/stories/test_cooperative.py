@@ -22,6 +22,7 @@ from tests.stories.people import Person, confirm, press, review, says
 from tests.stories.size import IS_FULL_SIZE, minutes_name
 from tests.stories.stage import Stage
 from tests.support.waiting import PATIENCE_S
+from tests.web.controls import choose_from_menu
 from tests.web.shots import device, flaws
 from tests.web.test_meeting import RECORDED, WALL, motion
 from tests.world.keys import quick_ballot_key
@@ -167,7 +168,7 @@ class Cooperative:
             assert f"{member.name} · {member.number} {holder.name} · {holder.number} Used" in minutes
 
     async def the_whole_meeting_is_checked(self, desk: Page) -> None:
-        await desk.get_by_role("link", name="Check the whole meeting").click()
+        await choose_from_menu(desk, "more", "Check the whole meeting")
         await press(desk, "Check everything")
         await says(desk, "Everything is right", TITLE, f"Votes opened in this meeting: {len(MOTIONS)}.")
         await expect(desk.locator(".result .asked")).to_have_text([moved.text for moved in MOTIONS])

@@ -91,7 +91,7 @@ class House:
     async def the_chair_records_the_managers_proxies(self) -> None:
         desk = self.desk
         await console.change(desk, "proxies")
-        await desk.get_by_text("A proxy holder who is not a member").click()
+        await desk.click("#add-guest")
         await desk.get_by_label("Their name").fill(MANAGER)
         await desk.get_by_label("Their email address").fill(MANAGERS_MAIL)
         await press(desk, "Admit them without a vote")

@@ -47,7 +47,7 @@ class Club:
         await page.keyboard.insert_text(question)
 
     async def _send(self, page: Page) -> str:
-        await says(page, "7 voters found")
+        await says(page, "7 will get a vote")
         await press(page, "Review")
         await press(page, "Send 7 invitations")
         await expect(page.locator("h1")).to_have_text("7 invitations sent")
@@ -109,7 +109,6 @@ class Club:
         return await self._send(page)
 
     async def she_hands_everything_over(self, page: Page, admin: str) -> None:
-        await page.get_by_role("link", name="Elections").click()
         await choose_from_menu(page, "menu", "Hand over to a successor")
         await page.get_by_label("Your successor’s email address").fill(SUCCESSOR)  # noqa: RUF001
         await look(page, "hand-over")

@@ -14,11 +14,11 @@ OBSERVER = "watcher@example.org"
 READING = ("Print", "Save", "More actions", "Share the link")
 SECOND_ROUND = """async () => {
   const { render } = await importAsPage("ui/vendor/lit-html.js");
-  const { secondRound } = await importAsPage("manage/draft/copy.mjs");
+  const { furtherRoundStep } = await importAsPage("manage/result/next-step.mjs");
   const offer = document.createElement("div");
   const results = { questions: [{ method: "plurality", options: [], rules: {} }], next_round: [0],
     decision: [{ verdict: "tied" }] };
-  render(secondRound({ election: {}, errorAt: () => "" }, results), offer);
+  render(furtherRoundStep({ election: {}, errorAt: () => "" }, results), offer);
   return offer.textContent;
 }"""
 

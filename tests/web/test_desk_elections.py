@@ -15,6 +15,7 @@ from tests.support.in_process import InProcessCluster
 from tests.support.town import Town, running_town
 from tests.web.console import signed_in
 from tests.web.controls import go
+from tests.web.result import close_dialog
 from tests.web.test_chair import add_vote, annul, cast, hold, look, save_vote
 from tests.web.test_rounds import record
 from tests.world.rounds import motion, office
@@ -131,8 +132,10 @@ async def test_a_withdrawal_between_rounds_is_no_change_by_the_organiser(town, c
         page = sue.page
         await page.get_by_role("button", name="A candidate withdraws").click()
         await expect(page.locator("#ruling-kind")).to_have_value("withdrew")
+        await close_dialog(page)
         await page.click(".next-action button.main")
         await expect(page.locator(".now")).to_contain_text("Ada · Bo")
+        await page.get_by_role("button", name="A candidate withdraws").click()
         await page.select_option("#ruling-who", "Bo")
         await record(page, "In the next round: Ada, Cy.", "withdraws")
         await page.get_by_role("button", name="prepare the round again").click()
@@ -147,14 +150,15 @@ async def test_the_withdrawal_form_lets_a_candidate_concede_and_return(town, con
     await room.runoff(first)
     async with console.at(room.desk) as sue:
         page = sue.page
-        await page.click("#open-withdrawals")
         for step, seats in (("concedes", {"Ada": "Speaker", "Bo": "Deputy"}), ("returns", {"Ada": None, "Bo": None})):
+            await page.click("#open-withdrawals")
+            await expect(page.locator("#candidate")).to_have_value("")
             await page.select_option("#candidate", "0-1")
             await page.click("#withdrawals [type=submit]")
-            await page.wait_for_selector("dialog[open]")
+            await page.wait_for_selector("#confirmation[open]")
             await look(page, step)
             await page.locator("dialog[open]").get_by_role("button", name="withdrawal").click()
-            await expect(page.locator("#candidate")).to_have_value("")
+            await expect(page.locator("button.busy, #confirmation")).to_have_count(0)
             assert await room.seats(first) == seats
 
 

@@ -18,7 +18,7 @@ from tests.cluster.test_attendance import coded_meeting
 from tests.support.coded import Coded
 from tests.support.node import audits
 from tests.support.town import Town, refusal
-from tests.web.controls import go
+from tests.web.controls import choose_from_menu, go
 from tests.web.test_booth import END_LOGIN
 from tests.web.test_chair import annul
 from tests.web.test_chair import look as look_at_console
@@ -130,7 +130,7 @@ async def test_a_meeting_goes_on_whatever_happens_to_its_members(club: Club) -> 
 
 
 async def the_chair_goes_on_without_the_file(desk: Page, phone: Page, member: str) -> None:
-    await desk.click("button:visible:text('The code file is lost')")
+    await choose_from_menu(desk, "more", "The code file is lost")
     await look_at_console(desk, "lost")
     await desk.click("text=Go on without the code file")
     await phone.wait_for_selector("text=declared the code file lost")

@@ -20,6 +20,7 @@ from tests.support.mail import text_of
 from tests.support.nominating import BOARD, NAMES, Society
 from tests.support.waiting import until
 from tests.web.console import signed_in as login_script
+from tests.web.controls import choose_from_menu
 from tests.web.shots import profile
 from tests.web.test_console import club as club
 
@@ -115,14 +116,14 @@ async def test_the_call_asks_for_a_sender_shows_its_mail_and_offers_to_tell_a_ne
         assert (await society.election("GET", "/mail"))["counts"] == []
         await press(page, "Send this mail")
         await until(lambda: club.town.letters(to=address))
-        await press(page, "Change the call")
+        await choose_from_menu(page, "more", "Change the call")
         await page.fill("#closes_at", "2099-03-17T12:00")
         await press(page, "Save")
         await says(page, "Deadline for nominations", "17 March 2099")
         await look(page, "call-mail")
         await press(page, "Send this mail")
         await until(lambda: any("17 March 2099" in text_of(mail) for mail in club.town.letters(to=address)))
-        await press(page, "Close nominations now")
+        await choose_from_menu(page, "more", "Close nominations now")
         await page.click("dialog[open] button.main")
         await says(page, "Nominations have closed.")
 
@@ -167,13 +168,14 @@ async def test_the_committee_confirms_limits_waives_support_and_rewords_the_ball
     ada, bo, cy, di = NAMES
     society = await Society().begin(club.town, BOARD, {"title": "Auditor"}, supporters=1)
     await society.nominate(ada, supporters=[di], details={"Employer": "Acme"})
-    await society.nominate(bo, supporters=[ada], details={"Employer": "Acme, Inc."})
+    await society.nominate(bo, supporters=[ada], details={"Employer": "Acmé"})
     await society.enter(cy, details={"Employer": "None"})
     await society.election("DELETE", f"/roll/{(await society.entry(ada))['supporters'][0]['id']}")
     await society.close_in(-1)
     async with console.at(f"{society.id}/nominations") as sue:
         page = sue.page
         await expect(page.locator("tbody tr").first).to_contain_text("Roll has changed")
+        await says(page, "“Employer: Acme” and “Employer: Acmé” count as two groups.")
         await press(page, ada)
         await says(page, f"Supporters who are no longer on the roll: {di}")
         await press(page, "Back")
@@ -181,6 +183,7 @@ async def test_the_committee_confirms_limits_waives_support_and_rewords_the_ball
         await page.get_by_label("Employer").fill("Acme")
         await press(page, "Save")
         await expect(page.locator(".limits li")).to_have_count(1)
+        await expect(page.get_by_text("count as two groups")).to_have_count(0)
         await look(page, "limits")
         await press(page, bo)
         await press(page, "Correct")

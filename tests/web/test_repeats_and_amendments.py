@@ -8,6 +8,7 @@ from tests.drafts.test_agenda_numbers import motion
 from tests.drafts.test_office_holders import CHAIR, TREASURER, declined, held
 from tests.support.drafting import Committee, question
 from tests.web.console import signed_in
+from tests.web.result import close_dialog
 from tests.web.test_chair import annul, look
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -52,10 +53,10 @@ async def test_the_desk_names_who_declined_and_the_count_that_a_result_waits_for
     await declined(officers, 1, "Lea Roth")
     async with console.at(f"{meeting}/room") as sue:
         page = sue.page
+        await page.click("#open-annul")
         await expect(page.locator("#annul")).to_contain_text("stand again: Lea Roth")
-        await page.click("#open-annul")
         await look(page, "annulling")
-        await page.click("#open-annul")
+        await close_dialog(page)
         await annul(page)
         await expect(page.locator(".now").last).to_contain_text("Ada · Bo")
         await expect(page.locator(".now").last).not_to_contain_text("Lea Roth")

@@ -11,6 +11,7 @@ from ballot.ledger.format.base64url import b64
 from ballot.node.pages_cli import pages as command
 from tests.stories.console import change, review
 from tests.support.lists import A, B, workbook
+from tests.web.controls import choose_from_menu
 from tests.web.shots import Pages
 from tests.web.test_console import Club
 
@@ -88,6 +89,6 @@ async def test_the_console_from_a_disk_reads_a_workbook_and_never_leaves_its_fil
         await sue.page.click("main .card button.main")
         await sue.page.wait_for_selector("text=2 voters were added")
         await review(sue.page)
-        await sue.page.click("header nav a")
+        await choose_from_menu(sue.page, "menu", "Elections")
         await sue.page.wait_for_selector(".elections")
         assert sue.page.url.startswith(file.as_uri())
