@@ -10,7 +10,7 @@ import { storiesOf } from "../../ui/charts.mjs";
 import { asWritten, button } from "../../ui/components.mjs";
 import { saveFile } from "../../ui/files.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { html, nothing } from "../../ui/page.mjs";
+import { html } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { Dialog } from "../dialog.mjs";
 import { resultSheet } from "./files.mjs";
@@ -23,7 +23,7 @@ export class Downloads extends Component {
 
   /** @param {Results} results */
   view(results) {
-    return this.dialog.view(t("results.files"), this.dialog.isOpen ? this.#content(results) : nothing);
+    return this.dialog.view(t("results.files"), () => this.#content(results));
   }
 
   /** @param {Results} results */
