@@ -110,7 +110,7 @@ async def test_a_member_signs_in_to_see_the_ballot_and_to_check_the_result(club:
             await sign_in(console, club, club.organiser_account.email)
             await console.locator("#password").fill(PASSWORD)
             await console.get_by_role("button", name="Continue").click()
-            await expect(console.get_by_role("button", name="Sign out")).to_be_visible()
+            await expect(console.locator("#sign-out")).to_be_attached()
             await club.vote(voter, await voter.fetch_election(election))
             await club.counted(election)
             await expect(console.locator(".winner").first).to_contain_text("Apple")

@@ -9,6 +9,7 @@ from tests.cluster.test_statutes import enrolled
 from tests.stories.console import changing, retype
 from tests.stories.console import question as summary_of
 from tests.voting.counting.test_conditions import HOUSES, NO, OWNERS, YES, motion, office
+from tests.web.controls import choose_from_menu
 from tests.web.test_chair import look
 from tests.web.test_console import club as club
 from tests.web.test_record import vote
@@ -51,10 +52,11 @@ async def test_the_editor_keeps_a_files_rules_and_the_result_gives_each_conditio
     await town.counted(election)
     async with console.at(f"{b64(election)}/result") as sue:
         shown = sue.page.locator("main")
+        await sue.page.click("#figures > summary")
         await expect(shown).to_contain_text("(by shares). Yes 5 · No 4 · Abstain 0. Needed: 6 of 9. Not met.")
         await expect(shown).to_contain_text("(Clergy, by shares). Ada 4 · Bo 0 · Cy 0. Needed: 3 of 4. Met by Ada.")
         await expect(shown).to_contain_text("“Re-open” stays in the count. Eliminated instead: Bo.")
-        await sue.page.click("#ballot-files summary")
+        await choose_from_menu(sue.page, "more", "Download figures or pictures")
         await look(sue.page, "conditions-result")
 
 

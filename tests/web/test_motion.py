@@ -10,6 +10,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.people.results import result_sheet
 from ballot.voting.definitions.question import Question
 from tests.stories.console import adding, changing, done, question
+from tests.web.controls import choose_from_menu
 from tests.web.shots import flaws
 from tests.web.test_console import club as club
 
@@ -25,7 +26,7 @@ QUESTIONS = [
     Question("Chair?", "star", ["Ada", "Bo", "Cy"], 3),
 ]
 BALLOTS = [([[0], [0], [0, 1], [5, 4, 0]], 21), ([[1], [0], [2], [0, 5, 1]], 10), ([[2], [], [1], [1, 1, 5]], 2)]
-VERDICTS = ["Carried.", "Not carried.", "Ada and Bo are elected.", "Ada wins the final against Bo, 21 to 10."]
+VERDICTS = ["Carried.", "Not carried.", "Ada and Bo are elected.", "Ada is elected."]
 
 
 async def test_the_console_asks_in_plain_words_and_refuses_the_impossible_at_its_field(club, console):
@@ -81,14 +82,17 @@ async def test_verdicts_go_by_the_roll_at_the_close_and_are_told_alike_everywher
 
     async with console.at(f"{b64(election)}/results") as sue:
         page = sue.page
-        await expect(page.locator(".winner")).to_have_text(VERDICTS)
-        await expect(page.locator(".result").first.locator(".bar .goal")).to_have_count(1)
+        await expect(page.locator(".verdicts .winner")).to_have_text(VERDICTS)
+        await expect(page.locator(".verdict-row").first.locator(".bar .goal")).to_have_count(1)
         assert (await page.locator(".bar .goal").first.get_attribute("x1")).startswith("66.66")
+        await page.click("#figures > summary")
+        await expect(page.locator("#figures")).to_contain_text("Ada wins the final against Bo, 21 to 10.")
         minutes = await page.locator(".minutes").text_content()
-        stated = [*VERDICTS[:3], "Ada is elected.", "The board has five members.", "At least 2/3 was needed."]
+        stated = [*VERDICTS, "The board has five members.", "At least 2/3 was needed."]
         assert [text for text in stated if text not in minutes] == []
+        await choose_from_menu(page, "more", "Download figures or pictures")
         async with page.expect_download() as download:
-            await page.get_by_role("button", name="CSV").first.click()
+            await page.get_by_role("button", name="All figures for a spreadsheet").click()
         files = (await (await download.value).path()).read_bytes(), result_sheet(results)
         ours, theirs = ([row for row in csv.reader(file.decode().splitlines()[1:]) if row[2]] for file in files)
         assert [row[:4] + row[5:9] for row in ours] == [row[:4] + row[5:9] for row in theirs]

@@ -114,7 +114,7 @@ async def test_the_console_asks_an_organiser_for_the_password_too(pages, provide
         await provider.sign_in(page, pages.town.organiser_account.email)
         await page.fill("#password", PASSWORD)
         await page.click("button.main")
-        await page.wait_for_selector("text=Sign out")
+        await page.wait_for_selector("#sign-out", state="attached")
         assert "organiser" in json.loads(await page.evaluate("sessionStorage.login"))["user"]["roles"]
 
 

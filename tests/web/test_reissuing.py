@@ -11,6 +11,7 @@ from tests.stories.people import look, press, says
 from tests.support.coded import in_days
 from tests.support.mail import text_of
 from tests.support.waiting import until
+from tests.web.controls import choose_from_menu
 from tests.web.test_console import club as club
 from tests.web.test_signin import sign_in
 from tests.web.test_simple_vote import FORM
@@ -40,7 +41,7 @@ async def test_rules_follow_a_corrected_name_and_a_colleagues_changes_are_kept(c
         await look(page, "correction-who")
         for name in ("Ada Berg", "Di Fox"):
             await page.get_by_role("group", name=f"“{name}” was").get_by_role("button", name="The same person").click()
-        await page.get_by_role("link", name="Elections").click()
+        await choose_from_menu(page, "menu", "Elections")
         await sue.show(f"{b64(election)}/reissue")
         await expect(page.locator("#option-0-0")).to_have_value("Ada Berg")
         await press(page, "Review")
@@ -111,10 +112,12 @@ async def test_invitations_from_the_dashboard_order_the_result_mail_unless_she_c
         for automatic in choices:
             await api.ask("PUT", f"/api/elections/{name}/result-mail", {"automatic": automatic})
         async with console.at(f"{name}/live") as sue:
-            await sue.page.click(".panels button.main")
+            await sue.page.click(".next button.main")
             await sue.page.click("dialog[open]:has(.letter) button.main")
             await sue.page.locator(".notice.good").wait_for()
+            await sue.page.click("#open-deadline-action")
             await expect(sue.page.get_by_label("Email the result to the voters")).to_be_checked(checked=not choices)
+            await sue.page.keyboard.press("Escape")
 
 
 async def test_a_ballot_that_is_cast_after_the_correction_leads_to_the_corrected_vote(pages):
