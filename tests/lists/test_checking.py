@@ -108,3 +108,16 @@ def test_a_tick_makes_an_exception_and_a_further_flat_goes_to_the_namesake_who_l
 def test_unticking_one_of_a_couple_does_not_give_the_other_her_votes() -> None:
     _, result = check(f"Name;Email;Votes\nVic;{A};2\nWendy;{A};3", {"ticks": {"sameAddress": {"3": False}}})
     assert [(voter["name"], voter["weight"]) for voter in result["voters"]] == [("Vic", 2)]
+
+
+def test_a_member_who_gets_a_namesake_is_not_added_a_second_time() -> None:
+    [newcomers] = node.evaluate("""
+        import { checkList } from "./web/lists/checking/check.mjs";
+        import { labelledAsOnRoll } from "./web/lists/checking/labels.mjs";
+        import { compare } from "./web/lists/comparison.mjs";
+        const setting = { groups: [], needsAddresses: false };
+        const { voters } = checkList("Name\\nBo Holt\\nBo Holt", { answers: { namesake: true } }, setting);
+        const roll = [{ id: "bo", number: null, name: "Bo Holt", email: null, weight: 1, former: [], status: "began" }];
+        console.log(JSON.stringify(compare(roll, labelledAsOnRoll(voters, roll)).new.map(({ name }) => name)));
+    """)
+    assert newcomers == ["Bo Holt (2)"]

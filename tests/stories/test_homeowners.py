@@ -75,7 +75,7 @@ class House:
             self.id = console.election_on(page)
 
     async def owners_are_told_on_their_ballots(self) -> None:
-        for owner, weight, warnings, answer in (
+        for owner, weight, warnings, option in (
             (WITH_TWO_FLATS, "10.105", ["others can tell how you voted"], "Yes"),
             (ONE_OF_FOUR, "11.75", ["others may be able to tell how you voted"], "Abstain"),
             (ONE_OF_TWELVE, "7.25", [], "No"),
@@ -84,7 +84,7 @@ class House:
             async with Person(self.stage, address(owner)).sitting("phone", invitation) as page:
                 await says(page, f"Your vote has a weight of {weight}.", *warnings)
                 await expect(page.get_by_text("Your vote is not secret")).to_have_count(len(warnings))
-                await vote(page, [answer])
+                await vote(page, [option])
 
     async def others_vote_and_the_roof_is_carried(self) -> None:
         others = [crowd.by_mail(self.stage, address(owner)) for owner in MORE_FOR_IT]
@@ -96,7 +96,7 @@ class House:
             await console.close(page)
             await press(page, "See the result")
             await expect(page.locator(".winner")).to_have_text("Carried.")
-            minutes, _ = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
+            minutes, *_ = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
             await golden.compare_page("homeowners", page)
         assert (
             "of all eligible shares were in favour. More than half was needed." in minutes and f"Yes {yes} " in minutes

@@ -230,7 +230,7 @@ async def test_the_vote_opens_with_one_button_and_voters_can_be_reminded_at_once
         await sue.page.wait_for_selector(".status-line .tag:text-is('Open')")
         assert await flaws(sue.page) == []
         await sue.page.wait_for_selector("text=Send a reminder")
-        await sue.press("main .actions button.main")
+        await sue.press(".next button.main")
         await sue.page.wait_for_selector("dialog .letter:has-text('You can still vote')")
         assert await flaws(sue.page) == []
         await sue.press("dialog[open] button.main")

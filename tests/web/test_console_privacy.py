@@ -8,6 +8,7 @@ PAGE = """
     import { readFileSync } from "node:fs";
     const none = () => null;
     globalThis.document = { querySelector: none, getElementById: none, createTreeWalker: none, documentElement: {} };
+    document.addEventListener = none;
     globalThis.location = { hash: "" };
     globalThis.isSecureContext = true;
     globalThis.HTMLFontElement = class {};

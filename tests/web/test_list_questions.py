@@ -95,8 +95,8 @@ async def test_a_parent_votes_in_two_classes_online_and_on_paper(
         await look(page, "paper-ticks")
         await organiser.close(election)
         await sue.show(f"{b64(election)}/paper")
-        for answer in ("Eva", "Zoo"):
-            await page.get_by_label(answer).check()
+        for option in ("Eva", "Zoo"):
+            await page.get_by_label(option).check()
         await press(page, "Check the entries")
         assert "Petra" not in await page.inner_text("main")
         await confirm(page, "Enter the paper ballots")

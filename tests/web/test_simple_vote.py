@@ -13,7 +13,7 @@ from tests.stories.trustees import agree_to_count
 from tests.support.town import PASSWORD, Town
 from tests.support.waiting import until
 from tests.web.console import Console
-from tests.web.controls import sign_out
+from tests.web.controls import choose_from_menu, sign_out
 from tests.web.list_table import answer, leave_table, row_in
 from tests.web.shots import SMALL, flaws
 from tests.web.test_chair import look as look_at
@@ -159,7 +159,7 @@ async def test_a_list_with_weights_and_a_meeting_take_over_what_was_typed(club: 
         await sue.show(f"{meeting}/agenda")
         await expect(page.locator("#text-0")).to_have_value(question)
         await page.click("main .actions button.main")
-        await expect(page.locator(".agenda h2")).to_have_text([question])
+        await expect(page.locator(".agenda h2:visible")).to_have_text([question])
     ask = club.town.organiser_account.api.ask
     assert (await ask("GET", f"/api/elections/{election}")).json()["questions"][0]["text"] == question
     for name in (election, meeting):
@@ -237,6 +237,7 @@ async def test_a_welcome_link_signs_in_once_and_the_login_follows_her_tabs_and_h
         next_day = await elsewhere.context.new_page()
         await elsewhere.close()
         await next_day.goto(f"{club.url}/manage/")
+        await choose_from_menu(next_day, "menu", "Your account")
         await expect(next_day.get_by_label("This is my own device")).to_be_checked()
         await sign_out(next_day)
         await expect(next_day.locator("#email")).to_be_visible()

@@ -8,6 +8,8 @@ from tests.stories.console import SEND, download, election_on, open_vote
 from tests.stories.people import look, press, says, vote
 from tests.support.drafting import EMPLOYER, Committee, Vote, contest, employee, winners
 from tests.support.links import mailed_link
+from tests.web.controls import choose_from_menu
+from tests.web.result import result_action
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -50,11 +52,11 @@ async def test_a_correction_asks_who_is_meant_and_keeps_a_limit_as_the_saved_fil
         assert winners(results) == [["Lea"], ["Noe"], ["Ada", "Bo"]]
 
         await sue.show(f"{corrected.id}/results")
-        await page.get_by_text("Files and links").click()
+        await result_action(page, "Download figures or pictures")
         file = await download(page, "This election as a file, for the next time", tmp_path / "next.json")
         await sue.show("")
         async with page.expect_file_chooser() as chooser:
-            await press(page, "Open an election file")
+            await choose_from_menu(page, "menu", "Open an election file")
         await (await chooser.value).set_files(file)
         await page.wait_for_url("**/summary")
         from_file = await Vote(committee, election_on(page)).contests()
@@ -94,7 +96,7 @@ async def test_a_treasurer_with_no_rival_is_elected_from_the_short_form(town, co
         await page.fill("#option-0-0", "Ada Berg")
         await page.fill("#roll", email)
         await press(page, "Review")
-        await expect(page.locator(".question .choice")).to_have_text(["Yes", "No", "Abstain"])
+        await expect(page.locator(".reviewed-options li")).to_have_text(["Yes", "No", "Abstain"])
         await look(page, "no-rival")
         await press(page, "Send 1 invitation")
         await says(page, "1 invitation sent")

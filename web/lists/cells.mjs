@@ -1,6 +1,7 @@
 // What one cell of a list of voters says. An address is taken as it is written, or not at all.
 
 import { addressParser } from "../ui/vendor/postal-mime.js";
+import { isAscii } from "./members.mjs";
 
 /** Stands for a formula whose value the file does not have. */
 export const UNCALCULATED = "#UNCALCULATED!";
@@ -11,6 +12,7 @@ const UNSEEN_ONES = String.raw`\xad\u034f\u061c\u115f\u1160\u17b4\u17b5\u180b-\u
 const UNSEEN = new RegExp(`[${UNSEEN_ONES}]`, "g");
 const AROUND = new RegExp(String.raw`[\s\x1c-\x1f\x85${UNSEEN_ONES}]`);
 const WRAPPED = /^(?:[^<>@]*<([^<>]+)>|["']?([^<>"' ]+)["']? ?<\2>|[^()@]*\(([^()]+@[^()]+)\)|mailto:(.+)|'(.+)')$/i;
+const PLAIN = /^[\w.@+-]*$/;
 const ADDRESS = /^[^\s@,;|<>]+@[^\s@,;|<>]+$/;
 const ADDRESS_IN_NAME = /[(<'[]?[^\s()<>]*@[^\s()<>]*[)>]?/g;
 /** Google's contacts have this between a person's addresses. */
@@ -26,8 +28,6 @@ const NO_ADDRESS = /^(?:[-\u2013\u2014?/]*|n\/?a|none|no e?-?mail|keine?|ohne|au
 const LOCAL = /^(?![/-]|.*(=\?|\?=|\.\.))[A-Za-z0-9.#$&'*+/=?^_`{}~-]{1,64}$/;
 const DOMAIN = /^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+(?!\d+$)[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
-export const isAscii = (text) => !/[^\0-~]/u.test(text);
-
 /** The text without spaces and unseen characters at its ends. */
 export function trimmed(text) {
   let [from, to] = [0, text.length];
@@ -38,6 +38,7 @@ export function trimmed(text) {
 
 /** The address without the marks that programs put around it. */
 export function bare(cell) {
+  if (PLAIN.test(cell)) return cell;
   const [text] = cell.replace(UNSEEN, "").split(FURTHER);
   return (text.length <= LONGEST && (WRAPPED.exec(text)?.slice(1).find(Boolean) || mailbox(text)?.address)) || text;
 }
@@ -115,7 +116,7 @@ export const isError = (cell) => ERROR.test(cell);
 /** Without the marks that keep a spreadsheet from changing or running a cell: '007 and ="007". @param {string} cell */
 export function unescaped(cell) {
   if (cell.startsWith('="') && cell.endsWith('"')) return cell.slice(2, -1);
-  return cell.endsWith("'") && cell.includes("@") ? cell : cell.replace(ESCAPE, "$1");
+  return !cell.includes("'") || (cell.endsWith("'") && cell.includes("@")) ? cell : cell.replace(ESCAPE, "$1");
 }
 
 /** Whether the cell is empty, or says that there is no address. */

@@ -87,7 +87,8 @@ export function firstName(name) {
  */
 export function areAlike(name, other) {
   const [these, those] = [keyWords(name), keyWords(other)];
-  const generation = (/** @type {string[]} */ words) => words.filter((word) => GENERATION.test(word)).join();
+  const generation = (/** @type {string[]} */ words) =>
+    [...new Set(words.filter((word) => GENERATION.test(word)))].join();
   if (generation(these) !== generation(those)) return false;
   return isWithin(these, those) || isWithin(those, these) || joined(name).some((text) => joined(other).includes(text));
 }

@@ -12,8 +12,11 @@ export const LONGEST_NUMBER = 64;
 export const LONGEST_NAME = 200;
 export const LONGEST_GROUP = 200;
 
+export const isAscii = (text) => !/[^\0-~]/u.test(text);
+
 /** The same for all spellings of a name or a number that differ only in case, such as Strauß and STRAUSS. */
-export const folded = (text) => text.normalize("NFKC").toUpperCase().toLowerCase().replaceAll("i\u0307", "i");
+export const folded = (text) =>
+  isAscii(text) ? text.toLowerCase() : text.normalize("NFKC").toUpperCase().toLowerCase().replaceAll("i\u0307", "i");
 
 /** @template T @param {T[]} items @param {(item: T) => unknown} fits */
 export const count = (items, fits) => items.filter(fits).length;

@@ -1,9 +1,9 @@
 // Reads a list of voters, in the browser alone: which members it names, and which lines are refused, and why.
 // `lists/roll.py` does the same for command and API, and one table of cases holds both to the same result.
 
-import { bare, isAddress, isAscii } from "./cells.mjs";
+import { bare, isAddress } from "./cells.mjs";
 import { ALL, columnsOf, divide, fit, hasAt, hasHeadings, hasMembers } from "./columns.mjs";
-import { count } from "./members.mjs";
+import { count, isAscii } from "./members.mjs";
 import { Reading } from "./reading.mjs";
 import { areRecipients, hasField, unwrapped } from "./recipients.mjs";
 import { assign, postalColumns } from "./roles.mjs";

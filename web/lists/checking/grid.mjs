@@ -1,8 +1,9 @@
 // @ts-check
 // Lays a file or a pasted text out as headings and cells. The recipients of a mail get a row each.
 
-import { bare, isAddress, isAscii, nameBeside } from "../cells.mjs";
+import { bare, isAddress, nameBeside } from "../cells.mjs";
 import { columnsOf, divide, hasHeadings } from "../columns.mjs";
+import { isAscii } from "../members.mjs";
 import { areRecipients, recipients } from "../recipients.mjs";
 import { sheetOf } from "../roll.mjs";
 import { Unclear } from "../sheet.mjs";

@@ -7,6 +7,7 @@ import { familiesOf } from "../mixing.mjs";
 
 /** @import { Member } from "../members.mjs" */
 
+const FIRST_LABEL = " (1)";
 const LIMITS = { name: LONGEST_NAME, number: LONGEST_NUMBER };
 
 /** Names one of a member's ballots with its group. @param {Member} voter */
@@ -34,6 +35,21 @@ export function tellApart(voters) {
   for (const family of familiesOf(voters)) {
     if (family.length > 1) for (const place of family) voters[place].distinct = true;
   }
+}
+
+/**
+ * Takes the label "(1)" off a voter who is on the roll without it, so that a namesake's arrival does not add both.
+ * @param {Member[]} voters @param {{name: string | null, email: string | null}[]} roll
+ */
+export function labelledAsOnRoll(voters, roll) {
+  /** @param {{name: string | null, email: string | null}} person */
+  const keyOf = ({ name, email }) => folded(`${name}\n${email ?? ""}`);
+  const [storedKeys, listedKeys] = [roll, voters].map((people) => new Set(people.map(keyOf)));
+  return voters.map((voter) => {
+    if (!voter.name.endsWith(FIRST_LABEL) || storedKeys.has(keyOf(voter))) return voter;
+    const unlabelled = { ...voter, name: voter.name.slice(0, -FIRST_LABEL.length) };
+    return storedKeys.has(keyOf(unlabelled)) && !listedKeys.has(keyOf(unlabelled)) ? unlabelled : voter;
+  });
 }
 
 /** @param {Member[]} voters */

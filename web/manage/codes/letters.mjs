@@ -140,12 +140,12 @@ export class Screen extends Component {
     const isFound = searchFor(this.#chosen.find);
     const found = holders.filter(({ member }) => isFound(member));
     const rest = found.length - MAX_LISTED;
-    return html`<section class="roll"><h2>${t("letters.one")}</h2>
+    return html`<section class="roll panel"><h2>${t("letters.one")}</h2><div>
       ${holders.length > MAX_LISTED ? this.#field("find", { label: t("letters.find"), type: "search" }) : nothing}
       ${holders.filter(({ id }) => id === this.#chosen.replaced).map((holder) => this.#replaced(holder))}
       ${found.length ? html`<ul class="people">${found.slice(0, MAX_LISTED).map((holder) => this.#line(holder))}</ul>` : html`<p>${t("roll.nobody")}</p>`}
       ${rest > 0 ? html`<p class="soft">${t("voters.rest", { count: rest })}</p>` : nothing}
-    </section>`;
+    </div></section>`;
   }
 
   /** @param {Holder} holder */

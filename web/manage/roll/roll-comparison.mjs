@@ -1,6 +1,7 @@
 // @ts-check
 // A list beside the roll: who is new, who has changed and who is gone, and which of that the organiser accepts.
 
+import { labelledAsOnRoll } from "../../lists/checking/labels.mjs";
 import { compare } from "../../lists/comparison.mjs";
 import { labelOf } from "../../lists/members.mjs";
 import { numberOf, planNumbers } from "../../lists/renumbering.mjs";
@@ -74,8 +75,10 @@ export class RollComparison {
   get #found() {
     const { voters: members, result } = this.list;
     if (!this.#roll) return null;
+    const { voters: roll } = this.#roll;
     const found =
-      this.#compared.get(members) ?? compare(this.#roll.voters, members, result.hasWeights, result.faultyTexts);
+      this.#compared.get(members) ??
+      compare(roll, labelledAsOnRoll(members, roll), result.hasWeights, result.faultyTexts);
     this.#compared.set(members, found);
     const apart = found.changed.filter((change) => change.isGuess && this.#isAnother(change));
     const others = [...found.doubts.filter(this.#isAnother), ...apart].map(({ member }) => ({

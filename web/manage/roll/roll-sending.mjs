@@ -23,7 +23,15 @@ import { inviteTheRest, wasInvited } from "../dashboard/invitations.mjs";
  */
 
 const PIECE = 500;
-const ABOUT_VOTERS = ["AlreadyOnRoll", "MayBeOnRoll", "WasCorrected", "BadVoter", "BadAddress"];
+const ABOUT_VOTERS = [
+  "AlreadyOnRoll",
+  "MayBeOnRoll",
+  "WasCorrected",
+  "BadVoter",
+  "BadAddress",
+  "NewWeight",
+  "TooManyWeights",
+];
 
 /** Whether the nodes refused somebody on the list, so that the same request would fail again. @param {any} error */
 export const isAboutVoters = (error) => ABOUT_VOTERS.includes(error.refusal);

@@ -36,6 +36,10 @@ export class Screen extends Component {
     return this.upload.showsTable;
   }
 
+  get isWide() {
+    return Boolean(this.desk.election.eid);
+  }
+
   load = async () => {
     const { desk, roll, upload } = this;
     await Promise.all([roll.load(), this.codeless.load()]);
@@ -102,8 +106,8 @@ export class Screen extends Component {
       const checked = Boolean(desk.draft[name]);
       return choice({ name, value: name, type: "checkbox", label: t(key), about: t(`${key}.hint`), checked, onChange });
     };
-    return html`<div class="roll-settings">
-      ${setting("late_voters", "voters.late")} <div id="on-paper">${setting("paper", "paper.allow")}</div>
+    return html`<div class="roll-settings panel">
+      <div>${setting("late_voters", "voters.late")}</div> <div id="on-paper">${setting("paper", "paper.allow")}</div>
       <p><a href="#${desk.election.id}/proxies">${t("stage.proxies")}</a></p>
     </div>`;
   }
