@@ -26,7 +26,8 @@ def _in_alphabetical_order(minutes: str, tied: str) -> str:
     """The lot orders winners who have equal votes, in a list of names and in the rows of a table."""
     name = f"(?:{'|'.join(tied.split())})"
     minutes = re.sub(rf"{name}(, {name})+", lambda found: ", ".join(sorted(found[0].split(", "))), minutes)
-    return re.sub(rf"(?m)(^ *{name}[ |]+\d.*\n)+", lambda found: "".join(sorted(found[0].splitlines(True))), minutes)
+    row = rf"^ *{name}( \(?Elected\)?)?[ |]+\d.*\n"
+    return re.sub(rf"(?m)({row})+", lambda found: "".join(sorted(found[0].splitlines(True))), minutes)
 
 
 def compare(name: str, minutes: str, tied: str = "") -> None:

@@ -13,6 +13,7 @@ from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, says
 from tests.stories.stage import Stage
 from tests.support.waiting import until
+from tests.web.controls import choose_from_menu
 from tests.web.result import open_rulings
 from tests.web.shots import profile
 from tests.web.test_chair import look
@@ -149,7 +150,7 @@ class Foundation:
         await page.get_by_label("Name on the ballot").fill("Jo")
         await page.get_by_label("Supporters who signed").fill("\n".join(SUPPORTERS))
         await press(page, "Save")
-        await press(page, "Close nominations now")
+        await choose_from_menu(page, "more", "Close nominations now")
         await confirm(page, "Close nominations now")
         await says(page, "9 nominations wait for your decision.")
         await expect(row(page, "Hal")).to_contain_text("Too few supporters")

@@ -1,4 +1,4 @@
-"""Twelve classes of a school each elect a representative and a deputy. The last look before the opening is short."""
+"""Twelve classes of a school each elect a representative and a deputy. Each has its rules in the last look."""
 
 import msgspec
 import pytest
@@ -28,7 +28,7 @@ PARENTS = [
 ]
 
 
-async def test_twelve_classes_are_checked_on_two_screens_and_a_warning_appears_once(stage: Stage) -> None:
+async def test_twelve_classes_are_checked_with_their_rules_and_a_warning_appears_once(stage: Stage) -> None:
     town = stage.town
     election = await town.organiser.draft("Parents' council", QUESTIONS, organised_by="Linden School", paper=True)
     await town.organiser.upload_roll(election, PARENTS)
@@ -38,8 +38,10 @@ async def test_twelve_classes_are_checked_on_two_screens_and_a_warning_appears_o
         await says(page, "Open the vote", *(name for question in QUESTIONS for name in question.options))
         size = await measure(page)
         print(f"\nready to open: {size}")
-        assert size.height <= 2 * LAPTOP_HEIGHT, str(size)
-        assert size.labels.index("Open the vote") <= 14, "few controls come before it"
+        assert size.height <= 5 * LAPTOP_HEIGHT, str(size)
+        assert size.labels.index("Open the vote") <= 14 + len(CLASSES), "each class adds only its link"
+        await expect(page.locator(".reviewed-question .reviewed-rules")).to_have_count(len(CLASSES))
+        await expect(page.get_by_role("button", name="Open the vote")).to_be_in_viewport()
         await look(page, "school-open")
 
         await town.organiser.amend(election, {"questions": msgspec.to_builtins(QUESTIONS[:1])})

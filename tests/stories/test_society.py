@@ -76,9 +76,9 @@ class Society:
     async def _give_everybody_a_code(self, page: Page) -> None:
         members = self.stage.folder / "members.csv"
         members.write_text("\n".join(["Name,E-mail", *(f"Member {at},{address(at)}" for at in range(SIZE))]))
-        await page.get_by_text("Voters sign in:").click()
+        await page.click("#change-way")
         await page.get_by_label("With both").click()
-        await says(page, "Voters sign in: With both")
+        await expect(page.locator("#way strong")).to_contain_text("With both")
         await page.get_by_label("Open a file").set_input_files(members)
         await press(page, f"Put {SIZE} voters on the roll")
         await self.code_file.make(page)

@@ -38,7 +38,7 @@ async def enter_the_statutes(page):
     for number in range(len(QUESTIONS)):
         async with console.adding(console.question(page, number), "Aucun de ceux-ci"):
             await expect(page.locator(f"#none-{number}")).to_be_visible()
-        async with console.adding(console.question(page, number), "Égalité"):
+        async with console.changing(console.question(page, number), "Égalité"):
             await page.select_option(f"#ties-{number}", "open")
     await page.get_by_role("checkbox", name="Un seul poste par personne").check()
     await expect(page.get_by_role("group", name="Qui se présente plusieurs fois").get_by_label("Léa")).to_be_checked()

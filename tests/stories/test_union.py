@@ -16,6 +16,7 @@ from tests.stories.people import Person, confirm, press, says, vote
 from tests.stories.size import IS_FULL_SIZE, minutes_name
 from tests.stories.stage import Stage
 from tests.support.provider import LocalProvider, running_provider
+from tests.web.list_table import use_column
 
 pytestmark = pytest.mark.cluster
 
@@ -134,12 +135,11 @@ class Union:
         lines = [f"{at + 1},Member {at},{address(at)},{branch(at)},Quay {at},Oxbridge" for at in range(SIZE)]
         members = self.stage.folder / "members.csv"
         members.write_text("\n".join(["Number,Name,E-mail,Branch,Street,Town", *lines]))
-        await page.get_by_text("Voters sign in:").click()
+        await page.click("#change-way")
         await page.get_by_label("With both").click()
-        await says(page, "Voters sign in: With both")
+        await expect(page.locator("#way strong")).to_contain_text("With both")
         await page.get_by_label("Open a file").set_input_files(members)
-        await page.get_by_text("Numbers, names, groups and who may vote").click()
-        await page.get_by_label("Column with the groups").select_option(label="Branch")
+        await use_column(page, "Branch", "group")
         await press(page, f"Put {SIZE:,} voters on the roll")
         await self.code_file.make(page)
         await says(page, f"The roll: {SIZE:,} voters")

@@ -11,6 +11,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.lists.photo import small_photo
 from ballot.voting.definitions.question import About, Question
 from tests.stories.console import add_rule, adding, changing, done, question
+from tests.web.controls import choose_from_menu
 from tests.web.polls import Polls
 from tests.web.shots import flaws
 from tests.web.test_console import club as club
@@ -32,8 +33,8 @@ async def test_the_console_asks_what_statutes_ask_and_copies_the_election(club, 
         chair = question(page, 0)
         async with adding(chair, "Majority"):
             await expect(page.get_by_text("of 33 such votes, 17 are needed.")).to_be_visible()
-        async with adding(chair, "Ties"):
-            await page.get_by_label("What happens in a tie?").select_option(label="The seat stays open")
+        async with changing(chair, "Ties"):
+            await page.get_by_label("What happens in a tie?").select_option("open")
         async with adding(chair, "None of these"):
             await expect(page.locator(".example")).to_contain_text("None of these")
         await add_rule(chair, "Random order")
@@ -53,7 +54,7 @@ async def test_the_console_asks_what_statutes_ask_and_copies_the_election(club, 
         await page.click("form .button.main")
         await page.wait_for_url("**/summary")
 
-        await page.get_by_role("link", name="Copy this election").click()
+        await choose_from_menu(page, "more", "Copy this election")
         await page.get_by_label("The name of the copy").fill("Next year")
         assert await flaws(page) == []
         await page.get_by_role("button", name="Make the copy").click()

@@ -143,7 +143,7 @@ async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_pa
         await go(page, "agenda")
         await add_vote(page, "Shall the manager stay?")
         await done(page)
-        await page.click("#naming summary:has-text('Ballots: named')")
+        await expect(page.locator("[name=named]")).to_be_checked()
         await page.uncheck("[name=named]")
         await look(page, "editor")
         await save_vote(page)

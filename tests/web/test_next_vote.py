@@ -43,11 +43,11 @@ async def test_a_copy_of_a_simple_vote_asks_its_new_question_of_the_same_people(
         await page.fill("#copy-title", new)
         await page.click("main form button.main")
         await expect(page.locator("#text-0")).to_have_value(new)
-        await expect(page.locator(".list-tools > details > summary")).to_have_text("2 voters found")
+        await expect(page.locator(".list-count")).to_contain_text("2 will get a vote")
         await page.fill("#roll", "")
         await page.get_by_role("button", name="The same people as last time (2)").click()
         await page.get_by_role("button", name="Add me").click()
-        await expect(page.locator(".list-tools > details > summary")).to_have_text("3 voters found")
+        await expect(page.locator(".list-count")).to_contain_text("3 will get a vote")
         assert await flaws(page) == []
         await page.get_by_role("button", name="Review").click()
         await page.get_by_role("button", name="Send 3 invitations").click()
@@ -85,7 +85,7 @@ async def test_the_opening_asks_for_the_organisation_and_paper_is_offered_in_its
         await page.get_by_role("button", name="Cancel the election").click()
         await expect(page.locator("dialog .letter")).to_contain_text("Eva fehlt.")
         assert await flaws(page) == []
-        await page.click("dialog[open] button.danger")
+        await page.click("dialog[open] button.main")
         await expect(page.get_by_role("button", name="Correct and send again")).to_be_visible()
         await expect(page.get_by_role("button", name="See the result")).to_have_count(0)
 
@@ -103,7 +103,8 @@ async def test_late_voters_get_their_group_from_the_same_column_as_before(club, 
     async with console.at(f"{b64(election)}/voters") as sue:
         await sue.page.get_by_role("button", name="Add a list").click()
         await sue.page.fill("#roll", table)
-        await expect(sue.page.locator(".card .first")).to_have_text("Léa Roux lea@uni.example, L2")
+        await expect(sue.page.get_by_role("combobox", name="Promo")).to_have_value("group")
+        await expect(sue.page.locator(".list-check tr", has_text="Léa Roux")).to_contain_text("L2")
     path = f"/api/elections/{b64(election)}/roll"
     reply = await club.town.organiser_account.api.ask("POST", path, body=table.encode(), media="text/csv")
     assert (reply.json()["accepted"], reply.json()["columns"][2]["role"]) == (1, "group")

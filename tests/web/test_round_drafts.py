@@ -9,6 +9,7 @@ from ballot.ledger.format.base64url import unb64
 from tests.drafts.test_idle_caps import tied_board
 from tests.stories.console import changing, question
 from tests.support.drafting import Committee, Vote, contest
+from tests.web.controls import choose_from_menu
 from tests.web.test_chair import look
 from tests.web.test_contest_editor import saved
 
@@ -112,7 +113,7 @@ async def test_no_encoding_garbles_the_names_in_a_saved_file(town, console):
         page = sue.page
         for encoding, shown in (("cp1252", "save it as UTF-8"), ("utf-16", "Zoë's vote")):
             async with page.expect_file_chooser() as choosing:
-                await page.get_by_role("button", name="Open an election file").click()
+                await choose_from_menu(page, "menu", "Open an election file")
             file = {"name": "vote.json", "mimeType": "application/json", "buffer": text.encode(encoding)}
             await (await choosing.value).set_files(file)
             await expect(page.locator("main")).to_contain_text(shown)

@@ -12,6 +12,7 @@ from tests.support import node
 from tests.support.drafting import Committee, contest
 from tests.support.nominating import NAMES, Society
 from tests.web.console import signed_in
+from tests.web.controls import go
 from tests.web.test_console import club as club
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
@@ -138,7 +139,7 @@ async def test_the_desk_says_that_the_ballot_must_be_confirmed_again(club, conso
         await page.locator(".now").get_by_role("link", name="Nominations").click()
         await press(page, "Put the candidates on the ballot")
         await says(page, "The ballot is up to date.")
-        await page.get_by_role("link", name="In the room").click()
+        await go(page, "room")
         await expect(page.locator("#items .tag")).to_have_text(["No vote needed"] * 2)
 
 

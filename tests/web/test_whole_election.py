@@ -33,7 +33,7 @@ async def prepare(sue: Page) -> None:
     """From the one-time link to an open vote."""
     await sue.get_by_label("Your email address").fill("sue@club.example")
     await sue.get_by_role("button", name="Begin").click()
-    await sue.get_by_role("link", name="New election").click()
+    await sue.get_by_role("link", name="New vote").click()
     await sue.get_by_role("radio", name="Election").check()
     await sue.get_by_label("Your question").fill("Who shall chair the club?")
     for place, name in enumerate(CANDIDATES):

@@ -76,7 +76,7 @@ export class RemarksForm extends Autosave {
     const text = linkButton(t("minutes.edit"), this.dialog.open);
     const isStuck = this.blocked && !this.dialog.isOpen;
     return html`${isStuck ? notice({ kind: "warn", title: t("minutes.edit.stuck"), text }) : nothing}
-      ${this.dialog.view(t("minutes.edit.title"), this.#fields(ballots))}`;
+      ${this.dialog.view(t("minutes.edit.title"), () => this.#fields(ballots))}`;
   }
 
   /** Shows the field that cannot be saved, if there is one. Throws Stopped, Refused, NoAnswer. */

@@ -36,7 +36,7 @@ const WHICH = { take_back: "which", tie: "tie.which" };
 
 /** Opens the page's dialog for rulings at a withdrawal from this question's next round. @param {number} question */
 export const beginWithdrawal = (question) =>
-  document.getElementById("rulings")?.dispatchEvent(new CustomEvent("withdrawal", { detail: question, bubbles: true }));
+  document.getElementById("rulings-place")?.dispatchEvent(new CustomEvent("withdrawal", { detail: question }));
 
 /** Whether a tie keeps a seat or a motion open until somebody rules on it. @param {Results} results */
 export const awaitsRuling = (results) => contestsWithRulings(results).some(isTied);
@@ -99,7 +99,7 @@ export class Rulings {
       this.open();
       document.getElementById("ruling-who")?.focus();
     };
-    return html`<div @withdrawal=${withdraw}>${this.dialog.view(item.label, this.#content(results))}</div>`;
+    return html`<div id="rulings-place" @withdrawal=${withdraw}>${this.dialog.view(item.label, () => this.#content(results))}</div>`;
   }
 
   /** Drops what was typed or previewed for another election or decision. @param {Results} results @param {{id: string}} election */

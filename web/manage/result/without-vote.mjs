@@ -50,7 +50,6 @@ export class WithoutVote {
     if (!results || this.desk.isObserver || !election.unopposed?.length) return nothing;
     const onClick = () => {
       this.#chosen = election.id;
-      this.desk.page.update();
       this.rulings.open();
     };
     const isChosen = this.#chosen === election.id;
