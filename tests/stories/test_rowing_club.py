@@ -37,7 +37,7 @@ BALLOTS = [
     *1 * [(["Katherine"], ["Hal"], ["No"], ["Abstain"])],
     *2 * [(["Katherine", "Grace"], ["Di", "Hal"], ["Abstain"], ["Abstain"])],
 ]
-VERDICTS = ["Grace wins in round 2 with 17 votes", "Bo, Cy, Di and Ed are elected.", "Carried.", "Not carried."]
+VERDICTS = ["Grace is elected.", "Bo, Cy, Di and Ed are elected.", "Carried.", "Not carried."]
 
 
 @pytest.fixture
@@ -90,7 +90,7 @@ class Club:
             await page.get_by_role("link", name=TITLE).click()
             await console.change(page, "voters")
             await page.get_by_label("Open a file").set_input_files(MEMBERS)
-            await says(page, "2 share an address", "3 have no address")
+            await says(page, "Same address, different names", "No email address")
             await press(page, "Put 60 voters on the roll")
             await says(page, "The roll: 60 voters")
             await press(page, "Make 3 codes for letters")
@@ -200,9 +200,11 @@ class Club:
     async def the_secretary_prints_the_minutes_and_who_took_part(self, page: Page) -> None:
         await press(page, "See the result")
         await expect(page.locator(".winner")).to_contain_text(VERDICTS)
+        await page.click("#figures summary")
+        await says(page, "Grace wins in round 2 with 17 votes")
         sheets = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
         await golden.compare_page("rowing_club", page)
-        for words in ("Grace is elected.", *VERDICTS[1:], *STATUTES, "67.7% voted in favour", "50% voted in favour"):
+        for words in (*VERDICTS, *STATUTES, "67.7% voted in favour", "50% voted in favour"):
             assert words in " ".join(sheets)
         [signed] = [sheet for sheet in sheets if "Place and date" in sheet]
         assert len(sheets) <= 4 and "The deadline was moved" in " ".join(sheets) and "deadline" in signed

@@ -76,6 +76,7 @@ async def test_the_first_trustee_brings_the_mixnet_and_it_goes_with_the_last(clu
         await invite(sue.page, "Tess", "tess@first.example")
         assert await scheme() == "mixnet"
         await sue.page.goto(f"{club.url}/manage/#{name}/voters")
+        await sue.page.click("#change-way")
         await expect(sue.page.locator("#way")).to_contain_text(
             "has the code file: they could vote for an absent member."
         )
@@ -197,7 +198,7 @@ async def open_and_be_shown_another_key(page, name, title):
     await page.route(f"**/{name}/open", open_with_another_key)
     await open_vote(page)
     await says(page, "opened with another key than the one that you compared")
-    await expect(page.get_by_role("link", name="Manage this vote")).to_be_visible(timeout=PATIENCE_S * 1000)
+    await expect(page.get_by_role("link", name="Follow the turnout")).to_be_visible(timeout=PATIENCE_S * 1000)
     await says(page, "opened with another key than the one that you compared")
     assert "have not finished making their key" not in await page.inner_text("main")
     await look(page, "console-other-key")

@@ -64,7 +64,7 @@ export class Withdrawals {
   /** Draws the link to the form, for a meeting's chair. */
   view() {
     if (this.desk.isObserver || !isRunning(this.#election) || !electsPeople(this.#election)) return nothing;
-    return html`<div class="aside">${this.dialog.link(t("withdraw"))}${this.dialog.view(t("withdraw"), this.form())}</div>`;
+    return html`<div class="aside">${this.#withdrawn()} ${this.dialog.link(t("withdraw"))}${this.dialog.view(t("withdraw"), this.form())}</div>`;
   }
 
   form() {
@@ -72,6 +72,11 @@ export class Withdrawals {
     const remedy = t(this.vote ? "agenda.annul" : "live.again");
     return html`${candidatesOf(this.#election).length ? this.#choice() : nothing}
       ${names ? html`<p>${t("withdraw.yes_no", { names, remedy })}</p>` : nothing}`;
+  }
+
+  #withdrawn() {
+    const names = candidatesOf(this.#election).flatMap(({ label, isWithdrawn }) => (isWithdrawn ? label : []));
+    return names.length ? html`<p>${t("withdraw.done")} ${asWritten(names.join(", "))}</p>` : nothing;
   }
 
   #choice() {
@@ -88,9 +93,8 @@ export class Withdrawals {
       onInput: desk.updating((id) => (this.#chosen = id)),
     });
     const submit = submitting(() => (chosen ? this.#ask(chosen) : desk.refuse("candidate", t("withdraw.nobody"))));
-    const gone = candidates.filter(({ isWithdrawn }) => isWithdrawn).map(({ label }) => label);
     return html`<form novalidate @submit=${submit}>
-      ${gone.length ? html`<p>${t("withdraw.done")} ${asWritten(gone.join(", "))}</p>` : nothing} ${who}
+      ${this.#withdrawn()} ${who}
       ${button(t(chosen?.isWithdrawn ? "withdraw.undo" : "withdraw.go"), { kind: "main", type: "submit", busy: desk.busy })}</form>`;
   }
 
