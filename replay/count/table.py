@@ -246,11 +246,8 @@ def _candidates(headings: list[str], hints: Hints) -> BallotFile:
 
 def _read_grid(headings: list[str], papers: list[_Paper], form: Form, hints: Hints) -> BallotFile:
     contest, options = _candidates(headings, hints), len(headings)
-    marks = labels.MARKS | labels.NO_MARKS
-    are_marks = not hints.is_ranked and all(cells <= marks for _, cells in _filled(headings, papers))
+    are_marks = not hints.is_ranked and _are_marks(_filled(headings, papers))
     contest.is_ordered = not are_marks
-    if are_marks:
-        _check_crosses(set().union(*_entries(headings, papers)))
     for paper in papers:
         if are_marks:
             answer = tuple(option for option, cell in enumerate(paper.cells) if cell.casefold() in labels.MARKS)
@@ -265,6 +262,17 @@ def _read_grid(headings: list[str], papers: list[_Paper], form: Form, hints: Hin
     if form is Form.LIST and (equal := [line for answer, _, line in contest.given if OVERVOTED in answer]):
         contest.notes.append(f"Lines that give one rank to several candidates: {len(equal)}, first line {equal[0]}.")
     return contest
+
+
+def _are_marks(columns: list[tuple[str, set[str]]]) -> bool:
+    """Tells whether a grid has marks, and not ranks. Raises BallotFileError if its marks are unclear."""
+    entries = set[str]().union(*(cells for _, cells in columns))
+    others = [heading for heading, cells in columns if not cells <= labels.MARKS | labels.NO_MARKS]
+    if not others:
+        _check_crosses(entries)
+    elif entries & labels.TICKS:
+        raise BallotFileError(0, f"the column {others[0]!r} has other entries than marks: correct it, or {CHOOSE}")
+    return not others
 
 
 def _check_crosses(entries: set[str]) -> None:

@@ -133,6 +133,7 @@ def test_a_form_elects_whom_its_voters_chose(count, text, arguments, winner):
         ("count,Chair: 1st choice,Treasurer: 2nd choice\n1,Jan,Kai\n1,Kai,Jan\n", ["irv"], "with --column"),
         ("count,first,1st choice\n1,Jan,Kai\n1,Kai,Jan\n", ["irv"], "do not name the places of one ranking"),
         ("count,Ines,Jan\n2,✗,\n1,,✗\n", ["approval"], "'✗' may be a vote or a no"),
+        ("count,Ines,Jan,Remarks\n2,✔,❌,late\n", ["approval"], "the column 'Remarks' has other entries than marks"),
         ("count,Ines,Jan\n2,✔,x\n1,x,✔\n", ["approval"], "'x' may be a vote or a no"),
         ('count,Which?\n1,"A, B, C"\n', ["approval", *options("A", "B", "C", "A, B")], "can be read in several ways"),
     ],
