@@ -167,7 +167,11 @@ class Union:
         async with observer.sitting("laptop", await self.stage.link(observer.email, "manage")) as page:
             await console.go(page, "Turnout")
             await says(page, f"24 of {SIZE:,} voters have voted")
-            await expect(page.locator("main").get_by_role("button")).to_have_count(0)
+            await expect(page.locator("main button:visible:not(#open-reminders, #more)")).to_have_count(0)
+            await expect(page.locator("#more-items li")).to_have_text(["Committee and records"])
+            await page.click("#open-reminders")
+            await expect(page.locator("#reminders .button")).to_contain_text(["Copy"])
+            await expect(page.locator("#reminders .button")).to_have_count(1)
 
     async def nobody_has_a_majority_and_one_button_makes_the_second_round(self, page: Page) -> None:
         await console.close(page, self.code_file)

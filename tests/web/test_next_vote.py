@@ -20,6 +20,7 @@ from tests.support.mail import text_of
 from tests.support.town import refusal
 from tests.support.waiting import until
 from tests.web.console import signed_in
+from tests.web.controls import choose_from_menu
 from tests.web.shots import device, flaws
 from tests.web.test_console import club as club
 
@@ -69,7 +70,7 @@ async def test_the_opening_asks_for_the_organisation_and_paper_is_offered_in_its
     async with console.at(f"{b64(election)}/review") as sue:
         page = sue.page
         await expect(page.locator("#codeless")).to_contain_text("They can vote on paper.")
-        await expect(page.locator("#codeless button")).to_be_hidden()
+        await expect(page.locator("#codeless button:not(.main)")).to_have_text("Make 2 codes for letters")
         await page.fill("#organised_by", "Chor")
         await page.uncheck("[name=invites]")
         await page.click("main form button.main")
@@ -104,7 +105,7 @@ async def test_late_voters_get_their_group_from_the_same_column_as_before(club, 
         await sue.page.get_by_role("button", name="Add a list").click()
         await sue.page.fill("#roll", table)
         await expect(sue.page.get_by_role("combobox", name="Promo")).to_have_value("group")
-        await expect(sue.page.locator(".list-check tr", has_text="Léa Roux")).to_contain_text("L2")
+        await expect(sue.page.locator(".list-check .is-voter", has_text="Léa Roux")).to_contain_text("L2")
     path = f"/api/elections/{b64(election)}/roll"
     reply = await club.town.organiser_account.api.ask("POST", path, body=table.encode(), media="text/csv")
     assert (reply.json()["accepted"], reply.json()["columns"][2]["role"]) == (1, "group")
@@ -148,7 +149,7 @@ async def test_a_new_role_works_without_signing_in_again_and_a_used_link_leads_t
     async with club.at("/manage/", script=signed_in(club.town.organiser_account, "none yet")) as page:
         await expect(page.locator(".headline a.main")).to_be_visible()
     async with club.at(f"/manage/#welcome={'A' * 22}.000000") as page:
-        await page.get_by_role("link", name="Sign in").click()
+        await choose_from_menu(page, "menu", "Sign in")
         await expect(page.get_by_text("can no longer sign you in")).to_be_visible()
 
 

@@ -68,9 +68,11 @@ async def two_withdraw_and_ada_stands_again(page):
         await page.wait_for_selector(f"dialog .letter:has-text('{candidate}')")
         await page.click("dialog[open] button.main")
         await page.wait_for_selector(f".corrections >> text=Withdrawn: {candidate}")
+        await page.click("#open-correct")
+        await page.get_by_label("A candidate withdraws").check()
     await page.select_option("#candidate", label="Withdrawn: =Ada")
     await page.click("#correct [type=submit]")
-    await page.wait_for_selector("dialog[open]")
+    await page.wait_for_selector("dialog[open]:not(#correct)")
     await look(page, "undo")
     await page.click("dialog[open] button.main")
     await page.wait_for_selector(".corrections >> text=Standing again: =Ada")
@@ -105,7 +107,7 @@ async def start_the_count(page):
     await page.click("main p > button.main")
     await page.click("dialog[open] button.main")
     await page.wait_for_selector(".winner >> text=Katherine")
-    assert "Withdrawn: Grace." in await page.inner_text(".result")
+    assert "Withdrawn: Grace." in await page.inner_text(".verdicts")
     await look(page, "result")
 
 
