@@ -96,12 +96,12 @@ class House:
             await console.close(page)
             await press(page, "See the result")
             await expect(page.locator(".winner")).to_have_text("Carried.")
-            minutes, *_ = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
+            [minutes] = await console.printed(page, "Print the minutes", self.stage.folder / "minutes.pdf")
             await golden.compare_page("homeowners", page)
+            await expect(page.locator(".minutes")).to_contain_text("Quorum reached: 62 voted (needed: 56).")
         assert (
             "of all eligible shares were in favour. More than half was needed." in minutes and f"Yes {yes} " in minutes
         )
-        assert "Quorum reached: 62 voted (needed: 56)." in minutes
 
 
 async def test_the_new_roof(stage: Stage) -> None:

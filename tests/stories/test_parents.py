@@ -220,7 +220,7 @@ class Association:
         assert "Haushalt.pdf" in minutes
         for words in (*changes, *on_paper, "ersetzte Einträge", "Dirk", "bestätigt von", "Ort und Datum"):
             assert words in minutes
-        await self.mail_to(self.secretary, de("decision.paper", votes=5))
+        await self.mail_to(self.secretary, de("charts.paper.included", count=5))
 
     async def next_year_the_election_is_copied_and_gets_the_new_list(self, page):
         await self.go(page, "copy")

@@ -67,5 +67,6 @@ async def test_a_voter_gets_the_questions_of_the_group_and_is_told_that_the_shar
 
     await town.counted(election)
     async with console.at(f"{name}/results") as sue:
-        await expect(sue.page.locator(".winner").last).to_contain_text("by 8.1255 to 0 shares")
+        await sue.page.click("#figures > summary")
+        await expect(sue.page.locator("#figures")).to_contain_text("by 8.1255 to 0 shares")
         await expect(sue.page.locator("main")).to_contain_text("Only for North: 0 of 1 took part.")

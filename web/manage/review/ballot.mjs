@@ -67,10 +67,11 @@ export function ballotPanel(desk, { questions, question_ids: ids }, changeLink) 
     const contest = desk.draft.contests.find(({ id }) => id === ids[position]?.contest);
     return Boolean(contest && (contest.nominee || !traitsOf(contest.method).isMotion));
   };
+  const hasNames = questions.some((_, position) => isAboutNominee(position));
   return html`<section class="panel reviewed-ballot">
     <div class="split">
       <h2>${isOwnTitle ? t("review.ballot") : asWritten(desk.draft.title)}</h2>
-      <span class="soft">${t("review.read")}</span>
+      ${hasNames ? html`<span class="soft">${t("review.read")}</span>` : nothing}
     </div>
     ${introduction(desk)}
     ${questions.map((question, position) => questionSection(question, position + 1, isAboutNominee(position), changeLink))}
