@@ -21,6 +21,7 @@ from tests.stories import console, crowd, golden
 from tests.stories.people import Person, confirm, press, review, says
 from tests.stories.size import IS_FULL_SIZE, minutes_name
 from tests.stories.stage import Stage
+from tests.support.paper import poppler
 from tests.support.waiting import PATIENCE_S
 from tests.web.controls import choose_from_menu
 from tests.web.shots import device, flaws
@@ -157,12 +158,16 @@ class Cooperative:
         await says(wall, "The meeting has ended")
         await says(desk, "Print the minutes")
         await expect(desk.get_by_text("These minutes are not complete")).to_be_hidden()
-        minutes = " ".join(await console.printed(desk, "Print the minutes", self.stage.folder / "minutes.pdf"))
+        pdf = self.stage.folder / "minutes.pdf"
+        minutes = " ".join(await console.printed(desk, "Print the minutes", pdf))
+        in_reading_order = " ".join(
+            poppler("pdftotext", "-raw", pdf, "-").split()
+        )  # A table stands beside its verdict.
         await golden.compare_page(minutes_name("cooperative"), desk)
         assert f"Minutes: {TITLE}" in minutes and f"Members who attended {HALL:,} of" in minutes
         assert minutes.count(f"this vote: {len(MEMBERS):,}. Present: {HALL + PROXIES:,}.") == len(MOTIONS)
         for number, (moved, figures) in enumerate(zip(MOTIONS, self.decided, strict=True), 1):
-            item = minutes.partition(f"{number}. {moved.text}")[2].partition("Took part")[0]
+            item = in_reading_order.partition(f"{number}. {moved.text}")[2].partition("Took part")[0]
             assert moved.verdict in item and figures in item
         for holder, member in zip(HOLDERS, ABSENT, strict=True):
             assert f"{member.name} · {member.number} {holder.name} · {holder.number} Used" in minutes
