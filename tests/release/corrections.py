@@ -3,7 +3,7 @@
 import re
 from typing import Any, NamedTuple
 
-from .differences import MISSING
+from .differences import MISSING, agree
 from .expectations import accepted, any_text, contests_are, is_expected, one_of, refused, reworded, with_acts
 from .minutes import are_minutes
 
@@ -29,6 +29,22 @@ def new_in_minutes(releases, reason, *sentences):
     return Correction(releases, reason, "/elections/{}/minutes", {r"minutes\.wording": any_text(*sentences)})
 
 
+def loses_only_totals(difference):
+    return all(row[:1] == ("Total",) for row in difference.earlier) and not any(difference.today)
+
+
+def loses_only_paper_remarks(difference):
+    """The statement that nobody can verify the papers has to stay, in its new words."""
+    if not (isinstance(difference.earlier, list) and isinstance(difference.today, list)):
+        return False
+    earlier = [statement for statement in difference.earlier if statement["topic"] != "paper"]
+    return len(earlier) == len(difference.today) and all(
+        today["key"] == "charts.paper.ballots" if before["key"] == "charts.paper" else agree(before, today)
+        for before, today in zip(earlier, difference.today, strict=True)
+    )
+
+
+MOMENT = r"\d+ \w+ \d+, <time> UTC"
 INVITATION = {
     "vote in: (.*)</p>": r"vote on “\1”.</p>",
     "vote in: (.*)": r"vote on “\1”.",
@@ -187,7 +203,7 @@ CORRECTIONS = [
     new_in_minutes(
         "0.4.0",
         "The minutes say what they count, number an unopposed position, and take a corrected address for no new voter.",
-        *("Choices for each voter: 2", "First preferences", "Ballots cast", "1 member voted by proxy", "2"),
+        *("First preferences", "1 member voted by proxy", "2"),
         "One key, held by: (Ada|Tess)",
         r"\d+ \w+ \d+, <time> UTC: Entries on the list of voters that were corrected or replaced: 1",
     ),
@@ -198,12 +214,11 @@ CORRECTIONS = [
         "This result takes account of a ruling after the count",
         "Before the ruling on Ada, the seats had gone to Ada and Cy",
         *(r"Seats for Acme \(Ada, Bo\): at most 1", "Bo was passed over, because “Acme” may have no more seats"),
-        "Moved up, because not every winner of the count below could take a seat: Cy",
         *("The first round", "A further round followed"),
         *("One seat, by majority vote", "In this round, the most votes won"),
     ),
     Correction(
-        "0.4.0 0.5.0",
+        "0.4.0 0.5.0 0.6.0",
         "The minutes are rearranged. `minutes.py` requires their verdicts, names and figures, and finds new sentences.",
         "/elections/{}/minutes",
         {r"body\.(body|annexes).*": are_minutes},
@@ -225,7 +240,6 @@ CORRECTIONS = [
         "and data",
         "It relies on whoever (made the codes|runs the servers) to see that only members vote",
         "What this means: http://<id>/help/guide/limits",
-        *("On paper or by hand: 2", "These votes on paper or by hand could have changed the outcome"),
     ),
     new_in_minutes(
         "0.4.0 0.5.0",
@@ -235,6 +249,38 @@ CORRECTIONS = [
         "The rules call for a runoff between Ada and Bo",
         "The tie will be settled next, for example by a casting vote",
         "Annex: (who voted how|other counts and earlier results)",
+    ),
+    new_in_minutes(
+        "0.4.0 0.5.0 0.6.0",
+        "The minutes begin with a paragraph, mark the elected, say why somebody has a seat, and include the papers.",
+        rf"(The first round \N{{EN DASH}} )?Voting (opened at {MOMENT}|was open from {MOMENT} to {MOMENT})",
+        r"(The turnout was|Ballots cast:) \d of \d \([\d.]+%\)",
+        *("The count", "(One seat|2 seats), won by the most votes", "Each voter had up to 2 votes"),
+        *("Elected", "Declined", "Passed over", "Took a vacant seat"),
+        "Cy has a seat because “Acme” could have no more seats when they were given",
+        *("On paper", "They were counted, and are enough to decide the outcome"),
+        r"The figures include the paper ballots, which were entered by organiser@example\.org",
+    ),
+    Correction(
+        "0.4.0 0.5.0 0.6.0",
+        "The minutes repeated the number of valid ballots as a total.",
+        "^(every method|rulings), .*/minutes",
+        {r"minutes\.counts": loses_only_totals},
+    ),
+    Correction(
+        "0.6.0",
+        'A result called ballots with several ticks or ranks "votes".',
+        "/elections/{}/(results|rulings)",
+        {
+            r"body\.statements\.\d+\.\d+\.key": reworded({r"^charts\.counted$": "charts.counted.ballots"}),
+            r"body\.statements\.\d+\.\d+\.text": reworded({r"vote(s?) counted": r"ballot\1 counted"}),
+        },
+    ),
+    Correction(
+        "0.6.0",
+        "Under every question, a result warned of paper ballots as if they had been left out.",
+        "^(proxies and paper|unused groups), counted.*/results",
+        {r"body\.statements\.0": loses_only_paper_remarks},
     ),
     Correction(
         "0.4.0 0.5.0",
