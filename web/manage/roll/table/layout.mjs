@@ -23,7 +23,7 @@ export function layoutSentence({ kept, result: { grid } }) {
 export function layoutFields(list, isAskedFor) {
   const { doubt, sheet, assumed } = list.result.grid;
   const { source, choices } = list.kept;
-  const values = { names: doubt?.among.join(", "), most: doubt?.among[0] };
+  const values = { names: doubt?.among.join(", ") ?? "", most: doubt?.among[0] };
   const question = doubt && t(`voters.ask.${doubt.why || doubt.what}`, values);
   if (doubt?.what === "file" || doubt?.what === "size") return notice({ kind: "bad", text: question });
   if (!doubt && !isAskedFor && !choices.sheet && !choices.encoding) return nothing;

@@ -47,7 +47,8 @@ export function votersSentences({ voters, counts: { byMail }, hasWeights }, mail
   const others = voters.length - byMail;
   return sentences([
     mails && others > 0 && t("list.ways", { byMail, others }),
-    weights.length > 0 && t("voters.weights", { least: weights[0], most: weights.at(-1), sum: sumOf(weights) }),
+    weights.length > 0 &&
+      t("voters.weights", { least: weights[0], most: weights[weights.length - 1], sum: sumOf(weights) }),
   ]);
 }
 
