@@ -68,7 +68,7 @@ export class Screen extends Component {
     const voters = fields.voters ? await votersOf(election) : [];
     const draft = draftOf({ ...election, ...copy, title: fields.title, contests });
     keep(NEW, { ...draft, opens_at: null, counts_at: null, closes_at: election.closes_at ?? inAWeek() });
-    keepList(NEW, { source: asList(voters), file: "", chosen: {} });
+    keepList(NEW, { source: asList(voters), file: "", choices: {} });
     location.hash = address(NEW, "start");
   }
 }
