@@ -3,28 +3,14 @@
 import json
 
 from tests.support import node
-
-PAGE = """
-    import { readFileSync } from "node:fs";
-    globalThis.location = new URL("http://localhost/");
-    globalThis.isSecureContext = true;
-    globalThis.HTMLFontElement = class {};
-    globalThis.addEventListener = () => {};
-    const none = () => null;
-    globalThis.document = {
-      baseURI: location.href, documentElement: {}, createTreeWalker: none, querySelector: none, getElementById: none,
-    };
-    globalThis.fetch = async (url) => new Response(url.protocol === "file:" ? readFileSync(url) : "{}");
-    await (await import("./web/ui/i18n.mjs")).speak("en", ["vote", "trustee-mixnet"]);
-"""
+from tests.support.page_modules import BROWSER, run_in_page
 
 
 def shown(module, function, calls):
     """What each call returns, as JSON."""
-    return node.evaluate(f"""{PAGE} const module = await import("./web/{module}");
-        for (const values of {json.dumps(calls)})
-          console.log(JSON.stringify(JSON.stringify(module.{function}(...values))));
-        process.exit();""")
+    script = f"""const module = await import("./web/{module}");
+        for (const values of {json.dumps(calls)}) answer(JSON.stringify(module.{function}(...values)));"""
+    return run_in_page(script, "vote", "trustee-mixnet")
 
 
 def test_a_ballot_says_whom_this_voter_relies_on():
@@ -54,7 +40,7 @@ def test_a_trustee_waits_for_colleagues_only_after_her_own_turn():
 
 
 def test_a_correction_warns_that_those_who_voted_on_paper_must_vote_again():
-    on_paper, both = node.evaluate(f"""{PAGE}
+    on_paper, both = node.evaluate(f"""{BROWSER}
         await (await import("./web/ui/i18n.mjs")).speak("en", ["correcting"]);
         const {{ Correcting }} = await import("./web/manage/review/correcting.mjs");
         for (const issued of [0, 3]) {{

@@ -147,7 +147,9 @@ def test_whoever_withdraws_no_vote_becomes_blank():
     blank = [outcome.blank for outcome in outcomes[0]]
     assert [left_blank(own.question, outcome) for own, outcome in zip(after, outcomes[1], strict=True)] == blank
     totals = page_sentences([record_of(own.question, own.result, poll=PollFacts()) for own in after], "total")
-    assert [sum(map(int, re.findall(r"(\d+) (?:vote|ballot)s? (?:was|were) blank", said))) for [said] in totals] == blank
+    assert [
+        sum(map(int, re.findall(r"(\d+) (?:vote|ballot)s? (?:was|were) blank", said))) for [said] in totals
+    ] == blank
 
 
 def test_a_round_that_is_shown_by_itself_marks_nobody_who_won_a_later_one():
