@@ -279,7 +279,7 @@ CORRECTIONS = [
     Correction(
         "0.6.0",
         "Under every question, a result warned of paper ballots as if they had been left out.",
-        "^(proxies and paper|unused groups), counted.*/results",
+        "^(proxies and paper|paper and proxies|unconfirmed paper|unused groups), counted.*/results",
         {r"body\.statements\.0": loses_only_paper_remarks},
     ),
     Correction(

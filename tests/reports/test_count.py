@@ -36,11 +36,12 @@ def figure(text):
 @given(data=st.data())
 def test_every_total_is_the_sum_of_its_column_and_every_ballot_is_in_a_table(method, data):
     question, ballots = data.draw(elections(method))
-    tables = [table for table in report(question, ballots).tables() if table.total]
+    tables = [table for table in report(question, ballots).tables() if table.total or table.rows[0][0] == "Valid"]
     for table in tables:
         for at, total in enumerate(table.total[1:], 1):
             assert not total or sum(figure(row[at]) for row in table.rows) == figure(total)
-    assert {figure(total) for total in tables[-1].total[1:] if total} == {sum(weight for _, weight in ballots)}
+    [totals] = [tables[-1].total] if tables[-1].total else tables[-1].rows  # A single row needs no total.
+    assert {figure(total) for total in totals[1:] if total} == {sum(weight for _, weight in ballots)}
     for language in ("de", "fr"):
         translated = report(question, ballots, language)
         assert "{" not in translated.method() + str(list(translated.tables()))

@@ -82,12 +82,11 @@ async def repair(town: Town) -> None:
 
 async def close(sue: Page) -> None:
     await expect(sue.get_by_text("2 of 2 voters have voted")).to_be_visible()
-    await sue.click("#open-deadline-action")
     await sue.get_by_role("button", name="Close the vote now").click()
     await sue.get_by_role("dialog").get_by_role("button", name="Close the vote now").click()
     await sue.get_by_role("button", name="See the result").click()
     await sue.click("#figures summary")
-    await expect(sue.locator("#figures")).to_contain_text(WINNER)
+    await expect(sue.locator("#figures [data-topic=lead]")).to_have_text(WINNER)
 
 
 async def check(phone: Page) -> None:
