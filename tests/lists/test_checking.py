@@ -8,6 +8,7 @@ from ballot.voting.identity import Identity, is_same
 from tests.support import lists, node, pasted_lists, untidy_lists
 from tests.support.generated_lists import generated_list
 from tests.support.lists import A, B
+from tests.support.page_modules import run_in_page
 from tests.support.untidy_lists import file
 
 CASES = lists.CASES | untidy_lists.CASES | pasted_lists.CASES
@@ -121,3 +122,48 @@ def test_a_member_who_gets_a_namesake_is_not_added_a_second_time() -> None:
         console.log(JSON.stringify(compare(roll, labelledAsOnRoll(voters, roll)).new.map(({ name }) => name)));
     """)
     assert newcomers == ["Bo Holt (2)"]
+
+
+def test_a_column_about_payment_is_asked_about_and_one_about_a_newsletter_is_not() -> None:
+    text = f"Name,Email,Rent paid?\nAda,{A},Yes\nBo,{B},No"
+    asked, declined, chosen = check(text, {"columns": {3: "none"}}, {"columns": {3: "eligible"}})
+    assert not asked["isSettled"]
+    assert (declined["isSettled"], kinds(declined), kinds(chosen)) == (True, ["voter", "voter"], ["voter", "out"])
+    assert check(text.replace("Rent paid?", "Newsletter"))[0]["isClean"]
+
+
+def test_a_recipient_who_is_typed_below_a_table_gets_a_vote() -> None:
+    [result] = check(f"Name;Email\nAda;{A}\n;{B}\nRita Neu <rita@example.org>\nsam@example.org")
+    assert labels(result) == [f"Ada {A}", B, "Rita Neu rita@example.org", "sam@example.org"] and result["isClean"]
+
+
+def test_a_first_member_who_could_pass_for_the_headings_opens_the_table() -> None:
+    texts = f"ada(at)gmail.com\n{A}\n{B}", f"Ada Berg,no email\nBo,{A}\nCy,{B}", f"Di Fo,none\nName,Email\nBo,{A}"
+    assert not any(result["isClean"] for result in check_all(*((text, {}) for text in texts)))
+
+
+def test_a_yes_under_unpaid_gives_no_vote_and_a_status_such_as_resigned_is_asked_about() -> None:
+    _, chosen = check(f"Name,Email,Unpaid\nAda,{A},yes\nBo,{B},no", {"columns": {3: "eligible"}})
+    assert kinds(chosen) == ["out", "voter"]
+    assert not check(f"Name,Email,Status\nAda,{A},resigned\nBo,{B},active")[0]["isSettled"]
+
+
+def test_a_couple_with_one_vote_between_them_has_both_their_equal_shares() -> None:
+    _, shared = check(f"Name,Email,Votes\nAda,{A},5\nBo,{A},5", {"answers": {"sameAddress": False}})
+    assert [voter["weight"] for voter in shared["voters"]] == [10]
+
+
+def test_an_edit_of_the_text_keeps_a_tick_with_its_row_or_leads_back_to_the_table() -> None:
+    script = """const { UnsentList } = await import("./web/manage/roll/unsent-list.mjs");
+        const list = new UnsentList({ election: { id: "x" }, page: { update() {} } });
+        const text = "Ada Berg <ada@x.org>\\nBo Lind <bo@x.org>\\nCy Roy <cy@x.org>";
+        const fill = (edited) => {
+          list.fill(edited);
+          answer([list.voters.map(({ email }) => email[0]).join(""), list.needsLook]);
+        };
+        fill(text);
+        list.tick(list.result.outcomes[1], false);
+        list.confirm();
+        const longer = `Di Fox <di@x.org>\\n${text}`;
+        for (const edited of [longer, longer.replace("Berg", "Borg"), longer.replace("Lind", "Lund")]) fill(edited);"""
+    assert run_in_page(script) == [["abc", False], ["dac", True], ["dac", True], ["dabc", True]]

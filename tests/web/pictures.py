@@ -18,13 +18,16 @@ from tests.stories import console
 from tests.stories.people import Person, press, says
 from tests.stories.stage import Stage, staged
 from tests.stories.test_choir import Choir
+from tests.web.controls import choose_from_menu, go
 from tests.web.ledger_picture import picture_the_ledger
+from tests.web.list_table import answer, use_column
 from tests.web.shots import browser, device
 from tests.web.test_chair import add_vote, save_vote
-from tests.web.test_console_codes import choose_way, go, print_letters
+from tests.web.test_console_codes import choose_way, print_letters
 from tests.web.test_meeting import RECORDED, arrive, vote
 
 FOLDER = Path(__file__).parents[2] / "docs" / "pictures"
+PLOTS = Path(__file__).parents[1] / "data" / "lists" / "plots.csv"
 PATIENCE_S = 1800
 HIGHEST = 820
 """Pixels that a picture has at most: the rest of a long page is for who opens it."""
@@ -66,6 +69,7 @@ async def take_club(stage: Stage) -> None:
     await stage.make_organiser(SECRETARY)
     async with Person(stage, SECRETARY).sitting("laptop", f"{stage.url}/manage/") as page:
         await take_questions(page)
+        await take_list(page)
         await page.goto(f"{stage.url}/manage/")
         await take_codes(stage, page)
         await take_trustee(stage, page)
@@ -83,10 +87,22 @@ async def take_questions(page: Page) -> None:
     async with console.changing(await console.move(page, 1, "Shall the fee rise to £40?"), "Majority"):
         await page.get_by_label("How many must say yes?").select_option(label="Two thirds")
     await page.evaluate("document.activeElement.blur(), scrollTo(0, 0)")
-    await crop(page, ".desk > div", FOLDER / "questions.png")
+    await crop(page, ".frame", FOLDER / "questions.png")
     await press(page, "Save")
     await page.wait_for_url("**/summary")
     await crop(page, ".draft-summary", FOLDER / "summary.png")
+
+
+async def take_list(page: Page) -> None:
+    """Opens an untidy list for the draft that the console shows."""
+    await console.change(page, "voters")
+    await page.set_input_files("main input[type=file]", PLOTS)
+    await use_column(page, "Rent", "eligible")
+    for value in ("paid", "waived"):
+        await answer(page, "values", value)
+    await page.evaluate("document.activeElement.blur(), scrollTo(0, 0)")
+    await page.mouse.move(0, 0)
+    await page.screenshot(path=FOLDER / "list.png", scale="css")
 
 
 async def take_codes(stage: Stage, page: Page) -> None:
@@ -127,7 +143,7 @@ def address_of(name: str) -> str:
 
 async def begin_meeting(stage: Stage, page: Page) -> None:
     await page.goto(f"{stage.url}/manage/")
-    await page.get_by_role("link", name="New meeting").click()
+    await choose_from_menu(page, "menu", "New meeting")
     await page.fill("#title", "Annual general meeting")
     await page.fill("#quorum", "4")
     await page.click("main button.main")

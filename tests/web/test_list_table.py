@@ -21,7 +21,7 @@ async def stored_voters(console: Console, election: str) -> list[dict]:
     return [voter async for voter in console.town.organiser.voters(unb64(election))]
 
 
-async def test_the_allotments_need_one_upload(console: Console) -> None:
+async def test_the_allotments_need_one_upload_and_keep_their_answers_over_a_reload(console: Console) -> None:
     async with console.at(FORM) as sue:
         page = sue.page
         await page.fill("#text-0", "Shall rule 9 allow four hens on a plot?")
@@ -37,6 +37,9 @@ async def test_the_allotments_need_one_upload(console: Console) -> None:
         await expect(page.locator("#list-sameName .band input").first).to_be_focused()
         await answer(page, "sameName", "One person, one vote")
         await answer(page, "sameNumber", "One vote between them")
+        await page.reload()
+        await says(page, "Please open plots.csv again.")
+        await page.set_input_files("input[type=file]", PLOTS)
         await row_in(page, "noAddress", "Cleo Cole").get_by_role("button", name="Add an address").click()
         await page.keyboard.type("cleo@plots.example\n")
         await press(page, "Show all 47 rows")

@@ -36,8 +36,8 @@ async def test_an_open_vote_without_a_code_file_offers_no_code(club, console, ru
     async with console.at(f"{election}/voters") as sue:
         card = sue.page.locator("#codeless")
         await expect(card.locator("button")).to_have_count(0)
-        await expect(card.locator("li")).to_contain_text([advice, "cancel this vote"])
-        await expect(card.locator("li")).to_have_count(2)
+        await expect(card).to_contain_text(advice)
+        await expect(card.get_by_text("cancel this vote")).to_have_count(int(rule != "paper"))
         await look(sue.page, f"no-code-{rule}")
         if rule == "late_voters":
             await press(sue.page, "Change: Fred Gull")

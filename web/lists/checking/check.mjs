@@ -1,6 +1,7 @@
 // @ts-check
 // Turns a list and the organiser's choices into voters. The table, the count and the request all come from this result.
 
+import { namesAddresses } from "../columns.mjs";
 import { MOST_WEIGHTS } from "../roll.mjs";
 import { EntryReader } from "./entries.mjs";
 import { readGrid } from "./grid.mjs";
@@ -49,6 +50,7 @@ export function checkList(source, choices, setting, earlier) {
   const isClean =
     isSettled &&
     !proposal.isGuessed &&
+    !mayHideVoters(grid, places.email) &&
     !["weight", "group", "eligible"].some((use) => use in places) &&
     problems.every(({ cause }) => HARMLESS.includes(cause));
   return {
@@ -57,6 +59,16 @@ export function checkList(source, choices, setting, earlier) {
     hasWeights: "weight" in places,
     faultyTexts: outcomes.filter(({ kind, cause }) => kind === "out" && UNREAD.includes(cause)).map(textOf),
   };
+}
+
+/**
+ * Tells whether the headings, or a row above them, could be members whose addresses are missing or mistyped.
+ * @param {Grid} grid @param {number | undefined} emailPlace
+ */
+function mayHideVoters({ headingLine, listing: { headings, titles } }, emailPlace) {
+  if (!headingLine) return false;
+  const isKnown = emailPlace === undefined || namesAddresses(headings[emailPlace] ?? "");
+  return !isKnown || titles.some(({ cells }) => cells.filter(Boolean).length > 1);
 }
 
 /** Reads again only what a choice has changed. @param {Source | Unclear} source @param {Choices} choices @param {Setting} setting @param {Stages} [earlier] @returns {Stages} */
@@ -78,6 +90,7 @@ function marksIn(entries, { ticks, answers }) {
   const isKept = (cause, id) => ticks?.[cause]?.[id] ?? answers?.[cause] ?? CAUSES[cause];
   return entries
     .filter(({ id, row, isRemark }) => (!row.isHidden || isKept("hidden", id)) && (!isRemark || isKept("remark", id)))
+    .filter(({ row }, place, kept) => row !== kept[place - 1]?.row)
     .map(({ mark }) => mark);
 }
 

@@ -146,11 +146,21 @@ export class EntryReader {
 
   /** @param {Row} row @returns {Entry[]} */
   #entriesOf(row) {
+    if (this.#isLoneRecipient(row)) {
+      const cells = [...Array(this.places.email).fill(""), ...row.cells];
+      return this.#entriesOf({ ...row, cells }).map((entry) => ({ ...entry, row }));
+    }
     const group = this.groups.get(this.#cell(row, "group")) ?? "";
     const groups = this.severalGroups.get(group) ?? [group];
     return this.#addresses(row)
       .flatMap((cell) => groups.map((part) => ({ cell, part })))
       .map(({ cell, part }, place) => this.#entry(place ? `${row.line}.${place}` : `${row.line}`, row, cell, part));
+  }
+
+  /** Whether the row is only `Ada <ada@example.org>` or an address, typed below a table that asks for no more. @param {Row} row */
+  #isLoneRecipient({ cells }) {
+    const needsMore = ["weight", "group", "eligible"].some((use) => use in this.places);
+    return cells.length === 1 && Boolean(this.places.email) && !needsMore && isAddress(cells[0]);
   }
 
   /** Returns the cell with the address, or its parts if it has several. @param {Row} row */

@@ -17,6 +17,10 @@ import { folded } from "../members.mjs";
 export const ANY_DATE = "DATE";
 const DATE = /^(?:\d{4}-\d\d-\d\d|\d\d?[./-]\d\d?[./-]\d{2,4}|\d\d?\.?[ -]\p{L}{3,9}\.?[ -]\d{2,4})(?:[ T].*)?$/u;
 
+/** Words for a member who has not paid, or has left. */
+export const NOT_IN_GOOD_STANDING =
+  /\b(?:unpaid|not paid|owing|arrears|suspended|resigned|lapsed|expired|inactive|deceased|ausgetreten|verstorben|inaktiv|unbezahlt|nicht bezahlt|beitrag offen)\b|rückstand|impayé|démission|décédé/iu;
+
 /** @param {string} cell */
 export const valueKey = (cell) => (DATE.test(cell) ? ANY_DATE : folded(cell));
 
@@ -42,7 +46,7 @@ export function valuesOf(heading, cells, chosen) {
 
 /** Finds the values that say yes or no. An empty cell says the opposite of those that are filled. @param {string} heading @param {Value[]} values */
 function plainMeanings(heading, values) {
-  const isNegative = means(heading, "ineligible");
+  const isNegative = means(heading, "ineligible") || NOT_IN_GOOD_STANDING.test(heading);
   const answers = values.map(({ text }) => answerIn(text));
   const affirming = answers.includes("yes") ? "yes" : "cross"; // Beside a tick, a cross may mean no.
   /** @type {Map<string, boolean>} */

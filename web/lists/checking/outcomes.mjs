@@ -182,7 +182,8 @@ class Decider {
   #merge(outcome, voter) {
     const { entry } = outcome;
     const { member, shares } = voter;
-    const isAdded = !shares.includes(entry.share) && outcome.cause !== "groups";
+    const isOtherHolding = Boolean(entry.share) && (outcome.cause === "sameAddress" || !shares.includes(entry.share));
+    const isAdded = isOtherHolding && outcome.cause !== "groups";
     const weight = isAdded ? normalWeight(sumOf([member.weight, entry.weight])) : member.weight;
     if (!weight) {
       outcome.entry = { ...entry, fault: "weight" };

@@ -6,6 +6,7 @@ import { means } from "../headings.mjs";
 import { count } from "../members.mjs";
 import { assign, postalColumns } from "../roles.mjs";
 import { Unclear } from "../sheet.mjs";
+import { NOT_IN_GOOD_STANDING, valueKey } from "./marks.mjs";
 
 /**
  * @import { Chosen, Column } from "../columns.mjs"
@@ -31,6 +32,8 @@ const USE_OF_ROLE = { first_name: "name", infix: "name", other_name: "name", uni
 const NO_NAMES = ["group", "status", "eligible", "ineligible"];
 const NAME = /^[\p{Lu}\p{Lo}][^@\d]{1,100}$/u;
 const SAMPLE_ROWS = 1000;
+const PAID = /\b(?:paid|in good standing)\b|bezahlt|gezahlt|\bpayé|à jour/iu;
+const MAX_STATES = 12;
 
 /** @param {string} role */
 const useOf = (role) => USE_OF_ROLE[role] ?? /** @type {Use} */ (role);
@@ -46,6 +49,8 @@ export function propose(grid, groups) {
   const names = grid.headingLine && lacks("name", "name") ? columnOfNames(grid, freeColumns) : undefined;
   // Where nobody has a weight, each plot or flat has one vote, and so its number tells the voters apart.
   const numbers = lacks("number", "number") && lacks("weight", "weight") ? roles.unit : undefined;
+  const standings = lacks("eligible", "eligible") ? standingColumns(grid, freeColumns) : [];
+  if (standings.length) doubts.push({ use: "eligible", why: "standing", columns: standings });
   /** @type {Uses} */
   const uses = {};
   for (const [role, column] of Object.entries(roles)) if (column) uses[column.number] = useOf(role);
@@ -93,10 +98,25 @@ function postalFree(roles, { columns }) {
   return columns.filter((column) => !column.hidden && !postal.includes(column));
 }
 
+/** Returns the first rows that have an address, or the first of all if none has. @param {Grid} grid */
+function sampleOf({ listing }) {
+  const rows = listing.rows.slice(0, SAMPLE_ROWS);
+  return rows.some(hasAt) ? rows.filter(hasAt) : rows;
+}
+
+/** Finds the columns that tell who has paid or is still a member, because statutes often tie the vote to that. @param {Grid} grid @param {Column[]} columns */
+function standingColumns(grid, columns) {
+  const rows = sampleOf(grid);
+  return columns.filter(({ number, heading }) => {
+    const states = [...new Set(rows.map((row) => valueKey(row.cells[number - 1] ?? "")))];
+    const isAboutStanding = [heading, ...states].some((text) => PAID.test(text) || NOT_IN_GOOD_STANDING.test(text));
+    return isAboutStanding && states.length > 1 && states.length <= MAX_STATES;
+  });
+}
+
 /** Finds a column full of names: whole ones, or else single words that all differ. @param {Grid} grid @param {Column[]} columns */
-function columnOfNames({ listing }, columns) {
-  const sample = listing.rows.slice(0, SAMPLE_ROWS);
-  const rows = sample.some(hasAt) ? sample.filter(hasAt) : sample;
+function columnOfNames(grid, columns) {
+  const rows = sampleOf(grid);
   const candidates = columns
     .filter(({ heading }) => !NO_NAMES.some((meaning) => means(heading, meaning)))
     .map((column) => {

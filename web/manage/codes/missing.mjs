@@ -37,6 +37,9 @@ export class MissingCodes extends Component {
   }
 
   #card() {
+    const { paper, meeting } = this.desk.election;
+    if (paper && !meeting && !this.#canGiveCodes)
+      return html`<p id="codeless">${t("codes.missing.on_paper", { names: someOf(this.#voters) })}</p>`;
     const words = this.desk.election.way === "mail" ? "codes.missing.mail" : "codes.missing";
     return html`
       <section class="card" id="codeless"><h2>${t(words, { count: this.count })}</h2>
@@ -55,13 +58,9 @@ export class MissingCodes extends Component {
 
   /** A correction is not among them, because it keeps the voters and how they vote. */
   #otherWays() {
-    const { meeting, paper, status, late_voters: mayCorrect } = this.desk.election;
+    const { meeting, status, late_voters: mayCorrect } = this.desk.election;
     if (meeting) return html`<p>${t("codes.missing.meeting")}</p>`;
-    const ways = [
-      mayCorrect && status === "open" && "address",
-      paper && "paper",
-      status === "open" ? "copy" : "draft",
-    ].filter(Boolean);
+    const ways = [mayCorrect && status === "open" && "address", status === "open" ? "copy" : "draft"].filter(Boolean);
     return html`<p>${t("codes.missing.late")}</p><ul>${ways.map((way) => html`<li>${t(`codes.missing.${way}`)}</li>`)}</ul>`;
   }
 

@@ -60,13 +60,21 @@ export function keepList(id, list, isToCarry = id === NEW || isCarried(id)) {
   forgetList(id);
   if (!list.source) return;
   if (isToCarry) carried.set(id, list);
-  if (!list.file) IN_TAB.keep(id, list);
+  if (list.file) IN_TAB.keep(`file:${id}`, { file: list.file, digest: list.digest, choices: list.choices });
+  else IN_TAB.keep(id, list);
 }
+
+/**
+ * Returns what was chosen about a file. The file itself is never stored, because it may say much more about people.
+ * @param {string} id Of the election. @returns {Omit<List, "source"> | null}
+ */
+export const keptFile = (id) => IN_TAB.kept(`file:${id}`);
 
 /** @param {string} id */
 export function forgetList(id) {
   carried.delete(id);
   IN_TAB.forget(id);
+  IN_TAB.forget(`file:${id}`);
   IN_TAB.forget(`sending:${id}`);
 }
 

@@ -1,7 +1,7 @@
 // @ts-check
 // The field in which a list of voters is pasted or opened. It says how many will get a vote, and opens the table.
 
-import { asWritten } from "../../ui/components.mjs";
+import { asWritten, notice } from "../../ui/components.mjs";
 import { linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
@@ -78,6 +78,7 @@ export class ListField extends UnsentList {
       return this.#openFile(file);
     };
     return html`<div class="short-list" @dragover=${(/** @type {Event} */ event) => event.preventDefault()} @drop=${onDrop}>
+      ${this.lostFile ? notice({ text: t("list.reopen", { name: this.lostFile }) }) : nothing}
       ${this.kept.file ? this.#fileName() : this.#textField(label, hint, this.isEmpty ? error : "")}
       <p class="list-count" role="status">${this.isEmpty ? nothing : this.#count()}</p>
       <div class="list-tools">

@@ -3,10 +3,11 @@
 
 import { groupsCountedApart } from "../../lib/counting/conditions.mjs";
 import { checkList } from "../../lists/checking/check.mjs";
+import { answersAfterEdit, hasAny } from "../../lists/checking/editing.mjs";
 import { withUse } from "../../lists/checking/uses.mjs";
 import { sourceOf } from "../../lists/roll.mjs";
 import { Unclear } from "../../lists/sheet.mjs";
-import { keepList, keptList } from "../draft/keep.mjs";
+import { keepList, keptFile, keptList } from "../draft/keep.mjs";
 
 /**
  * @import { CheckedList, Choices } from "../../lists/checking/check.mjs"
@@ -19,8 +20,10 @@ import { keepList, keptList } from "../draft/keep.mjs";
  * @typedef {object} Kept
  * @property {import("../../lists/roll.mjs").Source | Unclear} source
  * @property {string} file Its name, or "" for a pasted text.
+ * @property {string} [digest] Of the file, to know it again after a reload.
  * @property {Choices} choices
  * @property {boolean} [isConfirmed] The organiser has seen the table as it is, and gone on.
+ * @property {boolean} [hasLostChoices] An edit of the text has ended some, so she must see the table again.
  * @property {string} [refusal] Why the nodes did not take it.
  */
 
@@ -29,6 +32,9 @@ const EMPTY = { source: "", file: "", choices: {} };
 
 /** So that each further screen need not read a long list again. @type {WeakMap<Kept, CheckedList["stages"]>} */
 const stagesOf = new WeakMap();
+
+/** @param {CheckedList["grid"]} grid */
+const headingsOf = ({ columns }) => JSON.stringify(columns.map(({ heading }) => heading));
 
 export class UnsentList {
   /** @type {string[]} */
@@ -58,11 +64,17 @@ export class UnsentList {
     return !this.kept.file && !this.text.trim();
   }
 
+  /** The name of the file that was open before a reload, or "". */
+  get lostFile() {
+    return (this.isEmpty && keptFile(this.election.id)?.file) || "";
+  }
+
   /** Whether the table must be seen before anything is sent. */
   get needsLook() {
     const { isClean, isSettled, voters } = this.result;
-    const { isConfirmed, refusal } = this.kept;
-    return !this.isEmpty && (!isSettled || !voters.length || Boolean(refusal) || !(isClean || isConfirmed));
+    const { isConfirmed, refusal, hasLostChoices } = this.kept;
+    const isAccepted = isConfirmed || (isClean && !hasLostChoices);
+    return !this.isEmpty && (!isSettled || !voters.length || Boolean(refusal) || !isAccepted);
   }
 
   /** Whether it is pasted text with addresses, to which a line can be added. */
@@ -95,7 +107,7 @@ export class UnsentList {
   }
 
   confirm() {
-    this.#keep({ ...this.kept, isConfirmed: true, refusal: "" });
+    this.#keep({ ...this.kept, isConfirmed: true, hasLostChoices: false, refusal: "" });
   }
 
   /** Notes why the nodes refused it, so that the table opens again. @param {string} refusal */
@@ -105,15 +117,15 @@ export class UnsentList {
 
   /** @param {Choices} change */
   choose(change) {
-    const { source, file, choices } = this.kept;
-    this.#keep({ source, file, choices: { ...choices, ...change } });
+    const { source, file, digest, choices } = this.kept;
+    this.#keep({ source, file, digest, choices: { ...choices, ...change } });
     this.desk.page.update();
   }
 
   /** Another sheet or row of headings has other columns and rows, so all other choices end. @param {Layout} change */
   chooseLayout(change) {
-    const { source, file, choices } = this.kept;
-    this.#keep({ source, file, choices: { sheet: choices.sheet, encoding: choices.encoding, ...change } });
+    const { source, file, digest, choices } = this.kept;
+    this.#keep({ source, file, digest, choices: { sheet: choices.sheet, encoding: choices.encoding, ...change } });
     this.desk.page.update();
   }
 
@@ -138,38 +150,45 @@ export class UnsentList {
     this.choose({ ticks: { ...ticks, [cause]: { ...ticks?.[cause], [entry.id]: isTicked } } });
   }
 
-  /** Takes another text. The uses of the columns hold while a line is corrected, and all choices if lines are only added. @param {string} text */
+  /** Takes another text. The choices hold as far as their columns and rows are still there. @param {string} text */
   fill(text) {
-    const { choices } = this.kept;
+    if (!this.text || !text) return this.#keep({ source: text, file: "", choices: {} });
+    const { choices, hasLostChoices } = this.kept;
     const { columns, decimal, values, headingLine, isEveryAddress } = choices;
-    const shape = () => JSON.stringify(this.result.grid.columns.map(({ heading }) => heading));
-    const formerShape = shape();
-    const isCorrection = Boolean(this.text && text);
-    const standing = text.startsWith(this.text.trimEnd()) ? choices : {};
     const layout = { columns, decimal, values, headingLine, isEveryAddress };
-    this.#keep({ source: text, file: "", choices: isCorrection ? { ...layout, ...standing } : {} });
-    if (isCorrection && shape() !== formerShape) this.#keep({ source: text, file: "", choices: {} });
+    const before = this.result.grid;
+    const edited = { source: text, file: "", hasLostChoices };
+    this.#keep({ ...edited, choices: layout });
+    const after = this.result.grid;
+    if (!hasAny(choices)) return;
+    if (headingsOf(before) !== headingsOf(after)) return this.#keep({ ...edited, choices: {}, hasLostChoices: true });
+    const { answers, hasLoss } = answersAfterEdit(choices, before, after);
+    this.#keep({ ...edited, choices: { ...layout, ...answers }, hasLostChoices: hasLostChoices || hasLoss });
   }
 
   /** Adds a line with this address, in the form that the other lines have. @param {string} email */
   append(email) {
-    const { grid, uses } = this.result;
+    const { grid, uses, values } = this.result;
     const text = this.text.trimEnd();
     const lastLine = text.slice(text.lastIndexOf("\n") + 1);
     if (grid.isRecipients) return this.fill(`${text}${/@.*[,;].*@/.test(lastLine) ? ", " : "\n"}${email}`);
     const separator = ["\t", ";", "|"].find((sign) => grid.rows[0].text.includes(sign)) ?? ",";
+    const mark = [...(values?.values() ?? [])].find(({ givesVote }) => givesVote);
     /** @type {Partial<Record<Use, string>>} */
-    const cellOfUse = { email, weight: "1" };
+    const cellOfUse = { email, weight: "1", eligible: mark?.text };
     const cells = Array.from({ length: grid.columns.at(-1)?.number ?? 1 }, (_, place) => cellOfUse[uses[place + 1]]);
     this.fill(`${text}\n${cells.join(separator)}`);
   }
 
   /** @param {File} file */
   async open(file) {
-    const source = await sourceOf(new Uint8Array(await file.arrayBuffer())).catch((error) => {
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes)).join();
+    const earlier = keptFile(this.election.id);
+    const source = await sourceOf(bytes).catch((error) => {
       if (error instanceof Unclear) return error;
       throw error;
     });
-    this.#keep({ source, file: file.name, choices: {} });
+    this.#keep({ source, file: file.name, digest, choices: earlier?.digest === digest ? earlier.choices : {} });
   }
 }

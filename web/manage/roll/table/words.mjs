@@ -23,9 +23,11 @@ export const countSentence = ({ voters }) => t("list.count", { count: voters.len
 /** Says how many rows get no vote of their own, or "". @param {CheckedList} result */
 export function leftOutSentences({ counts: { out, part }, problems }) {
   const repeats = problems.find(({ cause }) => cause === "repeated")?.outcomes.filter(isRepeat).length ?? 0;
+  const addresses = problems.find(({ cause }) => cause === "twoAddresses")?.outcomes.filter(isSpareAddress).length ?? 0;
+  const merged = part - repeats - addresses;
   return sentences([
     out > 0 && t("list.out", { count: out }),
-    part > repeats && t("list.merged", { count: part - repeats }),
+    merged > 0 && t("list.merged", { count: merged }),
     repeats > 0 && t("list.repeats", { count: repeats }),
   ]);
 }
@@ -33,12 +35,19 @@ export function leftOutSentences({ counts: { out, part }, problems }) {
 /** @param {Outcome} outcome */
 const isRepeat = ({ kind, cause }) => kind === "part" && cause === "repeated";
 
-/** Says how many share a mailbox, or "". @param {CheckedList} result */
+/** @param {Outcome} outcome */
+const isSpareAddress = ({ kind, cause }) => kind === "part" && cause === "twoAddresses";
+
+/** Says how many voters share a mailbox, and how many a name, or "". @param {CheckedList} result */
 export function sharingSentence({ problems }) {
-  const outcomes = problems.find(({ cause }) => cause === "sameAddress")?.outcomes ?? [];
-  const voters = outcomes.filter(({ kind }) => kind === "voter");
-  const count = voters.some(({ cause }) => cause === "sameAddress") ? voters.length : 0;
-  return count > 1 ? t("list.sharing", { count }) : "";
+  /** @param {string} sharedCause @param {string} key */
+  function sentence(sharedCause, key) {
+    const outcomes = problems.find(({ cause }) => cause === sharedCause)?.outcomes ?? [];
+    const voters = outcomes.filter(({ kind }) => kind === "voter");
+    const count = voters.some(({ cause }) => cause === sharedCause) ? voters.length : 0;
+    return count > 1 && t(key, { count });
+  }
+  return sentences([sentence("sameAddress", "list.sharing"), sentence("namesakes", "list.namesakes")]);
 }
 
 /** Says how the voters are reached and what they weigh, where that differs, or "". @param {CheckedList} result @param {boolean} mails */
