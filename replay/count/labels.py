@@ -59,27 +59,27 @@ def rank_in(text: str) -> int | None:
     return found and (_ORDINALS.index(found[1]) + 1 if found[1] in _ORDINALS else int(found[1]))
 
 
-class Place(NamedTuple):
+class RankHeading(NamedTuple):
     """`question` is the rest of the heading, which the places of one ranking share."""
 
     question: str
     rank: int
 
 
-def place_in(heading: str) -> Place | None:
+def place_in(heading: str) -> RankHeading | None:
     """Finds the place in a ranking that a heading names, perhaps among other words.
 
     >>> place_in("Your second choice"), place_in("2nd"), place_in("Chair")
-    (Place(question='your', rank=2), Place(question='', rank=2), None)
+    (RankHeading(question='your', rank=2), RankHeading(question='', rank=2), None)
     """
     if (rank := rank_in(heading)) is not None:
-        return Place("", rank)
+        return RankHeading("", rank)
     text = heading.casefold()
     if not (found := _IN_A_SENTENCE.search(text)):
         return None
     number = found[1] or found[2]
     question = " ".join(re.findall(r"\w+", f"{text[: found.start()]} {text[found.end() :]}"))
-    return Place(question, _NUMBERS.get(number) or int(number))
+    return RankHeading(question, _NUMBERS.get(number) or int(number))
 
 
 def is_place(heading: str) -> bool:

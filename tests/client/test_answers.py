@@ -90,7 +90,8 @@ def test_a_voter_reads_the_rules_and_shuffled_options_that_keep_their_numbers() 
     listed, shuffled = show_question(question), show_question(question, whose="Ada")
     assert show_question(question, whose="Ada") == shuffled != show_question(question, whose="Bo")
     assert listed != shuffled and sorted(listed) == sorted(shuffled) and shuffled[21].endswith("Nobody")
-    assert [line.strip() for line in shuffled[-2:]] == [
+    assert [line.strip() for line in shuffled[-3:]] == [
         "Needed: more than 1/2 of the votes counted.",
         "Quorum: at least 1/4 of the voters.",
+        "In a tie, the computer draws lots.",
     ]

@@ -49,3 +49,15 @@ async def test_an_election_file_with_a_stray_comma_is_refused_with_its_line(cons
             await choose_from_menu(sue.page, "menu", "Open an election file")
         await (await chooser.value).set_files({"name": "chair.json", "mimeType": "application/json", "buffer": text})
         await expect(sue.page.locator(".notice.bad")).to_contain_text("Line 3 of this file has a comma too many.")
+
+
+async def test_a_draft_without_candidates_offers_nominations_and_no_conclusion(console):
+    chair = {"text": "Chair", "method": "plurality", "if_unopposed": "yes_no"}
+    draft = {"title": "Class", "contests": [chair]}
+    election = (await console.town.organiser_account.api.ask("POST", "/api/elections?unfinished=1", draft)).json()["id"]
+    async with console.at(f"{election}/summary") as sue:
+        await expect(sue.page.locator(".summary")).to_contain_text("Anybody on the internet can read")
+        await sue.page.get_by_role("link", name="Paper ballots").click()
+        await expect(sue.page.locator("#on-paper input")).to_be_focused()
+        await sue.show(f"{election}/nominations")
+        await expect(sue.page.locator("main .button")).to_have_attribute("href", f"#{election}/questions")

@@ -71,7 +71,7 @@ async def the_admin_erases_by_address_and_on_the_roll(page, url, vote):
     await look(page, "erase-admin")
     await erase_for_good(page)
     await page.goto(f"{url}/manage/#{b64(vote)}/voters")
-    await follow(page, "Löschen: 17 Otto Brief")
+    await follow(page, "Daten löschen: 17 Otto Brief")
     await erase_for_good(page)
     await follow(page, "Zurück")
     await expect(page.locator(".people li")).to_contain_text(["Uta Lang", *["Gelöschtes Mitglied"] * 3])

@@ -94,7 +94,8 @@ function electionStatus(election, results) {
   const turnout = t(onPaper ? "status.voted.paper" : "status.voted", { count: votesIn(election), roll, onPaper });
   const ended = status === "tallied" && results?.ended;
   const time = ended ? t("status.ended", { time: moment(ended, election) }) : timeOf(election);
-  const state = isDeleted(election) ? "deleted" : ended && results.final && !results.disputed ? "final" : status;
+  const isFinal = ended && results.final && !results.disputed && !results.decision?.some(({ tie }) => tie);
+  const state = isDeleted(election) ? "deleted" : isFinal ? "final" : status;
   const text = [hasVotes && turnout, time].filter(Boolean).join(" ");
   return { tag: t(`status.${state}`), isGood: status === "tallied", text };
 }

@@ -115,6 +115,7 @@ const MOVED = new Map([
  * @typedef {object} Screen
  * @property {() => unknown} view
  * @property {() => void} [end]
+ * @property {() => void} [onShown] Called once it is drawn and scrolled to its top.
  * @property {boolean} [isAlone] It is shown without the frame.
  * @property {boolean} [isWide]
  * @property {import("./frame.mjs").Results} [results]
@@ -239,6 +240,7 @@ async function turn() {
     shown = next;
   }
   page.turn();
+  shown?.onShown?.();
   if (problem) desk.refuse("", problem);
 }
 

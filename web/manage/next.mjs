@@ -37,6 +37,10 @@ export function needsNoVote(election) {
   return isAllUnopposed(election);
 }
 
+/** Whether its candidates are still to be typed. It looks vacant until then. @param {import("#api").Schemas["ElectionView"]} election */
+export const lacksCandidates = ({ nominations, unopposed, concluded }) =>
+  !(nominations || unopposed?.length || concluded);
+
 /** What is missing before a draft can open, first things first. @returns {Step[]} */
 export function missing(election) {
   const count = trusteesWithoutKey(election);

@@ -7,7 +7,7 @@ import { t } from "../../ui/i18n.mjs";
 
 /**
  * @import { Contest } from "./contest.mjs"
- * @typedef {{method?: string, rules?: Record<string, any>}} Election
+ * @typedef {{method: string, rules?: Record<string, any>}} Election
  */
 
 /**

@@ -3,7 +3,7 @@
 
 import { isForMembers } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { needsNoVote } from "../next.mjs";
+import { lacksCandidates, needsNoVote } from "../next.mjs";
 import { NEW } from "../route.mjs";
 
 let forMembers = false;
@@ -15,7 +15,7 @@ export async function readReaders() {
 
 /** @param {{contact?: string}} draft @param {import("../desk.mjs").Election} [election] Not given for a meeting. */
 export function readersRow({ contact }, election) {
-  const isWithoutVote = election && election.id !== NEW && needsNoVote(election);
+  const isWithoutVote = election && election.id !== NEW && needsNoVote(election) && !lacksCandidates(election);
   if (isWithoutVote) return { label: t("readers"), text: t("results.committee_only") };
   const readers = forMembers ? "readers.members" : "readers.anybody";
   return { label: t("readers"), text: t(contact ? `${readers}.contact` : readers) };

@@ -6,7 +6,7 @@ import { backLink, menuButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
-import { missing, needsNoVote } from "../next.mjs";
+import { lacksCandidates, missing, needsNoVote } from "../next.mjs";
 import { enrol } from "../review/sending.mjs";
 import { UnsentList } from "../roll/unsent-list.mjs";
 import { address, NEW } from "../route.mjs";
@@ -79,8 +79,7 @@ export class Screen extends Component {
   #ofSavedDraft() {
     const { desk } = this;
     const copy = mayDraft() && { label: t("stage.copy"), href: desk.addressOf("copy") };
-    // A new draft is vacant too, until its candidates are typed.
-    const mayConclude = needsNoVote(desk.election) && (desk.election.unopposed?.length || desk.election.nominations);
+    const mayConclude = needsNoVote(desk.election) && !lacksCandidates(desk.election);
     return html`${this.#rows()} ${this.#extras()} ${desk.problems()}
       <div class="actions">${button(t("simple.review"), { kind: "main", onClick: () => desk.go("review") })}
         ${mayConclude ? button(t("conclude.link"), { onClick: () => desk.go("results") }) : nothing}

@@ -12,7 +12,7 @@ import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { screenTitle } from "../frame.mjs";
 import { Minutes } from "../minutes/minutes.mjs";
-import { needsNoVote } from "../next.mjs";
+import { lacksCandidates, needsNoVote } from "../next.mjs";
 import { WithoutVote } from "../result/without-vote.mjs";
 import { address } from "../route.mjs";
 import { callForm, mailForm } from "./call-form.mjs";
@@ -58,7 +58,7 @@ export class Screen extends Component {
   async #read(opener) {
     const { election, meeting } = this.desk;
     this.#list = election.nominations ? /** @type {List} */ (await api.get(this.path)) : null;
-    await this.withoutVote.load([election]);
+    await this.withoutVote.load(lacksCandidates(election) ? [] : [election]);
     this.#minutes = this.withoutVote.results.size ? new Minutes(this.desk) : null;
     await this.#minutes?.load();
     const drafts = (this.#list ? [] : (meeting?.votes ?? [election])).filter(({ status }) => status === "draft");
@@ -115,7 +115,8 @@ export class Screen extends Component {
     const done = this.#done ? notice({ kind: "good", text: t(`nominations.${this.#done}`) }) : nothing;
     if (this.#step) return this.#stepView(this.#step, done);
     const open = (/** @type {string} */ id) => this.#act({ label: "", opens: verdictForm(id, this.#mayChange) });
-    const mayConclude = needsNoVote(election) && !election.concluded && !this.desk.isObserver;
+    const mayConclude =
+      needsNoVote(election) && !lacksCandidates(election) && !election.concluded && !this.desk.isObserver;
     const [text, actions] = this.#state(list, meeting ? "agenda" : "questions");
     return html`<div class="no-print">
         ${screenTitle(this.desk, t("stage.nominations"))}
@@ -124,7 +125,7 @@ export class Screen extends Component {
         ${list && this.#hasPositions && list.call.period !== "closed" ? this.#running(list) : nothing}
         <div class="actions field">${this.#minutes?.buttons("main") ?? (this.#mayChange ? actions : nothing)}
           ${mayConclude ? button(t("conclude.link"), { onClick: () => this.desk.go("results") }) : nothing}</div>
-        ${this.#minutes ? this.withoutVote.view(election) : list ? nothing : unopposedView(election)}
+        ${this.#minutes ? this.withoutVote.view(election) : list || lacksCandidates(election) ? nothing : unopposedView(election)}
         ${list ? [nominationsTable(list, open), list.call.order.map((number) => positionSummary(list, number))] : nothing}
         ${list && !this.desk.isObserver ? this.#settings(list) : nothing}
       </div>

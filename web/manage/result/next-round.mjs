@@ -133,7 +133,7 @@ export function roundFields(desk, id, results) {
   /** @param {number} number */
   const announced = (number) => {
     const names = decision?.[number].runoff?.join(", ");
-    const title = questions.length > 1 ? html`${asWritten(questions[number].text)} → ` : nothing;
+    const title = open.length > 1 ? html`${asWritten(questions[number].text)} → ` : nothing;
     return names && !isChanged
       ? html`<p>${title}${parts("rulings.preview.runoff", { names: asWritten(names) })}</p>`
       : nothing;

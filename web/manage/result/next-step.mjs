@@ -27,8 +27,9 @@ export const nextStep = (title, text, controls) =>
  * Offers a further round, or leads to its draft. A tie may be settled by a ruling instead.
  * @param {import("../desk.mjs").Desk} desk @param {import("#api").Schemas["ResultsView"]} results
  * @param {() => void} openRulings
+ * @param {() => Promise<void>} reread After a refusal, since somebody else may have settled the seat.
  */
-export function furtherRoundStep(desk, results, openRulings) {
+export function furtherRoundStep(desk, results, openRulings, reread) {
   const { id, meeting, second_round: next, second_round_status: status } = desk.election;
   const kind = roundKind(results);
   const title = t(`second.title${kind}`);
@@ -41,7 +42,11 @@ export function furtherRoundStep(desk, results, openRulings) {
   }
   const number = nextRoundNumber(results);
   const label = t(number > 2 ? "second.go.numbered" : "second.go", { number });
-  const onClick = () => desk.try(() => draftFrom(desk, "second-round", roundBody(id)));
+  const onClick = async () => {
+    if (await desk.try(() => draftFrom(desk, "second-round", roundBody(id)))) return;
+    await reread().catch(() => {}); // The refusal is shown already.
+    desk.page.update();
+  };
   const subjects = undecidedQuestions(results).map((at) => results.questions[at].text);
   return nextStep(title, t(`second.text${kind}`), [
     hasSeveral(results) ? html`<p><strong>${asWritten(subjects.join(" · "))}</strong></p>` : nothing,

@@ -53,6 +53,7 @@ export class Screen extends Component {
 
   async #read() {
     const results = await api.get(`${this.desk.path}/results`);
+    if (results.tally && this.desk.election.status !== "tallied") await this.desk.reload();
     this.#namedVotes = await namedVotesOf({ ...this.desk.election, status: results.status });
     if (results.tally) await Promise.all([this.#minutes.load(), this.#mail.load(), this.#checkMail()]);
     this.#results = results;
@@ -139,7 +140,7 @@ export class Screen extends Component {
       case "ruling":
         return nextStep(t("results.next.tie"), t("results.next.tie.text"), main("rulings.tie", this.#rulings.open));
       case "round":
-        return furtherRoundStep(desk, this.#results, this.#rulings.open);
+        return furtherRoundStep(desk, this.#results, this.#rulings.open, () => this.#read());
       case "tell":
         return nextStep(t("results.next.tell"), t("results.next.tell.text"), main("results.tell", this.#tell));
       default:

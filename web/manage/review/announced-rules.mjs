@@ -50,8 +50,8 @@ function motionTieSentence(question, isAboutNominee) {
  * @param {Question} question @param {boolean} isAboutNominee Whether a Yes elects somebody.
  */
 export function announcedRules(question, isAboutNominee) {
-  const { method, groups = [] } = question;
-  const tie = traitsOf(method).isMotion ? motionTieSentence(question, isAboutNominee) : tieSentence(question);
+  const { method, rules, groups = [] } = question;
+  const tie = traitsOf(method).isMotion ? motionTieSentence(question, isAboutNominee) : tieSentence({ method, rules });
   const rows = [
     [t("review.who"), groups.length ? t("review.groups", { names: groups.join(", ") }) : ""],
     [t("review.rule"), ruleSentence(question)],

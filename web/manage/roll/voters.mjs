@@ -12,6 +12,7 @@ import { WayQuestion } from "../codes/way.mjs";
 import { Component } from "../component.mjs";
 import { screenTitle } from "../frame.mjs";
 import { unusedGroups } from "../questions/groups.mjs";
+import { readRoute } from "../route.mjs";
 import { readRoundSecrecy } from "../secrecy.mjs";
 import { ListUpload } from "./list-upload.mjs";
 import { saveRoll } from "./roll-file.mjs";
@@ -47,6 +48,12 @@ export class Screen extends Component {
     if (!desk.election.eid) this.#doubleVotes = await readDoubleVotes(desk, roll.groups);
     this.#roundSecrecy = await readRoundSecrecy(desk.election);
   };
+
+  /** The summary links to the setting for paper ballots, which stands below the roll. */
+  onShown() {
+    if (readRoute(location.hash).part !== "on-paper") return;
+    /** @type {HTMLElement | null} */ (document.querySelector("#on-paper input"))?.focus();
+  }
 
   async #changed(message = "") {
     await this.desk.reload();
