@@ -31,6 +31,7 @@ PLOTS = Path(__file__).parents[1] / "data" / "lists" / "plots.csv"
 PATIENCE_S = 1800
 HIGHEST = 820
 """Pixels that a picture has at most: the rest of a long page is for who opens it."""
+MARGIN = 12
 LAPTOP = {"width": 1280, "height": 720}
 CLUB, SECRETARY = "Oxbridge Chess Club", "sue@club.example"
 POSTAL_LIST = """Member no;Name;Street;City
@@ -87,7 +88,7 @@ async def take_questions(page: Page) -> None:
     async with console.changing(await console.move(page, 1, "Shall the fee rise to £40?"), "Majority"):
         await page.get_by_label("How many must say yes?").select_option(label="Two thirds")
     await page.evaluate("document.activeElement.blur(), scrollTo(0, 0)")
-    await crop(page, ".frame", FOLDER / "questions.png")
+    await crop(page, ".screen", FOLDER / "questions.png")
     await press(page, "Save")
     await page.wait_for_url("**/summary")
     await crop(page, ".draft-summary", FOLDER / "summary.png")
@@ -208,7 +209,9 @@ async def crop(page: Page, shown: str, file: Path) -> None:
     """The part of the page that `shown` selects, from its top."""
     box = await page.locator(shown).first.bounding_box()
     assert box is not None, f"the page has no {shown}"
-    clip = {**box, "height": min(box["height"], HIGHEST)}
+    margin = min(MARGIN, box["x"], box["y"])
+    size = {"width": box["width"] + 2 * margin, "height": min(box["height"] + 2 * margin, HIGHEST)}
+    clip = {"x": box["x"] - margin, "y": box["y"] - margin, **size}
     await page.screenshot(path=file, full_page=True, clip=clip)  # type: ignore[arg-type]
 
 

@@ -103,6 +103,8 @@ export class Screen extends Component {
     const obstacle = this.#obstacle();
     const back = html`<a href=${desk.addressOf(desk.election.id === NEW ? "start" : "summary")}>${t("simple.back")}</a>`;
     const changeQuestion = (/** @type {string} */ name) => this.#changeLink("questions", name);
+    // A short ballot leaves room for the invitation below it.
+    const isShort = review?.questions.length === 1;
     return html`<div class="review">
       <div class="headline"><h1>${t("simple.check")}</h1>${desk.busy || this.#isOpened ? nothing : back}</div>
       <form novalidate @submit=${submitting(() => this.#send())} @input=${() => this.invitation.follow()}>
@@ -111,9 +113,10 @@ export class Screen extends Component {
         <div class="with-side">
           <div class="stack">
             ${review ? [ballotPanel(desk, review, changeQuestion), unopposedView(review), ruleEffects(review)] : nothing}
+            ${isShort ? this.#invitationPanel() : nothing}
           </div>
           <div class="stack">
-            ${this.#facts()} ${obstacle ? nothing : this.secrecy.choices()} ${this.#invitationPanel()}
+            ${this.#facts()} ${obstacle ? nothing : this.secrecy.choices()} ${isShort ? nothing : this.#invitationPanel()}
             ${obstacle ? nothing : [sending.fields(), this.#farDateBox()]} ${desk.problems()}
           </div>
         </div>
