@@ -219,7 +219,7 @@ async def send_and_follow(page: Page) -> None:
 async def close(page: Page, signed_with: CodeFile | None = None, warning: str = "") -> None:
     await page.click("#open-deadline-action")
     await press(page, "Close the vote now")
-    await expect(page.get_by_role("dialog")).to_contain_text(warning)
+    await expect(page.locator("#confirmation[open]")).to_contain_text(warning)
     await confirm(page, "Close the vote now")
     if signed_with:
         await signed_with.open(page)

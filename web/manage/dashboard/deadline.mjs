@@ -90,7 +90,7 @@ export class Deadline {
 
   /** @param {"main" | "plain"} kind */
   closeButton(kind) {
-    return button(t("live.close"), { kind, onClick: () => this.#close() });
+    return button(t("live.close"), { kind, busy: this.desk.busy, onClick: () => this.#close() });
   }
 
   #close() {
