@@ -9,6 +9,7 @@ from ballot.ledger.format.base64url import b64, unb64
 from ballot.node.operator import OperatorError, record
 from ballot.voting import voters_erasure
 from ballot.voting.election.erasing_voters import EraseVoters
+from ballot.voting.leading_rounds import PENDING
 from tests.cluster.test_api_keys import create, script
 from tests.cluster.test_erasure_keeps_the_record import ask, stored
 from tests.support.in_process import InProcessCluster
@@ -50,10 +51,15 @@ class Vote:
         account = account or self.server.organiser_account
         assert (await self.ask("GET", "/erasure", account=account))["refusal"] == name
         assert await refusal(self.ask("POST", "/erasure", {}, account)) == name
-        with pytest.raises(OperatorError, match=name):
-            await record(
-                self.server.cluster.nodes[0].settings, EraseVoters(secrets.token_bytes(16), self.id, account.id)
-            )
+        command = EraseVoters(secrets.token_bytes(16), self.id, account.id)
+
+        async def is_refused_for_good():
+            """While an entry about the election is on its way, the leader only asks to try again."""
+            with pytest.raises(OperatorError, match=f"{name}|{PENDING}") as error:
+                await record(self.server.cluster.nodes[0].settings, command)
+            return name in str(error.value)
+
+        await until(is_refused_for_good)
 
     async def is_listed(self, query="", account=None):
         listed = await ask(account or self.server.organiser_account, "GET", f"/api/elections{query}")
