@@ -156,6 +156,7 @@ QUESTIONS: dict[str, Callable[[Connection], Awaitable[object]]] = {
     "holders": lambda line: mail_due.holders(line, TAGS[0][:16], [TAGS[5][:16]]),
     "having_voted": lambda line: rolls.having_voted(line, TAGS[0][:16], [tag[:16] for tag in TAGS]),
     "version": lambda line: rolls.version(line, TAGS[0][:16]),
+    "is_unedited": lambda line: rolls.is_unedited(line, TAGS[0][:16], 0, VOTERS),
     "a page of the roll": lambda line: roll_views.page(line, TAGS[0][:16], Wanted(), START, 100),
     "search": lambda line: roll_views.search(
         line, Everybody(VAULT), TAGS[0][:16], "ada", Wanted(began=False), START, 9
