@@ -226,9 +226,10 @@ class MinutesSheet(VoteWriter):
             yield "charts.paper.label" if election.meeting else "charts.paper.only", " ".join(sentences)
         if any(warning.cause in ("repeat", "second_round") for warning in results.secrecy):
             yield "minutes.secrecy", words("minutes.exposed.repeat")
-        found = {basis.unfinished for basis in results.basis}
-        if results.accounting.silent and found and "possible" not in found:  # That is said beside the decision.
-            yield "minutes.unfinished.label", self._influence(found)
+        influences = {basis.unfinished for basis in results.basis}
+        # What could have changed a decision is said beside that decision.
+        if results.accounting.silent and influences and "possible" not in influences:
+            yield "minutes.unfinished.label", self._influence(influences)
 
     def _influence(self, found: set[Influence]) -> str:
         """Words the greatest of these influences."""

@@ -51,8 +51,8 @@ def names_in(line: int, cell: str, options: Sequence[str]) -> list[str]:
     >>> names_in(2, "Roof, Boats, oars", ["Roof", "Boats, oars"])
     ['Roof', 'Boats, oars']
     """
-    known = set(map(look, options))
-    if look(cell) in known:
+    option_keys = set(map(look, options))
+    if look(cell) in option_keys:
         return [cell]
     separator = next((sign for sign in (";>," if options else "") if sign in cell), ";")
     pieces = cell.split(separator)
@@ -64,7 +64,7 @@ def names_in(line: int, cell: str, options: Sequence[str]) -> list[str]:
     for end in range(1, len(pieces) + 1):
         starts = range(max(0, end - most_pieces), end)
         names = ((start, trimmed(separator.join(pieces[start:end]))) for start in starts)
-        fitting = ((start, name) for start, name in names if not name or look(name) in known)
+        fitting = ((start, name) for start, name in names if not name or look(name) in option_keys)
         readings.append([(*earlier, name) for start, name in fitting for earlier in readings[start]][:2])
     if len(readings[-1]) > 1:
         raise BallotFileError(line, f"{cell!r} can be read in several ways: put a semicolon between the options")

@@ -54,8 +54,23 @@ export function checkList(source, choices, setting, earlier) {
     !["weight", "group", "eligible"].some((use) => use in places) &&
     problems.every(({ cause }) => HARMLESS.includes(cause));
   return {
-    ...{ stages, grid, uses, places, doubts, doubtfulWeight, postalColumns, markColumn, values },
-    ...{ outcomes, voters, problems, counts, hasOpenQuestion, hasTooManyWeights, isSettled, isClean },
+    stages,
+    grid,
+    uses,
+    places,
+    doubts,
+    doubtfulWeight,
+    postalColumns,
+    markColumn,
+    values,
+    outcomes,
+    voters,
+    problems,
+    counts,
+    hasOpenQuestion,
+    hasTooManyWeights,
+    isSettled,
+    isClean,
     hasWeights: "weight" in places,
     faultyTexts: outcomes.filter(({ kind, cause }) => kind === "out" && UNREAD.includes(cause)).map(textOf),
   };

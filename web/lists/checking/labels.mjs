@@ -44,7 +44,8 @@ export function tellApart(voters) {
 export function labelledAsOnRoll(voters, roll) {
   /** @param {{name: string | null, email: string | null}} person */
   const keyOf = ({ name, email }) => folded(`${name}\n${email ?? ""}`);
-  const [storedKeys, listedKeys] = [roll, voters].map((people) => new Set(people.map(keyOf)));
+  const storedKeys = new Set(roll.map(keyOf));
+  const listedKeys = new Set(voters.map(keyOf));
   return voters.map((voter) => {
     if (!voter.name.endsWith(FIRST_LABEL) || storedKeys.has(keyOf(voter))) return voter;
     const unlabelled = { ...voter, name: voter.name.slice(0, -FIRST_LABEL.length) };

@@ -87,8 +87,8 @@ function readerRoles({ listing, columns }, groups) {
 /** Whether somebody has only that name, as a firm among people has. @param {Grid} grid @param {Roles} roles */
 function needsOtherName({ rows }, { name, first_name: firstName, other_name: otherName }) {
   return rows.some(({ cells }) => {
-    const [last, first, other] = [name, firstName, otherName].map((column) => column && cells[column.number - 1]);
-    return other && !last && !first;
+    const cellOf = (/** @type {Column | undefined} */ column) => column && cells[column.number - 1];
+    return cellOf(otherName) && !cellOf(name) && !cellOf(firstName);
   });
 }
 
