@@ -1,8 +1,10 @@
-"""The console asks only for the newer ticks, and still follows what other organisers do."""
+"""Paper ballots in the console: the ticks of several organisers, and the answers that a paper offers."""
 
 import pytest
+from playwright.async_api import expect
 
 from ballot.ledger.format.base64url import b64
+from ballot.voting.definitions.question import Question
 
 pytestmark = [pytest.mark.cluster, pytest.mark.in_process]
 
@@ -31,3 +33,18 @@ async def test_the_list_is_read_again_only_after_another_organiser_takes_a_tick_
             await sue.page.route(lambda url: "since=" in url, lambda route: route.fulfill(status=400, json=refusal))
         assert await sue.page.evaluate(TWO_ORGANISERS, b64(election)) == ["0", "01", "012", "01", "1", "13"]
         assert len(reads) == 1
+
+
+async def test_paper_offers_to_abstain_where_the_online_ballot_does(town, console):
+    question = Question("Do you elect Ada?", "motion", ["Yes", "No"], 1)
+    election = await town.open_for(["ann@paper.example", "bo@paper.example"], questions=[question], paper=True)
+    async with console.at(f"{b64(election)}/paper") as sue:
+        page = sue.page
+        await expect(page.locator(".ballot-paper li")).to_have_text(["Yes", "No", "Abstain"])
+        await page.get_by_role("button", name="ann@paper.example").click()
+        await page.wait_for_selector(".notice.warn")
+        await town.organiser.close(election)
+        await page.get_by_role("radio", name="Abstain or blank").check()
+        await page.click("main .actions button.main")
+        await expect(page.locator("dialog[open] tbody tr").last).to_contain_text("Abstain or blank")
+        await page.keyboard.press("Escape")

@@ -10,7 +10,7 @@ import { plainDigits, t } from "../../ui/i18n.mjs";
 import { html, nothing } from "../../ui/page.mjs";
 import { forget, keep, kept } from "../draft/keep.mjs";
 import { submitting } from "../form.mjs";
-import { ballotLine, markName, memberName, pileName } from "./summary.mjs";
+import { ballotLine, markName, memberName, pileName, unmarkedName } from "./summary.mjs";
 import * as typing from "./typing.mjs";
 
 /**
@@ -135,10 +135,10 @@ export class PaperForm {
     typing.marksOf(question, typed).map((mark) => [typing.cellOf(mark), markName(question, mark)]);
 
   /** Nobody raises a spoilt hand. @param {Part} part */
-  #noMarks = ({ pile }) =>
+  #noMarks = ({ pile, question }) =>
     (this.votes.election.meeting && !pile.voters[0].slip ? ["blank"] : ["blank", "spoilt"]).map((cell) => [
       cell,
-      t(`paper.${cell}`),
+      unmarkedName(question, cell),
     ]);
 
   /** One member's answer to a question that is answered by ticking. @param {Part} part @param {() => void} [onChosen] */

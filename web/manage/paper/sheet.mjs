@@ -1,7 +1,7 @@
 // @ts-check
 // The ballot paper, which only the printer shows. It is in the election's language, whatever the console's is.
 
-import { isFor } from "../../lib/counting/conditions.mjs";
+import { blankMeansAbstain, isFor } from "../../lib/counting/conditions.mjs";
 import { STARS } from "../../lib/counting/forms.mjs";
 import { traitsOf } from "../../lib/counting/traits.mjs";
 import { isNamed } from "../../lib/scheme/name.mjs";
@@ -23,6 +23,7 @@ import { formOf, takesTotals } from "./typing.mjs";
 export async function sheetWords(language) {
   const messages = Object.assign({}, ...(await askWords(language, ["ballot-paper", "common"])));
   messages["sheet.none"] = messages["rule.none"] ?? t("rule.none");
+  messages["sheet.abstain"] = messages["answer.Abstain"] ?? t("answer.Abstain");
   return (key, values = {}) =>
     messages[`sheet.${key}`]?.replace(/\{(\w+)\}/g, (/** @type {string} */ _, /** @type {string} */ name) =>
       String(values[name]),
@@ -42,6 +43,7 @@ function lines(question, withdrawn, say) {
   const options = question.options.map((name, at) =>
     at === question.rules?.none_of_these && name === USUAL_NONE ? say("none") : name,
   );
+  if (blankMeansAbstain(question)) options.push(say("abstain"));
   const box = html`<span class="box ${takesTotals(question) || grades.length ? "round" : ""}"></span>`;
   /** @param {string} name @param {number} at */
   const label = (name, at) =>

@@ -1,6 +1,7 @@
 // @ts-check
 // Paper ballots as a second pair of eyes compares them with the papers.
 
+import { blankMeansAbstain } from "../../lib/counting/conditions.mjs";
 import { OVERVOTED } from "../../lib/counting/forms.mjs";
 import { NO_NUMBER } from "../../lib/counting/limits.mjs";
 import { ballotsIn } from "../../lib/format/paper.mjs";
@@ -26,6 +27,10 @@ export function markName({ options }, mark) {
   if (typeof mark === "string") return mark;
   return options[mark] ?? t(mark === OVERVOTED ? "paper.overvote" : "paper.skipped");
 }
+
+/** Names the ballots that have no valid mark. @param {any} question @param {string} cell "blank" or "spoilt" */
+export const unmarkedName = (question, cell) =>
+  t(cell === "blank" && blankMeansAbstain(question) ? "paper.abstain" : `paper.${cell}`);
 
 /** A ranked or graded ballot in one line. @param {any} question @param {Answer | null} answer */
 export function ballotLine(question, answer) {
@@ -58,7 +63,9 @@ function rowsOf(question, count) {
   const typed = typedFor(question, count);
   return [
     ...marksOf(question, typed).map((mark) => [asWritten(markName(question, mark)), typed.cells[cellOf(mark)] ?? 0]),
-    ...["blank", "spoilt"].filter((cell) => typed.cells[cell]).map((cell) => [t(`paper.${cell}`), typed.cells[cell]]),
+    ...["blank", "spoilt"]
+      .filter((cell) => typed.cells[cell])
+      .map((cell) => [unmarkedName(question, cell), typed.cells[cell]]),
   ];
 }
 
