@@ -61,3 +61,16 @@ async def test_a_draft_without_candidates_offers_nominations_and_no_conclusion(c
         await expect(sue.page.locator("#on-paper input")).to_be_focused()
         await sue.show(f"{election}/nominations")
         await expect(sue.page.locator("main .button")).to_have_attribute("href", f"#{election}/questions")
+
+
+async def test_a_lone_candidates_question_reads_as_one_sentence_and_her_name_is_said_to_be_public(console):
+    async with console.at("new/start") as sue:
+        page = sue.page
+        await page.get_by_role("radio", name="Election").check()
+        await page.fill("#text-0", "Who should be the treasurer?")
+        await page.fill("#option-0-0", "Ada")
+        await page.fill("#roll", "ann@review.example")
+        await press(page, "Review")
+        question = await page.inner_text(".reviewed-question")
+        assert "Who should be the treasurer: Ada is unopposed." in question
+        assert "That includes the candidates’ names." in await page.inner_text("main")

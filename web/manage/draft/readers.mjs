@@ -3,6 +3,7 @@
 
 import { isForMembers } from "../../ui/api.mjs";
 import { t } from "../../ui/i18n.mjs";
+import { kindOf } from "../contests/contest.mjs";
 import { lacksCandidates, needsNoVote } from "../next.mjs";
 import { NEW } from "../route.mjs";
 
@@ -13,12 +14,18 @@ export async function readReaders() {
   forMembers = await isForMembers();
 }
 
-/** @param {{contact?: string}} draft @param {import("../desk.mjs").Election} [election] Not given for a meeting. */
-export function readersRow({ contact }, election) {
+/**
+ * Says who can read what, as a row of the summary or the review.
+ * @param {{contact?: string, contests?: import("../contests/contest.mjs").Contest[]}} draft
+ * @param {import("../desk.mjs").Election} [election] Not given for a meeting.
+ */
+export function readersRow({ contact, contests = [] }, election) {
   const isWithoutVote = election && election.id !== NEW && needsNoVote(election) && !lacksCandidates(election);
   if (isWithoutVote) return { label: t("readers"), text: t("results.committee_only") };
   const readers = forMembers ? "readers.members" : "readers.anybody";
-  return { label: t("readers"), text: t(contact ? `${readers}.contact` : readers) };
+  const sentences = [t(contact ? `${readers}.contact` : readers)];
+  if (contests.some((contest) => kindOf(contest) === "people")) sentences.push(t("readers.candidates"));
+  return { label: t("readers"), text: sentences.join(" ") };
 }
 
 /**

@@ -7,7 +7,7 @@ import { button, field, notice } from "../../ui/components.mjs";
 import { icon, linkButton } from "../../ui/controls.mjs";
 import { t } from "../../ui/i18n.mjs";
 import { html, nothing, svg } from "../../ui/page.mjs";
-import { firstFault } from "../contests/checks.mjs";
+import { facesYesOrNo, firstFault } from "../contests/checks.mjs";
 import { isBegun, MOST_CONTESTS, newElection, newMotion } from "../contests/contest.mjs";
 import { ContestForm } from "../contests/form.mjs";
 import { textField } from "../contests/parts.mjs";
@@ -182,6 +182,15 @@ export class Screen {
       this.deadline.fault,
     ].find(Boolean);
     if (fault) desk.refuse(fault.field, fault.text);
-    else list.afterLook(() => desk.go("review"));
+    else list.afterLook(() => this.#openReview());
+  }
+
+  /** A Yes/No vote puts a colon and its own question after the text, so the text loses its question marks. */
+  #openReview() {
+    const { desk } = this;
+    for (const contest of desk.draft.contests.filter(facesYesOrNo))
+      contest.text = contest.text.replace(/^\s*¿?(.*\S)\s*[?？؟]\s*$/, "$1");
+    desk.type({});
+    desk.go("review");
   }
 }
