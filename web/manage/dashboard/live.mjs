@@ -1,5 +1,5 @@
 // @ts-check
-// The dashboard of an open vote: its figures, the next thing to do, and Remind, Correct and Deadline.
+// The dashboard of an open vote: its figures, the next thing to do, reminders, corrections and the deadline.
 
 import { api } from "../../ui/api.mjs";
 import { turnoutView } from "../../ui/charts/turnout.mjs";

@@ -1,5 +1,5 @@
 // @ts-check
-// "Remind": reminders that go out at chosen times, and the link for whoever reminds people herself.
+// Reminders that go out at chosen times, and the link for whoever reminds people herself.
 
 import { api } from "../../ui/api.mjs";
 import { button } from "../../ui/components.mjs";

@@ -2,7 +2,7 @@
 
 import { button } from "../../ui/components.mjs";
 import { t } from "../../ui/i18n.mjs";
-import { html } from "../../ui/page.mjs";
+import { html, nothing } from "../../ui/page.mjs";
 import { Component } from "../component.mjs";
 import { confirmStep } from "../dashboard/confirmation.mjs";
 import { Report } from "../dashboard/mail.mjs";
@@ -20,15 +20,16 @@ export class Screen extends Component {
     const yes = t(isSent ? "chair.invite.again" : "chair.invite");
     const onYes = () => desk.try(() => mail.order("invitation"));
     const onClick = () => confirmStep(desk, { yes, text: t("chair.invite.text"), mail: { kind: "invitation" }, onYes });
+    const report = mail.view();
     return html`
       <h1>${t("stage.invite")}</h1>
       <p class="lead">${t("chair.invite.why")}</p>
+      ${report === nothing ? nothing : html`<section class="card column">${report}</section>`}
       ${desk.problems()}
       <div class="actions">
         ${button(yes, { kind: isSent ? "plain" : "main", busy: desk.busy, onClick })}
         ${button(t("onward"), { kind: isSent ? "main" : "plain", onClick: () => desk.go("summary") })}
       </div>
-      ${mail.view()}
     `;
   }
 }

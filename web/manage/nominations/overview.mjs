@@ -40,7 +40,7 @@ export function nominationsTable(list, open) {
   ]);
   const columns = ["nominee", "position", "state"].map((name) => ({ label: t(`nominations.${name}`) }));
   return rows.length
-    ? html`<div class="nomination-rows stacked">${table({ caption: t("nominations.caption"), columns, rows })}</div>`
+    ? html`<div class="card nomination-rows stacked">${table({ caption: t("nominations.caption"), columns, rows })}</div>`
     : nothing;
 }
 
