@@ -181,7 +181,8 @@ async def prepare(
     if drafted.way and not is_signed and not await _is_code_file_lost(services, row):
         raise Refused("OrderMissing", "with voting codes the opening is prepared first, and signed with the code file")
     if row.meeting is None and row.status is DRAFT:
-        await _current_roll_version(services, row, seen_roll)
+        if seen_roll is not None:
+            await _current_roll_version(services, row, seen_roll)
         await _settle_classes(services, row, user, drafted, may_merge=may_merge, unasked=unasked)
     # Read before the leaves, so that these are not older.
     roll_version = None if called or drafted.way else await _current_roll_version(services, row, seen_roll)
