@@ -154,12 +154,17 @@ def text_rows(text: str, fit: Callable[[list[Row]], int], max_lines: int = MAX_L
     return list(_rows(lines, start, best))
 
 
-def _lines(text: str, max_lines: int) -> tuple[list[str], str, int]:
-    """The lines, the separators that they may have, and the line on which the table may begin."""
+def split_lines(text: str, max_lines: int) -> Iterator[str]:
+    """Splits the text into lines, as they are needed. Raises TooManyLines at once."""
     if max(text.count("\n"), text.count("\r")) > max_lines:
         raise TooManyLines(0, f"the file has more than {max_lines} lines: divide it into several files")
     # Line by line: one call that splits megabytes would keep all other threads waiting.
-    lines = [found[1] for found in _LINE.finditer(text + "\r")]
+    return (found[1] for found in _LINE.finditer(text + "\r"))
+
+
+def _lines(text: str, max_lines: int) -> tuple[list[str], str, int]:
+    """Returns the lines, the separators that they may have, and the line on which the table may begin."""
+    lines = list(split_lines(text, max_lines))
     said = _SAID.fullmatch(lines[0].strip(" "))
     return (lines, said[1], 1) if said else (lines, SEPARATORS, 0)
 

@@ -14,7 +14,7 @@ from collections import Counter
 from decimal import Decimal
 from typing import NamedTuple
 
-from ...lists.sheet import MAX_LINES
+from ...lists.sheet import MAX_LINES, TooManyLines, split_lines
 from ...voting.counting.method import Form
 from ...voting.definitions.definition import MAX_OPTIONS
 from ...voting.definitions.looks import trimmed
@@ -27,7 +27,6 @@ _QUOTED = re.compile(r'"([^"]*)"\s*(?:#.*)?|"([^#]*)"')
 """A name, perhaps with a comment, or a name that contains quotes."""
 _DOUBLED = re.compile(r'"((?:[^"]|"")*""(?:[^"]|"")*)"')
 """A line that a spreadsheet has saved as one cell."""
-_LINE = re.compile("([^\r\n]*)(?:\r\n|\n|\r)")
 _SHARE = re.compile(r"[0-9]+\.[0-9]+")
 _WITH_PARTY = re.compile(r'(".+"|[^"]+)\s+"([^"]*)"')
 
@@ -90,9 +89,11 @@ class _Lines:
     """The lines with their numbers, without empty ones and comments."""
 
     def __init__(self, text: str) -> None:
-        if max(text.count("\n"), text.count("\r")) > MAX_LINES:
-            raise BallotFileError(0, f"the file has more than {MAX_LINES} lines: put equal ballots on one line")
-        lines = enumerate((trimmed(found[1]) for found in _LINE.finditer(text + "\r")), 1)
+        try:
+            lines = enumerate(map(trimmed, split_lines(text, MAX_LINES)), 1)
+        except TooManyLines as error:
+            reason = f"the file has more than {MAX_LINES} lines: put equal ballots on one line"
+            raise BallotFileError(0, reason) from error
         self._lines = ((number, line) for number, line in lines if line and not line.startswith("#"))
         self._last = 0
 

@@ -43,30 +43,39 @@ def _refuse_stray_column(headings: Sequence[str], cells: Sequence[Set[str]]) -> 
             raise BallotFileError(0, reason)
 
 
-def names_in(line: int, cell: str, options: Sequence[str]) -> list[str]:
-    """Splits a cell into names. Raises BallotFileError if the `options` allow several readings.
+class CellSplitter:
+    """Splits cells that each hold a whole ballot.
 
     A comma or a > may be part of a name, so they separate names only where the options are known.
 
-    >>> names_in(2, "Roof, Boats, oars", ["Roof", "Boats, oars"])
+    >>> CellSplitter(["Roof", "Boats, oars"]).names_in(2, "Roof, Boats, oars")
     ['Roof', 'Boats, oars']
     """
-    option_keys = set(map(look, options))
-    if look(cell) in option_keys:
-        return [cell]
-    separator = next((sign for sign in (";>," if options else "") if sign in cell), ";")
-    pieces = cell.split(separator)
-    most_pieces = 1 + max((option.count(separator) for option in options), default=0)
-    if most_pieces == 1:
-        return list(map(trimmed, pieces))
-    # For each number of pieces, up to two ways to read that many as options.
-    readings: list[list[tuple[str, ...]]] = [[()]]
-    for end in range(1, len(pieces) + 1):
-        starts = range(max(0, end - most_pieces), end)
-        names = ((start, trimmed(separator.join(pieces[start:end]))) for start in starts)
-        fitting = ((start, name) for start, name in names if not name or look(name) in option_keys)
-        readings.append([(*earlier, name) for start, name in fitting for earlier in readings[start]][:2])
-    if len(readings[-1]) > 1:
-        raise BallotFileError(line, f"{cell!r} can be read in several ways: put a semicolon between the options")
-    longest = max(end for end, found in enumerate(readings) if found)
-    return [*readings[longest][0], *map(trimmed, pieces[longest:])]
+
+    def __init__(self, options: Sequence[str]) -> None:
+        self._option_keys = set(map(look, options))
+        self._separators = ";>," if options else ";"
+        self._most_pieces = {
+            sign: 1 + max((option.count(sign) for option in options), default=0) for sign in self._separators
+        }
+
+    def names_in(self, line: int, cell: str) -> list[str]:
+        """Splits a cell into names. Raises BallotFileError if the options allow several readings."""
+        if look(cell) in self._option_keys:
+            return [cell]
+        separator = next((sign for sign in self._separators if sign in cell), ";")
+        pieces = cell.split(separator)
+        most_pieces = self._most_pieces[separator]
+        if most_pieces == 1:
+            return list(map(trimmed, pieces))
+        # For each number of pieces, up to two ways to read that many as options.
+        readings: list[list[tuple[str, ...]]] = [[()]]
+        for end in range(1, len(pieces) + 1):
+            starts = range(max(0, end - most_pieces), end)
+            names = ((start, trimmed(separator.join(pieces[start:end]))) for start in starts)
+            fitting = ((start, name) for start, name in names if not name or look(name) in self._option_keys)
+            readings.append([(*earlier, name) for start, name in fitting for earlier in readings[start]][:2])
+        if len(readings[-1]) > 1:
+            raise BallotFileError(line, f"{cell!r} can be read in several ways: put a semicolon between the options")
+        longest = max(end for end, found in enumerate(readings) if found)
+        return [*readings[longest][0], *map(trimmed, pieces[longest:])]

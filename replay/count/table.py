@@ -24,7 +24,7 @@ from ...voting.weight import Weight, in_units, split
 from . import labels
 from .contest import MOST_BALLOTS, BallotFile, BallotFileError, answer_of, checked_name, whole_number
 from .ranking import CHOOSE as CHOOSE
-from .ranking import column_order, names_in
+from .ranking import CellSplitter, column_order
 
 DECLARE = "name every candidate with --option"
 LOWEST_IS_BEST = "The numbers were read as ranks: 1 is the best. If the highest is the best, add --highest-is-best."
@@ -340,9 +340,8 @@ def _read_names(headings: list[str], papers: list[_Paper], form: Form, hints: Hi
         hints = replace(hints, options=listed)
     notes = []
     if len(headings) == 1:
-        papers = [
-            _Paper(paper.line, paper.count, names_in(paper.line, paper.cells[0], hints.options)) for paper in papers
-        ]
+        splitter = CellSplitter(hints.options)
+        papers = [_Paper(paper.line, paper.count, splitter.names_in(paper.line, paper.cells[0])) for paper in papers]
     else:
         order = column_order(headings, _entries(headings, papers), are_chosen=bool(hints.columns))
         if order != list(range(len(headings))):
