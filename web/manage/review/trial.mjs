@@ -2,8 +2,7 @@
 // Trying the ballot out from the review: in a dialog, and by colleagues in a vote of their own.
 
 import { DEFAULT_SCHEME, isNamed, NAMED_SCHEME } from "../../lib/scheme/name.mjs";
-import { ALL } from "../../lists/columns.mjs";
-import { readRoll } from "../../lists/roll.mjs";
+import { checkList } from "../../lists/checking/check.mjs";
 import { api } from "../../ui/api.mjs";
 import { button, notice } from "../../ui/components.mjs";
 import { formDialog, linkButton, openDialog } from "../../ui/controls.mjs";
@@ -99,20 +98,23 @@ export class Trial extends Component {
 
   /** @param {Question[]} questions */
   #send(questions) {
-    const { members: voters, refused } = readRoll(this.form.values.colleagues, { email: ALL });
-    if (!voters.length || refused.length) return this.form.refuse("colleagues", t("try.copy.bad"));
-    if (voters.length > MOST_COLLEAGUES) return this.form.refuse("colleagues", t("try.copy.many"));
-    return this.work.try(() => this.#open(questions, voters));
+    const setting = { groups: [], needsAddresses: true };
+    const { outcomes } = checkList(this.form.values.colleagues, { isEveryAddress: true }, setting);
+    // No table is shown here, so every entry needs an address, and each address gets one vote.
+    const emails = [...new Set(outcomes.map(({ entry }) => entry.email))];
+    if (!emails.length || emails.includes("")) return this.form.refuse("colleagues", t("try.copy.bad"));
+    if (emails.length > MOST_COLLEAGUES) return this.form.refuse("colleagues", t("try.copy.many"));
+    return this.work.try(() => this.#open(questions, emails));
   }
 
-  /** A vote of its own, whose title says what it is. @param {Question[]} questions @param {{email: string}[]} voters */
-  async #open(questions, voters) {
+  /** A vote of its own, whose title says what it is. @param {Question[]} questions @param {string[]} emails */
+  async #open(questions, emails) {
     const { contests: _, ...draft } = bodyOf(this.desk.draft);
     const title = t("try.copy.title", { title: draft.title }).slice(0, 200);
     const closes_at = new Date(Date.now() + LASTS_MS).toISOString();
     const { id } = await api.post("/api/elections", {
       ...draft,
-      questions: questions.map((question) => forFew(question, voters.length)),
+      questions: questions.map((question) => forFew(question, emails.length)),
       title,
       closes_at,
       opens_at: null,
@@ -120,7 +122,7 @@ export class Trial extends Component {
       scheme: isNamed(draft) ? NAMED_SCHEME : DEFAULT_SCHEME,
       audience: "signed-in",
     });
-    await api.post(`/api/elections/${id}/roll`, { voters: voters.map(({ email }) => ({ email })) });
+    await api.post(`/api/elections/${id}/roll`, { voters: emails.map((email) => ({ email })) });
     await api.post(`/api/elections/${id}/open`, {});
     await api.post(`/api/elections/${id}/mail`, { kind: "invitation" });
     this.#copy = id;
