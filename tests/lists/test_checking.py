@@ -4,6 +4,8 @@ import json
 from itertools import combinations
 from typing import Any
 
+import pytest
+
 from ballot.voting.identity import Identity, is_same
 from tests.support import lists, node, pasted_lists, untidy_lists
 from tests.support.generated_lists import generated_list
@@ -46,6 +48,10 @@ def test_every_row_has_one_outcome_and_all_voters_differ_for_the_nodes() -> None
         assert all((row["voter"] >= 0) == (row["kind"] != "out") for row in result["rows"]), seed
         identities = [Identity.of(voter["number"], voter["name"], voter["email"]) for voter in result["voters"]]
         assert all(map(any, identities)) and not any(is_same(*pair) for pair in combinations(identities, 2)), seed
+        invitations = [
+            (voter["name"], voter["email"]) for voter in result["voters"] if voter["name"] and voter["email"]
+        ]
+        assert len(set(invitations)) == len(invitations), seed
 
 
 def test_a_clean_list_is_one_that_the_readers_take_alike_without_a_question() -> None:
@@ -167,3 +173,55 @@ def test_an_edit_of_the_text_keeps_a_tick_with_its_row_or_leads_back_to_the_tabl
         const longer = `Di Fox <di@x.org>\\n${text}`;
         for (const edited of [longer, longer.replace("Berg", "Borg"), longer.replace("Lind", "Lund")]) fill(edited);"""
     assert run_in_page(script) == [["abc", False], ["dac", True], ["dac", True], ["dabc", True]]
+
+
+def test_a_tenant_with_a_vote_for_each_plot_is_named_with_the_plot() -> None:
+    text = f"Plot,Name,Email\n12,Lorna Lowe,{A}\n13,Lorna Lowe,{A}\n14,Al Lowe,{A}\n15,Lorna Lowe,{B}"
+    each = {"answers": {"sameName": True}}
+    results = check_all((text, each), (text.replace("13,", "12,"), each))
+    assert [[voter["name"] for voter in result["voters"]] for result in results] == [
+        ["Lorna Lowe (Plot 12)", "Lorna Lowe (Plot 13)", "Al Lowe", "Lorna Lowe"],
+        ["Lorna Lowe (1)", "Lorna Lowe (2)", "Al Lowe", "Lorna Lowe"],
+    ]
+
+
+def test_a_tenant_who_takes_or_gives_up_a_plot_is_recognised_on_the_roll() -> None:
+    changes = node.evaluate("""
+        import { checkList } from "./web/lists/checking/check.mjs";
+        import { labelledAsOnRoll } from "./web/lists/checking/labels.mjs";
+        import { compare } from "./web/lists/comparison.mjs";
+        const votersOf = (plots) => {
+          const text = ["Plot,Name,Email", ...plots.map((plot) => `${plot},Lorna Lowe,l@example.org`)].join("\\n");
+          return checkList(text, { answers: { sameName: true } }, { groups: [], needsAddresses: true }).voters;
+        };
+        for (const [before, after] of [[[12], [12, 13]], [[12, 13], [12]]]) {
+          const roll = votersOf(before).map((voter) => ({ ...voter, id: voter.number, former: [], status: "began" }));
+          const found = compare(roll, labelledAsOnRoll(votersOf(after), roll));
+          console.log(JSON.stringify([found.unchanged, [...found.new, ...found.gone].map(({ name }) => name)]));
+        }
+    """)
+    assert changes == [[1, ["Lorna Lowe (Plot 13)"]]] * 2
+
+
+@pytest.mark.parametrize(
+    ("cause", "text"),
+    [
+        ("sameName", f"Name,Email,Votes\nAda,{A},5\nAda,{A},5"),
+        ("sameName", f"Member no.,Name,Email,Votes\n7,Ada,{A},5\n7,Ada,{A},5"),
+        ("sameName", f"Name,Email,Votes\nAda,{A} / {B},5\nAda,{A} / {B},5"),
+        ("sameName", f"Name,Email,Votes\nAda,{A} / {A},5\nAda,{A} / {A},5"),
+        ("namesake", "Name,Votes\nAda,5\nAda,5"),
+        ("namesakes", f"Name,Email,Votes\nAda,{A},5\nAda,{B},5"),
+        ("repeated", f"Email,Votes\n{A},5\n{A},5"),
+    ],
+)
+def test_equal_weights_are_added_up_or_counted_once_as_the_organiser_chose(cause: str, text: str) -> None:
+    unasked, added, once = check(text, {"answers": {cause: False}}, {"answers": {cause: "once"}})
+    assert [[voter["weight"] for voter in result["voters"]] for result in (added, once)] == [[10], [5]]
+    assert unasked["voters"][0]["weight"] == 5
+
+
+def test_a_flat_that_is_listed_twice_counts_once() -> None:
+    text = f"Flat,Name,Email,Votes\n1,Ada,{A},5\n2,Ada,{A},5\n2,Ada,{A},5"
+    _, result = check(text, {"answers": {"sameName": False}})
+    assert [voter["weight"] for voter in result["voters"]] == [10]

@@ -1,6 +1,7 @@
 // @ts-check
 // Turns a list and the organiser's choices into voters. The table, the count and the request all come from this result.
 
+import { oneLine } from "../cells.mjs";
 import { namesAddresses } from "../columns.mjs";
 import { MOST_WEIGHTS } from "../roll.mjs";
 import { EntryReader } from "./entries.mjs";
@@ -15,7 +16,7 @@ import { isAnswered, propose } from "./uses.mjs";
  * @import { Setting } from "./entries.mjs"
  * @import { Grid, Layout } from "./grid.mjs"
  * @import { Answers, Cause, Outcome } from "./outcomes.mjs"
- * @import { Proposal, Uses } from "./uses.mjs"
+ * @import { Proposal, Use, Uses } from "./uses.mjs"
  * @typedef {Layout & Answers & {columns?: Uses, decimal?: string, values?: Record<string, boolean>}} Choices `values`:
  *   which of those under "May vote" give a vote.
  * @typedef {{source: Source | Unclear, keys: string[], grid: Grid, proposal: Proposal, reader: EntryReader}} Stages
@@ -37,10 +38,13 @@ export function checkList(source, choices, setting, earlier) {
   const stages = stagesOf(source, choices, setting, earlier);
   const { grid, proposal, reader } = stages;
   const { entries, sharing, uses, places, doubtfulWeight, postalColumns } = reader;
-  const markColumn = grid.columns.find(({ number }) => uses[number] === "eligible");
+  /** @param {Use} use */
+  const columnFor = (use) => grid.columns.find(({ number }) => uses[number] === use);
+  const markColumn = columnFor("eligible");
   const values = markColumn ? valuesOf(markColumn.heading, marksIn(entries, choices), choices.values ?? {}) : null;
   const hasHeadings = grid.headingLine > 0;
-  const { outcomes, voters, problems } = decide(entries, choices, { values, hasHeadings, sharing });
+  const numberHeading = oneLine(columnFor("number")?.heading ?? "").normalize();
+  const { outcomes, voters, problems } = decide(entries, choices, { values, hasHeadings, numberHeading, sharing });
   const counts = countsOf(outcomes, voters);
   const doubts = proposal.doubts.map((doubt) => ({ ...doubt, isOpen: !isAnswered(doubt, choices.columns ?? {}) }));
   const openQuestions = [grid.doubt, doubtfulWeight && !choices.decimal, ...doubts.map(({ isOpen }) => isOpen)];

@@ -35,7 +35,8 @@ import { sharingEntries } from "./repeats.mjs";
  * @property {string} group
  * @property {string[]} postal
  * @property {string} mark Its cell under "May vote".
- * @property {string} share What its weight is for. A member's rows are added up if this differs. "" without weights.
+ * @property {string} share What its weight is for, as far as the row tells. "" without weights.
+ * @property {boolean} hasUnit Its share is a flat or a plot that the list names.
  * @property {string} rest All cells but name, number and address.
  * @property {boolean} isRemark It looks like a total, a note or a vacant place.
  * @property {string} fault Why it cannot be read, or "".
@@ -203,6 +204,7 @@ export class EntryReader {
       postal: postalAddress(row, this.postalLines),
       mark: this.#cell(row, "eligible"),
       share: "weight" in this.places ? folded(`${number} ${row.cells[this.unitPlace] || weight}`) : "",
+      hasUnit: this.unitPlace >= 0 && Boolean(row.cells[this.unitPlace]),
       rest: this.restPlaces.map((place) => row.cells[place] ?? "").join("|"),
       isRemark: this.#isRemark(row, name),
       fault: this.#fault(row, details),

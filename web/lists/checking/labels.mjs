@@ -19,15 +19,17 @@ export function labelWithGroup(voter) {
 
 /**
  * Labels those who would be taken for one person as "(1)" and "(2)", and marks those who resemble each other as
- * `distinct`. It changes the voters.
- * @param {Member[]} voters
+ * `distinct`. Namesakes at one address are labelled with their numbers, so that their invitations differ. It changes
+ * the voters.
+ * @param {Member[]} voters @param {string} numberHeading Such as "Plot", or "".
  */
-export function tellApart(voters) {
+export function tellApart(voters, numberHeading) {
+  const households = [...groupedBy(voters, ({ email }) => email)].filter(([, household]) => household.length > 1);
+  for (const [email, household] of households) if (email) labelWithNumbers(household, numberHeading);
   countOff(voters, "number", () => true);
-  const households = groupedBy(voters, ({ email }) => email);
   for (const [email, household] of households) {
-    if (household.length < 2 || household.every(({ number }) => number)) continue;
-    countOff(household, "name", (namesakes) => namesakes.some(({ number }) => !number));
+    countOff(household, "name", (namesakes) => Boolean(email) || namesakes.some(({ number }) => !number));
+    if (household.every(({ number }) => number)) continue;
     // Whoever has no name matches everybody at the address.
     if (email) numberThem(nameless(household), "name", new Set(household.map(({ name }) => folded(name))));
     if (email && household.length > HOUSEHOLD) for (const voter of household) voter.distinct = true;
@@ -37,21 +39,42 @@ export function tellApart(voters) {
   }
 }
 
+/** Labels namesakes as "(Plot 12)" and "(Plot 13)", if each has a number of their own. @param {Member[]} household @param {string} heading */
+function labelWithNumbers(household, heading) {
+  for (const [name, namesakes] of groupedBy(household, (voter) => folded(voter.name))) {
+    const numbers = new Set(namesakes.map(({ number }) => folded(number)).filter(Boolean));
+    if (!name || namesakes.length < 2 || numbers.size < namesakes.length) continue;
+    for (const voter of namesakes) {
+      const label = folded(voter.number).startsWith(folded(heading)) ? voter.number : `${heading} ${voter.number}`;
+      voter.name = labelled(voter.name, label, LIMITS.name);
+    }
+  }
+}
+
 /**
- * Takes the label "(1)" off a voter who is on the roll without it, so that a namesake's arrival does not add both.
- * @param {Member[]} voters @param {{name: string | null, email: string | null}[]} roll
+ * Gives voters the names that they have on the roll, if only "(1)" or a label with their number differs. So nobody is
+ * added again or renamed because a namesake has come.
+ * @param {Member[]} voters @param {{number: string | null, name: string | null, email: string | null}[]} roll
  */
 export function labelledAsOnRoll(voters, roll) {
   /** @param {{name: string | null, email: string | null}} person */
   const keyOf = ({ name, email }) => folded(`${name}\n${email ?? ""}`);
   const storedKeys = new Set(roll.map(keyOf));
   const listedKeys = new Set(voters.map(keyOf));
+  const storedNames = new Map(roll.map(({ number, name }) => [number, name]));
   return voters.map((voter) => {
+    const { number, name } = voter;
+    const storedName = number && storedNames.get(number);
+    if (storedName && withoutNumber(storedName, number) === withoutNumber(name, number))
+      return { ...voter, name: storedName };
     if (!voter.name.endsWith(FIRST_LABEL) || storedKeys.has(keyOf(voter))) return voter;
     const unlabelled = { ...voter, name: voter.name.slice(0, -FIRST_LABEL.length) };
     return storedKeys.has(keyOf(unlabelled)) && !listedKeys.has(keyOf(unlabelled)) ? unlabelled : voter;
   });
 }
+
+/** @param {string} name @param {string} number */
+const withoutNumber = (name, number) => (name.endsWith(`${number})`) ? name.replace(/ \([^()]*\)$/, "") : name);
 
 /** @param {Member[]} voters */
 const nameless = (voters) => voters.filter(({ name }) => !name);

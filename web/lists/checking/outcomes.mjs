@@ -12,6 +12,7 @@ import { EarlierVoters } from "./repeats.mjs";
  * @import { Entry } from "./entries.mjs"
  * @import { Value } from "./marks.mjs"
  * @typedef {keyof typeof CAUSES} Cause
+ * @typedef {boolean | "once"} Answer With "once", a row gets no vote and adds no weight to the voter whom it repeats.
  */
 
 /**
@@ -25,7 +26,7 @@ import { EarlierVoters } from "./repeats.mjs";
 
 /**
  * @typedef {object} Answers
- * @property {Partial<Record<Cause, boolean>>} [answers] Whether the rows of each cause get votes of their own.
+ * @property {Partial<Record<Cause, Answer>>} [answers] Whether the rows of each cause get votes of their own.
  * @property {Partial<Record<Cause, Record<string, boolean>>>} [ticks] The exceptions, by the id of the entry.
  * @property {Record<string, string>} [addresses] Those that were typed, by the id of the entry.
  */
@@ -49,7 +50,7 @@ export const CAUSES = {
   /** The same address with another name or number. */
   sameAddress: true,
   /** The same address or number again, and nothing new. */
-  repeated: false,
+  repeated: /** @type {Answer} */ ("once"),
   /** The same name at another address. */
   namesakes: true,
   noAddress: true,
@@ -66,16 +67,19 @@ export const CAUSES = {
 /** Two such rows are two people, so unticking one does not give its weight to the other. @type {Cause[]} */
 const OF_OTHER_PEOPLE = ["sameAddress", "namesakes"];
 
+/** These ask whether two rows are one person, whose weights are then added up. @type {Cause[]} */
+export const OF_ONE_PERSON = ["sameName", "namesake", "namesakes", "unnamed", "repeated"];
+
 /** Whether the entry could be stored: it can be read, and says who it is. @param {Entry} entry */
 export const canVote = ({ fault, email, name, number }) => !fault && Boolean(email || name || number);
 
 /**
  * Decides about each entry in turn. All voters that it returns differ for the nodes.
  * @param {Entry[]} entries @param {Answers} choices
- * @param {{values: Map<string, Value> | null, hasHeadings: boolean, sharing: Set<Entry>}} list Only the entries in
- *   `sharing` are compared with each other.
+ * @param {{values: Map<string, Value> | null, hasHeadings: boolean, numberHeading: string, sharing: Set<Entry>}} list
+ *   Only the entries in `sharing` are compared with each other.
  */
-export function decide(entries, choices, { values, hasHeadings, sharing }) {
+export function decide(entries, choices, { values, hasHeadings, numberHeading, sharing }) {
   const decider = new Decider(choices, values, hasHeadings);
   const typedAddresses = new Set(
     Object.values(choices.addresses ?? {}).map((text) => normalAddress(bare(text.trim()))),
@@ -90,7 +94,7 @@ export function decide(entries, choices, { values, hasHeadings, sharing }) {
   const outcomes = entries.map((entry) => decider.take(entry, mayRepeat(entry)));
   const voters = outcomes.filter(({ kind }) => kind === "voter").map(({ voter }) => /** @type {Member} */ (voter));
   for (const voter of decider.groupBallots) labelWithGroup(voter);
-  tellApart(decider.comparedVoters);
+  tellApart(decider.comparedVoters, numberHeading);
   return { outcomes, voters, problems: decider.problems() };
 }
 
@@ -105,6 +109,8 @@ class Decider {
   #problems = new Map();
   /** @type {EarlierVoters<Voter>} */
   #earlier;
+  /** The last entry that became part of a voter. @type {{entry: Entry, voter: Voter} | undefined} */
+  #lastPart;
 
   /** @param {Answers} choices @param {Map<string, Value> | null} values @param {boolean} hasHeadings */
   constructor(choices, values, hasHeadings) {
@@ -166,7 +172,7 @@ class Decider {
   /** @param {Outcome} outcome */
   #compare(outcome) {
     const { entry } = outcome;
-    const repeat = this.#earlier.find(entry);
+    const repeat = this.#repeatOf(entry);
     if (repeat && !this.#passes(outcome, repeat.cause, undefined, repeat.voter.outcome)) {
       const isUnticked = OF_OTHER_PEOPLE.includes(repeat.cause) && this.#tick(repeat.cause, entry) === false;
       if (outcome.kind !== "undecided" && !isUnticked) this.#merge(outcome, repeat.voter);
@@ -178,12 +184,29 @@ class Decider {
     if (repeat?.cause === "groups") this.groupBallots.add(repeat.voter.member).add(member);
   }
 
+  /** Finds the voter whom the entry repeats. A row's further address follows its first. @param {Entry} entry @returns {{voter: Voter, cause: Cause} | undefined} */
+  #repeatOf(entry) {
+    const repeat = this.#earlier.find(entry);
+    const part = this.#lastPart;
+    const isFurtherAddress = part?.entry.row === entry.row && part.entry.email !== entry.email;
+    if (!isFurtherAddress || repeat?.voter.entry.email === entry.email) return repeat;
+    return { voter: part.voter, cause: "twoAddresses" };
+  }
+
+  /** Tells whether the voter gains the row's weight. No row counts twice, and neither does one person's flat. @param {Outcome} outcome @param {Voter} voter */
+  #addsWeight({ entry, cause }, { member, shares }) {
+    const answer = this.choices.answers?.[cause] ?? CAUSES[cause];
+    const isCounted = entry.row.line === (member.also.at(-1) ?? member.line);
+    if (!entry.share || isCounted || cause === "groups" || answer === "once") return false;
+    const isSumChosen = answer === false && OF_ONE_PERSON.includes(cause);
+    return cause === "sameAddress" || (isSumChosen && !entry.hasUnit) || !shares.includes(entry.share);
+  }
+
   /** Makes the row part of a voter, who gains its weight, and a name or an address that was missing. @param {Outcome} outcome @param {Voter} voter */
   #merge(outcome, voter) {
     const { entry } = outcome;
     const { member, shares } = voter;
-    const isOtherHolding = Boolean(entry.share) && (outcome.cause === "sameAddress" || !shares.includes(entry.share));
-    const isAdded = isOtherHolding && outcome.cause !== "groups";
+    const isAdded = this.#addsWeight(outcome, voter);
     const weight = isAdded ? normalWeight(sumOf([member.weight, entry.weight])) : member.weight;
     if (!weight) {
       outcome.entry = { ...entry, fault: "weight" };
@@ -198,6 +221,7 @@ class Decider {
     Object.assign(member, name, address);
     voter.entry = { ...voter.entry, ...name, ...address, nameKey: voter.entry.nameKey || entry.nameKey };
     this.#earlier.add(voter);
+    this.#lastPart = { entry, voter };
   }
 }
 

@@ -12,7 +12,7 @@ import { keepList, keptFile, keptList } from "../draft/keep.mjs";
 /**
  * @import { CheckedList, Choices } from "../../lists/checking/check.mjs"
  * @import { Layout } from "../../lists/checking/grid.mjs"
- * @import { Cause, Outcome } from "../../lists/checking/outcomes.mjs"
+ * @import { Answer, Cause, Outcome } from "../../lists/checking/outcomes.mjs"
  * @import { Use } from "../../lists/checking/uses.mjs"
  */
 
@@ -138,7 +138,7 @@ export class UnsentList {
     this.choose(keepsMarks ? { columns } : { columns, values: {}, ticks: { ...ticks, values: {} } });
   }
 
-  /** Settles all rows of a cause, which ends their exceptions. @param {Cause} cause @param {boolean} answer */
+  /** Settles all rows of a cause, which ends their exceptions. @param {Cause} cause @param {Answer} answer */
   answer(cause, answer) {
     const { answers, ticks } = this.kept.choices;
     this.choose({ answers: { ...answers, [cause]: answer }, ticks: { ...ticks, [cause]: {} } });

@@ -2,6 +2,7 @@
 // The bands across the table. Each names a doubt, and has the one choice that settles it.
 
 import { ANY_DATE } from "../../../lists/checking/marks.mjs";
+import { OF_ONE_PERSON } from "../../../lists/checking/outcomes.mjs";
 import { MARKS } from "../../../lists/weights.mjs";
 import { asWritten } from "../../../ui/components.mjs";
 import { linkButton } from "../../../ui/controls.mjs";
@@ -12,6 +13,7 @@ import { columnName, rowCount } from "./words.mjs";
 /**
  * @import { CheckedList } from "../../../lists/checking/check.mjs"
  * @import { Value } from "../../../lists/checking/marks.mjs"
+ * @import { Answer } from "../../../lists/checking/outcomes.mjs"
  * @import { UnsentList } from "../unsent-list.mjs"
  * @typedef {{label: unknown, isChecked: boolean, onChange: (isChecked: boolean) => void}} Option
  * @typedef {{id: string, title: string, text?: unknown, isOpen: boolean, options: unknown[], rows?: unknown}} Band
@@ -21,11 +23,11 @@ import { columnName, rowCount } from "./words.mjs";
 const MAX_VALUES = 100;
 /** The answers of the causes whose rows are not simply "left out" or given "a vote each". @type {Record<string, string[]>} */
 const ANSWERS = {
-  sameName: ["person", "people"],
-  namesake: ["person", "people"],
+  sameName: ["person", "rows"],
+  namesake: ["person", "rows"],
   namesakes: ["person", "people"],
-  unnamed: ["person", "people"],
-  repeated: ["person", "people"],
+  unnamed: ["person", "rows"],
+  repeated: ["person", "rows"],
   sameNumber: ["shared", "each"],
   sameAddress: ["shared", "each"],
   twoAddresses: ["first", "each"],
@@ -61,12 +63,19 @@ function band({ result }, { id, title, text, isOpen, options, rows }) {
 
 /** Draws the rows of one cause below their band. @param {UnsentList} list @param {CheckedList["problems"][number]} problem @param {unknown} rows */
 export function problemBand(list, { cause, outcomes, answer }, rows) {
-  const options = (ANSWERS[cause] ?? ["out", "each"]).map((word, place) => {
-    const givesVotes = place === 1;
-    const label = t(`list.answer.${word === "person" && list.result.hasWeights ? "summed" : word}`);
-    const onChange = () => list.answer(cause, givesVotes);
-    return tick("radio", `list-${cause}`, { label, isChecked: answer === givesVotes, onChange });
-  });
+  const words = ANSWERS[cause] ?? ["out", "each"];
+  const maySum = list.result.hasWeights && OF_ONE_PERSON.includes(cause);
+  const shownAnswer = answer === "once" && !maySum ? false : answer;
+  /** @param {string} word @param {Answer} value */
+  const option = (word, value) =>
+    tick("radio", `list-${cause}`, {
+      label: t(`list.answer.${word}`),
+      isChecked: shownAnswer === value,
+      onChange: () => list.answer(cause, value),
+    });
+  const options = maySum
+    ? [option("once", "once"), option("summed", false), option(words[1], true)]
+    : words.map((word, place) => option(word, place === 1));
   const isOpen = outcomes.some((outcome) => outcome.kind === "undecided" && outcome.cause === cause);
   const isExplained = has(`list.about.${cause}`) && (cause !== "sameAddress" || answer);
   const text = isExplained ? t(`list.about.${cause}`) : t("list.rows", { count: rowCount(outcomes) });

@@ -183,8 +183,9 @@ export class Rows {
     if (kind !== "voter" || !voter) return nothing;
     const { hasWeights, places } = this.list.result;
     const isLabelled = voter.name !== entry.name || voter.number !== entry.number;
+    const changedNumber = voter.number !== entry.number && voter.number;
     const facts = [
-      isLabelled && t("list.stored", { label: [voter.number, voter.name].filter(Boolean).join(" ") }),
+      isLabelled && t("list.stored", { label: [changedNumber, voter.name].filter(Boolean).join(" ") }),
       hasWeights &&
         entry.row.cells[places.weight ?? -1] !== String(voter.weight) &&
         t("roll.votes", { count: voter.weight }),
