@@ -162,7 +162,7 @@ async def test_a_meeting_votes_by_name_and_once_in_secret(pages, console, tmp_pa
         await cast(bo, 0)
         await raise_hand_and_close(town, roof, cy)
         await phone.click("summary:has-text('Who voted how')")
-        assert await lines_of(phone) == ["Yes (2) Bo BergCy Cole (by hand or on paper)", "No (1) Ann Abel"]
+        assert await lines_of(phone) == ["Yes (2) Bo BergCy Cole (not online)", "No (1) Ann Abel"]
         await look(phone, "meeting-names")
 
         await page.click("text=Open the vote for 3 members")

@@ -281,7 +281,7 @@ export class Hands {
     const { desk, controls, isTeller } = this;
     const form = this.#form;
     if (this.#isClosing) return progress({ label: t("next.counting") });
-    if (!form || !this.#mayEnter) return notice({ text: t("paper.waits") });
+    if (!form || !this.#mayEnter) return notice({ text: t("hands.waits") });
     const onClick = () => {
       const batches = form.batches();
       if (batches) controls.run(() => this.#enter(form, batches));
