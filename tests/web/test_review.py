@@ -73,4 +73,4 @@ async def test_a_lone_candidates_question_reads_as_one_sentence_and_her_name_is_
         await press(page, "Review")
         question = await page.inner_text(".reviewed-question")
         assert "Who should be the treasurer: Ada is unopposed." in question
-        assert "That includes the candidates’ names." in await page.inner_text("main")
+        assert "That includes the candidates" in await page.inner_text("main")

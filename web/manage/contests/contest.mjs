@@ -45,8 +45,8 @@ export const emptyLines = () => [newCandidate(), newCandidate(), newCandidate()]
 
 /** @param {{rules: Rules}} contest @returns {number} */
 export const seatsOf = ({ rules }) => rules.seats ?? 1;
-/** @param {Contest} contest @returns {Kind} */
-export const kindOf = ({ method, rules }) =>
+/** @param {{method: string, rules?: Rules}} contest @returns {Kind} */
+export const kindOf = ({ method, rules = {} }) =>
   traitsOf(method).isMotion ? "motion" : rules.things ? "things" : "people";
 /** Those with a line in the table, which "none of these" has not. @param {Contest} contest */
 export const linesOf = ({ candidates, rules }) => candidates.filter(({ id }) => id !== rules.none_of_these);

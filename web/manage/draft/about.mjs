@@ -15,7 +15,7 @@ export class Screen extends Component {
     const { id } = desk.election;
     return html`
       <h1>${t(id === NEW ? "about.new" : "about")}</h1>
-      <form novalidate @submit=${submitting(() => this.#next())}>
+      <form class="card" novalidate @submit=${submitting(() => this.#next())}>
         ${textField(desk, "title")} ${textField(desk, "organised_by")} ${textField(desk, "contact")}
         ${textField(desk, "description", { lines: true, maxlength: 5000 })}
         ${languageField(desk)} ${desk.problems()}

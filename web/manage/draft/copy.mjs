@@ -46,7 +46,8 @@ export class Screen extends Component {
       <div class="actions">${button(t("copy.go"), { kind: "main", type: "submit", busy: desk.busy })}</div>`;
     const submit = async ({ voters }) => (await this.#copy(form.text("title"), voters)) && form.clear();
     return html`<h1>${t("stage.copy")}</h1>
-      <p class="lead">${t(isQuestion ? "copy.text.question" : "copy.text")}</p> ${form.view(fields, submit)}`;
+      <p class="lead">${t(isQuestion ? "copy.text.question" : "copy.text")}</p>
+      <div class="card">${form.view(fields, submit)}</div>`;
   }
 
   /** True when the copy is made. */

@@ -34,8 +34,8 @@ export class Screen extends Component {
     const { desk } = this;
     return html`
       <h1>${t("dates")}</h1>
-      <form novalidate @submit=${submitting(() => this.#next())}>
-        <p class="lead">${t("dates.zone", { zone: zone() })}</p>
+      <p class="lead">${t("dates.zone", { zone: zone() })}</p>
+      <form class="card" novalidate @submit=${submitting(() => this.#next())}>
         ${this.forecast.before(desk.draft)}
         ${this.#when("opens_at", dayAfter(Date.now()))} ${this.#when("closes_at", inAWeek())}
         ${closesFarAway(desk.draft) ? notice({ kind: "warn", text: t("dates.far", { year: yearOf(desk.draft.closes_at) }) }) : nothing}

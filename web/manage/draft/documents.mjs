@@ -11,7 +11,7 @@ export class Screen extends Component {
   view() {
     const { desk } = this;
     return html`<h1>${t("summary.documents")}</h1>
-      ${attachmentFields(desk)} ${desk.problems()}
+      <div class="card">${attachmentFields(desk)}</div> ${desk.problems()}
       <div class="actions">${button(t("onward"), { kind: "main", busy: desk.busy, onClick: () => desk.go("summary") })}</div>`;
   }
 }

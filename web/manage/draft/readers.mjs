@@ -16,7 +16,7 @@ export async function readReaders() {
 
 /**
  * Says who can read what, as a row of the summary or the review.
- * @param {{contact?: string, contests?: import("../contests/contest.mjs").Contest[]}} draft
+ * @param {{contact?: string, contests?: {method: string, rules?: Record<string, any>}[]}} draft
  * @param {import("../desk.mjs").Election} [election] Not given for a meeting.
  */
 export function readersRow({ contact, contests = [] }, election) {

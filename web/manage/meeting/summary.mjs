@@ -84,7 +84,9 @@ export class Screen extends Component {
     const { desk } = this;
     /** @type {Row[]} */
     const rows = [this.#nameRow(), this.#agendaRow(), ...this.#nominationRows(), votersRow(desk), this.#dateRow()];
-    rows.push(this.#quorumRow(), this.#secrecyRow(), readersRow(desk.draft), documentsRow(desk));
+    const contests = this.#meeting.votes.flatMap(({ questions }) => questions);
+    const readers = readersRow({ contact: desk.draft.contact, contests });
+    rows.push(this.#quorumRow(), this.#secrecyRow(), readers, documentsRow(desk));
     if (this.#has("invite")) {
       const count = this.#invitations;
       const text = count ? t("chair.invited", { count }) : t("chair.invited.not");

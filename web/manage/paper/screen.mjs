@@ -67,9 +67,9 @@ export class Screen extends Component {
   #ticking() {
     const { status } = this.desk.election;
     const { voters, changeable } = this.votes.state;
-    const list = html`<h2>${t("paper.tick.title")}</h2>
+    const list = html`<section class="card"><h2>${t("paper.tick.title")}</h2>
       <p role="status">${t("paper.ticked", { count: voters.length })}</p>
-      ${status === "open" ? this.#secrecy() : nothing} ${this.roll.view(this.#tick)}`;
+      ${status === "open" ? this.#secrecy() : nothing} ${this.roll.view(this.#tick)}</section>`;
     if (status === "scheduled" || !changeable) return nothing;
     return status === "open" ? list : moreFields({ id: "correct-ticks", label: t("hands.correct"), content: list });
   }

@@ -76,8 +76,8 @@ export class Screen extends Component {
       return this.#change("proxies.saved", patch, { ProxyGiven: "proxies.cap.held" });
     };
     const content = html`${form.field("cap", { label: t("proxies.cap"), hint: t("proxies.cap.hint"), inputmode: "numeric", value })}
-      <p>${button(t("proxies.save"), { kind: this.#shown.most ? "plain" : "main", type: "submit", busy: desk.busy })}</p>`;
-    return form.view(content, save);
+      ${button(t("proxies.save"), { kind: this.#shown.most ? "plain" : "main", type: "submit", busy: desk.busy })}`;
+    return html`<div class="card">${form.view(content, save)}</div>`;
   }
 
   #form() {

@@ -66,7 +66,7 @@ class Erasure extends Work {
       const label = [...(names.length ? names : [...emails, ...shared]), ...(account ? [t("erase.account")] : [])];
       return html`<a href="#person=${id}">${asWritten(label.join(" · "))}</a>`;
     });
-    return html`<form novalidate @submit=${(/** @type {Event} */ event) => this.#find(event)}>
+    return html`<form class="card" novalidate @submit=${(/** @type {Event} */ event) => this.#find(event)}>
         ${address} ${this.problems()}
         <div class="actions">${button(t("erase.find"), { kind: "main", type: "submit", busy: this.busy })}</div>
       </form>
